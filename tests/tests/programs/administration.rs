@@ -70,10 +70,10 @@ async fn the_operator_and_the_people_hear_from_each_other() -> Result<()> {
     mallory.ok(&["inbox"]).await?;
     alice.expect_from(&mallory, &["Fake roses, very cheap", "More roses"]).await?;
     let status = admin(&network, &["status"]).await?;
-    ensure!(
-        status["accounts"] == 2 && status["running"] == true && status["alarms"] == Value::Array(Vec::new()),
-        "{status}"
-    );
+    ensure!(status["accounts"] == 2 && status["running"] == true, "{status}");
+    // How full the disk is depends on the machine.
+    let alarms = status["alarms"].as_array().context("no list of alarms")?;
+    ensure!(alarms.iter().all(|alarm| alarm.to_string().contains("of the disk is free")), "{status}");
     let log = admin(&network, &["log"]).await.context("the log")?;
     ensure!(log[0]["request"].as_str().is_some_and(|request| request.ends_with("/suspension")), "{log}");
     Ok(())

@@ -29,8 +29,8 @@ const AT_ONCE: usize = 4;
 
 /// Number of events that are printed before a failure.
 const TOLD: usize = 40;
-/// Maximum time for a seed.
-const LONGEST: Duration = Duration::from_secs(60);
+/// Time after which a seed counts as stuck. On a busy machine a seed gets a small part of one core.
+const LONGEST: Duration = Duration::from_secs(300);
 
 /// A failed seed with all of its events.
 struct FailedSeed {
