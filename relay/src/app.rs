@@ -75,6 +75,8 @@ pub struct MetricsAccess {
     pub token: Option<Arc<str>>,
     /// Whether connections from the same machine need no token.
     pub is_open_here: bool,
+    /// Proxies that say whether a client is on the same machine.
+    pub proxies: Arc<TrustedProxies>,
 }
 
 macro_rules! handles {

@@ -52,6 +52,14 @@ impl ApiError {
         Self { retry_after_ms: Some(retry_after_ms), ..Self::new(Refusal::RateLimited, detail) }
     }
 
+    /// No further WebSocket connection is permitted.
+    pub fn too_many_connections() -> Self {
+        Self::new(
+            Refusal::Busy,
+            "the relay or this device has the maximum number of connections; try again in a minute",
+        )
+    }
+
     /// The path does not support the method.
     pub fn method_not_allowed() -> Self {
         let detail = "this path does not support the method; see /openapi.json";

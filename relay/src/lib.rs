@@ -14,7 +14,8 @@
 //!
 //! All three use [`hub`], which orders and applies changes of rooms, [`blobs`] for files, and [`store`], which makes
 //! everything durable. [`rules`] contains pure decisions without I/O. [`server`] starts and stops a
-//! relay from its [`config`] and its [`identity`] (keys and manifests), and [`acme`] gets its certificate.
+//! relay from its [`config`] and its [`identity`] (keys and manifests), and [`acme`] gets its certificate. With a store in
+//! PostgreSQL, only the owner runs all this, and [`nodes`] carries requests and sockets to it.
 
 pub mod accounts;
 pub mod acme;
@@ -31,6 +32,7 @@ pub mod http;
 pub mod hub;
 pub mod identity;
 pub mod metrics;
+pub mod nodes;
 pub mod operator;
 pub mod printable;
 pub mod rules;

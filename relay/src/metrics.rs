@@ -31,6 +31,12 @@ pub const WAKES: &str = "posthouse_wakes_total";
 pub const LOAD: &str = "posthouse_load";
 /// Open WebSocket connections of clients.
 pub const SOCKETS: &str = "posthouse_sockets";
+/// Open WebSocket connections of clients at this node.
+pub const NODE_SOCKETS: &str = "posthouse_node_sockets";
+/// 1 if this node is the owner, otherwise 0.
+pub const OWNER: &str = "posthouse_owner";
+/// Times that this node became the owner.
+pub const TAKEOVERS: &str = "posthouse_takeovers_total";
 /// Accepted submits.
 pub const ACCEPTED: &str = "posthouse_submits_accepted_total";
 /// Refused submits, by reason.
@@ -161,6 +167,9 @@ fn describe() {
     describe_histogram!(REQUEST_SECONDS, Unit::Seconds, "Duration of requests, by route.");
     describe_counter!(TURNED_AWAY, Unit::Count, "Connections closed at once because there were too many.");
     describe_gauge!(SOCKETS, Unit::Count, "Open WebSocket connections of clients.");
+    describe_gauge!(NODE_SOCKETS, Unit::Count, "Open WebSocket connections of clients at this node.");
+    describe_gauge!(OWNER, "1 if this node is the owner, otherwise 0.");
+    describe_counter!(TAKEOVERS, Unit::Count, "Times that this node became the owner.");
     describe_counter!(ACCEPTED, Unit::Count, "Accepted submits.");
     describe_counter!(REFUSED, Unit::Count, "Refused submits, by reason.");
     describe_counter!(PUSHED, Unit::Count, "Mailbox items sent to devices.");

@@ -17,6 +17,7 @@ mod metrics_and_log;
 #[cfg(target_os = "linux")]
 pub mod netns;
 mod network;
+pub mod postgres;
 mod process;
 mod proxy;
 mod relay_process;
@@ -33,7 +34,7 @@ pub use file_search::FileSearch;
 pub use interactive_command::InteractiveCommand;
 pub use network::Network;
 pub use posthouse_programs::Programs;
-pub use process::{ProcessGuard, tail, terminate};
+pub use process::{ProcessGuard, signal, tail, terminate, until};
 pub use proxy::Proxy;
 pub use relay_process::RelayProcess;
 pub use room::Room;

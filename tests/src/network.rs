@@ -94,6 +94,18 @@ impl Network {
         Ok(self.relays.entry(domain.to_owned()).or_insert(relay))
     }
 
+    /// Creates another process for a relay, with a folder of its own, without starting it.
+    ///
+    /// # Errors
+    /// The folder cannot be created.
+    pub async fn node(&self, domain: &str, number: usize) -> Result<RelayProcess> {
+        let folder = self.folder().join("relays").join(format!("{domain}-{number}"));
+        let node =
+            RelayProcess::create(&self.programs.relay, &folder, domain, &self.overrides_file()).await?;
+        node.set_variable("POSTHOUSE_PUBLIC_URL", &self.relay(domain).http_url());
+        Ok(node)
+    }
+
     /// Returns the relay of a domain.
     ///
     /// # Panics

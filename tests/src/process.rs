@@ -29,6 +29,32 @@ pub(crate) async fn within<T>(what: &str, future: impl Future<Output = T>) -> Re
         .with_context(|| format!("{what} took longer than {} s", PATIENCE.as_secs()))
 }
 
+/// Asks again and again until there is an answer. `what` names it in the error.
+///
+/// # Errors
+/// A question fails, or there is no answer in time.
+pub async fn until<T>(what: &str, mut ask: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
+    let asking = async {
+        loop {
+            if let Some(found) = ask().await? {
+                return Ok(found);
+            }
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    within(what, asking).await?
+}
+
+/// Sends a signal such as `STOP` to a process.
+///
+/// # Errors
+/// The process has ended.
+pub fn signal(name: &str, pid: u32) -> Result<()> {
+    let sent = std::process::Command::new("kill").args(["-s", name, &pid.to_string()]).output()?;
+    anyhow::ensure!(sent.status.success(), "sending SIG{name} to process {pid} failed");
+    Ok(())
+}
+
 /// Kills a process if the test process is itself killed and cannot do it.
 ///
 /// A shell reads a line from a pipe that only the test process holds. If the test process dies, the

@@ -22,6 +22,9 @@ const DATAGRAM: usize = 64 * 1024;
 /// Maximum number of UDP senders that are tracked at a time.
 const MAX_SENDERS: usize = 256;
 
+/// The delay of a stalled proxy.
+const STALLED: Duration = Duration::from_secs(24 * 60 * 60);
+
 /// Route of a proxy. Each change ends all connections that were made before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 struct Route {
@@ -98,6 +101,12 @@ impl Proxy {
         self.route.send_modify(|route| route.cut = false);
     }
 
+    /// Holds back all data of TCP connections without a sign to either side, as a broken network does, or lets it pass
+    /// again.
+    pub fn stall(&self, stalls: bool) {
+        self.delay(if stalls { STALLED } else { Duration::ZERO });
+    }
+
     /// Delays all data by `delay` in each direction.
     pub fn delay(&self, delay: Duration) {
         self.delay.send_replace(delay);
@@ -139,13 +148,15 @@ async fn carry_tcp(
 async fn pump(
     mut from: impl AsyncRead + Unpin,
     mut to: impl AsyncWrite + Unpin,
-    delay: watch::Receiver<Duration>,
+    mut delay: watch::Receiver<Duration>,
 ) {
     let (sender, mut held) = mpsc::channel::<(Instant, Vec<u8>)>(HELD_PIECES);
     let read = async move {
         let mut piece = vec![0; PIECE];
-        while let Ok(len @ 1..) = from.read(&mut piece).await {
-            let due = Instant::now() + *delay.borrow();
+        loop {
+            let read = from.read(&mut piece).await;
+            let due = delay.wait_for(|delay| *delay != STALLED).await.map(|delay| Instant::now() + *delay);
+            let (Ok(len @ 1..), Ok(due)) = (read, due) else { break };
             if sender.send((due, piece[..len].to_vec())).await.is_err() {
                 break;
             }
@@ -153,7 +164,10 @@ async fn pump(
     };
     let write = async move {
         while let Some((due, piece)) = held.recv().await {
-            sleep_until(due).await;
+            // A timer would wait for the next millisecond.
+            if due > Instant::now() {
+                sleep_until(due).await;
+            }
             if to.write_all(&piece).await.is_err() {
                 return;
             }

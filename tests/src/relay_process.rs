@@ -12,6 +12,7 @@ use tokio::io::{AsyncBufReadExt as _, BufReader, Lines};
 use tokio::process::{Child, ChildStdout, Command};
 use tokio_util::task::AbortOnDropHandle;
 
+use crate::postgres;
 use crate::process::{ProcessGuard, tail, terminate, within};
 use crate::proxy::Proxy;
 
@@ -70,7 +71,23 @@ impl RelayProcess {
             ready: Mutex::default(),
         };
         fs::write(relay.config(), relay.configuration(overrides))?;
+        if let Some(url) = postgres::url_for(folder) {
+            relay.use_postgres(&url)?;
+        }
         Ok(relay)
+    }
+
+    /// Makes all processes started from now on use a store in PostgreSQL.
+    ///
+    /// # Errors
+    /// The file with the secret cannot be written.
+    pub fn use_postgres(&self, url: &str) -> Result<()> {
+        self.set_variable("POSTHOUSE_STORE_URL", url);
+        self.set_variable(
+            "POSTHOUSE_STORE_SECRET_FILE",
+            &postgres::secret_file(&self.folder)?.display().to_string(),
+        );
+        Ok(())
     }
 
     /// Returns the relay's domain.

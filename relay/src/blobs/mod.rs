@@ -26,7 +26,7 @@ mod sources;
 pub mod storage;
 #[cfg(test)]
 mod tests;
-mod traffic;
+pub(crate) mod traffic;
 mod transfers;
 mod usage;
 

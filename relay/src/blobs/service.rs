@@ -397,6 +397,12 @@ impl Blobs {
         self.pull(blob, chunk, token, offset, sources).await
     }
 
+    /// Checks that this relay knows a blob, and that the token is its own.
+    pub(crate) async fn may_read(&self, blob: &BlobName, token: &BlobToken) -> ApiResult<bool> {
+        let row = self.inner.store.blob(blob).await.map_err(store_failed(LIST))?;
+        Ok(row.is_some_and(|row| row.token == token.hash()))
+    }
+
     /// Returns a URL from which a client can download a chunk itself, if this relay has the chunk in a bucket that permits it.
     pub async fn download_url(
         &self,
@@ -404,8 +410,7 @@ impl Blobs {
         chunk: BlobName,
         token: &BlobToken,
     ) -> ApiResult<Option<Url>> {
-        let row = self.inner.store.blob(&blob).await.map_err(store_failed(LIST))?;
-        if row.is_none_or(|row| row.token != token.hash()) {
+        if !self.may_read(&blob, token).await? {
             return Ok(None);
         }
         let url = self.inner.storage.download_url(&ChunkKey { blob, chunk }).await;

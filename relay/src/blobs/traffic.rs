@@ -4,7 +4,7 @@ use crate::metrics::MEDIA_TRAFFIC;
 
 /// Where the bytes of a file come from, or go to.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Traffic {
+pub(crate) enum Traffic {
     /// From a client of this relay.
     Uploaded,
     /// To a client of this relay.
@@ -14,7 +14,7 @@ pub(super) enum Traffic {
 }
 
 impl Traffic {
-    pub(super) fn count(self, bytes: usize) {
+    pub(crate) fn count(self, bytes: usize) {
         let direction = match self {
             Self::Uploaded => "uploaded",
             Self::Downloaded => "downloaded",

@@ -72,7 +72,11 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
                 let kept = kept.map_or_else(String::new, |kept| {
                     format!("\nthe former store is in {}; delete it when the relay runs well", kept.display())
                 });
-                format!("restored {}{kept}\nnext: start the relay", text(&restored.description))
+                let next = match settings.postgres {
+                    Some(_) => "move it to an empty database with `posthouse-relay migrate --to postgres`",
+                    None => "start the relay",
+                };
+                format!("restored {}{kept}\nnext: {next}", text(&restored.description))
             })
         }
     }
@@ -80,6 +84,10 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
 
 /// Makes sure that the database has everything that was accepted. Returns the lock of a stopped relay.
 async fn settle(settings: &Settings) -> anyhow::Result<Option<FolderGuard>> {
+    // PostgreSQL has the journal, too.
+    if settings.postgres.is_some() {
+        return Ok(None);
+    }
     if let Some(relay) = ControlClient::if_any(&settings.data).await? {
         relay.call::<()>(Method::POST, "/store/settle", &()).await?;
         return Ok(None);

@@ -11,6 +11,7 @@ mod invites;
 mod keys;
 mod media;
 mod metrics;
+mod migrate;
 mod notices;
 mod options;
 mod peers;
@@ -64,6 +65,7 @@ enum Command {
         options: Options,
     },
     /// Check the configuration and list all problems. The exit code is 1 if there are any.
+    #[command(visible_alias = "doctor")]
     Check {
         #[command(flatten)]
         options: Options,
@@ -122,6 +124,8 @@ enum Command {
     /// Make, check or restore a backup.
     #[command(subcommand)]
     Backup(backup::BackupCommand),
+    /// Move the store to PostgreSQL, or back to SQLite. The relay must not run.
+    Migrate(migrate::MigrateArgs),
     /// List other relays, allow or deny them, or diagnose a connection.
     #[command(subcommand)]
     Peers(peers::PeersCommand),
@@ -179,6 +183,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
         Command::Accounts(command) => accounts::run(command).await,
         Command::Media(command) => media::run(command).await,
         Command::Backup(command) => backup::run(command).await,
+        Command::Migrate(args) => migrate::run(args).await,
         Command::Peers(command) => peers::run(command).await,
         Command::Rooms(command) => rooms::run(command).await,
         Command::Reach { options, json } => reach::reach(&options, json).await,

@@ -13,7 +13,7 @@ use super::terminal::{now, print_line};
 use crate::config;
 use crate::config::{Loaded, Settings};
 use crate::server::Server;
-use crate::store::{Store, StoreCallbacks};
+use crate::store::{Store, StoreCallbacks, StoreError};
 
 /// Serves until a signal arrives or the relay fails.
 pub(super) async fn serve(
@@ -32,7 +32,10 @@ pub(super) async fn serve(
     for problem in problems {
         tracing::warn!("{problem}");
     }
-    if new_store && Store::must_exist(&settings.data).is_err() {
+    if new_store
+        && settings.postgres.is_none()
+        && matches!(Store::must_exist(&settings.data), Err(StoreError::Gone(_)))
+    {
         let store = Store::open(&settings.data, &settings.domain, "main", StoreCallbacks::none()).await?;
         store.close().await;
         tracing::warn!("started with an empty store, as requested");

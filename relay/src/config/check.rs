@@ -7,6 +7,7 @@ use std::path::Path;
 use posthouse_federation::Policy;
 use posthouse_spec::{Domain, Millis};
 
+use super::cluster_check;
 use super::paths::full;
 use super::problem::{Problem, Problems};
 use super::reach::unreachable;
@@ -66,7 +67,17 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
     if !running {
         ports(&settings, &mut problems);
     }
-    if problems.is_empty() { Ok(summary(&settings, running, &notes)) } else { Err(Problems(problems)) }
+    let store = match &settings.postgres {
+        Some(database) => {
+            Box::pin(cluster_check::check(&settings, database, &mut problems, &mut notes)).await
+        }
+        None => String::new(),
+    };
+    if problems.is_empty() {
+        Ok(summary(&settings, running, &notes) + &store)
+    } else {
+        Err(Problems(problems))
+    }
 }
 
 /// What keeps nothing from working, and is hardly meant.
@@ -211,6 +222,9 @@ async fn data(settings: &Settings, now: Millis, problems: &mut Vec<Problem>) -> 
         wrong(format!("the folder {} cannot be written ({error}); {fix}", settings.data.display()));
         return false;
     }
+    if settings.postgres.is_some() {
+        return matches!(Store::hold(&settings.data), Err(StoreError::Locked(_)));
+    }
     if let Err(error) = Keys::read(&settings.data) {
         wrong(error.to_string());
     }
@@ -324,7 +338,11 @@ fn ports(settings: &Settings, problems: &mut Vec<Problem>) {
         };
         problems.push(Problem::new(key, what, fix));
     };
-    let clients = [("http.listen", Some(settings.http.listen)), ("admin.listen", settings.admin_listen)];
+    let clients = [
+        ("http.listen", Some(settings.http.listen)),
+        ("admin.listen", settings.admin_listen),
+        ("cluster.listen", settings.cluster.as_ref().map(|cluster| cluster.listen)),
+    ];
     for (key, address) in clients.into_iter().filter_map(|(key, address)| Some((key, address?))) {
         if let Err(error) = TcpListener::bind(address) {
             taken(key, "TCP", address, &error);

@@ -77,7 +77,7 @@ impl Secret {
                 return None;
             }
         };
-        let secret = Zeroizing::new(text.trim().to_owned());
+        let secret = Zeroizing::new(text.trim_start_matches('\u{feff}').trim().to_owned());
         if secret.is_empty() {
             form.wrong(key, format!("{} is empty", path.display()), "write the secret into it");
             return None;

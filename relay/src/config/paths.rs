@@ -15,7 +15,7 @@ use crate::identity::manifest::ManifestError;
 use crate::store::Store;
 
 /// Keys that name files or folders. A value with `://` is no path.
-const FILES: [&str; 9] = [
+const FILES: [&str; 11] = [
     "acme.root",
     "codes.smtp_password_file",
     "codes.webhook_key_file",
@@ -25,6 +25,8 @@ const FILES: [&str; 9] = [
     "media.access_key_file",
     "media.store",
     "sign_in.client_secret_file",
+    "store.password_file",
+    "store.secret_file",
 ];
 
 /// The data folder by both rules.

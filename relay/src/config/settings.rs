@@ -10,6 +10,7 @@ use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
 use super::acme::AcmeSettings;
+use super::cluster::ClusterSettings;
 use super::codes::CodeSettings;
 use super::form::{Form, names_loopback};
 use super::mailbags::MailbagSettings;
@@ -19,8 +20,10 @@ use super::problem::Problems;
 use super::sign_in::SignInSettings;
 use super::tls::TlsFiles;
 use super::written::{Config, DAY_MS, MIB};
+use crate::blobs::storage::StorageConfig;
 use crate::rules::client_address::TrustedProxies;
 use crate::rules::quota::Quota;
+use crate::store::Postgres;
 
 /// Longest retention that makes sense, days: ten years.
 const MAX_RETENTION_DAYS: u64 = 3650;
@@ -111,6 +114,10 @@ pub struct Settings {
     pub acme: Option<AcmeSettings>,
     /// Where the port for administration listens, if there is one.
     pub admin_listen: Option<SocketAddr>,
+    /// The database, if the store is in PostgreSQL.
+    pub postgres: Option<Postgres>,
+    /// The connections between nodes, if there may be several.
+    pub cluster: Option<ClusterSettings>,
     /// The other relays.
     pub peers: PeerSettings,
     /// Envelopes held for relays that are down.
@@ -198,6 +205,8 @@ impl Config {
         let peer_limits = self.peer_limits.settings(&mut form.0);
         let mailbags = self.mailbags.settings(&self.domain, self.limits.retention_days, &mut form.0);
         let media = self.media.settings(&self.data, self.limits.retention_days, &mut form.0);
+        let postgres = self.store.settings(&mut form);
+        let cluster = self.cluster(media.as_ref(), &mut form);
         let (Some(domain), Some(http), Some(peers), Some(media), Some(registration), Some(log_format), true) =
             (domain, http, peers, media, registration, log_format, form.0.is_empty())
         else {
@@ -213,6 +222,8 @@ impl Config {
             http,
             acme,
             admin_listen,
+            postgres,
+            cluster,
             peers,
             mailbags,
             media,
@@ -281,6 +292,40 @@ impl Config {
             max_connections: self.http.max_connections,
             connections_per_address: self.limits.connections_per_address,
         })
+    }
+
+    /// Also checks that nothing else is tied to one machine.
+    fn cluster(&self, media: Option<&MediaSettings>, form: &mut Form) -> Option<ClusterSettings> {
+        let cluster = self.cluster.settings(form)?;
+        if self.store.url.as_ref().is_none_or(|url| url.trim().is_empty()) {
+            form.wrong(
+                "cluster.listen",
+                "nodes cannot share a store on SQLite",
+                "set store.url, or remove [cluster]",
+            );
+        }
+        if self.public_url.is_none() {
+            form.wrong(
+                "public_url",
+                "clients of a cluster need one URL for all nodes",
+                "set it to that of the load balancer",
+            );
+        }
+        if self.acme.authority.is_some() {
+            let fix = "set http.certificate and http.key instead, and let the load balancer or another program renew them";
+            form.wrong(
+                "acme.authority",
+                "the authority may ask another node than the one that wants a certificate",
+                fix,
+            );
+        }
+        if media
+            .is_some_and(|media| media.limits.total > 0 && matches!(media.storage, StorageConfig::Folder(_)))
+        {
+            let fix = "set it to a bucket, s3://…, or set media.total_gb = 0 for a relay without files";
+            form.wrong("media.store", "the other nodes could not read files in a folder of this one", fix);
+        }
+        Some(cluster)
     }
 
     fn outbox(&self, form: &mut Form) -> Quota {

@@ -8,6 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use super::acme::AcmeConfig;
 use super::admin::AdminConfig;
 use super::circuits::CircuitsConfig;
+use super::cluster::{ClusterConfig, StoreConfig};
 use super::codes::CodesConfig;
 use super::mailbags::MailbagsConfig;
 use super::media::MediaConfig;
@@ -21,7 +22,7 @@ pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 pub(super) const MIB: u64 = 1024 * 1024;
 
 /// Keys whose values are secret, or may contain a secret.
-pub(super) const SECRETS: [&str; 3] = ["codes.command", "codes.webhook", "http.metrics_token"];
+pub(super) const SECRETS: [&str; 4] = ["codes.command", "codes.webhook", "http.metrics_token", "store.url"];
 
 /// Returns whether the value of a key may be secret.
 pub(super) fn is_secret(key: &str) -> bool {
@@ -50,6 +51,10 @@ pub struct Config {
     pub acme: AcmeConfig,
     /// Administration over the network.
     pub admin: AdminConfig,
+    /// The store in PostgreSQL.
+    pub store: StoreConfig,
+    /// The connections between nodes.
+    pub cluster: ClusterConfig,
     /// The other relays.
     pub peers: PeersConfig,
     /// Envelopes held for relays that are down.
@@ -162,6 +167,8 @@ impl Default for Config {
             http: HttpConfig::default(),
             acme: AcmeConfig::default(),
             admin: AdminConfig::default(),
+            store: StoreConfig::default(),
+            cluster: ClusterConfig::default(),
             peers: PeersConfig::default(),
             mailbags: MailbagsConfig::default(),
             media: MediaConfig::default(),

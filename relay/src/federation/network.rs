@@ -157,6 +157,10 @@ impl Network {
     /// The file cannot be read.
     pub async fn own_manifest_at(&self, seq: ManifestSeq) -> Result<Option<Verified<Manifest>>, PeerError> {
         let Some(chain) = &self.chain else { return Ok(None) };
+        // A later file may not be in the store yet, and the next owner would sign another one.
+        if self.own().is_some_and(|own| own.seq < seq) {
+            return Ok(None);
+        }
         let unreadable = |error: String| {
             tracing::error!(error, %seq, "a manifest of the relay's own chain cannot be read");
             let why = "its chain of manifests cannot be read".to_owned();

@@ -177,6 +177,16 @@ pub(super) async fn get(
     Ok(response)
 }
 
+/// Tells a node whether it may read a chunk from the storage for a client.
+pub(super) async fn permit(
+    State(blobs): State<Blobs>,
+    _caller: Caller,
+    PathParam((blob, _)): PathParam<(BlobName, BlobName)>,
+    ReadToken(token): ReadToken,
+) -> ApiResult<StatusCode> {
+    Ok(if blobs.may_read(&blob, &token).await? { StatusCode::NO_CONTENT } else { StatusCode::NOT_FOUND })
+}
+
 fn header(error: axum::http::header::InvalidHeaderValue) -> ApiError {
     ApiError::internal("writing a header", &error)
 }

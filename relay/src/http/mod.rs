@@ -28,12 +28,14 @@ mod wake;
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::middleware::{from_fn, map_response};
+use axum::routing::{get, post};
 use posthouse_spec::limits::MAX_HTTP_BODY;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::app::App;
+use crate::app::{App, MetricsAccess};
 use crate::error::unify_body;
+use crate::sessions::tunnel;
 
 /// Maximum size of a small body, bytes.
 const MAX_SMALL_BODY: usize = 64 * 1024;
@@ -47,6 +49,21 @@ pub fn router(app: App) -> Router {
         .layer(map_response(unify_body))
         .layer(from_fn(deadline::count))
         .with_state(app)
+}
+
+/// Returns the router for what nodes ask of the owner on behalf of a client.
+pub fn router_for_nodes(app: App) -> Router {
+    Router::new()
+        .route(tunnel::PATH, post(socket::tunnel))
+        .route("/v1/blobs/{blob}/{chunk}", get(blobs::permit))
+        .with_state(app)
+}
+
+/// Returns the router for what each node answers about itself.
+pub fn router_of_process(metrics: MetricsAccess) -> Router {
+    let routes =
+        Router::new().route("/healthz", get(operation::alive)).route("/metrics", get(operation::metrics));
+    routes.route_layer(map_response(unify_body)).with_state(metrics)
 }
 
 /// Returns the OpenAPI document.

@@ -1,6 +1,6 @@
 //! Endpoints for monitoring: `/healthz`, `/readyz` and `/metrics`.
 
-use axum::extract::{FromRequestParts, State};
+use axum::extract::{ConnectInfo, FromRef, FromRequestParts, State};
 use axum::http::header::CONTENT_TYPE;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse as _, Response};
@@ -8,8 +8,7 @@ use posthouse_crypto::sha256;
 use posthouse_spec::client::Refusal;
 
 use super::auth::bearer;
-use super::client_address::RemoteAddress;
-use crate::app::{App, MetricsAccess};
+use crate::app::MetricsAccess;
 use crate::error::{ApiError, ApiResult};
 use crate::federation::network::Network;
 use crate::store::Store;
@@ -64,11 +63,15 @@ pub(super) async fn metrics(
 /// machine if the relay serves only that.
 pub(super) struct MetricsPermission;
 
-impl FromRequestParts<App> for MetricsPermission {
+impl<S: Send + Sync> FromRequestParts<S> for MetricsPermission
+where
+    MetricsAccess: FromRef<S>,
+{
     type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, ApiError> {
-        let token = app.operation.token.as_deref();
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
+        let access = MetricsAccess::from_ref(state);
+        let token = access.token.as_deref();
         // Compares hashes, so that the duration reveals nothing about the token.
         let given = bearer(parts).map(|given| sha256(given.as_bytes()));
         if given.is_some() && given == token.map(|token| sha256(token.as_bytes())) {
@@ -76,8 +79,9 @@ impl FromRequestParts<App> for MetricsPermission {
         }
         // If the relay also serves other machines, a local connection may come from a proxy, and
         // not every proxy identifies itself.
-        let RemoteAddress(from) = RemoteAddress::from_request_parts(parts, app).await?;
-        if app.operation.is_open_here && from.is_this_machine() {
+        let connection = parts.extensions.get::<ConnectInfo<std::net::SocketAddr>>();
+        let from = connection.map(|connection| access.proxies.client(connection.ip(), &parts.headers));
+        if access.is_open_here && from.is_some_and(|from| from.is_this_machine()) {
             return Ok(Self);
         }
         Err(ApiError::new(

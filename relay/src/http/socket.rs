@@ -2,14 +2,16 @@
 
 use std::sync::Arc;
 
-use axum::extract::State;
 use axum::extract::ws::WebSocketUpgrade;
+use axum::extract::{Request, State};
 use axum::response::Response;
+use futures::StreamExt as _;
 use posthouse_spec::client::Refusal;
 
 use super::auth::Caller;
 use crate::error::{ApiError, ApiResult};
-use crate::sessions::{MAX_UP_MESSAGE, READ_BUFFER, SessionContext, WRITE_BUFFER, serve};
+use crate::sessions::tunnel::{self, TunnelReader};
+use crate::sessions::{ConnectionPermit, SessionContext, serve, with_limits};
 
 /// Upgrades the connection to a WebSocket.
 ///
@@ -23,19 +25,34 @@ pub(super) async fn connect(
     caller: Caller,
     upgrade: WebSocketUpgrade,
 ) -> ApiResult<Response> {
+    let permit = admit(&context, &caller)?;
+    Ok(with_limits(upgrade).on_upgrade(move |socket| {
+        // Done outside the future to keep it small, because the relay has one for each connection.
+        let (sink, stream) = socket.split();
+        serve(sink, stream, caller.0, context, permit)
+    }))
+}
+
+/// Serves a connection that a node has accepted.
+pub(super) async fn tunnel(
+    State(context): State<Arc<SessionContext>>,
+    caller: Caller,
+    request: Request,
+) -> ApiResult<Response> {
+    // The device may have given this connection up during a takeover. It must not replace the newer one.
+    if request.headers().contains_key(tunnel::RESUMED) && context.sessions.is_online(&caller) {
+        return Err(ApiError::new(Refusal::Busy, "this device has another connection; try again later"));
+    }
+    let permit = admit(&context, &caller)?;
+    let (sink, body) = tunnel::writer();
+    // The permit makes a shutdown wait for this task.
+    tokio::spawn(serve(sink, TunnelReader::new(request.into_body()).map(Ok), caller.0, context, permit));
+    Ok(Response::new(body))
+}
+
+fn admit(context: &SessionContext, caller: &Caller) -> ApiResult<ConnectionPermit> {
     if context.sessions.stopping() {
         return Err(ApiError::new(Refusal::ShuttingDown, "the relay is shutting down; try again later"));
     }
-    let permit = context.sessions.admit(*caller).ok_or_else(|| {
-        ApiError::new(
-            Refusal::Busy,
-            "the relay or this device has the maximum number of connections; try again in a minute",
-        )
-    })?;
-    let upgrade = upgrade
-        .read_buffer_size(READ_BUFFER)
-        .write_buffer_size(WRITE_BUFFER)
-        .max_message_size(MAX_UP_MESSAGE)
-        .max_frame_size(MAX_UP_MESSAGE);
-    Ok(upgrade.on_upgrade(move |socket| serve(socket, caller.0, context, permit)))
+    context.sessions.admit(**caller).ok_or_else(ApiError::too_many_connections)
 }

@@ -40,6 +40,9 @@ pub enum StartError {
     /// Devices cannot be woken.
     #[error("preparing wake-ups for devices: {0}")]
     Wake(String),
+    /// The key for connections between nodes cannot be made.
+    #[error("preparing TLS between nodes: {0}")]
+    NodeTls(anyhow::Error),
     /// The federation node cannot listen.
     #[error(transparent)]
     Node(#[from] BindError),

@@ -3,28 +3,21 @@
 use std::time::Instant;
 
 use crate::metrics::LOAD;
-use crate::sessions::Sessions;
-use crate::store::Store;
 
 /// Clock ticks in a second, in which Linux counts CPU time for programs.
 const TICKS: f64 = 100.0;
 
 /// Measures the load at intervals.
+#[derive(Default)]
 pub(super) struct LoadMeter {
-    sessions: Sessions,
-    store: Store,
     /// When the CPU time was read last, and how much it was, seconds.
     last: Option<(Instant, f64)>,
 }
 
 impl LoadMeter {
-    pub(super) fn new(sessions: Sessions, store: Store) -> Self {
-        Self { sessions, store, last: None }
-    }
-
     /// Sets the metric to the largest part of a limit that is used: connections, waiting writes, and CPU.
-    pub(super) fn measure(&mut self) {
-        let parts = [self.sessions.used(), self.store.queue_used(), self.cpu_used()];
+    pub(super) fn measure(&mut self, sockets: f64, writes: f64) {
+        let parts = [sockets, writes, self.cpu_used()];
         metrics::gauge!(LOAD).set(parts.into_iter().fold(0.0, f64::max).min(1.0));
     }
 

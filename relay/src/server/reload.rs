@@ -1,6 +1,9 @@
 //! The configuration of the running relay: what is in force, and what is applied without a restart.
 
+use std::sync::Arc;
+
 use async_trait::async_trait;
+use posthouse_federation::Policy;
 use tokio::sync::Mutex;
 
 use super::certificates::{CertificateCheck, Certificates, CheckTrigger};
@@ -13,12 +16,41 @@ use crate::operator::reply::ControlFailure;
 /// Reads the configuration again from the same sources.
 pub type ReadConfig = Box<dyn Fn() -> Result<Loaded, Problems> + Send + Sync>;
 
+/// The configured policy for other relays, and the rules that use it while this node is the owner. Clones share them.
+#[derive(Clone)]
+pub(super) struct BasePolicy(Arc<Mutex<(Policy, Option<PeerRules>)>>);
+
+impl BasePolicy {
+    pub(super) fn new(policy: Policy) -> Self {
+        Self(Arc::new(Mutex::new((policy, None))))
+    }
+
+    /// Creates rules that follow the policy until [`Self::detach`].
+    pub(super) async fn attach(&self, rules: impl FnOnce(Policy) -> PeerRules) -> PeerRules {
+        let (policy, attached) = &mut *self.0.lock().await;
+        attached.insert(rules(policy.clone())).clone()
+    }
+
+    pub(super) async fn detach(&self) {
+        self.0.lock().await.1 = None;
+    }
+
+    async fn set(&self, new: Policy) -> anyhow::Result<()> {
+        let (policy, attached) = &mut *self.0.lock().await;
+        if let Some(rules) = attached {
+            rules.set_base(new.clone()).await?;
+        }
+        *policy = new;
+        Ok(())
+    }
+}
+
 /// The configuration of a running relay.
 pub(super) struct ActiveConfig {
     pub(super) read: ReadConfig,
     /// What is in force. The lock is held during each change.
     pub(super) in_force: Mutex<Loaded>,
-    pub(super) rules: PeerRules,
+    pub(super) policy: BasePolicy,
     pub(super) certificates: Option<Certificates>,
 }
 
@@ -47,7 +79,7 @@ impl RunningConfig for ActiveConfig {
             ControlFailure::refused(format!("the relay keeps its settings: {problems}"))
         })?;
         let found = differences(&in_force.config, &loaded.config);
-        self.rules.set_base(settings.peers.policy).await.map_err(|error| {
+        self.policy.set(settings.peers.policy).await.map_err(|error| {
             tracing::error!(%error, "the policy could not be applied; the previous one remains active");
             ControlFailure::failed(format!("the relay keeps its settings: applying the policy: {error}"))
         })?;

@@ -84,9 +84,7 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
 
     let (blobs, store, clock, recorder) =
         (app.blobs.clone(), app.store.clone(), Arc::clone(&app.clock), app.operation.recorder.clone());
-    let mut load = LoadMeter::new(app.sockets.sessions.clone(), app.store.clone());
     tasks.spawn(every(GAUGES, stop.clone(), move || {
-        load.measure();
         if let Some(recorder) = &recorder {
             recorder.run_upkeep();
         }
@@ -98,6 +96,20 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
                 metrics::gauge!(LAST_BACKUP).set(gauge_value(made.0 / 1000));
             }
         }
+    }));
+}
+
+/// Starts to measure the load. `used` returns the used parts of the connections and of the queue of writes.
+pub(super) fn measure_load(
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+    used: impl Fn() -> (f64, f64) + Send + 'static,
+) {
+    let mut load = LoadMeter::default();
+    tasks.spawn(every(GAUGES, stop.clone(), move || {
+        let (sockets, writes) = used();
+        load.measure(sockets, writes);
+        std::future::ready(())
     }));
 }
 

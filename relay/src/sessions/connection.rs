@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};
 use std::time::Duration;
 
-use axum::extract::ws::WebSocket;
+use axum::extract::ws::{Message, WebSocketUpgrade};
 use futures::{SinkExt as _, StreamExt as _};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::socket::{Down, Hello, Ready, SOCKET_VERSION, Up};
@@ -23,48 +23,59 @@ const HELLO_TIMEOUT: Duration = Duration::from_millis(SOCKET_HELLO_MS);
 /// Maximum time to send the closing messages.
 const GOODBYE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Size of the read buffer, bytes. Idle connections keep it.
-pub const READ_BUFFER: usize = 2 * 1024;
+const READ_BUFFER: usize = 2 * 1024;
 /// Size of the write buffer, bytes. It is flushed when it is full.
-pub const WRITE_BUFFER: usize = 32 * 1024;
+const WRITE_BUFFER: usize = 32 * 1024;
 /// Maximum size of a received message, bytes. It is larger than a frame may be, so that the client
 /// gets an error that names the rule.
-pub const MAX_UP_MESSAGE: usize = 1024 * 1024;
+const MAX_UP_MESSAGE: usize = 1024 * 1024;
+
+/// Sets the buffers and limits of a client's WebSocket.
+pub fn with_limits(upgrade: WebSocketUpgrade) -> WebSocketUpgrade {
+    upgrade
+        .read_buffer_size(READ_BUFFER)
+        .write_buffer_size(WRITE_BUFFER)
+        .max_message_size(MAX_UP_MESSAGE)
+        .max_frame_size(MAX_UP_MESSAGE)
+}
 
 /// Serves an authenticated connection until it ends.
-pub fn serve(
-    socket: WebSocket,
+pub async fn serve(
+    mut sink: impl futures::Sink<Message, Error = axum::Error> + Send + Unpin + 'static,
+    mut stream: impl futures::Stream<Item = Result<Message, axum::Error>> + Send + Unpin + 'static,
     session: Session,
     context: Arc<SessionContext>,
     mut permit: ConnectionPermit,
-) -> impl Future<Output = ()> + Send {
-    // Done outside the future to keep it small, because the relay has one for each connection.
-    let (mut sink, mut stream) = socket.split();
-    async move {
-        let who = session.who;
-        let end = match &handshake(&mut sink, &mut stream, session, &context).await {
-            Ok(shared) => {
-                permit.hello_received();
-                run_loops(shared, &mut sink, &mut stream).await
-            }
-            Err(end) => end.clone(),
-        };
-        // Since `Hello` the store has cached new items for the device. A newer connection of the
-        // device still needs them.
-        if !context.sessions.is_online(&who) {
-            context.store.leave(&who);
-            context.sessions.left(&who);
+) {
+    let who = session.who;
+    let end = match &handshake(&mut sink, &mut stream, session, &context).await {
+        Ok(shared) => {
+            permit.hello_received();
+            run_loops(shared, &mut sink, &mut stream).await
         }
-        tracing::debug!(device = ?who.device, ?end, "a connection ended");
-        let goodbye = async {
-            for message in end.closing_messages().into_iter().flatten() {
-                sink.send(message).await?;
-            }
-            sink.close().await
-        };
-        if !matches!(timeout(GOODBYE_TIMEOUT, goodbye).await, Ok(Ok(()))) {
-            tracing::debug!(device = ?who.device, "a connection ended without the closing messages");
+        Err(end) => end.clone(),
+    };
+    // Since `Hello` the store has cached new items for the device. A newer connection of the
+    // device still needs them.
+    if !context.sessions.is_online(&who) {
+        context.store.leave(&who);
+        context.sessions.left(&who);
+    }
+    tracing::debug!(device = ?who.device, ?end, "a connection ended");
+    say_goodbye(&mut sink, &end).await;
+    drop(permit);
+}
+
+/// Sends the reason for the end of a connection, and closes it.
+pub(crate) async fn say_goodbye(sink: &mut Sink, end: &Disconnect) {
+    let goodbye = async {
+        for message in end.closing_messages().into_iter().flatten() {
+            sink.send(message).await?;
         }
-        drop(permit);
+        sink.close().await
+    };
+    if !matches!(timeout(GOODBYE_TIMEOUT, goodbye).await, Ok(Ok(()))) {
+        tracing::debug!("a connection ended without the closing messages");
     }
 }
 
@@ -141,8 +152,7 @@ async fn handshake(
 }
 
 fn failed(error: &StoreError) -> Disconnect {
-    tracing::error!(%error, "the handshake with a device failed");
-    Disconnect::Refused(Refusal::Internal, "the relay had an internal error; connect again later".into())
+    Disconnect::store_failed("the handshake with a device", error)
 }
 
 async fn receive_hello(stream: &mut Stream, context: &SessionContext) -> Result<Hello, Disconnect> {

@@ -2,6 +2,7 @@
 
 use axum::body::Bytes;
 use axum::extract::ws::{CloseCode, CloseFrame, Message, Utf8Bytes, close_code};
+use posthouse_spec::MailboxSeq;
 use posthouse_spec::cbor::{Cbor as _, Text};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::socket::{Down, Goodbye, Up};
@@ -10,10 +11,11 @@ use tungstenite::Error as SocketError;
 use tungstenite::error::ProtocolError;
 
 use super::live::CloseReason;
+use crate::store::StoreError;
 
 /// Why a connection ends.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Disconnect {
+pub(crate) enum Disconnect {
     /// The client closed the connection, or it failed.
     Closed,
     /// The relay closes the connection for this reason.
@@ -23,27 +25,27 @@ pub(super) enum Disconnect {
 }
 
 impl Disconnect {
-    pub(super) fn malformed(code: CloseCode, rule: &str, what: impl std::fmt::Display) -> Self {
+    pub(crate) fn malformed(code: CloseCode, rule: &str, what: impl std::fmt::Display) -> Self {
         Self::Violation(code, format!("{rule}: {what}; this is an error of the client, update it"))
     }
 
     /// A valid frame that is not allowed in the current state.
-    pub(super) fn out_of_turn(what: impl std::fmt::Display) -> Self {
+    pub(crate) fn out_of_turn(what: impl std::fmt::Display) -> Self {
         Self::malformed(close_code::POLICY, "out-of-turn", what)
     }
 
-    pub(super) fn revoked() -> Self {
+    pub(crate) fn revoked() -> Self {
         let why = "this device was revoked: what it has stored remains readable, but it receives nothing new";
         Self::Refused(Refusal::DeviceRevoked, why.into())
     }
 
-    pub(super) fn deleted() -> Self {
+    pub(crate) fn deleted() -> Self {
         let why = "the account was deleted: what this device has stored remains readable, but it receives \
                    nothing new";
         Self::Refused(Refusal::AccountDeleted, why.into())
     }
 
-    pub(super) fn suspended() -> Self {
+    pub(crate) fn suspended() -> Self {
         Self::Refused(Refusal::Policy, "the operator of this relay has suspended the account".into())
     }
 
@@ -51,12 +53,26 @@ impl Disconnect {
         Self::Refused(Refusal::Superseded, "this device has a newer connection".into())
     }
 
-    pub(super) fn shutting_down() -> Self {
+    pub(crate) fn shutting_down() -> Self {
         Self::Refused(Refusal::ShuttingDown, "the relay is shutting down; connect again in a moment".into())
     }
 
+    pub(crate) fn not_sent(through: MailboxSeq) -> Self {
+        let why = format_args!("position {through} was acknowledged, but not sent before");
+        Self::malformed(close_code::POLICY, "bad-value", why)
+    }
+
+    pub(crate) fn store_failed(doing: &str, error: &StoreError) -> Self {
+        if error.is_lost() || matches!(error, StoreError::Closed) {
+            // The node of the client continues the connection with the next owner.
+            return Self::shutting_down();
+        }
+        tracing::error!(%error, "{doing} failed");
+        Self::Refused(Refusal::Internal, "the relay had an internal error; connect again later".into())
+    }
+
     /// Returns the last messages of the connection: `Goodbye`, and the close frame.
-    pub(super) fn closing_messages(&self) -> Option<[Message; 2]> {
+    pub(crate) fn closing_messages(&self) -> Option<[Message; 2]> {
         let (reason, detail, code) = match self {
             Self::Closed => return None,
             Self::Refused(reason, detail) => (*reason, detail, code(*reason)),
@@ -92,7 +108,7 @@ impl From<CloseReason> for Disconnect {
 
 /// The contents of a received message.
 #[derive(Debug)]
-pub(super) enum Incoming {
+pub(crate) enum Incoming {
     /// A frame of the protocol.
     Frame(Up),
     /// A ping or pong.
@@ -100,7 +116,7 @@ pub(super) enum Incoming {
 }
 
 /// Decodes a received message.
-pub(super) fn decode(message: Option<Result<Message, axum::Error>>) -> Result<Incoming, Disconnect> {
+pub(crate) fn decode(message: Option<Result<Message, axum::Error>>) -> Result<Incoming, Disconnect> {
     match message {
         None | Some(Ok(Message::Close(_))) => Err(Disconnect::Closed),
         Some(Err(error)) => Err(broken(error)),
@@ -146,6 +162,6 @@ fn broken(error: axum::Error) -> Disconnect {
 }
 
 /// Encodes a frame.
-pub(super) fn encode(frame: &Down) -> Message {
+pub(crate) fn encode(frame: &Down) -> Message {
     Message::Binary(Bytes::from(frame.to_cbor()))
 }

@@ -4,7 +4,7 @@
 //! `reader` receives frames and passes submits to the store, without waiting for each one to be
 //! durable. `writer` sends answers and mailbox items, as far as the push window allows, and pings
 //! silent clients. The loops share the state in `shared`. `live` is the registry of all
-//! connections.
+//! connections. A connection that another node has accepted arrives through a `tunnel`.
 //!
 //! Slots and ephemerals are processed separately, so that they never delay messages: `slot_input`
 //! receives them, `ephemerals` distributes what is not stored, and `side_queue` and `slot_output`
@@ -13,16 +13,20 @@
 mod answers;
 mod connection;
 mod ephemerals;
-mod frames;
+pub(crate) mod frames;
 mod live;
 mod reader;
 mod shared;
 mod side_queue;
 mod slot_input;
 mod slot_output;
+pub(crate) mod tunnel;
 mod writer;
 
-pub use self::connection::{MAX_UP_MESSAGE, READ_BUFFER, WRITE_BUFFER, serve};
+pub(crate) use self::connection::say_goodbye;
+pub use self::connection::{serve, with_limits};
 pub use self::ephemerals::Ephemerals;
 pub use self::live::{ConnectedDevice, ConnectionPermit, Sessions};
 pub use self::shared::SessionContext;
+pub(crate) use self::shared::{Sink, Stream};
+pub(crate) use self::writer::send;

@@ -7,7 +7,7 @@ use std::pin::pin;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use axum::extract::ws::{Message, close_code};
+use axum::extract::ws::Message;
 use futures::future::BoxFuture;
 use futures::stream::FuturesOrdered;
 use futures::{FutureExt as _, StreamExt as _};
@@ -121,8 +121,7 @@ impl FrameBatch<'_> {
 /// Processes an acknowledgement of mailbox items.
 fn acknowledge(shared: &SharedState, through: MailboxSeq) -> Result<(), Disconnect> {
     if through > shared.pushed() {
-        let why = format_args!("position {through} was acknowledged, but not sent before");
-        return Err(Disconnect::malformed(close_code::POLICY, "bad-value", why));
+        return Err(Disconnect::not_sent(through));
     }
     shared.acked.fetch_max(through.0, Ordering::Relaxed);
     shared.connected.wake();
@@ -192,12 +191,14 @@ fn answer(number: Number, outcome: Result<SubmitOutcome, StoreError>) -> Answer 
             return Answer::Accepted(number);
         }
         Ok(SubmitOutcome::Refused(reason, detail)) => (reason, detail),
+        // After a lost store it is unknown whether the message is stored. The node of the client does not pass this answer
+        // on, but repeats the submit to the next owner.
+        Err(error) if error.is_lost() || matches!(error, StoreError::Closed) => {
+            (Refusal::ShuttingDown, "the relay is shutting down; try again later".into())
+        }
         Err(error) if error.is_temporary() => {
             tracing::debug!(%error, "a message cannot be stored now");
             (Refusal::Busy, "the relay cannot store anything now; send it again in a few seconds".into())
-        }
-        Err(StoreError::Closed) => {
-            (Refusal::ShuttingDown, "the relay is shutting down; try again later".into())
         }
         Err(error) => {
             tracing::error!(%error, "storing a message failed");

@@ -4,8 +4,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-use axum::extract::ws::{Message, WebSocket};
-use futures::stream::{SplitSink, SplitStream};
+use axum::extract::ws::Message;
 use posthouse_federation::Clock;
 use posthouse_spec::{Domain, MailboxSeq, SlotChange};
 use tokio::time::Instant;
@@ -30,10 +29,10 @@ pub struct SessionContext {
     pub ephemerals: Ephemerals,
 }
 
-/// The receiving half of a WebSocket.
-pub(super) type Stream = SplitStream<WebSocket>;
-/// The sending half of a WebSocket.
-pub(super) type Sink = SplitSink<WebSocket, Message>;
+/// The receiving half of a WebSocket, or of a tunnel from another node.
+pub(crate) type Stream = dyn futures::Stream<Item = Result<Message, axum::Error>> + Send + Unpin;
+/// The sending half of a WebSocket, or of a tunnel from another node.
+pub(crate) type Sink = dyn futures::Sink<Message, Error = axum::Error> + Send + Unpin;
 
 /// The state of a connection after the handshake.
 pub(super) struct SharedState {

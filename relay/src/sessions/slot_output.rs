@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use axum::extract::ws::Message;
 use posthouse_spec::SlotChange;
-use posthouse_spec::client::Refusal;
 use posthouse_spec::client::socket::Down;
 use tokio::time::{Instant, sleep_until};
 
@@ -69,14 +68,12 @@ impl<'a> SlotOutput<'a> {
             return Ok(messages);
         }
         side_queue.reset_slots_changed();
-        let slots =
-            shared.context.store.slots_after(shared.who, self.seen, BATCH).await.map_err(|error| {
-                tracing::error!(%error, "reading the slots of a device failed");
-                Disconnect::Refused(
-                    Refusal::Internal,
-                    "the relay had an internal error; connect again later".into(),
-                )
-            })?;
+        let slots = shared
+            .context
+            .store
+            .slots_after(shared.who, self.seen, BATCH)
+            .await
+            .map_err(|error| Disconnect::store_failed("reading the slots of a device", &error))?;
         self.more = slots.len() == BATCH;
         // The first change after a quiet period is sent at once.
         self.not_before = if self.more || slots.is_empty() { now } else { now + PAUSE };

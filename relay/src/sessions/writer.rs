@@ -10,7 +10,6 @@ use axum::extract::ws::Message;
 use futures::SinkExt as _;
 use posthouse_spec::MailboxSeq;
 use posthouse_spec::cbor::Octets;
-use posthouse_spec::client::Refusal;
 use posthouse_spec::client::socket::{Accepted, Down, Push};
 use posthouse_spec::limits::{PUSH_WINDOW, SOCKET_PING_MS};
 use tokio::time::{MissedTickBehavior, interval_at, timeout};
@@ -103,14 +102,12 @@ impl Window {
 async fn push(shared: &SharedState, sink: &mut Sink, window: &mut Window) -> Result<bool, Disconnect> {
     let after = shared.pushed();
     let items = window.room(shared).min(BATCH_ITEMS);
-    let batch =
-        shared.context.store.pending(shared.who, after, items, BATCH_BYTES).await.map_err(|error| {
-            tracing::error!(%error, "reading a mailbox failed");
-            Disconnect::Refused(
-                Refusal::Internal,
-                "the relay had an internal error; connect again later".into(),
-            )
-        })?;
+    let batch = shared
+        .context
+        .store
+        .pending(shared.who, after, items, BATCH_BYTES)
+        .await
+        .map_err(|error| Disconnect::store_failed("reading a mailbox", &error))?;
     let Some(last) = batch.last().map(|item| item.seq) else { return Ok(false) };
     let count = batch.len();
     let mut messages = Vec::with_capacity(count);
@@ -136,7 +133,7 @@ async fn push(shared: &SharedState, sink: &mut Sink, window: &mut Window) -> Res
 }
 
 /// Sends messages and flushes once.
-async fn send(sink: &mut Sink, messages: Vec<Message>) -> Result<(), Disconnect> {
+pub(crate) async fn send(sink: &mut Sink, messages: Vec<Message>) -> Result<(), Disconnect> {
     let write = async {
         for message in messages {
             sink.feed(message).await?;

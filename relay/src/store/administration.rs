@@ -1,10 +1,10 @@
 //! Administration over the network: its tokens, and the log of what operators have changed.
 
 use posthouse_spec::Millis;
-use sqlx::sqlite::SqliteRow;
 
-use super::engine::columns::{Columns, sql};
+use super::engine::columns::{Row, sql};
 use super::engine::error::StoreError;
+use super::engine::query::Query;
 use super::handle::Store;
 
 /// Maximum entries of the log. Older ones are deleted.
@@ -38,7 +38,7 @@ pub struct AuditEntry {
     pub status: u16,
 }
 
-fn token(row: &SqliteRow) -> Result<AdminToken, StoreError> {
+fn token(row: &Row) -> Result<AdminToken, StoreError> {
     Ok(AdminToken {
         name: row.text_or_null(0)?.unwrap_or_default(),
         may_write: row.number(1)? != 0,
@@ -55,7 +55,7 @@ impl Store {
     pub async fn add_admin_token(&self, hash: [u8; 32], token: AdminToken) -> Result<bool, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                let added = sqlx::query(
+                let added = Query::new(
                     "INSERT INTO admin_tokens (token_hash, name, may_write, created, expires) \
                      VALUES (?,?,?,?,?) ON CONFLICT DO NOTHING",
                 )
@@ -79,7 +79,7 @@ impl Store {
     /// The database cannot be read.
     pub async fn admin_token(&self, hash: [u8; 32]) -> Result<Option<AdminToken>, StoreError> {
         let row =
-            sqlx::query("SELECT name, may_write, created, expires FROM admin_tokens WHERE token_hash = ?")
+            Query::new("SELECT name, may_write, created, expires FROM admin_tokens WHERE token_hash = ?")
                 .bind(hash.to_vec())
                 .fetch_optional(self.readers())
                 .await
@@ -92,7 +92,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn admin_tokens(&self) -> Result<Vec<AdminToken>, StoreError> {
-        let rows = sqlx::query("SELECT name, may_write, created, expires FROM admin_tokens ORDER BY name")
+        let rows = Query::new("SELECT name, may_write, created, expires FROM admin_tokens ORDER BY name")
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("list the tokens"))?;
@@ -107,7 +107,7 @@ impl Store {
         let name = name.to_owned();
         self.write(move |tx| {
             Box::pin(async move {
-                let gone = sqlx::query("DELETE FROM admin_tokens WHERE name = ?")
+                let gone = Query::new("DELETE FROM admin_tokens WHERE name = ?")
                     .bind(name)
                     .execute(tx.conn.tx().await?)
                     .await
@@ -125,18 +125,19 @@ impl Store {
     pub async fn add_audit_entry(&self, entry: AuditEntry) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                let added =
-                    sqlx::query("INSERT INTO audit (at, who, method, path, status) VALUES (?,?,?,?,?)")
-                        .bind(sql(entry.at.0))
-                        .bind(entry.who)
-                        .bind(entry.method)
-                        .bind(entry.path)
-                        .bind(i64::from(entry.status))
-                        .execute(tx.conn.tx().await?)
-                        .await
-                        .map_err(StoreError::sql("write the log of administration"))?;
-                sqlx::query("DELETE FROM audit WHERE id <= ?")
-                    .bind(added.last_insert_rowid().saturating_sub(sql(MAX_ENTRIES)))
+                let added = Query::new(
+                    "INSERT INTO audit (at, who, method, path, status) VALUES (?,?,?,?,?) RETURNING id",
+                )
+                .bind(sql(entry.at.0))
+                .bind(entry.who)
+                .bind(entry.method)
+                .bind(entry.path)
+                .bind(i64::from(entry.status))
+                .fetch_one(tx.conn.tx().await?)
+                .await
+                .map_err(StoreError::sql("write the log of administration"))?;
+                Query::new("DELETE FROM audit WHERE id <= ?")
+                    .bind(added.row_id(0)?.saturating_sub(sql(MAX_ENTRIES)))
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql("clean the log of administration"))?;
@@ -151,12 +152,12 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn audit_entries(&self, limit: u32) -> Result<Vec<AuditEntry>, StoreError> {
-        let rows = sqlx::query("SELECT at, who, method, path, status FROM audit ORDER BY id DESC LIMIT ?")
+        let rows = Query::new("SELECT at, who, method, path, status FROM audit ORDER BY id DESC LIMIT ?")
             .bind(i64::from(limit))
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("read the log of administration"))?;
-        let entry = |row: &SqliteRow| {
+        let entry = |row: &Row| {
             let text = |column| row.text_or_null(column).map(Option::unwrap_or_default);
             Ok(AuditEntry {
                 at: Millis(row.number(0)?),

@@ -2,10 +2,10 @@
 //! chunk storage (`relay::blobs`).
 
 use posthouse_spec::{AccountId, BlobName, BlobTokenHash, Millis};
-use sqlx::sqlite::SqliteRow;
 
-use super::engine::columns::{Columns, sql};
+use super::engine::columns::{Row, sql};
 use super::engine::error::StoreError;
+use super::engine::query::Query;
 use super::engine::tx::Tx;
 use super::handle::Store;
 
@@ -101,13 +101,13 @@ pub struct BlobTotals {
 }
 
 /// Reads names that were stored one after the other.
-fn chunk_names(row: &SqliteRow, at: usize) -> Result<Vec<BlobName>, StoreError> {
+fn chunk_names(row: &Row, at: usize) -> Result<Vec<BlobName>, StoreError> {
     let names = row.blob_or_null(at)?.unwrap_or_default();
     Ok(names.chunks(BlobName::LEN).filter_map(BlobName::from_slice).collect())
 }
 
 /// Reads `RETURNING blob, chunks`.
-fn deleted(row: &SqliteRow) -> Result<DeletedBlob, StoreError> {
+fn deleted(row: &Row) -> Result<DeletedBlob, StoreError> {
     Ok(DeletedBlob { blob: row.fixed(0, BlobName::from_slice)?, chunks: chunk_names(row, 1)? })
 }
 
@@ -117,7 +117,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn blob(&self, blob: &BlobName) -> Result<Option<BlobRow>, StoreError> {
-        let row = sqlx::query("SELECT token, length, chunks FROM blobs WHERE blob = ?")
+        let row = Query::new("SELECT token, length, chunks FROM blobs WHERE blob = ?")
             .bind(blob.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -139,7 +139,7 @@ impl Store {
         account: &AccountId,
         blob: &BlobName,
     ) -> Result<Option<Millis>, StoreError> {
-        let row = sqlx::query("SELECT expires FROM blob_leases WHERE account = ? AND blob = ?")
+        let row = Query::new("SELECT expires FROM blob_leases WHERE account = ? AND blob = ?")
             .bind(account.as_bytes().as_slice())
             .bind(blob.as_bytes().as_slice())
             .fetch_optional(self.readers())
@@ -153,7 +153,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn blob_usage(&self, account: &AccountId) -> Result<u64, StoreError> {
-        let row = sqlx::query("SELECT bytes FROM blob_usage WHERE account = ?")
+        let row = Query::new("SELECT bytes FROM blob_usage WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -166,7 +166,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn blob_totals(&self) -> Result<BlobTotals, StoreError> {
-        let rows = sqlx::query("SELECT blobs, bytes FROM blob_totals ORDER BY cached")
+        let rows = Query::new("SELECT blobs, bytes FROM blob_totals ORDER BY cached")
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("count all files"))?;
@@ -255,7 +255,7 @@ impl Store {
     pub async fn evict_cached_blob(&self) -> Result<Option<DeletedBlob>, StoreError> {
         self.write(|tx| {
             Box::pin(async move {
-                let row = sqlx::query(
+                let row = Query::new(
                     "DELETE FROM blobs WHERE id = (SELECT id FROM blobs WHERE chunks IS NULL \
                      ORDER BY used LIMIT 1) RETURNING blob, chunks",
                 )
@@ -278,7 +278,7 @@ impl Tx {
         quota: BlobQuota,
     ) -> Result<KeepOutcome, StoreError> {
         let doing = "store a file";
-        let known = sqlx::query("SELECT token, length, bytes, chunks FROM blobs WHERE blob = ?")
+        let known = Query::new("SELECT token, length, bytes, chunks FROM blobs WHERE blob = ?")
             .bind(new.blob.as_bytes().as_slice())
             .fetch_optional(self.conn.tx().await?)
             .await
@@ -297,7 +297,7 @@ impl Tx {
             }
         }
         if bytes.is_none() {
-            let kept = sqlx::query("SELECT bytes FROM blob_totals WHERE cached = 0")
+            let kept = Query::new("SELECT bytes FROM blob_totals WHERE cached = 0")
                 .fetch_one(self.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql(doing))?
@@ -312,7 +312,7 @@ impl Tx {
             return Ok(full);
         }
         if bytes.is_none() {
-            sqlx::query(
+            Query::new(
                 "INSERT INTO blobs (blob, token, length, bytes, used, chunks) VALUES (?,?,?,?,?,?) \
                  ON CONFLICT (blob) DO UPDATE SET length = excluded.length, bytes = excluded.bytes, \
                  chunks = excluded.chunks",
@@ -322,7 +322,7 @@ impl Tx {
             .bind(sql(new.length))
             .bind(sql(new.bytes))
             .bind(sql(expires.0))
-            .bind(&new.chunks)
+            .bind(&new.chunks[..])
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
@@ -338,7 +338,7 @@ impl Tx {
         expires: Millis,
         quota: BlobQuota,
     ) -> Result<KeepOutcome, StoreError> {
-        let row = sqlx::query("SELECT bytes FROM blobs WHERE blob = ? AND token = ? AND chunks IS NOT NULL")
+        let row = Query::new("SELECT bytes FROM blobs WHERE blob = ? AND token = ? AND chunks IS NOT NULL")
             .bind(blob.as_bytes().as_slice())
             .bind(token.as_bytes().as_slice())
             .fetch_optional(self.conn.tx().await?)
@@ -360,18 +360,20 @@ impl Tx {
         quota: BlobQuota,
     ) -> Result<Option<KeepOutcome>, StoreError> {
         let doing = "store who keeps a file";
-        let extended =
-            sqlx::query("UPDATE blob_leases SET expires = max(expires, ?) WHERE account = ? AND blob = ?")
-                .bind(sql(expires.0))
-                .bind(account.as_bytes().as_slice())
-                .bind(blob.as_bytes().as_slice())
-                .execute(self.conn.tx().await?)
-                .await
-                .map_err(StoreError::sql(doing))?;
+        let extended = Query::new(
+            "UPDATE blob_leases SET expires = CASE WHEN expires < ?1 THEN ?1 ELSE expires END \
+             WHERE account = ?2 AND blob = ?3",
+        )
+        .bind(sql(expires.0))
+        .bind(account.as_bytes().as_slice())
+        .bind(blob.as_bytes().as_slice())
+        .execute(self.conn.tx().await?)
+        .await
+        .map_err(StoreError::sql(doing))?;
         if extended.rows_affected() > 0 {
             return Ok(None);
         }
-        let used = sqlx::query("SELECT bytes FROM blob_usage WHERE account = ?")
+        let used = Query::new("SELECT bytes FROM blob_usage WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.conn.tx().await?)
             .await
@@ -380,7 +382,7 @@ impl Tx {
         if used.saturating_add(bytes) > quota.account {
             return Ok(Some(KeepOutcome::AccountFull(used)));
         }
-        sqlx::query("INSERT INTO blob_leases (account, blob, bytes, expires) VALUES (?,?,?,?)")
+        Query::new("INSERT INTO blob_leases (account, blob, bytes, expires) VALUES (?,?,?,?)")
             .bind(account.as_bytes().as_slice())
             .bind(blob.as_bytes().as_slice())
             .bind(sql(bytes))
@@ -396,7 +398,7 @@ impl Tx {
         account: &AccountId,
         blob: &BlobName,
     ) -> Result<Option<DeletedBlob>, StoreError> {
-        let given_up = sqlx::query("DELETE FROM blob_leases WHERE account = ? AND blob = ?")
+        let given_up = Query::new("DELETE FROM blob_leases WHERE account = ? AND blob = ?")
             .bind(account.as_bytes().as_slice())
             .bind(blob.as_bytes().as_slice())
             .execute(self.conn.tx().await?)
@@ -413,7 +415,7 @@ impl Tx {
         &mut self,
         blob: &BlobName,
     ) -> Result<Option<DeletedBlob>, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "DELETE FROM blobs WHERE blob = ?1 AND chunks IS NOT NULL \
              AND NOT EXISTS (SELECT 1 FROM blob_leases WHERE blob = ?1) RETURNING blob, chunks",
         )
@@ -431,9 +433,9 @@ impl Tx {
         token: &BlobTokenHash,
         bytes: u64,
     ) -> Result<(), StoreError> {
-        sqlx::query(
+        Query::new(
             "INSERT INTO blobs (blob, token, length, bytes, used) VALUES (?,?,0,?,?) ON CONFLICT (blob) DO \
-             UPDATE SET bytes = iif(chunks IS NULL, bytes + excluded.bytes, bytes), used = excluded.used",
+             UPDATE SET bytes = blobs.bytes + CASE WHEN blobs.chunks IS NULL THEN excluded.bytes ELSE 0 END, used = excluded.used",
         )
         .bind(blob.as_bytes().as_slice())
         .bind(token.as_bytes().as_slice())
@@ -451,7 +453,7 @@ impl Tx {
         cached_before: Millis,
     ) -> Result<Vec<DeletedBlob>, StoreError> {
         let doing = "delete expired files";
-        let leases = sqlx::query(
+        let leases = Query::new(
             "DELETE FROM blob_leases WHERE (account, blob) IN (SELECT account, blob FROM blob_leases \
              WHERE expires < ? ORDER BY expires LIMIT ?) RETURNING blob",
         )
@@ -465,7 +467,7 @@ impl Tx {
             let blob = row.fixed(0, BlobName::from_slice)?;
             gone.extend(self.delete_blob_without_lease(&blob).await?);
         }
-        let cached = sqlx::query(
+        let cached = Query::new(
             "DELETE FROM blobs WHERE id IN (SELECT id FROM blobs WHERE chunks IS NULL AND used < ? LIMIT ?) \
              RETURNING blob, chunks",
         )

@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use posthouse_spec::Domain;
-use sqlx::SqlitePool;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
@@ -18,9 +17,13 @@ use super::engine::data_folder::FolderLock;
 use super::engine::error::StoreError;
 use super::engine::fair_queue::FairQueue;
 use super::engine::open;
+use super::engine::query::Readers;
 use super::engine::readiness::Readiness;
 use super::engine::tx::{SharedQueues, Tx};
 use super::engine::writer::{Command, MAX_WAITING_JOBS, Writer, job};
+use super::postgres::database::Postgres;
+use super::postgres::lease::Lease;
+use super::postgres::takeover;
 use super::queues::lane_sync::{LaneSync, SlotLanes};
 use super::types::StoreCallbacks;
 use crate::rules::quota::Quotas;
@@ -31,11 +34,17 @@ pub struct Store {
     inner: Arc<Inner>,
 }
 
+/// What keeps other nodes from opening the store.
+enum Ownership {
+    Folder(Arc<FolderLock>),
+    Lease(Box<Lease>),
+}
+
 struct Inner {
     commands: mpsc::Sender<Command>,
-    readers: SqlitePool,
+    readers: Readers,
     own: Domain,
-    lock: Arc<FolderLock>,
+    ownership: Ownership,
     writer: Mutex<Option<JoinHandle<()>>>,
     lost: CancellationToken,
     ended: CancellationToken,
@@ -74,7 +83,42 @@ impl Store {
         hooks: StoreCallbacks,
         quotas: Quotas,
     ) -> Result<Self, StoreError> {
-        let opened = open::open(folder, domain, node).await?;
+        let (opened, lock) = open::open(folder, domain, node).await?;
+        Ok(Self::start(opened, Ownership::Folder(lock), folder, domain, hooks, quotas))
+    }
+
+    /// Takes over the store in PostgreSQL. `folder` is the data folder of this node. Closing the store gives up the
+    /// lease.
+    ///
+    /// # Errors
+    /// The lease was lost, or the database fails.
+    pub async fn take_over(
+        lease: Lease,
+        folder: &Path,
+        domain: &Domain,
+        hooks: StoreCallbacks,
+        quotas: Quotas,
+    ) -> Result<Self, StoreError> {
+        let opened = lease.lost().run_until_cancelled(Box::pin(takeover::open(&lease))).await;
+        match opened.unwrap_or(Err(StoreError::Fenced)) {
+            Ok(opened) => {
+                Ok(Self::start(opened, Ownership::Lease(Box::new(lease)), folder, domain, hooks, quotas))
+            }
+            Err(error) => {
+                lease.release().await;
+                Err(error)
+            }
+        }
+    }
+
+    fn start(
+        opened: open::Opened,
+        ownership: Ownership,
+        folder: &Path,
+        domain: &Domain,
+        hooks: StoreCallbacks,
+        quotas: Quotas,
+    ) -> Self {
         let (commands, queue) = mpsc::channel(MAX_WAITING_JOBS);
         let shared = Arc::new(SharedQueues::default());
         let tx = Tx {
@@ -97,12 +141,16 @@ impl Store {
             notifications: Default::default(),
             mostly_undeliverable: false,
         };
-        let lost = CancellationToken::new();
+        let (lost, is_remote) = match &ownership {
+            Ownership::Folder(_) => (CancellationToken::new(), false),
+            Ownership::Lease(lease) => (lease.lost().clone(), true),
+        };
         let writer = Writer {
             tx,
             hooks,
             commands: queue,
             lost: lost.clone(),
+            is_remote,
             peer_queue: FairQueue::default(),
             last_commit: Duration::ZERO,
             acks_due: None,
@@ -118,7 +166,7 @@ impl Store {
             commands,
             readers: opened.readers,
             own: domain.clone(),
-            lock: opened.lock,
+            ownership,
             writer,
             lost,
             ended,
@@ -129,7 +177,7 @@ impl Store {
             shared,
             checked_chains: CheckedChains::default(),
         };
-        Ok(Self { inner: Arc::new(inner) })
+        Self { inner: Arc::new(inner) }
     }
 
     /// Finishes the waiting jobs and closes the store. Later calls get [`StoreError::Closed`].
@@ -142,7 +190,19 @@ impl Store {
             tracing::error!(%error, "the store's writer task failed");
         }
         self.inner.readers.close().await;
-        self.inner.lock.release();
+        match &self.inner.ownership {
+            Ownership::Folder(lock) => lock.release(),
+            Ownership::Lease(lease) => lease.release().await,
+        }
+    }
+
+    /// Returns the database, if the store is in PostgreSQL.
+    #[must_use]
+    pub fn postgres(&self) -> Option<&Postgres> {
+        match &self.inner.ownership {
+            Ownership::Folder(_) => None,
+            Ownership::Lease(lease) => Some(lease.database()),
+        }
     }
 
     /// Returns when another node has taken over the store. From then on this node cannot write.
@@ -208,7 +268,7 @@ impl Store {
     }
 
     /// Returns the read-only connections. To read a queue table, use [`Store::settled`] instead.
-    pub(crate) fn readers(&self) -> &SqlitePool {
+    pub(crate) fn readers(&self) -> &Readers {
         &self.inner.readers
     }
 
@@ -252,7 +312,7 @@ impl Store {
 
     /// Settles the queue tables (items, mailboxes, outboxes, lanes, cursors, device states), and
     /// returns the read-only connections.
-    pub(crate) async fn settled(&self) -> Result<&SqlitePool, StoreError> {
+    pub(crate) async fn settled(&self) -> Result<&Readers, StoreError> {
         self.settle().await?;
         Ok(&self.inner.readers)
     }

@@ -1,10 +1,10 @@
 //! What the operator sees and decides about files: usage by account, deletion, and files that are refused.
 
 use posthouse_spec::{AccountId, BlobName, Millis};
-use sqlx::sqlite::SqliteRow;
 
-use super::engine::columns::{Columns, sql};
+use super::engine::columns::{Row, sql};
 use super::engine::error::StoreError;
+use super::engine::query::Query;
 use super::engine::tx::Tx;
 use super::handle::Store;
 
@@ -41,7 +41,7 @@ pub struct RefusedBlob {
     pub note: Option<String>,
 }
 
-fn refused(row: &SqliteRow) -> Result<RefusedBlob, StoreError> {
+fn refused(row: &Row) -> Result<RefusedBlob, StoreError> {
     let (blob, since) = (row.fixed(0, BlobName::from_slice)?, Millis(row.number(1)?));
     Ok(RefusedBlob { blob, since, note: row.text_or_null(2)? })
 }
@@ -52,7 +52,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn media_usage(&self, limit: u32) -> Result<Vec<MediaUsage>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT u.account, (SELECT count(*) FROM blob_leases l WHERE l.account = u.account), u.bytes, q.bytes \
              FROM blob_usage u LEFT JOIN media_quotas q ON q.account = u.account ORDER BY u.bytes DESC LIMIT ?",
         )
@@ -60,7 +60,7 @@ impl Store {
         .fetch_all(self.readers())
         .await
         .map_err(StoreError::sql("count the files of accounts"))?;
-        let usage = |row: &SqliteRow| {
+        let usage = |row: &Row| {
             Ok(MediaUsage {
                 account: row.fixed(0, AccountId::from_slice)?,
                 files: row.number(1)?,
@@ -76,7 +76,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn stored_blob(&self, blob: &BlobName) -> Result<Option<StoredBlob>, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT bytes, (SELECT count(*) FROM blob_leases l WHERE l.blob = b.blob) FROM blobs b WHERE blob = ?",
         )
         .bind(blob.as_bytes().as_slice())
@@ -91,7 +91,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn blobs_of(&self, account: &AccountId, limit: u32) -> Result<Vec<BlobName>, StoreError> {
-        let rows = sqlx::query("SELECT blob FROM blob_leases WHERE account = ? LIMIT ?")
+        let rows = Query::new("SELECT blob FROM blob_leases WHERE account = ? LIMIT ?")
             .bind(account.as_bytes().as_slice())
             .bind(limit)
             .fetch_all(self.readers())
@@ -117,13 +117,13 @@ impl Store {
             Box::pin(async move {
                 let RefusedBlob { blob, since, note } = &refused;
                 tx.delete_blob(blob).await?;
-                sqlx::query(
+                Query::new(
                     "INSERT INTO refused_blobs (blob, since, note) VALUES (?,?,?) \
-                     ON CONFLICT (blob) DO UPDATE SET note = coalesce(excluded.note, note)",
+                     ON CONFLICT (blob) DO UPDATE SET note = coalesce(excluded.note, refused_blobs.note)",
                 )
                 .bind(blob.as_bytes().as_slice())
                 .bind(sql(since.0))
-                .bind(note)
+                .bind(note.as_deref())
                 .execute(tx.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql("refuse a file"))?;
@@ -140,7 +140,7 @@ impl Store {
     pub async fn allow_blob(&self, blob: BlobName) -> Result<bool, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                let ended = sqlx::query("DELETE FROM refused_blobs WHERE blob = ?")
+                let ended = Query::new("DELETE FROM refused_blobs WHERE blob = ?")
                     .bind(blob.as_bytes().as_slice())
                     .execute(tx.conn.tx().await?)
                     .await
@@ -156,7 +156,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn blob_refusal(&self, blob: &BlobName) -> Result<Option<RefusedBlob>, StoreError> {
-        let row = sqlx::query("SELECT blob, since, note FROM refused_blobs WHERE blob = ?")
+        let row = Query::new("SELECT blob, since, note FROM refused_blobs WHERE blob = ?")
             .bind(blob.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -170,7 +170,7 @@ impl Store {
     /// The database cannot be read.
     pub async fn refused_blobs(&self, limit: u32) -> Result<Vec<RefusedBlob>, StoreError> {
         let rows =
-            sqlx::query("SELECT blob, since, note FROM refused_blobs ORDER BY since DESC, blob LIMIT ?")
+            Query::new("SELECT blob, since, note FROM refused_blobs ORDER BY since DESC, blob LIMIT ?")
                 .bind(limit)
                 .fetch_all(self.readers())
                 .await
@@ -183,7 +183,7 @@ impl Tx {
     async fn delete_blob(&mut self, blob: &BlobName) -> Result<bool, StoreError> {
         let mut deleted = 0;
         for text in ["DELETE FROM blob_leases WHERE blob = ?", "DELETE FROM blobs WHERE blob = ?"] {
-            let rows = sqlx::query(text)
+            let rows = Query::new(text)
                 .bind(blob.as_bytes().as_slice())
                 .execute(self.conn.tx().await?)
                 .await

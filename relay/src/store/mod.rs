@@ -8,6 +8,8 @@
 //! | `relay.journal` | the latest changes to the queues, as one record for each transaction |
 //! | `relay.lock` | lock that keeps a second relay out |
 //!
+//! With `store.url`, tables and journal are in PostgreSQL instead, and the same SQL runs there.
+//!
 //! # One writer
 //!
 //! All changes go through one task. It runs all waiting jobs in one transaction, flushes it to the
@@ -33,6 +35,7 @@
 //! | folder | content |
 //! | --- | --- |
 //! | `engine` | writer task, transactions, journal, caches, opening and migrations |
+//! | `postgres` | lease, takeover, keys, and the move from and to SQLite |
 //! | `accounts` | accounts, devices, sessions, key packages, cards, blocks |
 //! | `rooms` | rooms, rosters, commits, tickets, forks |
 //! | `queues` | mailboxes, lanes to and from other relays, slots, mailbags, expiry |
@@ -53,6 +56,7 @@ pub mod engine;
 mod handle;
 pub mod media;
 pub mod peers;
+pub mod postgres;
 pub mod queues;
 pub mod rooms;
 #[cfg(test)]
@@ -71,6 +75,7 @@ pub use self::accounts::suspensions::Suspension;
 pub use self::accounts::wakes::WakeRow;
 pub use self::administration::{AdminToken, AuditEntry};
 pub use self::blobs::{BlobQuota, BlobRow, BlobTotals, DeletedBlob, KeepOutcome, NewBlob};
+pub(crate) use self::engine::data_folder::POSTGRES_MARK;
 pub use self::engine::error::StoreError;
 pub use self::engine::inspect::FolderGuard;
 pub(crate) use self::engine::open::{FILE as STORE_FILE, FILES as STORE_FILES};
@@ -80,6 +85,9 @@ pub(crate) use self::peers::canaries::{CanaryOutcome, CanaryPosition, Nonce};
 pub use self::peers::manifests::ManifestEvidence;
 pub use self::peers::rules::{DomainRule, Ruling};
 pub use self::peers::traffic::{IncomingLaneStats, OutgoingLaneStats};
+pub use self::postgres::database::Postgres;
+pub use self::postgres::key_files::KeyFiles;
+pub use self::postgres::lease::{Candidate, Lease, LeaseHolder};
 pub use self::queues::cursors::LanePosition;
 pub(crate) use self::queues::inbound::InboundItem;
 pub use self::queues::inbound::InboundOutcome;

@@ -16,3 +16,15 @@ mod operator;
 mod rooms;
 mod socket;
 mod test_relay;
+
+/// Requests and sockets then take the way through a node, too.
+#[tokio::test]
+async fn the_tests_pass_on_postgresql() -> anyhow::Result<()> {
+    let use_the_sqlite_file = [
+        "a_stopped_relay_answers",
+        "who_may_not_sign_an_event",
+        "another_chain_of_manifests",
+        "a_locked_store",
+    ];
+    posthouse_tests::postgres::run_again(&[], &use_the_sqlite_file).await
+}

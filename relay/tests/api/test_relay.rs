@@ -13,6 +13,7 @@ use posthouse_spec::account::{AliasClaim, Chain, DeviceKeys, Login};
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::http::{Base64, RegisterRequest};
 use posthouse_spec::{Alias, Domain, Millis, Signed};
+use posthouse_tests::postgres;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -69,6 +70,10 @@ impl TestRelay {
         // All clients of a test have the same address.
         config.limits.registrations_per_minute = 100_000;
         config.limits.logins_per_minute = 100_000;
+        if let Some(url) = postgres::url_for(folder.path()) {
+            (config.store.url, config.store.secret_file) =
+                (Some(url), Some(postgres::secret_file(folder.path()).unwrap()));
+        }
         change(&mut config);
         let clock = Arc::new(AtomicU64::new(NOW.0));
         let hands = Arc::clone(&clock);

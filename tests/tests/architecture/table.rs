@@ -185,6 +185,20 @@ pub(crate) const MODULES: &[Module] = &[
     },
     Module {
         folder: "relay",
+        modules: &["nodes"],
+        never: &[
+            "posthouse_federation",
+            "sqlx",
+            "crate::cli",
+            "crate::federation",
+            "crate::http",
+            "crate::operator",
+            "crate::server",
+        ],
+        why: "nodes carry requests and sockets to the owner, whatever answers them there",
+    },
+    Module {
+        folder: "relay",
         modules: &["http"],
         never: &["posthouse_federation", "sqlx", "libp2p", "crate::cli", "crate::operator", "crate::server"],
         why: "a handler uses accounts, rooms, sessions and the store, never the federation itself",

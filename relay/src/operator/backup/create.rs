@@ -13,10 +13,13 @@ use crate::config::Settings;
 use crate::durable::{PRIVATE, make_folder, replace, sync_folder};
 use crate::federation::mailbags::KEY_FILE;
 use crate::identity::keys::KEYS_FILE;
+use crate::operator::key_files;
 use crate::store::{STORE_FILE, Store};
 
 /// The folders and files that are copied as they are. The store comes before them, so that the keys are never older than it.
-const AS_THEY_ARE: [&str; 4] = [KEYS_FILE, KEY_FILE, "manifests", "acme"];
+const AS_THEY_ARE: [&str; 4] = [KEYS_FILE, KEY_FILE, "manifests", ACME];
+/// The folder for the certificate and the account at its authority.
+const ACME: &str = "acme";
 /// The folder for the files of clients.
 pub(super) const MEDIA: &str = "media";
 
@@ -66,7 +69,9 @@ pub async fn create(
     };
     let last = serde_json::to_vec(&LastBackup { created: now.0 }).unwrap_or_default();
     let path = settings.data.join(LAST_BACKUP);
-    replace(&path, &last, PRIVATE).map_err(BackupError::file(&path))?;
+    make_folder(&settings.data)
+        .and_then(|()| replace(&path, &last, PRIVATE))
+        .map_err(BackupError::file(&path))?;
     Ok(Created { folder: folder.to_owned(), description })
 }
 
@@ -77,7 +82,12 @@ async fn fill(
     now: Millis,
 ) -> Result<BackupDescription, BackupError> {
     make_folder(folder).map_err(BackupError::file(folder))?;
-    Store::copy(&settings.data, &folder.join(STORE_FILE)).await?;
+    match &settings.postgres {
+        Some(database) => {
+            key_files::write(folder, &Box::pin(database.export(&settings.domain, folder)).await?.1)?
+        }
+        None => Store::copy(&settings.data, &folder.join(STORE_FILE)).await?,
+    }
     let (settings, folder) = (settings.clone(), folder.to_owned());
     let work = tokio::task::spawn_blocking(move || copy_files(&settings, &folder, with_media, now));
     work.await.map_err(|error| BackupError::Damaged(error.to_string()))?
@@ -91,12 +101,16 @@ fn copy_files(
 ) -> Result<BackupDescription, BackupError> {
     let mut copied = vec![PathBuf::from(STORE_FILE)];
     for name in AS_THEY_ARE {
-        let found = match settings.data.join(name).is_file() {
+        // Keys and manifests from PostgreSQL are in the backup already.
+        let from = if settings.postgres.is_some() && name != ACME { folder } else { &settings.data };
+        let found = match from.join(name).is_file() {
             true => vec![PathBuf::from(name)],
-            false => files::below(&settings.data, name)?,
+            false => files::below(from, name)?,
         };
         for file in found {
-            files::copy(&settings.data.join(&file), &folder.join(&file))?;
+            if from != folder {
+                files::copy(&from.join(&file), &folder.join(&file))?;
+            }
             copied.push(file);
         }
     }

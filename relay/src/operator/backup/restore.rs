@@ -11,7 +11,8 @@ use super::{BackupError, files, verify};
 use crate::blobs::storage::{INCOMING, StorageConfig};
 use crate::config::Settings;
 use crate::durable::make_folder;
-use crate::store::{STORE_FILE, STORE_FILES, Store};
+use crate::operator::key_files;
+use crate::store::{POSTGRES_MARK, STORE_FILE, STORE_FILES, Store};
 
 /// A backup that was restored.
 #[derive(Debug, serde::Serialize)]
@@ -69,6 +70,10 @@ fn move_aside(data: &Path, now: Millis) -> Result<PathBuf, BackupError> {
 }
 
 fn put_back(settings: &Settings, backup: &Path, description: &BackupDescription) -> Result<(), BackupError> {
+    // The working copy of a node may be older than the backup.
+    if settings.data.join(POSTGRES_MARK).exists() {
+        key_files::load(&settings.data, &key_files::read(backup)?)?;
+    }
     // A backup has either all files of a folder that is still there, or older ones.
     let is_there = |file: &str| settings.data.join(file.split('/').next().unwrap_or(file)).exists();
     let missing: Vec<&String> =

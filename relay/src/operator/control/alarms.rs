@@ -55,6 +55,19 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
         let what = "Less than a tenth of the disk is free.";
         alarms.push(Alarm::new(what, "Make space, or lower media.total_gb. A full disk stops new messages."));
     }
+    if let Some(database) = store.postgres() {
+        match database.health(store.domain()).await {
+            Ok(health) => {
+                let urgent = health.findings.iter().filter(|finding| finding.is_urgent);
+                alarms.extend(urgent.map(|finding| {
+                    Alarm::new(format!("The database: {}.", finding.what), format!("{}.", finding.fix))
+                }));
+            }
+            Err(error) => {
+                alarms.push(Alarm::new(format!("The database: {error}."), "Run `posthouse-relay doctor`."))
+            }
+        }
+    }
     if let Some(files) = &relay.certificate {
         let notice = match PemPair::read(files).and_then(|pair| pair.load()) {
             Ok(tls) => tls

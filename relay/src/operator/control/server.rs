@@ -7,11 +7,13 @@ use std::os::unix::fs::{FileTypeExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use tokio::net::{UnixListener, UnixSocket};
 use tokio::sync::Semaphore;
+use tokio_util::sync::CancellationToken;
 
 use super::socket_path::{SOCKET, SocketPath};
 use super::state::ControlState;
@@ -65,12 +67,7 @@ impl ControlSocket {
     }
 
     /// Serves until the relay stops, then removes the socket.
-    pub fn serve(self, relay: ControlState) -> impl Future<Output = ()> + Send + 'static {
-        let stop = relay.stop.clone();
-        let (routes, _) = table::routes().merge(administration::local_routes()).split_for_parts();
-        let router = table::complete(routes, &relay)
-            .layer(from_fn_with_state(Arc::new(Semaphore::new(MAX_COMMANDS)), limit_commands))
-            .with_state(relay);
+    pub fn serve(self, router: Router, stop: CancellationToken) -> impl Future<Output = ()> + Send + 'static {
         let Self { listener, path, _socket_path } = self;
         async move {
             let _socket_path = _socket_path;
@@ -83,6 +80,14 @@ impl ControlSocket {
             }
         }
     }
+}
+
+/// Returns the router of the control socket.
+pub fn router(relay: ControlState) -> Router {
+    let (routes, _) = table::routes().merge(administration::local_routes()).split_for_parts();
+    table::complete(routes, &relay)
+        .layer(from_fn_with_state(Arc::new(Semaphore::new(MAX_COMMANDS)), limit_commands))
+        .with_state(relay)
 }
 
 /// Removes a leftover socket, but no other kind of file.

@@ -22,6 +22,7 @@ use tokio::sync::Mutex;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use super::key_files;
 pub(crate) use super::key_rotation::node::{config as node_config, multiaddresses};
 use super::peers::rules::PeerRules;
 use crate::config::Settings;
@@ -32,7 +33,7 @@ use crate::identity::keys::{
 };
 use crate::identity::manifest;
 use crate::identity::manifest::{Announcement, ManifestError};
-use crate::store::StoreError;
+use crate::store::{Store, StoreError};
 
 /// Maximum number of attempts to bind the ports that the old node has just released.
 const PORT_TRIES: u32 = 50;
@@ -60,6 +61,9 @@ pub enum KeyringError {
          the new key from its next start"
     )]
     Node(#[from] BindError),
+    /// Only the owner has the current keys.
+    #[error("the keys are in PostgreSQL: run this command beside a node that runs")]
+    InPostgres,
     /// The store fails.
     #[error(transparent)]
     Store(#[from] StoreError),
@@ -76,6 +80,7 @@ pub struct Keyring(Arc<Inner>);
 
 struct Inner {
     settings: Settings,
+    store: Store,
     rules: PeerRules,
     clock: Clock,
     network: Network,
@@ -100,6 +105,8 @@ struct State {
 pub struct KeyringParts {
     /// The configuration.
     pub settings: Settings,
+    /// The store.
+    pub store: Store,
     /// The operator's rules for other relays.
     pub rules: PeerRules,
     /// The relay's clock.
@@ -128,6 +135,7 @@ impl Keyring {
     pub fn new(parts: KeyringParts) -> Self {
         let KeyringParts {
             settings,
+            store,
             rules,
             clock,
             network,
@@ -141,7 +149,7 @@ impl Keyring {
         } = parts;
         let listening = node::same_ports(&settings.peers.listen, &node.addresses());
         let state = Mutex::new(State { announcement, manifest, listening, node: Some(node) });
-        Self(Arc::new(Inner { settings, rules, clock, network, ordering, host, tasks, failed, state }))
+        Self(Arc::new(Inner { settings, store, rules, clock, network, ordering, host, tasks, failed, state }))
     }
 
     /// Returns the report about the keys.
@@ -203,6 +211,7 @@ impl Inner {
         if manifest == state.manifest {
             return Ok(());
         }
+        key_files::save(&self.store).await?;
         if manifest.ordering != state.manifest.ordering {
             self.ordering.prepare(keys.ordering.copy());
         }

@@ -7,7 +7,7 @@ use super::KeyringError;
 use crate::config::Settings;
 use crate::identity::keys::{KEYS_FILE, KeyReplacement, KeyRole, Keys, KeysReport, Overlap};
 use crate::identity::manifest;
-use crate::store::Store;
+use crate::store::{Store, StoreError};
 
 /// Returns the report about the keys.
 ///
@@ -44,6 +44,11 @@ pub fn rotate(
 }
 
 fn read(settings: &Settings) -> Result<Keys, KeyringError> {
+    if settings.postgres.is_some()
+        || matches!(Store::must_exist(&settings.data), Err(StoreError::InPostgres(_)))
+    {
+        return Err(KeyringError::InPostgres);
+    }
     Keys::read(&settings.data)?.ok_or_else(|| KeyringError::Gone(settings.data.join(KEYS_FILE)))
 }
 
@@ -84,7 +89,7 @@ mod tests {
         assert_eq!(roles, ["root", "next root", "ordering", "node", "old node"]);
         let held = Store::hold(&settings.data).unwrap();
         let refused = rotate(&settings, KeyRole::Node, Overlap::None, NOW).unwrap_err();
-        assert!(matches!(refused, KeyringError::Store(crate::store::StoreError::Locked(_))), "{refused}");
+        assert!(matches!(refused, KeyringError::Store(StoreError::Locked(_))), "{refused}");
         drop(held);
     }
 }

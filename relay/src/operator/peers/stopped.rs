@@ -7,7 +7,8 @@ use crate::config::Settings;
 use crate::identity::keys::{Keys, KeysError};
 use crate::identity::manifest;
 use crate::identity::manifest::ManifestError;
-use crate::store::{Store, StoreCallbacks, StoreError};
+use crate::operator::key_files;
+use crate::store::{Candidate, Postgres, Store, StoreCallbacks, StoreError};
 
 /// The node name under which commands open the store.
 const NODE: &str = "operator";
@@ -42,6 +43,33 @@ pub enum OpenStoreError {
 /// # Errors
 /// The folder belongs to no relay, or the store is missing, in use or damaged.
 pub async fn open(settings: &Settings) -> Result<(Store, PeerRules), OpenStoreError> {
+    let store = match &settings.postgres {
+        Some(database) => Box::pin(open_postgres(settings, database)).await?,
+        None => open_sqlite(settings).await?,
+    };
+    let rules = PeerRules::new(store.clone(), None, settings.peers.policy.clone());
+    Ok((store, rules))
+}
+
+async fn open_postgres(settings: &Settings, database: &Postgres) -> Result<Store, StoreError> {
+    let (data, domain) = (&settings.data, &settings.domain);
+    let health = database.health(domain).await?;
+    key_files::check(data, &health.key_files)?;
+    if health.key_files.is_empty() {
+        return Err(StoreError::Unusable("the database has no store yet: start the relay first".into()));
+    }
+    let mut candidate = Candidate::connect(database, domain, NODE).await?;
+    let lease = if candidate.holder().await?.is_none() && health.nodes.is_empty() {
+        candidate.acquire().await?
+    } else {
+        None
+    };
+    let why = "the relay runs on other nodes, or did 5 seconds ago: run this command beside one of them";
+    let lease = lease.ok_or_else(|| StoreError::Unusable(why.into()))?;
+    Store::take_over(lease, data, domain, StoreCallbacks::none(), Default::default()).await
+}
+
+async fn open_sqlite(settings: &Settings) -> Result<Store, OpenStoreError> {
     if Keys::read(&settings.data)?.is_none() {
         return Err(OpenStoreError::NoRelay(settings.data.clone()));
     }
@@ -49,12 +77,10 @@ pub async fn open(settings: &Settings) -> Result<(Store, PeerRules), OpenStoreEr
         Store::must_exist(&settings.data)?;
     }
     let opened = Store::open(&settings.data, &settings.domain, NODE, StoreCallbacks::none()).await;
-    let store = opened.map_err(|error| match error {
+    opened.map_err(|error| match error {
         StoreError::Locked(_) => OpenStoreError::Busy(settings.data.clone()),
         other => other.into(),
-    })?;
-    let rules = PeerRules::new(store.clone(), None, settings.peers.policy.clone());
-    Ok((store, rules))
+    })
 }
 
 #[cfg(test)]

@@ -13,8 +13,9 @@ use posthouse_spec::{
 use super::admissions::{Entry, EntryRefusal};
 use super::checked_chains::{SHORT_CHAIN, validate};
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::recent_queue::QueueEntry;
 use crate::store::engine::record::empty_mailboxes;
 use crate::store::engine::tx::Tx;
@@ -90,7 +91,7 @@ impl Store {
 
     /// Returns the hash and the position of the last event of an account's chain.
     async fn head(&self, account: &AccountId) -> Result<Option<(EventHash, ChainSeq)>, StoreError> {
-        let row = sqlx::query("SELECT head, seq FROM accounts WHERE account = ?")
+        let row = Query::new("SELECT head, seq FROM accounts WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -105,7 +106,7 @@ impl Store {
         account: &AccountId,
         seq: ChainSeq,
     ) -> Result<Option<ChainPosition>, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT a.head, e.event FROM accounts a LEFT JOIN events e ON e.account = a.account \
              AND e.seq = ? \
              WHERE a.account = ?",
@@ -125,7 +126,7 @@ impl Store {
     /// key, so this cheap check comes before reading the chain.
     pub(crate) async fn is_in_chain(&self, account: &AccountId, key: &PublicKey) -> Result<bool, StoreError> {
         let row =
-            sqlx::query("SELECT EXISTS (SELECT 1 FROM events WHERE account = ? AND instr(event, ?) > 0)")
+            Query::new("SELECT EXISTS (SELECT 1 FROM events WHERE account = ? AND instr(event, ?) > 0)")
                 .bind(account.as_bytes().as_slice())
                 .bind(key.as_bytes().as_slice())
                 .fetch_one(self.readers())
@@ -139,7 +140,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn by_alias(&self, name: &AliasName) -> Result<Option<AccountId>, StoreError> {
-        let row = sqlx::query("SELECT account FROM aliases WHERE name = ?")
+        let row = Query::new("SELECT account FROM aliases WHERE name = ?")
             .bind(name.as_str())
             .fetch_optional(self.readers())
             .await
@@ -152,7 +153,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn record(&self, account: &AccountId) -> Result<Option<AccountRecord>, StoreError> {
-        let row = sqlx::query("SELECT binding FROM aliases WHERE account = ?")
+        let row = Query::new("SELECT binding FROM aliases WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -201,7 +202,7 @@ impl Store {
     /// unknown at this relay.
     pub(crate) async fn chain(&self, account: &AccountId) -> Result<Vec<Signed<Event>>, StoreError> {
         let doing = "read an account's chain";
-        let mut rows = sqlx::query("SELECT event FROM events WHERE account = ? ORDER BY seq")
+        let mut rows = Query::new("SELECT event FROM events WHERE account = ? ORDER BY seq")
             .bind(account.as_bytes().as_slice())
             .fetch(self.readers());
         let mut chain = Vec::new();
@@ -226,14 +227,14 @@ impl Tx {
         let id = account.id();
         // An alias belongs to one account, and an account has one alias at this relay. So one row
         // decides.
-        let bound = sqlx::query("SELECT name, account, binding FROM aliases WHERE name = ? OR account = ?")
+        let bound = Query::new("SELECT name, account, binding FROM aliases WHERE name = ? OR account = ?")
             .bind(name.as_str())
             .bind(id.as_bytes().as_slice())
             .fetch_optional(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql("check whether an alias is free"))?;
         if let Some(row) = bound {
-            let same_name = sqlx::Row::try_get::<&str, _>(&row, 0).is_ok_and(|bound| bound == name.as_str());
+            let same_name = row.text(0)? == name.as_str();
             if !same_name || row.fixed(1, AccountId::from_slice)? != id {
                 return Ok(RegisterOutcome::AliasTaken);
             }
@@ -251,7 +252,7 @@ impl Tx {
                 EntryRefusal::Name(only) => RegisterOutcome::OtherName(only),
             });
         }
-        sqlx::query("INSERT INTO accounts (account, head, seq, created) VALUES (?,?,?,?)")
+        Query::new("INSERT INTO accounts (account, head, seq, created) VALUES (?,?,?,?)")
             .bind(id.as_bytes().as_slice())
             .bind(account.head().as_bytes().as_slice())
             .bind(sql(account.seq().0))
@@ -262,7 +263,7 @@ impl Tx {
         for (event, seq) in account.chain().iter().zip(0..) {
             self.write_event(&id, seq, event).await?;
         }
-        sqlx::query("INSERT INTO aliases (name, account, binding) VALUES (?,?,?)")
+        Query::new("INSERT INTO aliases (name, account, binding) VALUES (?,?,?)")
             .bind(name.as_str())
             .bind(id.as_bytes().as_slice())
             .bind(&binding.as_bytes()[..])
@@ -304,7 +305,7 @@ impl Tx {
         events: &[Signed<Event>],
     ) -> Result<bool, StoreError> {
         let id = account.id();
-        let moved = sqlx::query(
+        let moved = Query::new(
             "UPDATE accounts SET head = ?, seq = ? WHERE account = ? AND head = ? \
              AND account NOT IN (SELECT account FROM deletions)",
         )
@@ -330,7 +331,7 @@ impl Tx {
         seq: u64,
         event: &Signed<Event>,
     ) -> Result<(), StoreError> {
-        sqlx::query("INSERT INTO events (account, seq, event) VALUES (?,?,?)")
+        Query::new("INSERT INTO events (account, seq, event) VALUES (?,?,?)")
             .bind(account.as_bytes().as_slice())
             .bind(sql(seq))
             .bind(&event.as_bytes()[..])
@@ -346,7 +347,7 @@ impl Tx {
         // The cached state of the devices is read again below.
         self.flush().await?;
         for keys in account.devices() {
-            sqlx::query(
+            Query::new(
                 "INSERT INTO devices (account, device, active, announced) VALUES (?,?,1,?) \
                  ON CONFLICT DO NOTHING",
             )
@@ -369,7 +370,7 @@ impl Tx {
         goes: impl Fn(&DeviceId) -> bool,
     ) -> Result<(), StoreError> {
         self.flush().await?;
-        let rows = sqlx::query("SELECT id, device FROM devices WHERE account = ? AND active = 1")
+        let rows = Query::new("SELECT id, device FROM devices WHERE account = ? AND active = 1")
             .bind(account.as_bytes().as_slice())
             .fetch_all(self.conn.tx().await?)
             .await
@@ -392,7 +393,7 @@ impl Tx {
             "DELETE FROM key_packages WHERE device = ?",
             "UPDATE withheld SET body = NULL WHERE device = ?",
         ] {
-            sqlx::query(text)
+            Query::new(text)
                 .bind(device)
                 .execute(self.conn.tx().await?)
                 .await
@@ -402,7 +403,7 @@ impl Tx {
             "DELETE FROM wakes WHERE account = ? AND device = ?",
             "DELETE FROM notices_read WHERE account = ? AND device = ?",
         ] {
-            let delete = sqlx::query(text).bind(who.account.as_bytes().as_slice());
+            let delete = Query::new(text).bind(who.account.as_bytes().as_slice());
             let delete = delete.bind(who.device.as_bytes().as_slice());
             delete.execute(self.conn.tx().await?).await.map_err(StoreError::sql(doing))?;
         }

@@ -2,8 +2,9 @@
 
 use posthouse_spec::{AccountId, AliasName, Millis};
 
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
@@ -123,7 +124,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn code_key(&self) -> Result<[u8; 32], StoreError> {
-        let row = sqlx::query("SELECT key FROM code_key")
+        let row = Query::new("SELECT key FROM code_key")
             .fetch_one(self.readers())
             .await
             .map_err(StoreError::sql("read the key for codes"))?;
@@ -146,7 +147,7 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 let doing = "remove a code";
-                let row = sqlx::query(
+                let row = Query::new(
                     "SELECT created, prefix FROM codes WHERE account = ? ORDER BY created DESC LIMIT 1",
                 )
                 .bind(account.as_bytes().as_slice())
@@ -155,18 +156,20 @@ impl Store {
                 .map_err(StoreError::sql(doing))?;
                 let Some(row) = row else { return Ok(()) };
                 let created = row.number(0)?;
-                sqlx::query("DELETE FROM codes WHERE account = ? AND created = ?")
+                Query::new("DELETE FROM codes WHERE account = ? AND created = ?")
                     .bind(account.as_bytes().as_slice())
                     .bind(sql(created))
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql(doing))?;
-                sqlx::query("UPDATE code_prefixes SET sent = max(sent - 1, 0) WHERE day = ? AND prefix = ?")
-                    .bind(sql(created / DAY_MS))
-                    .bind(row.text_or_null(1)?)
-                    .execute(tx.conn.tx().await?)
-                    .await
-                    .map_err(StoreError::sql(doing))?;
+                Query::new(
+                    "UPDATE code_prefixes SET sent = sent - 1 WHERE sent > 0 AND day = ? AND prefix = ?",
+                )
+                .bind(sql(created / DAY_MS))
+                .bind(row.text_or_null(1)?)
+                .execute(tx.conn.tx().await?)
+                .await
+                .map_err(StoreError::sql(doing))?;
                 Ok(())
             })
         })
@@ -208,7 +211,7 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 let doing = "admit a person who has signed in";
-                let known = sqlx::query(
+                let known = Query::new(
                     "SELECT n.name FROM identities i JOIN aliases n ON n.account = i.account \
                      WHERE i.issuer = ? AND i.subject = ? AND i.account <> ?",
                 )
@@ -234,7 +237,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn is_admitted(&self, now: Millis, account: &AccountId) -> Result<bool, StoreError> {
-        let row = sqlx::query("SELECT count(*) FROM admissions WHERE account = ? AND expires > ?")
+        let row = Query::new("SELECT count(*) FROM admissions WHERE account = ? AND expires > ?")
             .bind(account.as_bytes().as_slice())
             .bind(sql(now.0))
             .fetch_one(self.readers())
@@ -248,7 +251,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn code_counts(&self) -> Result<Vec<PrefixCount>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT day, prefix, sent, entered FROM code_prefixes ORDER BY day DESC, sent DESC, prefix",
         )
         .fetch_all(self.readers())
@@ -273,7 +276,7 @@ impl Tx {
     async fn add_code(&mut self, now: Millis, new: NewCode) -> Result<CodeOutcome, StoreError> {
         let (day, doing) = (now.0 / DAY_MS, "store a code");
         self.sweep_enrolment(now).await?;
-        let row = sqlx::query("SELECT count(*), coalesce(max(created), 0) FROM codes WHERE address = ?")
+        let row = Query::new("SELECT count(*), coalesce(max(created), 0) FROM codes WHERE address = ?")
             .bind(new.address.to_vec())
             .fetch_one(self.conn.tx().await?)
             .await
@@ -294,14 +297,14 @@ impl Tx {
         {
             return Ok(CodeOutcome::PhoneClosed);
         }
-        sqlx::query("UPDATE codes SET code = NULL WHERE account = ?")
+        Query::new("UPDATE codes SET code = NULL WHERE account = ?")
             .bind(new.account.as_bytes().as_slice())
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
-        sqlx::query(
+        Query::new(
             "INSERT INTO codes (account, created, address, prefix, code, tries) VALUES (?,?,?,?,?,0) \
-             ON CONFLICT DO UPDATE SET code = excluded.code, tries = 0",
+             ON CONFLICT (account, created) DO UPDATE SET code = excluded.code, tries = 0",
         )
         .bind(new.account.as_bytes().as_slice())
         .bind(sql(now.0))
@@ -320,7 +323,7 @@ impl Tx {
             ("DELETE FROM admissions WHERE expires <= ?", now.0),
             ("DELETE FROM code_prefixes WHERE day <= ?", (now.0 / DAY_MS).saturating_sub(STATISTICS_DAYS)),
         ] {
-            let delete = sqlx::query(text).bind(sql(before));
+            let delete = Query::new(text).bind(sql(before));
             let deleted = delete.execute(self.conn.tx().await?).await;
             deleted.map_err(StoreError::sql("delete what new people have left"))?;
         }
@@ -330,7 +333,7 @@ impl Tx {
     /// Counts a code to a phone number. Returns `false` if no more are sent on this day.
     async fn count_phone_code(&mut self, day: u64, prefix: &str, per_day: u64) -> Result<bool, StoreError> {
         let doing = "count a code";
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT coalesce(sum(sent), 0), coalesce(sum(sent) FILTER (WHERE prefix = ?2), 0), \
              coalesce(sum(entered) FILTER (WHERE prefix = ?2), 0) FROM code_prefixes WHERE day = ?1",
         )
@@ -342,9 +345,9 @@ impl Tx {
         if row.number(0)? >= per_day || is_closed(row.number(1)?, row.number(2)?) {
             return Ok(false);
         }
-        sqlx::query(
+        Query::new(
             "INSERT INTO code_prefixes (day, prefix, sent, entered) VALUES (?,?,1,0) \
-             ON CONFLICT DO UPDATE SET sent = sent + 1",
+             ON CONFLICT (day, prefix) DO UPDATE SET sent = code_prefixes.sent + 1",
         )
         .bind(sql(day))
         .bind(prefix)
@@ -361,7 +364,7 @@ impl Tx {
         code: [u8; 32],
     ) -> Result<EntryOutcome, StoreError> {
         let doing = "check a code";
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT created, code, tries, prefix FROM codes \
              WHERE account = ? AND code IS NOT NULL AND created > ? AND tries < ? ORDER BY created DESC LIMIT 1",
         )
@@ -378,7 +381,7 @@ impl Tx {
         } else {
             "UPDATE codes SET tries = ? WHERE account = ? AND created = ?"
         };
-        sqlx::query(text)
+        Query::new(text)
             .bind(sql(tries))
             .bind(account.as_bytes().as_slice())
             .bind(sql(created))
@@ -389,7 +392,7 @@ impl Tx {
             return Ok(EntryOutcome::Wrong(MAX_TRIES - tries));
         }
         if let Some(prefix) = row.text_or_null(3)? {
-            sqlx::query("UPDATE code_prefixes SET entered = entered + 1 WHERE day = ? AND prefix = ?")
+            Query::new("UPDATE code_prefixes SET entered = entered + 1 WHERE day = ? AND prefix = ?")
                 .bind(sql(created / DAY_MS))
                 .bind(prefix)
                 .execute(self.conn.tx().await?)
@@ -410,8 +413,10 @@ impl Tx {
             Some(person) => (Some(person.issuer), Some(person.subject), person.name),
             None => (None, None, None),
         };
-        sqlx::query(
-            "INSERT OR REPLACE INTO admissions (account, expires, issuer, subject, name) VALUES (?,?,?,?,?)",
+        Query::new(
+            "INSERT INTO admissions (account, expires, issuer, subject, name) VALUES (?,?,?,?,?) \
+             ON CONFLICT (account) DO UPDATE SET expires = excluded.expires, issuer = excluded.issuer, \
+             subject = excluded.subject, name = excluded.name",
         )
         .bind(account.as_bytes().as_slice())
         .bind(sql(expires.0))
@@ -436,7 +441,7 @@ impl Tx {
             // A person who has signed in on two devices registers only one account.
             let text = "SELECT name FROM admissions a WHERE account = ? AND expires > ? AND NOT EXISTS \
                         (SELECT 1 FROM identities i WHERE i.issuer = a.issuer AND i.subject = a.subject)";
-            let row = sqlx::query(text)
+            let row = Query::new(text)
                 .bind(account.as_bytes().as_slice())
                 .bind(sql(now.0))
                 .fetch_optional(self.conn.tx().await?)
@@ -458,10 +463,10 @@ impl Tx {
         for text in [
             "INSERT INTO identities (issuer, subject, account) \
              SELECT issuer, subject, account FROM admissions WHERE account = ? AND issuer IS NOT NULL \
-             ON CONFLICT DO UPDATE SET account = excluded.account",
+             ON CONFLICT (issuer, subject) DO UPDATE SET account = excluded.account",
             "DELETE FROM admissions WHERE account = ?",
         ] {
-            sqlx::query(text)
+            Query::new(text)
                 .bind(account.as_bytes().as_slice())
                 .execute(self.conn.tx().await?)
                 .await

@@ -12,8 +12,9 @@ use posthouse_spec::room::Suite;
 use posthouse_spec::{AccountId, Cbor, ChainSeq, DeviceId, Domain, Epoch, Millis};
 
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::queues::cursors::{ItemDecision, LanePosition};
@@ -60,7 +61,7 @@ impl Tx {
         let own = self.own.clone();
         let seq = self.last_chain_seq(account).await?;
         let mut known = self.devices_sharing_rooms(account, &own).await?;
-        let rows = sqlx::query("SELECT device FROM devices WHERE account = ? AND active = 1")
+        let rows = Query::new("SELECT device FROM devices WHERE account = ? AND active = 1")
             .bind(account.as_bytes().as_slice())
             .fetch_all(self.conn.tx().await?)
             .await
@@ -86,7 +87,7 @@ impl Tx {
     }
 
     async fn last_chain_seq(&mut self, account: &AccountId) -> Result<ChainSeq, StoreError> {
-        let row = sqlx::query("SELECT seq FROM accounts WHERE account = ?")
+        let row = Query::new("SELECT seq FROM accounts WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_one(self.conn.tx().await?)
             .await
@@ -120,9 +121,9 @@ impl Tx {
     /// Announces a device when it has the last-resort key package of the mandatory suite, and again
     /// if it gets those of all suites later, because it can then join further rooms.
     pub(crate) async fn announce_device(&mut self, now: Millis, who: &MailboxKey) -> Result<(), StoreError> {
-        let done = sqlx::query(
+        let done = Query::new(
             "WITH own AS (SELECT d.id, d.announced, count(DISTINCT k.suite) AS suites, \
-             sum(k.suite = ?) AS mandatory \
+             count(*) FILTER (WHERE k.suite = ?) AS mandatory \
              FROM devices d JOIN key_packages k ON k.device = d.id AND k.last_resort = 1 \
              WHERE d.account = ? AND d.device = ? AND d.active = 1 GROUP BY d.id) \
              UPDATE devices SET announced = CASE own.suites WHEN ? THEN ? ELSE ? END FROM own \
@@ -168,7 +169,7 @@ impl Tx {
         account: &AccountId,
         home: &Domain,
     ) -> Result<Vec<MailboxKey>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT DISTINCT m.account, m.device \
              FROM members t JOIN members m ON m.room = t.room AND m.to_epoch IS NULL \
              WHERE t.account = ? AND t.to_epoch IS NULL AND t.home = ? AND m.home = ?",
@@ -191,7 +192,7 @@ impl Tx {
 
     /// Returns the other relays that share a room with a local account.
     async fn relays_sharing_rooms(&mut self, account: &AccountId) -> Result<Vec<Domain>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT DISTINCT m.home FROM members t JOIN members m ON m.room = t.room AND m.to_epoch IS NULL \
              WHERE t.account = ? AND t.to_epoch IS NULL AND t.home = ? AND m.home <> t.home",
         )

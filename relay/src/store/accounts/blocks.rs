@@ -2,8 +2,8 @@
 
 use posthouse_spec::AccountId;
 
-use crate::store::engine::columns::Columns;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
@@ -26,7 +26,7 @@ impl Store {
         };
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query(text)
+                Query::new(text)
                     .bind(by.as_bytes().as_slice())
                     .bind(account.as_bytes().as_slice())
                     .execute(tx.conn.tx().await?)
@@ -48,7 +48,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn is_blocked(&self, by: &AccountId, account: &AccountId) -> Result<bool, StoreError> {
-        let row = sqlx::query("SELECT count(*) FROM blocks WHERE by_account = ? AND account = ?")
+        let row = Query::new("SELECT count(*) FROM blocks WHERE by_account = ? AND account = ?")
             .bind(by.as_bytes().as_slice())
             .bind(account.as_bytes().as_slice())
             .fetch_one(self.readers())
@@ -65,7 +65,7 @@ impl Tx {
         by: &AccountId,
         account: &AccountId,
     ) -> Result<bool, StoreError> {
-        let row = sqlx::query("SELECT count(*) FROM blocks WHERE by_account = ? AND account = ?")
+        let row = Query::new("SELECT count(*) FROM blocks WHERE by_account = ? AND account = ?")
             .bind(by.as_bytes().as_slice())
             .bind(account.as_bytes().as_slice())
             .fetch_one(self.conn.tx().await?)

@@ -11,8 +11,8 @@ use posthouse_spec::peer::deliver::ItemRefusal;
 use posthouse_spec::{AccountId, Cbor, DeviceId, Domain, Epoch, Millis};
 
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::Columns;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::queues::inbound::PlaceOutcome;
@@ -114,7 +114,7 @@ impl Tx {
     }
 
     async fn devices_of(&mut self, account: &AccountId) -> Result<Vec<MailboxKey>, StoreError> {
-        let rows = sqlx::query("SELECT device FROM devices WHERE account = ? AND active = 1")
+        let rows = Query::new("SELECT device FROM devices WHERE account = ? AND active = 1")
             .bind(account.as_bytes().as_slice())
             .fetch_all(self.conn.tx().await?)
             .await

@@ -1,10 +1,10 @@
 //! Everything that the relay stores about one account, for its owner.
 
 use posthouse_spec::{AccountId, DeviceId, Domain, Millis, RoomId};
-use sqlx::sqlite::SqliteRow;
 
-use crate::store::engine::columns::Columns;
+use crate::store::engine::columns::Row;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 
 /// What the relay stores about an account, beside its messages, which it cannot read.
@@ -40,14 +40,14 @@ impl Store {
     pub async fn account_data(&self, account: &AccountId) -> Result<AccountData, StoreError> {
         let readers = self.settled().await?;
         let rows = async |text: &'static str| {
-            sqlx::query(text)
+            Query::new(text)
                 .bind(account.as_bytes().as_slice())
                 .fetch_all(readers)
                 .await
                 .map_err(StoreError::sql("collect the data of an account"))
         };
-        let device = |row: &SqliteRow| row.fixed(0, DeviceId::from_slice);
-        let id = |row: &SqliteRow| row.fixed(0, AccountId::from_slice);
+        let device = |row: &Row| row.fixed(0, DeviceId::from_slice);
+        let id = |row: &Row| row.fixed(0, AccountId::from_slice);
         let events = rows("SELECT event FROM events WHERE account = ? ORDER BY seq").await?;
         let devices = rows("SELECT device, active FROM devices WHERE account = ? ORDER BY id").await?;
         let sessions =
@@ -66,7 +66,7 @@ impl Store {
         let reports =
             rows("SELECT created, coalesce(why, ''), messages FROM reports WHERE by_account = ? ORDER BY id")
                 .await?;
-        let text = |row: &SqliteRow, column| row.text_or_null(column).map(Option::unwrap_or_default);
+        let text = |row: &Row, column| row.text_or_null(column).map(Option::unwrap_or_default);
         Ok(AccountData {
             wakes: wakes
                 .iter()

@@ -12,8 +12,9 @@ use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, Millis, RoomId, Signed};
 use sqlx::AssertSqlSafe;
 
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
@@ -95,7 +96,7 @@ pub enum DeleteOutcome {
 
 const FIND_DELETION: &str = "SELECT deleted, wish FROM deletions WHERE account = ?";
 
-fn deleted_account(row: &sqlx::sqlite::SqliteRow) -> Result<DeletedAccount, StoreError> {
+fn deleted_account(row: &Row) -> Result<DeletedAccount, StoreError> {
     let wish = row.blob_or_null(1)?.map(|bytes| Signed::from_bytes(bytes.into())).transpose();
     Ok(DeletedAccount {
         at: Millis(row.number(0)?),
@@ -109,7 +110,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn deletion(&self, account: &AccountId) -> Result<Option<DeletedAccount>, StoreError> {
-        let row = sqlx::query(FIND_DELETION)
+        let row = Query::new(FIND_DELETION)
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -177,7 +178,7 @@ impl Tx {
     /// Checks whether all of these accounts were deleted. Returns `false` for an empty list.
     pub(crate) async fn are_deleted(&mut self, accounts: &[AccountId]) -> Result<bool, StoreError> {
         for account in accounts {
-            let row = sqlx::query(FIND_DELETION)
+            let row = Query::new(FIND_DELETION)
                 .bind(account.as_bytes().as_slice())
                 .fetch_optional(self.conn.tx().await?)
                 .await
@@ -196,7 +197,7 @@ impl Tx {
         wish: Option<Signed<AccountDeletion>>,
     ) -> Result<DeletedAccount, StoreError> {
         let (id, doing) = (account.id(), "delete an account");
-        let row = sqlx::query(FIND_DELETION)
+        let row = Query::new(FIND_DELETION)
             .bind(id.as_bytes().as_slice())
             .fetch_optional(self.conn.tx().await?)
             .await
@@ -226,7 +227,7 @@ impl Tx {
         // Cached rooms contain rosters and the effect of blocks.
         self.caches.rooms.clear();
         (self.caches.deferred, self.caches.deferred_by_origin) = Default::default();
-        sqlx::query("INSERT INTO deletions (account, deleted, wish) VALUES (?,?,?)")
+        Query::new("INSERT INTO deletions (account, deleted, wish) VALUES (?,?,?)")
             .bind(id.as_bytes().as_slice())
             .bind(sql(now.0))
             .bind(wish.as_ref().map(|wish| wish.as_bytes().to_vec()))
@@ -244,7 +245,7 @@ impl Tx {
         doing: &'static str,
     ) -> Result<(), StoreError> {
         let conn = self.conn.tx().await?;
-        sqlx::query(AssertSqlSafe(text))
+        Query::new(AssertSqlSafe(text))
             .bind(id.to_vec())
             .execute(conn)
             .await
@@ -255,7 +256,7 @@ impl Tx {
     /// Deletes the stored answers to claims of the account's key packages and to its own claims.
     async fn forget_claims(&mut self, account: &AccountId) -> Result<(), StoreError> {
         let doing = "delete the claims of an account";
-        let rows = sqlx::query("SELECT claim FROM tickets WHERE account = ?1 OR claimant = ?1")
+        let rows = Query::new("SELECT claim FROM tickets WHERE account = ?1 OR claimant = ?1")
             .bind(account.as_bytes().as_slice())
             .fetch_all(self.conn.tx().await?)
             .await
@@ -271,7 +272,7 @@ impl Tx {
 
     /// Returns the rooms that no other account is in.
     async fn rooms_without_others(&mut self, account: &AccountId) -> Result<Vec<RoomId>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT DISTINCT m.room FROM members m \
              WHERE m.account = ?1 AND m.to_epoch IS NULL AND NOT EXISTS \
              (SELECT 1 FROM members o WHERE o.room = m.room AND o.to_epoch IS NULL AND o.account <> ?1)",

@@ -1,80 +1,99 @@
 //! Devices of this relay, and delivery to their mailboxes.
 
-use posthouse_spec::{Incarnation, MailboxSeq, Number, RoomId};
-use sqlx::Row as _;
+use posthouse_spec::{AccountId, DeviceId, Incarnation, MailboxSeq, Number, RoomId};
 
 use crate::rules::mailbox::{MailboxKey, NumberWindow};
 use crate::rules::quota::Backlog;
 use crate::store::engine::cache::DeviceEntry;
-use crate::store::engine::columns::Columns;
+use crate::store::engine::columns::Row;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::recent_queue::QueueEntry;
+use crate::store::engine::rows::Batch;
 use crate::store::engine::tx::Tx;
 use crate::store::queues::items::NewItem;
+
+const DEVICES: Batch = Batch {
+    head: "SELECT d.id, s.incarnation, s.accepted, s.acked, s.next, s.given, s.greeted, s.taken, \
+           (SELECT coalesce(sum(length(i.body)), 0) FROM mailbox m JOIN items i ON i.id = m.item \
+           WHERE m.device = d.id), d.account, d.device FROM (VALUES",
+    row: "(?,?)",
+    tail: ") AS wanted CROSS JOIN devices d LEFT JOIN device_state s ON s.device = d.id \
+           WHERE d.account = wanted.column1 AND d.device = wanted.column2 AND d.active = 1",
+    doing: "find devices",
+};
+
+fn device_entry(row: &Row) -> Result<DeviceEntry, StoreError> {
+    let (id, bytes) = (row.row_id(0)?, row.number(8)?);
+    if row.row_id_or_null(2)?.is_none() {
+        return Ok(DeviceEntry {
+            id,
+            incarnation: None,
+            window: NumberWindow::default(),
+            acked: MailboxSeq(0),
+            stored: MailboxSeq(0),
+            stale: false,
+            next: MailboxSeq(1),
+            given: MailboxSeq(0),
+            greeted: false,
+            bytes,
+            rooms: Default::default(),
+        });
+    }
+    let incarnation = match row.blob_or_null(1)? {
+        Some(bytes) => Some(
+            Incarnation::from_slice(&bytes).ok_or_else(|| StoreError::damaged("an incarnation's length"))?,
+        ),
+        None => None,
+    };
+    let taken = row.blob(7)?;
+    let (hashes, _) = taken.as_chunks();
+    let next = MailboxSeq(row.number(4)?);
+    Ok(DeviceEntry {
+        id,
+        incarnation,
+        window: NumberWindow::restore(Number(row.number(2)?), hashes.iter().copied()),
+        acked: MailboxSeq(row.number(3)?),
+        stored: MailboxSeq(next.0 - 1),
+        stale: false,
+        next,
+        given: MailboxSeq(row.number(5)?),
+        greeted: row.number(6)? != 0,
+        bytes,
+        rooms: Default::default(),
+    })
+}
 
 impl Tx {
     /// Returns an active device of this relay from the cache or the database.
     pub(crate) async fn device(&mut self, who: &MailboxKey) -> Result<Option<&mut DeviceEntry>, StoreError> {
         if !self.caches.devices.contains_key(who) {
-            let entry = self.load_device(who).await?;
-            self.caches.devices.insert(*who, entry);
+            self.load_devices(&[*who]).await?;
         }
         Ok(self.caches.devices.get_mut(who).and_then(Option::as_mut))
     }
 
-    async fn load_device(&mut self, who: &MailboxKey) -> Result<Option<DeviceEntry>, StoreError> {
-        let row = sqlx::query(
-            "SELECT d.id, s.incarnation, s.accepted, s.acked, s.next, s.given, s.greeted, s.taken, \
-             (SELECT coalesce(sum(length(i.body)), 0) FROM mailbox m JOIN items i ON i.id = m.item \
-             WHERE m.device = d.id) \
-             FROM devices d LEFT JOIN device_state s ON s.device = d.id \
-             WHERE d.account = ? AND d.device = ? AND d.active = 1",
-        )
-        .bind(who.account.as_bytes().as_slice())
-        .bind(who.device.as_bytes().as_slice())
-        .fetch_optional(self.conn.tx().await?)
-        .await
-        .map_err(StoreError::sql("find a device"))?;
-        let Some(row) = row else { return Ok(None) };
-        let (id, bytes) = (row.row_id(0)?, row.number(8)?);
-        if row.try_get::<Option<i64>, _>(2).map_err(StoreError::sql("find a device"))?.is_none() {
-            return Ok(Some(DeviceEntry {
-                id,
-                incarnation: None,
-                window: NumberWindow::default(),
-                acked: MailboxSeq(0),
-                stored: MailboxSeq(0),
-                stale: false,
-                next: MailboxSeq(1),
-                given: MailboxSeq(0),
-                greeted: false,
-                bytes,
-                rooms: Default::default(),
-            }));
+    /// Reads those of the devices into the cache that it lacks, with few round trips.
+    async fn load_devices(&mut self, all: &[MailboxKey]) -> Result<(), StoreError> {
+        let missing: Vec<_> =
+            all.iter().filter(|who| !self.caches.devices.contains_key(*who)).copied().collect();
+        if missing.is_empty() {
+            return Ok(());
         }
-        let incarnation = match row.blob_or_null(1)? {
-            Some(bytes) => Some(
-                Incarnation::from_slice(&bytes)
-                    .ok_or_else(|| StoreError::damaged("an incarnation's length"))?,
-            ),
-            None => None,
+        let bind = |query: Query, who: &MailboxKey| {
+            query.bind(who.account.as_bytes().as_slice()).bind(who.device.as_bytes().as_slice())
         };
-        let taken = row.blob(7)?;
-        let (hashes, _) = taken.as_chunks();
-        let next = MailboxSeq(row.number(4)?);
-        Ok(Some(DeviceEntry {
-            id,
-            incarnation,
-            window: NumberWindow::restore(Number(row.number(2)?), hashes.iter().copied()),
-            acked: MailboxSeq(row.number(3)?),
-            stored: MailboxSeq(next.0 - 1),
-            stale: false,
-            next,
-            given: MailboxSeq(row.number(5)?),
-            greeted: row.number(6)? != 0,
-            bytes,
-            rooms: Default::default(),
-        }))
+        for row in DEVICES.fetch(self.conn.tx().await?, &missing, bind).await? {
+            let who = MailboxKey {
+                account: row.fixed(9, AccountId::from_slice)?,
+                device: row.fixed(10, DeviceId::from_slice)?,
+            };
+            self.caches.devices.insert(who, Some(device_entry(&row)?));
+        }
+        for who in missing {
+            self.caches.devices.entry(who).or_insert(None);
+        }
+        Ok(())
     }
 
     /// Checks whether a device has space for another item of a room. An unknown device has none.
@@ -119,7 +138,7 @@ impl Tx {
 
     async fn count_backlog(&mut self, device: i64, room: RoomId) -> Result<Backlog, StoreError> {
         self.flush().await?;
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT count(*), coalesce(sum(length(i.body)), 0) \
              FROM mailbox m JOIN items i ON i.id = m.item WHERE m.device = ? AND i.room = ?",
         )
@@ -167,15 +186,11 @@ impl Tx {
     /// Returns those of `mailboxes` that belong to active local devices.
     pub(crate) async fn existing(
         &mut self,
-        mailboxes: Vec<MailboxKey>,
+        mut mailboxes: Vec<MailboxKey>,
     ) -> Result<Vec<MailboxKey>, StoreError> {
-        let mut existing = Vec::with_capacity(mailboxes.len());
-        for who in mailboxes {
-            if self.device(&who).await?.is_some() {
-                existing.push(who);
-            }
-        }
-        Ok(existing)
+        self.load_devices(&mailboxes).await?;
+        mailboxes.retain(|who| matches!(self.caches.devices.get(who), Some(Some(_))));
+        Ok(mailboxes)
     }
 
     /// Stores an item and adds it to all existing mailboxes, even to full ones. For items that must

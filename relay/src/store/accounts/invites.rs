@@ -2,8 +2,9 @@
 
 use posthouse_spec::Millis;
 
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
@@ -30,7 +31,7 @@ impl Store {
     pub async fn add_invite(&self, invite: InviteRow) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query(
+                Query::new(
                     "INSERT INTO invites (token_hash, uses_left, expires, created, note) VALUES (?,?,?,?,?)",
                 )
                 .bind(invite.token_hash.to_vec())
@@ -52,7 +53,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn invites(&self, now: Millis) -> Result<Vec<InviteRow>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT token_hash, uses_left, expires, created, note FROM invites \
              WHERE uses_left > 0 AND expires > ? ORDER BY created DESC, token_hash",
         )
@@ -78,14 +79,13 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn is_invite_valid(&self, now: Millis, token_hash: [u8; 32]) -> Result<bool, StoreError> {
-        let row = sqlx::query(
-            "SELECT count(*) FROM invites WHERE token_hash = ? AND uses_left > 0 AND expires > ?",
-        )
-        .bind(token_hash.to_vec())
-        .bind(sql(now.0))
-        .fetch_one(self.readers())
-        .await
-        .map_err(StoreError::sql("check an invite token"))?;
+        let row =
+            Query::new("SELECT count(*) FROM invites WHERE token_hash = ? AND uses_left > 0 AND expires > ?")
+                .bind(token_hash.to_vec())
+                .bind(sql(now.0))
+                .fetch_one(self.readers())
+                .await
+                .map_err(StoreError::sql("check an invite token"))?;
         Ok(row.number(0)? > 0)
     }
 
@@ -96,7 +96,7 @@ impl Store {
     pub async fn withdraw_invite(&self, token_hash: [u8; 32]) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query("DELETE FROM invites WHERE token_hash = ?")
+                Query::new("DELETE FROM invites WHERE token_hash = ?")
                     .bind(token_hash.to_vec())
                     .execute(tx.conn.tx().await?)
                     .await
@@ -111,7 +111,7 @@ impl Store {
 impl Tx {
     /// Uses an invite token once. Returns `false` if it is unknown, expired or used up.
     pub(crate) async fn use_invite(&mut self, now: Millis, token_hash: [u8; 32]) -> Result<bool, StoreError> {
-        let used = sqlx::query(
+        let used = Query::new(
             "UPDATE invites SET uses_left = uses_left - 1 \
              WHERE token_hash = ? AND uses_left > 0 AND expires > ?",
         )

@@ -6,11 +6,12 @@ use posthouse_spec::cbor::{List, Octets};
 use posthouse_spec::limits::MAX_UPLOAD;
 use posthouse_spec::room::Suite;
 use posthouse_spec::{Cbor, DeviceId, KeyPackageHash, Millis, Ticket};
-use sqlx::SqliteConnection;
 
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::{Executor, Query};
+use crate::store::engine::rows::Batch;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::types::{ClaimOutcome, KeyPackageStock, StockedKeyPackage};
@@ -18,25 +19,20 @@ use crate::store::types::{ClaimOutcome, KeyPackageStock, StockedKeyPackage};
 /// Maximum stored key packages for each device and suite: one full upload.
 const MAX_KEPT: u64 = MAX_UPLOAD as u64;
 
-const COUNT: &str = "SELECT count(*) FROM key_packages k JOIN devices d ON d.id = k.device \
-     WHERE d.account = ? AND d.device = ? AND d.active = 1 AND k.last_resort = 0 AND k.suite = ?";
-
-async fn count(conn: &mut SqliteConnection, who: MailboxKey, suite: Suite) -> Result<u64, StoreError> {
-    sqlx::query(COUNT)
-        .bind(who.account.as_bytes().as_slice())
-        .bind(who.device.as_bytes().as_slice())
-        .bind(sql(suite.code()))
-        .fetch_one(conn)
-        .await
-        .map_err(StoreError::sql("count key packages"))?
-        .number(0)
-}
-
-async fn stock(conn: &mut SqliteConnection, who: MailboxKey) -> Result<KeyPackageStock, StoreError> {
-    Ok(KeyPackageStock {
-        classic: count(conn, who, Suite::Classic).await?,
-        post_quantum: count(conn, who, Suite::PostQuantum).await?,
-    })
+async fn stock(on: Executor<'_>, who: MailboxKey) -> Result<KeyPackageStock, StoreError> {
+    let row = Query::new(
+        "SELECT count(*) FILTER (WHERE k.suite = ?), count(*) FILTER (WHERE k.suite = ?) \
+         FROM key_packages k JOIN devices d ON d.id = k.device \
+         WHERE d.account = ? AND d.device = ? AND d.active = 1 AND k.last_resort = 0",
+    )
+    .bind(sql(Suite::Classic.code()))
+    .bind(sql(Suite::PostQuantum.code()))
+    .bind(who.account.as_bytes().as_slice())
+    .bind(who.device.as_bytes().as_slice())
+    .fetch_one(on)
+    .await
+    .map_err(StoreError::sql("count key packages"))?;
+    Ok(KeyPackageStock { classic: row.number(0)?, post_quantum: row.number(1)? })
 }
 
 impl Store {
@@ -58,7 +54,7 @@ impl Store {
             Box::pin(async move {
                 tx.upload(who, suite, key_packages, last_resort).await?;
                 tx.announce_device(now, &who).await?;
-                stock(tx.conn.tx().await?, who).await
+                stock(tx.conn.tx().await?.into(), who).await
             })
         })
         .await
@@ -69,8 +65,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn stock(&self, who: MailboxKey) -> Result<KeyPackageStock, StoreError> {
-        let mut conn = self.readers().acquire().await.map_err(StoreError::sql("count key packages"))?;
-        stock(&mut conn, who).await
+        stock(self.readers().into(), who).await
     }
 
     /// Claims one key package, with a ticket, for each active device of an account. A repeated
@@ -100,18 +95,22 @@ impl Tx {
         last_resort: Option<StockedKeyPackage>,
     ) -> Result<(), StoreError> {
         let Some(device) = self.device(&who).await?.map(|entry| entry.id) else { return Ok(()) };
-        let room = MAX_KEPT.saturating_sub(count(self.conn.tx().await?, who, suite).await?);
-        for key_package in key_packages.iter().take(usize::try_from(room).unwrap_or(0)) {
-            self.keep(device, suite, false, key_package).await?;
-        }
+        let stock = stock(self.conn.tx().await?.into(), who).await?;
+        let kept = match suite {
+            Suite::Classic => stock.classic,
+            Suite::PostQuantum => stock.post_quantum,
+        };
+        let room = MAX_KEPT.saturating_sub(kept);
+        let fitting = key_packages.len().min(usize::try_from(room).unwrap_or(0));
+        self.keep(device, suite, false, &key_packages[..fitting]).await?;
         if let Some(key_package) = last_resort {
-            sqlx::query("DELETE FROM key_packages WHERE device = ? AND suite = ? AND last_resort = 1")
+            Query::new("DELETE FROM key_packages WHERE device = ? AND suite = ? AND last_resort = 1")
                 .bind(device)
                 .bind(sql(suite.code()))
                 .execute(self.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql("replace a last-resort key package"))?;
-            self.keep(device, suite, true, &key_package).await?;
+            self.keep(device, suite, true, &[key_package]).await?;
         }
         Ok(())
     }
@@ -121,28 +120,29 @@ impl Tx {
         device: i64,
         suite: Suite,
         last_resort: bool,
-        key_package: &StockedKeyPackage,
+        key_packages: &[StockedKeyPackage],
     ) -> Result<(), StoreError> {
-        sqlx::query(
-            "INSERT INTO key_packages (device, suite, last_resort, hash, key_package, not_after) \
-             VALUES (?,?,?,?,?,?) \
-             ON CONFLICT DO NOTHING",
-        )
-        .bind(device)
-        .bind(sql(suite.code()))
-        .bind(last_resort)
-        .bind(key_package.hash.as_bytes().as_slice())
-        .bind(&key_package.bytes[..])
-        .bind(sql(key_package.not_after.0))
-        .execute(self.conn.tx().await?)
+        const KEEP: Batch = Batch {
+            head: "INSERT INTO key_packages (device, suite, last_resort, hash, key_package, not_after) VALUES",
+            row: "(?,?,?,?,?,?)",
+            tail: "ON CONFLICT DO NOTHING",
+            doing: "store key packages",
+        };
+        KEEP.run(self.conn.tx().await?, key_packages, |query, key_package| {
+            query
+                .bind(device)
+                .bind(sql(suite.code()))
+                .bind(last_resort)
+                .bind(key_package.hash.as_bytes().as_slice())
+                .bind(&key_package.bytes[..])
+                .bind(sql(key_package.not_after.0))
+        })
         .await
-        .map_err(StoreError::sql("store a key package"))?;
-        Ok(())
     }
 
     async fn claim(&mut self, now: Millis, claim: &Verified<KeyClaim>) -> Result<ClaimOutcome, StoreError> {
         let claim_hash = sha256(claim.signed().payload_bytes());
-        let earlier = sqlx::query("SELECT answer FROM claims WHERE claim_hash = ?")
+        let earlier = Query::new("SELECT answer FROM claims WHERE claim_hash = ?")
             .bind(claim_hash.as_slice())
             .fetch_optional(self.conn.tx().await?)
             .await
@@ -150,7 +150,7 @@ impl Tx {
         if let Some(row) = earlier {
             return Ok(ClaimOutcome::Claimed(row.cbor(0)?));
         }
-        let devices = sqlx::query(
+        let devices = Query::new(
             "SELECT d.id, d.device FROM accounts a LEFT JOIN devices d ON d.account = a.account \
              AND d.active = 1 \
              WHERE a.account = ? AND a.account NOT IN (SELECT account FROM deletions) ORDER BY d.id",
@@ -173,7 +173,7 @@ impl Tx {
         }
         let damaged = |e: posthouse_spec::Malformed| StoreError::damaged(e.to_string());
         let answer: ClaimedKeyPackages = List::new(claimed).map_err(damaged)?;
-        sqlx::query("INSERT INTO claims (claim_hash, created, answer) VALUES (?,?,?)")
+        Query::new("INSERT INTO claims (claim_hash, created, answer) VALUES (?,?,?)")
             .bind(claim_hash.as_slice())
             .bind(sql(now.0))
             .bind(answer.to_cbor())
@@ -192,7 +192,7 @@ impl Tx {
     ) -> Result<Option<ClaimedKeyPackage>, StoreError> {
         let Some(taken) = self.take_key_package(now, id, claim.suite).await? else { return Ok(None) };
         let ticket = Ticket::new(rand::random());
-        sqlx::query(
+        Query::new(
             "INSERT INTO tickets (ticket, claimant, account, device, key_package, created, claim) \
              VALUES (?,?,?,?,?,?,?)",
         )
@@ -219,7 +219,7 @@ impl Tx {
         suite: u16,
     ) -> Result<Option<TakenKeyPackage>, StoreError> {
         let doing = "take a key package";
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT hash, key_package, last_resort FROM key_packages \
              WHERE device = ? AND suite = ? AND not_after > ? \
              ORDER BY last_resort, hash LIMIT 1",
@@ -237,7 +237,7 @@ impl Tx {
             last_resort: row.row_id(2)? != 0,
         };
         if !taken.last_resort {
-            sqlx::query(
+            Query::new(
                 "DELETE FROM key_packages WHERE device = ? AND suite = ? AND last_resort = 0 AND hash = ?",
             )
             .bind(device)

@@ -1,11 +1,11 @@
 //! What passes between the operator and the people of this relay: notices, and reports about somebody.
 
 use posthouse_spec::{AccountId, Millis};
-use sqlx::sqlite::SqliteRow;
 
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 
 /// Maximum number of open reports, and of those of one account.
@@ -59,7 +59,7 @@ pub struct ReportRow {
     pub closed: Option<Millis>,
 }
 
-fn notice(row: &SqliteRow) -> Result<NoticeRow, StoreError> {
+fn notice(row: &Row) -> Result<NoticeRow, StoreError> {
     let account = row
         .blob_or_null(3)?
         .map(|id| AccountId::from_slice(&id).ok_or_else(|| StoreError::damaged("the account of a notice")));
@@ -72,7 +72,7 @@ fn notice(row: &SqliteRow) -> Result<NoticeRow, StoreError> {
     })
 }
 
-fn report(row: &SqliteRow) -> Result<ReportRow, StoreError> {
+fn report(row: &Row) -> Result<ReportRow, StoreError> {
     Ok(ReportRow {
         id: row.number(0)?,
         created: Millis(row.number(1)?),
@@ -93,21 +93,22 @@ impl Store {
     pub async fn add_notice(&self, new: NoticeRow) -> Result<u64, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query("DELETE FROM notices WHERE expires <= ?")
+                Query::new("DELETE FROM notices WHERE expires <= ?")
                     .bind(sql(new.created.0))
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql("delete old notices"))?;
-                let added =
-                    sqlx::query("INSERT INTO notices (created, expires, account, text) VALUES (?,?,?,?)")
-                        .bind(sql(new.created.0))
-                        .bind(sql(new.expires.0))
-                        .bind(new.account.map(|account| account.as_bytes().to_vec()))
-                        .bind(new.text)
-                        .execute(tx.conn.tx().await?)
-                        .await
-                        .map_err(StoreError::sql("store a notice"))?;
-                Ok(added.last_insert_rowid().unsigned_abs())
+                let added = Query::new(
+                    "INSERT INTO notices (created, expires, account, text) VALUES (?,?,?,?) RETURNING id",
+                )
+                .bind(sql(new.created.0))
+                .bind(sql(new.expires.0))
+                .bind(new.account.map(|account| account.as_bytes().to_vec()))
+                .bind(new.text)
+                .fetch_one(tx.conn.tx().await?)
+                .await
+                .map_err(StoreError::sql("store a notice"))?;
+                added.number(0)
             })
         })
         .await
@@ -118,7 +119,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn notices(&self, now: Millis) -> Result<Vec<NoticeRow>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT id, created, expires, account, text FROM notices WHERE expires > ? ORDER BY id DESC",
         )
         .bind(sql(now.0))
@@ -135,7 +136,7 @@ impl Store {
     pub async fn withdraw_notice(&self, id: u64) -> Result<bool, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                let gone = sqlx::query("DELETE FROM notices WHERE id = ?")
+                let gone = Query::new("DELETE FROM notices WHERE id = ?")
                     .bind(sql(id))
                     .execute(tx.conn.tx().await?)
                     .await
@@ -156,7 +157,7 @@ impl Store {
             notices_for!(),
             " ORDER BY id"
         );
-        let rows = sqlx::query(TEXT)
+        let rows = Query::new(TEXT)
             .bind(sql(now.0))
             .bind(who.account.as_bytes().as_slice())
             .bind(who.device.as_bytes().as_slice())
@@ -172,7 +173,7 @@ impl Store {
     /// The database cannot be read.
     pub async fn has_notices(&self, now: Millis, who: &MailboxKey) -> Result<bool, StoreError> {
         const TEXT: &str = concat!("SELECT EXISTS (SELECT 1 FROM notices WHERE ", notices_for!(), ")");
-        let row = sqlx::query(TEXT)
+        let row = Query::new(TEXT)
             .bind(sql(now.0))
             .bind(who.account.as_bytes().as_slice())
             .bind(who.device.as_bytes().as_slice())
@@ -189,9 +190,10 @@ impl Store {
     pub async fn notices_shown(&self, who: MailboxKey, id: u64) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query(
+                Query::new(
                     "INSERT INTO notices_read (account, device, notice) VALUES (?,?,?) \
-                     ON CONFLICT DO UPDATE SET notice = max(notice, excluded.notice)",
+                     ON CONFLICT (account, device) DO UPDATE SET notice = excluded.notice \
+                     WHERE notices_read.notice < excluded.notice",
                 )
                 .bind(who.account.as_bytes().as_slice())
                 .bind(who.device.as_bytes().as_slice())
@@ -213,12 +215,12 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 let doing = "store a report";
-                sqlx::query("DELETE FROM reports WHERE closed <= ?")
+                Query::new("DELETE FROM reports WHERE closed <= ?")
                     .bind(sql(new.created.0.saturating_sub(KEEP_CLOSED_MS)))
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql(doing))?;
-                let open = sqlx::query(
+                let open = Query::new(
                     "SELECT count(*), count(*) FILTER (WHERE by_account = ?) FROM reports WHERE closed IS NULL",
                 )
                 .bind(new.by.as_bytes().as_slice())
@@ -228,7 +230,7 @@ impl Store {
                 if open.number(0)? >= MAX_OPEN || open.number(1)? >= MAX_OPEN_OF_ONE {
                     return Ok(false);
                 }
-                sqlx::query(
+                Query::new(
                     "INSERT INTO reports (created, by_account, about, about_account, why, messages) \
                      VALUES (?,?,?,?,?,?)",
                 )
@@ -252,9 +254,9 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn reports(&self, closed: bool) -> Result<Vec<ReportRow>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT id, created, by_account, about, about_account, why, messages, closed FROM reports \
-             WHERE closed IS NULL OR ? ORDER BY id DESC",
+             WHERE closed IS NULL OR ? = 1 ORDER BY id DESC",
         )
         .bind(closed)
         .fetch_all(self.readers())
@@ -268,7 +270,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn report(&self, id: u64) -> Result<Option<ReportRow>, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT id, created, by_account, about, about_account, why, messages, closed FROM reports \
              WHERE id = ?",
         )
@@ -286,7 +288,7 @@ impl Store {
     pub async fn close_report(&self, now: Millis, id: u64) -> Result<bool, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                let closed = sqlx::query("UPDATE reports SET closed = coalesce(closed, ?) WHERE id = ?")
+                let closed = Query::new("UPDATE reports SET closed = coalesce(closed, ?) WHERE id = ?")
                     .bind(sql(now.0))
                     .bind(sql(id))
                     .execute(tx.conn.tx().await?)

@@ -4,8 +4,9 @@ use posthouse_spec::limits::SESSION_LIFETIME_MS;
 use posthouse_spec::{AccountId, DeviceId, Millis};
 
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::types::{Session, SessionOutcome};
@@ -31,7 +32,7 @@ impl Store {
     /// The database cannot be read.
     pub async fn session(&self, token_hash: [u8; 32], now: Millis) -> Result<Option<Session>, StoreError> {
         let row =
-            sqlx::query("SELECT account, device, expires FROM sessions WHERE token_hash = ? AND expires > ?")
+            Query::new("SELECT account, device, expires FROM sessions WHERE token_hash = ? AND expires > ?")
                 .bind(token_hash.to_vec())
                 .bind(sql(now.0))
                 .fetch_optional(self.readers())
@@ -61,7 +62,7 @@ impl Tx {
         who: MailboxKey,
         expires: Millis,
     ) -> Result<SessionOutcome, StoreError> {
-        let kept = sqlx::query(
+        let kept = Query::new(
             "INSERT INTO sessions (token_hash, account, device, expires) \
              SELECT ?, account, device, ? FROM devices WHERE account = ? AND device = ? AND active = 1 \
              AND account NOT IN (SELECT account FROM suspensions)",
@@ -83,7 +84,7 @@ impl Tx {
     }
 
     pub(crate) async fn end_sessions(&mut self, who: MailboxKey) -> Result<(), StoreError> {
-        sqlx::query("DELETE FROM sessions WHERE account = ? AND device = ?")
+        Query::new("DELETE FROM sessions WHERE account = ? AND device = ?")
             .bind(who.account.as_bytes().as_slice())
             .bind(who.device.as_bytes().as_slice())
             .execute(self.conn.tx().await?)

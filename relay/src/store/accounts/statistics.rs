@@ -3,8 +3,9 @@
 use posthouse_spec::{AccountId, AliasName, DeviceId, Millis};
 
 use super::suspensions::Suspension;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
@@ -85,7 +86,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn name_of(&self, account: &AccountId) -> Result<Option<String>, StoreError> {
-        let row = sqlx::query("SELECT name FROM aliases WHERE account = ?")
+        let row = Query::new("SELECT name FROM aliases WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -98,7 +99,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn count_accounts(&self, filter: &AccountFilter) -> Result<Vec<AccountCount>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT a.account, n.name, a.created, \
              (SELECT count(*) FROM devices d WHERE d.account = a.account AND d.active = 1), \
              (SELECT count(*) FROM devices d JOIN mailbox m ON m.device = d.id \
@@ -119,11 +120,11 @@ impl Store {
         .bind(filter.account.map(|account| account.as_bytes().to_vec()))
         .bind(&filter.after)
         .bind(&filter.search)
-        .bind(filter.limit.map_or(-1, i64::from))
+        .bind(filter.limit.map_or(i64::MAX, i64::from))
         .fetch_all(self.settled().await?)
         .await
         .map_err(StoreError::sql("count the accounts"))?;
-        let count = |row: &sqlx::sqlite::SqliteRow| {
+        let count = |row: &Row| {
             let name = row.text_or_null(1)?.and_then(|name| name.parse().ok());
             let time = |column| Ok(row.row_id_or_null(column)?.map(i64::unsigned_abs));
             let by_owner = row.row_id(7)? != 0;
@@ -150,7 +151,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn count_all(&self, now: Millis) -> Result<RelayCount, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT (SELECT count(*) FROM aliases) - (SELECT count(*) FROM deletions), \
              (SELECT count(*) FROM suspensions), \
              (SELECT count(*) FROM activity WHERE day >= ?1 - 1), \
@@ -195,7 +196,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn count_devices(&self, account: &AccountId) -> Result<Vec<DeviceCount>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT d.device, count(i.id), coalesce(sum(length(i.body)), 0) FROM devices d \
              LEFT JOIN mailbox m ON m.device = d.id LEFT JOIN items i ON i.id = m.item \
              WHERE d.account = ? AND d.active = 1 GROUP BY d.id ORDER BY d.id",
@@ -204,7 +205,7 @@ impl Store {
         .fetch_all(self.settled().await?)
         .await
         .map_err(StoreError::sql("count the devices of an account"))?;
-        let count = |row: &sqlx::sqlite::SqliteRow| {
+        let count = |row: &Row| {
             Ok(DeviceCount {
                 device: row.fixed(0, DeviceId::from_slice)?,
                 waiting: row.number(1)?,
@@ -222,10 +223,10 @@ impl Tx {
         now: Millis,
         account: &AccountId,
     ) -> Result<(), StoreError> {
-        sqlx::query(
+        Query::new(
             "INSERT INTO activity (account, day) SELECT account, ?2 FROM accounts WHERE account = ?1 \
              AND account NOT IN (SELECT account FROM deletions) \
-             ON CONFLICT (account) DO UPDATE SET day = excluded.day WHERE day < excluded.day",
+             ON CONFLICT (account) DO UPDATE SET day = excluded.day WHERE activity.day < excluded.day",
         )
         .bind(account.as_bytes().as_slice())
         .bind(sql(now.0 / DAY_MS))

@@ -2,8 +2,9 @@
 
 use posthouse_spec::{AccountId, Millis};
 
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 
 /// A suspension: the devices of the account may not log in.
@@ -30,7 +31,7 @@ impl Store {
         let account = account.as_bytes().to_vec();
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query(
+                Query::new(
                     "INSERT INTO suspensions (account, since, reason) VALUES (?,?,?) \
                      ON CONFLICT (account) DO UPDATE SET reason = excluded.reason",
                 )
@@ -40,7 +41,7 @@ impl Store {
                 .execute(tx.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql("suspend an account"))?;
-                sqlx::query("DELETE FROM sessions WHERE account = ?")
+                Query::new("DELETE FROM sessions WHERE account = ?")
                     .bind(account)
                     .execute(tx.conn.tx().await?)
                     .await
@@ -59,7 +60,7 @@ impl Store {
         let account = account.as_bytes().to_vec();
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query("DELETE FROM suspensions WHERE account = ?")
+                Query::new("DELETE FROM suspensions WHERE account = ?")
                     .bind(account)
                     .execute(tx.conn.tx().await?)
                     .await
@@ -75,7 +76,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn suspension(&self, account: &AccountId) -> Result<Option<Suspension>, StoreError> {
-        let row = sqlx::query("SELECT since, reason FROM suspensions WHERE account = ?")
+        let row = Query::new("SELECT since, reason FROM suspensions WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -99,7 +100,7 @@ impl Store {
         };
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query(text)
+                Query::new(text)
                     .bind(account)
                     .bind(sql(bytes.unwrap_or_default()))
                     .execute(tx.conn.tx().await?)
@@ -116,7 +117,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn media_quota(&self, account: &AccountId) -> Result<Option<u64>, StoreError> {
-        let row = sqlx::query("SELECT bytes FROM media_quotas WHERE account = ?")
+        let row = Query::new("SELECT bytes FROM media_quotas WHERE account = ?")
             .bind(account.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await

@@ -3,8 +3,9 @@
 use posthouse_spec::{AccountId, DeviceId, Millis};
 
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 
 /// How a device wants to be woken, and what it got.
@@ -30,7 +31,7 @@ impl Store {
     pub async fn wakes(&self) -> Result<Vec<WakeRow>, StoreError> {
         let text = "SELECT w.account, w.device, w.settings, w.sent, w.last, EXISTS (SELECT 1 FROM mailbox m \
                     JOIN devices d ON d.id = m.device WHERE d.account = w.account AND d.device = w.device) FROM wakes w";
-        let rows = sqlx::query(text)
+        let rows = Query::new(text)
             .fetch_all(self.settled().await?)
             .await
             .map_err(StoreError::sql("read how devices are woken"))?;
@@ -56,11 +57,11 @@ impl Store {
     pub async fn set_wake(&self, row: WakeRow) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query(
+                Query::new(
                     "INSERT INTO wakes (account, device, settings, sent, last) \
                      SELECT account, device, ?3, ?4, ?5 FROM devices \
                      WHERE account = ?1 AND device = ?2 AND active = 1 \
-                     ON CONFLICT DO UPDATE SET settings = excluded.settings, sent = excluded.sent, last = excluded.last",
+                     ON CONFLICT (account, device) DO UPDATE SET settings = excluded.settings, sent = excluded.sent, last = excluded.last",
                 )
                 .bind(row.who.account.as_bytes().as_slice())
                 .bind(row.who.device.as_bytes().as_slice())
@@ -84,7 +85,7 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 for row in rows {
-                    sqlx::query("UPDATE wakes SET sent = ?, last = ? WHERE account = ? AND device = ? AND settings = ?")
+                    Query::new("UPDATE wakes SET sent = ?, last = ? WHERE account = ? AND device = ? AND settings = ?")
                         .bind(sql(row.sent))
                         .bind(sql(row.last.0))
                         .bind(row.who.account.as_bytes().as_slice())
@@ -107,7 +108,7 @@ impl Store {
     pub async fn forget_wake(&self, who: MailboxKey) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query("DELETE FROM wakes WHERE account = ? AND device = ?")
+                Query::new("DELETE FROM wakes WHERE account = ? AND device = ?")
                     .bind(who.account.as_bytes().as_slice())
                     .bind(who.device.as_bytes().as_slice())
                     .execute(tx.conn.tx().await?)
@@ -127,12 +128,12 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 let doing = "read the key for push services";
-                sqlx::query("INSERT INTO wake_key (one, key) VALUES (1, ?) ON CONFLICT DO NOTHING")
+                Query::new("INSERT INTO wake_key (one, key) VALUES (1, ?) ON CONFLICT DO NOTHING")
                     .bind(new)
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql(doing))?;
-                let row = sqlx::query("SELECT key FROM wake_key")
+                let row = Query::new("SELECT key FROM wake_key")
                     .fetch_one(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql(doing))?;
@@ -147,7 +148,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn has_mail(&self, who: &MailboxKey) -> Result<bool, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT EXISTS (SELECT 1 FROM mailbox m JOIN devices d ON d.id = m.device \
              WHERE d.account = ? AND d.device = ?)",
         )

@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
-use sqlx::{AssertSqlSafe, SqliteConnection};
+use sqlx::AssertSqlSafe;
 
-use super::columns::Columns;
+use super::commit::{commit, confirmed};
 use super::error::StoreError;
+use super::query::{Connection, Query};
 
 /// Maximum time to wait for the lock of another connection.
 pub(crate) const BUSY_TIMEOUT: Duration = Duration::from_secs(10);
@@ -15,7 +16,8 @@ const CHECKPOINT_TIMEOUT: Duration = Duration::from_millis(500);
 /// The only writing connection.
 #[derive(Debug)]
 pub(crate) struct Conn {
-    inner: SqliteConnection,
+    /// `None` after it was abandoned.
+    inner: Option<Connection>,
     /// Fencing token of this node. If the database has another one, a newer owner has taken over,
     /// and this node must not write.
     fence: i64,
@@ -23,23 +25,47 @@ pub(crate) struct Conn {
 }
 
 impl Conn {
-    pub(crate) fn new(inner: SqliteConnection, fence: i64) -> Self {
-        Self { inner, fence, open: false }
+    pub(crate) fn new(inner: Connection, fence: i64) -> Self {
+        Self { inner: Some(inner), fence, open: false }
+    }
+
+    fn inner(&mut self) -> Result<&mut Connection, StoreError> {
+        self.inner.as_mut().ok_or(StoreError::Fenced)
+    }
+
+    /// Drops the connection in whatever state it is. A statement that is under way may still take effect.
+    pub(crate) fn abandon(&mut self) {
+        self.inner = None;
+    }
+
+    /// Commits a record to the journal on PostgreSQL, in one round trip.
+    pub(crate) async fn append(&mut self, generation: i64, frame: Vec<u8>) -> Result<(), StoreError> {
+        // The lock makes a takeover wait for this record. A unique position instead would lose
+        // records: when the journal has been emptied, the next position of a former owner is free again.
+        let text = "INSERT INTO journal (turn, records) SELECT ?, ? FROM owner WHERE fence = ? FOR SHARE";
+        let append = Query::new(text).bind(generation).bind(frame).bind(self.fence);
+        match confirmed("write the journal", append.execute(self.inner()?)).await?.rows_affected() {
+            0 => Err(StoreError::Fenced),
+            _ => Ok(()),
+        }
     }
 
     /// Returns the connection inside a transaction. Begins one if necessary.
-    pub(crate) async fn tx(&mut self) -> Result<&mut SqliteConnection, StoreError> {
+    pub(crate) async fn tx(&mut self) -> Result<&mut Connection, StoreError> {
         if !self.open {
-            // One round trip to the connection's thread instead of two.
-            let text = "BEGIN IMMEDIATE; SELECT fence FROM owner";
-            let row = sqlx::query(text).fetch_one(&mut self.inner).await;
-            let found = row.map_err(StoreError::sql("begin a transaction"))?.row_id(0)?;
-            if found != self.fence {
+            let inner = self.inner()?;
+            // One round trip instead of two.
+            let text = match inner.is_postgres() {
+                true => "BEGIN; SELECT fence FROM owner FOR SHARE",
+                false => "BEGIN IMMEDIATE; SELECT fence FROM owner",
+            };
+            let rows = inner.script(text).await.map_err(StoreError::sql("begin a transaction"))?;
+            if rows.first().map(|row| row.row_id(0)).transpose()? != Some(self.fence) {
                 return Err(StoreError::Fenced);
             }
             self.open = true;
         }
-        Ok(&mut self.inner)
+        self.inner()
     }
 
     /// Checks whether a transaction is open.
@@ -50,7 +76,7 @@ impl Conn {
     /// Commits the transaction, if one is open.
     pub(crate) async fn commit(&mut self) -> Result<(), StoreError> {
         if self.open {
-            sqlx::query("COMMIT").execute(&mut self.inner).await.map_err(StoreError::sql("commit"))?;
+            commit(self.inner()?).await?;
             self.open = false;
         }
         Ok(())
@@ -60,16 +86,21 @@ impl Conn {
     pub(crate) async fn roll_back(&mut self) {
         self.open = false;
         // SQLite may have rolled back by itself. Then this fails, which does no harm.
-        let _ = sqlx::query("ROLLBACK").execute(&mut self.inner).await;
+        if let Some(inner) = &mut self.inner {
+            let _ = inner.script("ROLLBACK").await;
+        }
     }
 
     /// Writes the write-ahead log back into the database and truncates it. Must be called between
     /// transactions.
     pub(crate) async fn checkpoint(&mut self) -> Result<(), StoreError> {
+        if self.inner()?.is_postgres() {
+            return Ok(());
+        }
         let doing = "write the write-ahead log back";
         // The writer is blocked for this time, and a reader may prevent the checkpoint.
         self.wait_for_locks(CHECKPOINT_TIMEOUT).await?;
-        let done = sqlx::query("PRAGMA wal_checkpoint(TRUNCATE)").fetch_one(&mut self.inner).await;
+        let done = Query::new("PRAGMA wal_checkpoint(TRUNCATE)").fetch_one(self.inner()?).await;
         self.wait_for_locks(BUSY_TIMEOUT).await?;
         // SQLite reports a prevented checkpoint not as an error but in the result row.
         if done.map_err(StoreError::sql(doing))?.number(0)? == 0 {
@@ -81,11 +112,12 @@ impl Conn {
 
     async fn wait_for_locks(&mut self, time: Duration) -> Result<(), StoreError> {
         let text = format!("PRAGMA busy_timeout = {}", time.as_millis());
-        let set = sqlx::query(AssertSqlSafe(text)).execute(&mut self.inner).await;
+        let set = Query::new(AssertSqlSafe(text)).execute(self.inner()?).await;
         set.map(drop).map_err(StoreError::sql("set the lock timeout"))
     }
 
     pub(crate) async fn close(self) -> Result<(), StoreError> {
-        sqlx::Connection::close(self.inner).await.map_err(StoreError::sql("close the database"))
+        let Some(inner) = self.inner else { return Ok(()) };
+        inner.close().await.map_err(StoreError::sql("close the database"))
     }
 }

@@ -9,6 +9,9 @@ use super::error::StoreError;
 /// Name of the lock file.
 pub(crate) const LOCK_FILE: &str = "relay.lock";
 
+/// Name of the file which says that the store of this folder is in PostgreSQL.
+pub(crate) const POSTGRES_MARK: &str = "relay.postgres";
+
 pub(crate) fn io_error(doing: &'static str, path: &Path) -> impl FnOnce(std::io::Error) -> StoreError {
     let path = path.to_owned();
     move |error| match error.kind() {

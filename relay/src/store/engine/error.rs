@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 
 use posthouse_spec::Domain;
+use sqlx::postgres::{PgDatabaseError, PgSeverity};
 
-/// Error of a store operation. The operation has changed nothing.
+/// Error of a store operation. The operation has changed nothing, unless [`StoreError::is_lost`].
 #[derive(Debug, Clone, thiserror::Error)]
 pub enum StoreError {
     /// Another relay uses the data folder.
@@ -59,8 +60,28 @@ pub enum StoreError {
         wanted: Domain,
     },
     /// Another node has taken over the store. This node must not write any more.
-    #[error("another node has taken over this relay's store: this node must stop")]
+    #[error("another node has taken over this relay's store: this node can write no more")]
     Fenced,
+    /// The connection to PostgreSQL has failed.
+    #[error(
+        "PostgreSQL cannot be reached ({why}, tried to {doing}): check that its primary and a standby run, and `store.url`"
+    )]
+    Unreachable {
+        /// The failed operation.
+        doing: &'static str,
+        /// Reason of the failure.
+        why: String,
+    },
+    /// The database in PostgreSQL cannot be used by this relay. Contains the reason and what to do.
+    #[error("{0}")]
+    Unusable(String),
+    /// The data folder has no store, because that is in PostgreSQL.
+    #[error(
+        "the store of {} is in PostgreSQL: set `store.url`, or bring it back with `posthouse-relay migrate --to \
+         sqlite`",
+        .0.display()
+    )]
+    InPostgres(PathBuf),
     /// The disk is full.
     #[error("the disk that holds the relay's data is full: free some space on it")]
     Full,
@@ -134,6 +155,9 @@ impl StoreError {
     /// Converts an SQL error. `doing` names the failed operation in the infinitive.
     pub(crate) fn sql(doing: &'static str) -> impl FnOnce(sqlx::Error) -> Self {
         move |error| {
+            if let Some(found) = Self::of_postgres(doing, &error) {
+                return found;
+            }
             let code =
                 error.as_database_error().and_then(|e| e.code()).and_then(|code| code.parse::<i32>().ok());
             match code.map(|code| code & 0xff) {
@@ -146,10 +170,47 @@ impl StoreError {
         }
     }
 
+    fn of_postgres(doing: &'static str, error: &sqlx::Error) -> Option<Self> {
+        use sqlx::Error::{Io, Tls};
+        if matches!(error, Io(_) | Tls(_)) {
+            return Some(Self::Unreachable { doing, why: error.to_string() });
+        }
+        let error: &PgDatabaseError = error.as_database_error()?.try_downcast_ref()?;
+        let why = error.message().to_owned();
+        Some(match error.code() {
+            // Wrong user, wrong password, unknown database, missing privilege.
+            "28000" | "28P01" | "3D000" | "42501" => Self::Unusable(format!(
+                "PostgreSQL refuses the relay ({why}): correct `store.url` or `store.password_file`, and make its \
+                 user the owner of the database"
+            )),
+            _ if matches!(error.severity(), PgSeverity::Fatal | PgSeverity::Panic) => {
+                Self::Unreachable { doing, why }
+            }
+            // The server has become read-only.
+            "25006" => Self::Unreachable { doing, why },
+            "55P03" => Self::InUse(doing),
+            "53100" => Self::Full,
+            _ => Self::Database { doing, why },
+        })
+    }
+
+    /// Returns the error for a server that does not answer.
+    pub(crate) fn silent(doing: &'static str) -> Self {
+        Self::Unreachable { doing, why: "no answer in time".into() }
+    }
+
+    /// Checks whether this node has lost its connection to the store, or its right to it. A change may have been
+    /// committed nevertheless.
+    #[must_use]
+    pub fn is_lost(&self) -> bool {
+        matches!(self, Self::Fenced | Self::Unreachable { .. })
+    }
+
     /// Checks whether the same request may succeed later.
     #[must_use]
     pub fn is_temporary(&self) -> bool {
         matches!(self, Self::Busy(_) | Self::Full | Self::Disk { .. } | Self::InUse(_) | Self::Unanswered)
+            || self.is_lost()
     }
 
     /// Returns the error for an invalid stored value.

@@ -5,12 +5,11 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use posthouse_spec::Domain;
-use sqlx::{ConnectOptions as _, Connection as _};
 
-use super::columns::Columns;
-use super::data_folder::{FolderLock, LOCK_FILE, io_error};
+use super::data_folder::{FolderLock, LOCK_FILE, POSTGRES_MARK, io_error, make_folder};
 use super::error::StoreError;
-use super::open::{FILE, latest_known_migration, latest_migration, options};
+use super::open::{FILE, connect_with, latest_known_migration, latest_migration, options};
+use super::query::Query;
 use super::readiness::probe;
 use crate::store::handle::Store;
 
@@ -36,6 +35,12 @@ impl Store {
         FolderLock::take(folder).map(FolderGuard)
     }
 
+    /// Creates the folder if it is missing, and locks it.
+    pub(crate) fn create_and_hold(folder: &Path) -> Result<FolderGuard, StoreError> {
+        make_folder(folder)?;
+        Self::hold(folder)
+    }
+
     /// Checks that the folder contains a database. A relay that has served before needs it: an
     /// empty new one would silently lose all accounts.
     ///
@@ -45,6 +50,7 @@ impl Store {
         let path = folder.join(FILE);
         match std::fs::metadata(&path) {
             Ok(found) if found.len() > 0 => Ok(()),
+            _ if folder.join(POSTGRES_MARK).exists() => Err(StoreError::InPostgres(folder.to_owned())),
             _ => Err(StoreError::Gone(path)),
         }
     }
@@ -55,16 +61,16 @@ impl Store {
     /// # Errors
     /// Accounts are registered, other relays are known, or the database cannot be read.
     pub async fn must_be_new(folder: &Path) -> Result<(), StoreError> {
-        if Self::must_exist(folder).is_err() {
-            return Ok(());
+        match Self::must_exist(folder) {
+            Err(StoreError::Gone(_)) => return Ok(()),
+            found => found?,
         }
         let doing = "check whether the relay has served before";
-        let mut conn =
-            options(folder).read_only(true).connect().await.map_err(StoreError::sql("open the database"))?;
+        let mut conn = connect_with(options(folder).read_only(true)).await?;
         let mut has_served = false;
         if latest_migration(&mut conn).await? > 0 {
             let text = "SELECT EXISTS (SELECT 1 FROM accounts) OR EXISTS (SELECT 1 FROM pins)";
-            let row = sqlx::query(text).fetch_one(&mut conn).await.map_err(StoreError::sql(doing))?;
+            let row = Query::new(text).fetch_one(&mut conn).await.map_err(StoreError::sql(doing))?;
             has_served = row.number(0)? != 0;
         }
         conn.close().await.map_err(StoreError::sql(doing))?;
@@ -86,15 +92,14 @@ impl Store {
             drop(FolderLock::take(folder)?);
         }
         let doing = "read the database";
-        let mut conn =
-            options(folder).read_only(true).connect().await.map_err(StoreError::sql("open the database"))?;
+        let mut conn = connect_with(options(folder).read_only(true)).await?;
         let found = latest_migration(&mut conn).await?;
         let known = latest_known_migration();
         if found > known {
             return Err(StoreError::Newer { folder: folder.to_owned(), found, known });
         }
         if found > 0 {
-            let owner = sqlx::query("SELECT domain FROM owner")
+            let owner = Query::new("SELECT domain FROM owner")
                 .fetch_optional(&mut conn)
                 .await
                 .map_err(StoreError::sql(doing))?;
@@ -128,14 +133,16 @@ impl Store {
     }
 
     async fn check(&self) -> Result<(), StoreError> {
-        let row = sqlx::query("SELECT count(*) FROM owner")
+        let row = Query::new("SELECT count(*) FROM owner")
             .fetch_one(self.readers())
             .await
             .map_err(StoreError::sql("check whether the database answers"))?;
         row.number(0)?;
         // Existing files keep their space on a full disk. Only a new file shows that there is none
         // left.
-        self.probe_space().await?;
+        if self.postgres().is_none() {
+            self.probe_space().await?;
+        }
         self.write(|tx| Box::pin(tx.journal.probe())).await
     }
 

@@ -9,26 +9,21 @@
 //!
 //! A record in the file is valid if it is complete and has the generation number that the database
 //! contains. Settling the tables starts a new generation, which invalidates the rest of the file.
-
-use std::collections::HashMap;
-use std::fs::File;
-use std::io::{ErrorKind, Seek as _, SeekFrom, Write as _};
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+//!
+//! On PostgreSQL there is no file: all records go to the table.
 
 use bytes::Bytes;
 use posthouse_spec::Cbor as _;
 use posthouse_spec::cbor::Writer;
 use rapidhash::v3::rapidhash_v3;
-use sqlx::{AssertSqlSafe, SqliteConnection};
+use sqlx::AssertSqlSafe;
 
-use super::columns::Columns as _;
-use super::data_folder::{FolderLock, io_error, open_private_file};
+use super::conn::Conn;
 use super::error::StoreError;
+use super::journal_file::JournalFile;
+use super::query::{Connection, Query};
 use super::record::{Record, delete_unreferenced, empty_mailboxes, empty_outbox};
 
-/// Name of the journal file in the data folder.
-pub(crate) const FILE: &str = "relay.journal";
 /// Length of a frame header: checksum of the rest, generation, and length of the record; 8 bytes
 /// each.
 const HEADER_LEN: usize = 24;
@@ -37,10 +32,8 @@ const ITEM_OVERHEAD: usize = 128;
 
 #[derive(Debug)]
 pub(crate) struct Journal {
-    file: Arc<File>,
-    path: PathBuf,
-    /// Keeps other relays away from the file.
-    lock: Arc<FolderLock>,
+    /// `None` on PostgreSQL.
+    file: Option<JournalFile>,
     /// Generation of the valid records in the file.
     generation: i64,
     /// Generation after the current transaction, if it makes the file obsolete.
@@ -81,76 +74,64 @@ fn decode_frame(generation: i64, bytes: &[u8]) -> Option<(&[u8], &[u8])> {
 }
 
 impl Journal {
+    /// Creates an empty journal.
+    pub(crate) fn new(file: Option<JournalFile>, generation: i64) -> Self {
+        Self {
+            file,
+            generation,
+            next_generation: None,
+            end: 0,
+            frames: Vec::new(),
+            had_rollback: false,
+            is_probed: false,
+        }
+    }
+
     /// Returns the offset of the next record.
     pub(crate) fn end(&self) -> u64 {
         self.end
     }
 
-    fn failed(&self, doing: &'static str, error: std::io::Error) -> StoreError {
-        io_error(doing, &self.path)(error)
-    }
-
-    async fn with_file<T: Send + 'static>(
-        &self,
-        doing: &'static str,
-        work: impl FnOnce(&File) -> std::io::Result<T> + Send + 'static,
-    ) -> Result<T, StoreError> {
-        let file = Arc::clone(&self.file);
-        let done = tokio::task::spawn_blocking(move || work(&file)).await;
-        done.map_err(std::io::Error::other).flatten().map_err(|error| self.failed(doing, error))
-    }
-
-    /// Appends a record to the file and flushes it. Returns its length.
-    pub(crate) async fn append(&mut self, record: &Record) -> Result<usize, StoreError> {
-        let frame = Bytes::from(encode_frame(self.generation, record));
-        self.write(frame.clone()).await?;
-        self.end += frame.len() as u64;
+    /// Makes a record durable outside of a transaction. Returns its length.
+    pub(crate) async fn append(&mut self, conn: &mut Conn, record: &Record) -> Result<usize, StoreError> {
+        let frame = encode_frame(self.generation, record);
         let len = frame.len();
-        self.frames.push(frame);
+        match &self.file {
+            Some(file) => {
+                let frame = Bytes::from(frame);
+                file.write(self.end, frame.clone()).await?;
+                self.frames.push(frame);
+            }
+            None => conn.append(self.generation, frame).await?,
+        }
+        self.end += len as u64;
         Ok(len)
     }
 
     /// Checks that the file can be written: writes an invalid header behind the records, at most
     /// once for each transaction.
     pub(crate) async fn probe(&mut self) -> Result<(), StoreError> {
-        if !self.is_probed {
-            self.write(Bytes::from_static(&[0; HEADER_LEN])).await?;
+        if let Some(file) = &self.file
+            && !self.is_probed
+        {
+            file.write(self.end, Bytes::from_static(&[0; HEADER_LEN])).await?;
             self.is_probed = true;
         }
         Ok(())
-    }
-
-    async fn write(&self, frame: Bytes) -> Result<(), StoreError> {
-        let (lock, at) = (Arc::clone(&self.lock), self.end);
-        let is_ours = self.with_file("write", move |mut file| {
-            if !lock.is_valid()? {
-                return Ok(false);
-            }
-            file.seek(SeekFrom::Start(at))?;
-            if let Err(error) = file.write_all(&frame).and_then(|()| file.sync_data()) {
-                // The caller gets an error, so the record must not become valid later.
-                let _ = file.set_len(at);
-                return Err(error);
-            }
-            // If another relay took over the folder in the meantime, it may have read the file
-            // without this record.
-            lock.is_valid()
-        });
-        if is_ours.await? { Ok(()) } else { Err(StoreError::Fenced) }
     }
 
     /// Writes a record to the table, within the current transaction and behind all records of the
     /// file. Returns its length.
     pub(crate) async fn append_with(
         &mut self,
-        conn: &mut SqliteConnection,
+        conn: &mut Connection,
         record: &Record,
     ) -> Result<usize, StoreError> {
         let (frame, doing) = (encode_frame(self.generation, record), "write the journal");
         let len = frame.len();
         let insert = "INSERT INTO journal (turn, records) VALUES (?,?)";
         if self.next_generation.is_some() || (self.frames.is_empty() && !self.had_rollback) {
-            let query = sqlx::query(insert).bind(self.generation).bind(frame);
+            let query = Query::new(insert).bind(self.generation).bind(frame);
             query.execute(conn).await.map_err(StoreError::sql(doing))?;
             return Ok(len);
         }
@@ -158,7 +139,7 @@ impl Journal {
             self.frames.iter().map(|frame| &frame[..]).chain([&frame[..]]).collect::<Vec<_>>().concat();
         let next_generation = rand::random();
         // One round trip to the connection's thread instead of two.
-        sqlx::query(AssertSqlSafe(format!("{insert}; UPDATE owner SET turn = ?")))
+        Query::new(AssertSqlSafe(format!("{insert}; UPDATE owner SET turn = ?")))
             .bind(self.generation)
             .bind(records)
             .bind(next_generation)
@@ -170,7 +151,7 @@ impl Journal {
     }
 
     /// Starts a new generation, because the current transaction settles the queue tables.
-    pub(crate) async fn start_generation(&mut self, conn: &mut SqliteConnection) -> Result<(), StoreError> {
+    pub(crate) async fn start_generation(&mut self, conn: &mut Connection) -> Result<(), StoreError> {
         self.next_generation = Some(start_generation(conn).await?);
         Ok(())
     }
@@ -188,7 +169,7 @@ impl Journal {
 
     /// Resets the journal after the current transaction has failed.
     pub(crate) fn roll_back(&mut self) {
-        (self.next_generation, self.had_rollback, self.is_probed) = (None, true, false);
+        (self.next_generation, self.had_rollback, self.is_probed) = (None, self.file.is_some(), false);
     }
 
     /// Checks whether the next record must be written to the table.
@@ -208,12 +189,15 @@ impl Journal {
 
     /// Frees the space of the file. Must be called with settled tables only.
     pub(crate) async fn truncate(&self) -> Result<(), StoreError> {
-        self.with_file("empty", |file| file.set_len(0)).await
+        match &self.file {
+            Some(file) => file.truncate().await,
+            None => Ok(()),
+        }
     }
 
     /// Writes the rows of all journal records, after the writer has lost its memory. Must be called
     /// within a transaction.
-    pub(crate) async fn replay(&mut self, conn: &mut SqliteConnection) -> Result<(), StoreError> {
+    pub(crate) async fn replay(&mut self, conn: &mut Connection) -> Result<(), StoreError> {
         let in_file = if self.next_generation.is_none() { self.frames.concat() } else { Vec::new() };
         if replay(conn, self.generation, &in_file).await? {
             self.start_generation(conn).await
@@ -225,8 +209,8 @@ impl Journal {
 
 /// Writes the rows of all records: first those of the table, then those of the file. Must be called
 /// within a transaction. Returns whether there were any.
-async fn replay(conn: &mut SqliteConnection, generation: i64, in_file: &[u8]) -> Result<bool, StoreError> {
-    let rows = sqlx::query("SELECT turn, records FROM journal ORDER BY id")
+async fn replay(conn: &mut Connection, generation: i64, in_file: &[u8]) -> Result<bool, StoreError> {
+    let rows = Query::new("SELECT turn, records FROM journal ORDER BY id")
         .fetch_all(&mut *conn)
         .await
         .map_err(StoreError::sql("read the journal"))?;
@@ -237,18 +221,23 @@ async fn replay(conn: &mut SqliteConnection, generation: i64, in_file: &[u8]) ->
         }
     }
     decode_frames(generation, in_file, &mut records)?;
-    if !records.is_empty() {
-        tracing::info!(records = records.len(), "writing the records of the journal to the tables");
-        write_records(conn, &records).await?;
+    if records.is_empty() {
+        return Ok(false);
     }
-    Ok(!records.is_empty())
+    tracing::info!(records = records.len(), "writing the records of the journal to the tables");
+    write_records(conn, records).await?;
+    Ok(true)
 }
 
 /// Deletes the records of the table and starts a new generation. Returns its number.
-async fn start_generation(conn: &mut SqliteConnection) -> Result<i64, StoreError> {
+async fn start_generation(conn: &mut Connection) -> Result<i64, StoreError> {
     let next_generation = rand::random();
-    // One round trip to the connection's thread instead of two.
-    sqlx::query("DELETE FROM journal; UPDATE owner SET turn = ?")
+    // One round trip instead of two.
+    let text = match conn.is_postgres() {
+        true => "WITH cleared AS (DELETE FROM journal) UPDATE owner SET turn = ?",
+        false => "DELETE FROM journal; UPDATE owner SET turn = ?",
+    };
+    Query::new(text)
         .bind(next_generation)
         .execute(conn)
         .await
@@ -256,45 +245,16 @@ async fn start_generation(conn: &mut SqliteConnection) -> Result<i64, StoreError
     Ok(next_generation)
 }
 
-/// Takes over the journal of the former owner and writes the rows of its records.
+/// Writes the rows of the former owner's records. `left` is what its file contains. Must be called
+/// within a transaction. Returns the new generation.
 pub(crate) async fn take_over(
-    conn: &mut SqliteConnection,
-    folder: &Path,
-    lock: Arc<FolderLock>,
+    conn: &mut Connection,
     generation: i64,
-) -> Result<Journal, StoreError> {
-    let path = folder.join(FILE);
-    let left = match std::fs::read(&path) {
-        Ok(left) => left,
-        Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
-        Err(error) => return Err(io_error("read", &path)(error)),
-    };
-    let doing = "take over the journal";
-    sqlx::query("BEGIN IMMEDIATE").execute(&mut *conn).await.map_err(StoreError::sql(doing))?;
-    replay(conn, generation, &left).await?;
+    left: &[u8],
+) -> Result<i64, StoreError> {
+    replay(conn, generation, left).await?;
     // A journal file that belongs to a copy of this database becomes invalid.
-    let generation = start_generation(conn).await?;
-    sqlx::query("COMMIT").execute(&mut *conn).await.map_err(StoreError::sql(doing))?;
-    // A former owner that still runs keeps the old file, where it does no harm.
-    if path.exists() {
-        std::fs::remove_file(&path).map_err(io_error("remove", &path))?;
-    }
-    let file = Arc::new(open_private_file(&path)?);
-    // The new directory entry must survive a power loss, like the records in the file.
-    #[cfg(unix)]
-    File::open(folder).and_then(|folder| folder.sync_all()).map_err(io_error("write", folder))?;
-    let (next_generation, end, frames) = (None, 0, Vec::new());
-    Ok(Journal {
-        file,
-        path,
-        lock,
-        generation,
-        next_generation,
-        end,
-        frames,
-        had_rollback: false,
-        is_probed: false,
-    })
+    start_generation(conn).await
 }
 
 /// Reads all complete records of this generation from the start of `bytes`. Returns the rest.
@@ -312,23 +272,20 @@ fn decode_frames<'b>(
 }
 
 /// Writes the rows of successive records.
-async fn write_records(conn: &mut SqliteConnection, records: &[Record]) -> Result<(), StoreError> {
-    let (mut read, mut fronts, mut unreferenced) = (HashMap::new(), HashMap::new(), Vec::new());
-    for record in records {
-        record.write_rows(conn).await?;
-        read.extend(record.devices.iter().map(|row| (row.id, row.acked)));
-        fronts.extend(record.lanes.iter().map(|row| (row.id, row.first_row())));
-        unreferenced.extend(record.items.iter().map(|(id, _)| *id));
-    }
+async fn write_records(conn: &mut Connection, records: Vec<Record>) -> Result<(), StoreError> {
+    let record = Record::merged(records);
+    record.write_rows(conn).await?;
     // Delete the rows again that were acknowledged in the meantime.
-    unreferenced.extend(empty_mailboxes(conn, &Vec::from_iter(read)).await?);
-    for (lane, before) in fronts {
-        unreferenced.extend(empty_outbox(conn, lane, before).await?.0);
-        sqlx::query(
+    let read: Vec<_> = record.devices.iter().map(|row| (row.id, row.acked)).collect();
+    let mut unreferenced = empty_mailboxes(conn, &read).await?;
+    unreferenced.extend(record.items.iter().map(|(id, _)| *id));
+    for lane in &record.lanes {
+        unreferenced.extend(empty_outbox(conn, lane.id, lane.first_row()).await?.0);
+        Query::new(
             "UPDATE lanes SET bytes = (SELECT coalesce(sum(bytes), 0) FROM outbox WHERE lane = lanes.id) \
              WHERE id = ?",
         )
-        .bind(lane)
+        .bind(lane.id)
         .execute(&mut *conn)
         .await
         .map_err(StoreError::sql("count the waiting bytes of a lane"))?;

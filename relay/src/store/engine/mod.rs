@@ -1,7 +1,8 @@
 //! The storage engine: the writer task with its transactions, journal and caches, and the database
 //! file.
 //!
-//! Bottom up: `error`, `columns` and `rows` are helpers for SQL. `conn` is the writing
+//! Bottom up: `error`, `columns`, `query`, `commit` and `rows` run SQL on SQLite and PostgreSQL.
+//! `conn` is the writing
 //! connection, `record` the changes of a transaction to the queues, `journal` their log.
 //! `cache`, `pending` and `unsettled` are the state that the writer keeps in memory. `tx`
 //! is a transaction on top of them, and `writer` the task. `recent_queue` lets readers follow a
@@ -9,6 +10,7 @@
 
 pub(crate) mod cache;
 pub(crate) mod columns;
+pub(crate) mod commit;
 pub(crate) mod conn;
 pub(crate) mod copy;
 pub(crate) mod data_folder;
@@ -16,8 +18,10 @@ pub(crate) mod error;
 pub(crate) mod fair_queue;
 pub(crate) mod inspect;
 pub(crate) mod journal;
+pub(crate) mod journal_file;
 pub(crate) mod open;
 pub(crate) mod pending;
+pub(crate) mod query;
 pub(crate) mod readiness;
 pub(crate) mod recent_queue;
 pub(crate) mod record;

@@ -1,4 +1,4 @@
-//! Opening a store: migrations, the fencing token and the takeover from the former owner.
+//! Opening a store on SQLite: migrations, the fencing token and the takeover from the former owner.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -7,14 +7,15 @@ use posthouse_crypto::mark::MarkKey;
 use posthouse_spec::Domain;
 use sqlx::migrate::{MigrateError, Migration, MigrationType, Migrator};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
-use sqlx::{ConnectOptions as _, SqlSafeStr as _, SqliteConnection, SqlitePool};
+use sqlx::{ConnectOptions as _, SqlSafeStr as _};
 
-use super::columns::Columns;
 use super::conn::BUSY_TIMEOUT;
 use super::data_folder::{FolderLock, io_error, make_folder, open_private_file};
 use super::error::StoreError;
 use super::journal;
 use super::journal::Journal;
+use super::journal_file::{self, JournalFile};
+use super::query::{Connection, Query, Readers};
 use super::vacuum::vacuum_into;
 
 /// Name of the database file in the data folder.
@@ -22,7 +23,7 @@ pub(crate) const FILE: &str = "relay.db";
 /// Name of the copy from before the last migration.
 pub(crate) const FORMER: &str = "relay.db.former";
 /// All files of a store.
-pub(crate) const FILES: [&str; 4] = [FILE, "relay.db-wal", "relay.db-shm", journal::FILE];
+pub(crate) const FILES: [&str; 4] = [FILE, "relay.db-wal", "relay.db-shm", journal_file::FILE];
 /// Number of read-only connections.
 const READERS: u32 = 4;
 /// Maximum prepared statements that a connection caches.
@@ -34,7 +35,8 @@ const WRITER_CACHE: &str = "-16384";
 /// Result rows that the writer's thread may buffer. They are short rows of deleted items.
 const WRITER_ROWS: usize = 1024;
 
-/// The migrations. Append new ones; never change an existing one.
+/// The migrations. Append new ones; never change an existing one. Each needs one of the same number
+/// for PostgreSQL.
 const MIGRATIONS: &[(i64, &str, &str)] = &[
     (1, "first", include_str!("../../../migrations/0001_first.sql")),
     (2, "refusals", include_str!("../../../migrations/0002_refusals.sql")),
@@ -62,16 +64,19 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
 
 /// An open store.
 pub(crate) struct Opened {
-    pub(crate) writer: SqliteConnection,
-    pub(crate) readers: SqlitePool,
+    pub(crate) writer: Connection,
+    pub(crate) readers: Readers,
     pub(crate) fence: i64,
-    pub(crate) lock: Arc<FolderLock>,
     pub(crate) mark_key: MarkKey,
     pub(crate) journal: Journal,
 }
 
 /// Opens the store in a folder and takes it over.
-pub(crate) async fn open(folder: &Path, domain: &Domain, node: &str) -> Result<Opened, StoreError> {
+pub(crate) async fn open(
+    folder: &Path,
+    domain: &Domain,
+    node: &str,
+) -> Result<(Opened, Arc<FolderLock>), StoreError> {
     make_folder(folder)?;
     let lock = Arc::new(FolderLock::take(folder)?);
     open_private_file(&folder.join(FILE))?;
@@ -87,7 +92,7 @@ pub(crate) async fn open(folder: &Path, domain: &Domain, node: &str) -> Result<O
         .connect_with(options(folder).read_only(true))
         .await
         .map_err(StoreError::sql("open read-only connections"))?;
-    Ok(Opened { writer, readers, fence, lock, mark_key, journal })
+    Ok((Opened { writer, readers: Readers::Sqlite(readers), fence, mark_key, journal }, lock))
 }
 
 pub(crate) fn options(folder: &Path) -> SqliteConnectOptions {
@@ -105,7 +110,12 @@ pub(crate) fn options(folder: &Path) -> SqliteConnectOptions {
         .disable_statement_logging()
 }
 
-async fn connect(folder: &Path) -> Result<SqliteConnection, StoreError> {
+/// Opens a database for other work than that of a running relay.
+pub(crate) async fn connect_with(options: SqliteConnectOptions) -> Result<Connection, StoreError> {
+    options.connect().await.map(Connection::Sqlite).map_err(StoreError::sql("open the database"))
+}
+
+async fn connect(folder: &Path) -> Result<Connection, StoreError> {
     options(folder)
         .journal_mode(SqliteJournalMode::Wal)
         .synchronous(SqliteSynchronous::Full)
@@ -119,6 +129,7 @@ async fn connect(folder: &Path) -> Result<SqliteConnection, StoreError> {
         .row_buffer_size(WRITER_ROWS)
         .connect()
         .await
+        .map(Connection::Sqlite)
         .map_err(StoreError::sql("open the database"))
 }
 
@@ -127,7 +138,7 @@ pub(crate) fn latest_known_migration() -> i64 {
     MIGRATIONS[MIGRATIONS.len() - 1].0
 }
 
-async fn migrate(conn: &mut SqliteConnection, folder: &Path) -> Result<(), StoreError> {
+async fn migrate(conn: &mut Connection, folder: &Path) -> Result<(), StoreError> {
     let known = latest_known_migration();
     let found = latest_migration(conn).await?;
     if found > known {
@@ -140,7 +151,7 @@ async fn migrate(conn: &mut SqliteConnection, folder: &Path) -> Result<(), Store
 }
 
 /// Copies the database before a migration, so that the former program can be used again. Replaces the copy of an earlier migration.
-async fn keep_former(conn: &mut SqliteConnection, folder: &Path, version: i64) -> Result<(), StoreError> {
+async fn keep_former(conn: &mut Connection, folder: &Path, version: i64) -> Result<(), StoreError> {
     let path = folder.join(FORMER);
     if path.exists() {
         std::fs::remove_file(&path).map_err(io_error("remove", &path))?;
@@ -151,12 +162,15 @@ async fn keep_former(conn: &mut SqliteConnection, folder: &Path, version: i64) -
 }
 
 /// Applies the migrations up to a version.
-pub(crate) async fn migrate_through(conn: &mut SqliteConnection, last: i64) -> Result<(), StoreError> {
+pub(crate) async fn migrate_through(conn: &mut Connection, last: i64) -> Result<(), StoreError> {
     let steps = MIGRATIONS.iter().filter(|(version, ..)| *version <= last);
     let step = |&(version, name, text): &(i64, &'static str, &'static str)| {
         Migration::new(version, name.into(), MigrationType::Simple, text.into_sql_str(), false)
     };
     let doing = "migrate the database";
+    let Connection::Sqlite(conn) = conn else {
+        return Err(StoreError::Database { doing, why: "it is not SQLite".into() });
+    };
     Migrator::with_migrations(steps.map(step).collect()).run(conn).await.map_err(|error| match error {
         MigrateError::Execute(error) | MigrateError::ExecuteMigration(error, _) => {
             StoreError::sql(doing)(error)
@@ -165,16 +179,16 @@ pub(crate) async fn migrate_through(conn: &mut SqliteConnection, last: i64) -> R
     })
 }
 
-pub(crate) async fn latest_migration(conn: &mut SqliteConnection) -> Result<i64, StoreError> {
+pub(crate) async fn latest_migration(conn: &mut Connection) -> Result<i64, StoreError> {
     let doing = "find the version of the database";
-    let row = sqlx::query("SELECT count(*) FROM sqlite_master WHERE name = '_sqlx_migrations'")
+    let row = Query::new("SELECT count(*) FROM sqlite_master WHERE name = '_sqlx_migrations'")
         .fetch_one(&mut *conn)
         .await
         .map_err(StoreError::sql(doing))?;
     if row.number(0)? == 0 {
         return Ok(0);
     }
-    let row = sqlx::query("SELECT coalesce(max(version), 0) FROM _sqlx_migrations")
+    let row = Query::new("SELECT coalesce(max(version), 0) FROM _sqlx_migrations")
         .fetch_one(conn)
         .await
         .map_err(StoreError::sql(doing))?;
@@ -183,13 +197,13 @@ pub(crate) async fn latest_migration(conn: &mut SqliteConnection) -> Result<i64,
 
 /// Makes this node the owner of the store, with a new fencing token.
 async fn take_over(
-    conn: &mut SqliteConnection,
+    conn: &mut Connection,
     folder: &Path,
     lock: &Arc<FolderLock>,
     domain: &Domain,
     node: &str,
 ) -> Result<(i64, Journal), StoreError> {
-    let row = sqlx::query(
+    let row = Query::new(
         "INSERT INTO owner (one, domain, node, fence) VALUES (1, ?1, ?2, 1) \
          ON CONFLICT (one) DO UPDATE SET node = iif(domain = ?1, ?2, node), \
          fence = iif(domain = ?1, fence + 1, fence) RETURNING domain, fence, turn",
@@ -205,7 +219,21 @@ async fn take_over(
         return Err(StoreError::OtherDomain { folder, found: found.to_string(), wanted });
     }
     let fence = row.row_id(1)?;
-    let journal = journal::take_over(conn, folder, Arc::clone(lock), row.row_id(2)?).await?;
+    let (left, doing) = (JournalFile::read(folder)?, "take over the journal");
+    conn.script("BEGIN IMMEDIATE").await.map_err(StoreError::sql(doing))?;
+    let generation = take_over_queues(conn, row.row_id(2)?, &left).await?;
+    conn.script("COMMIT").await.map_err(StoreError::sql(doing))?;
+    Ok((fence, Journal::new(Some(JournalFile::create(folder, Arc::clone(lock))?), generation)))
+}
+
+/// Continues the queues of the former owner. `left` is what its journal file contains. Must be called
+/// within a transaction. Returns the new generation of the journal.
+pub(crate) async fn take_over_queues(
+    conn: &mut Connection,
+    generation: i64,
+    left: &[u8],
+) -> Result<i64, StoreError> {
+    let generation = journal::take_over(conn, generation, left).await?;
     // How much was delivered before this start is not stored. The upper bound is everything that
     // had a position then, if anything was delivered since the start before. A peer or device that
     // claims more has seen a later state of this store.
@@ -213,19 +241,19 @@ async fn take_over(
         "UPDATE lanes SET handed = next, sending = 0 WHERE sending = 1",
         "UPDATE device_state SET given = next - 1, greeted = 0 WHERE greeted = 1",
     ] {
-        sqlx::query(text)
+        Query::new(text)
             .execute(&mut *conn)
             .await
             .map_err(StoreError::sql("take over the lanes and mailboxes"))?;
     }
-    Ok((fence, journal))
+    Ok(generation)
 }
 
 /// Loads the key that encrypts this relay's message marks, and creates it on first use.
-async fn load_mark_key(conn: &mut SqliteConnection) -> Result<MarkKey, StoreError> {
+pub(crate) async fn load_mark_key(conn: &mut Connection) -> Result<MarkKey, StoreError> {
     let fresh: [u8; 32] = rand::random();
-    let row = sqlx::query(
-        "INSERT INTO mark_key (one, key) VALUES (1, ?) ON CONFLICT (one) DO UPDATE SET key = key \
+    let row = Query::new(
+        "INSERT INTO mark_key (one, key) VALUES (1, ?) ON CONFLICT (one) DO UPDATE SET key = mark_key.key \
          RETURNING key",
     )
     .bind(fresh.as_slice())

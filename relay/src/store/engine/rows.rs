@@ -4,16 +4,13 @@
 use futures::TryStreamExt as _;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
-use sqlx::query::Query;
-use sqlx::sqlite::{SqliteArguments, SqliteRow};
-use sqlx::{AssertSqlSafe, Sqlite, SqliteConnection};
+use sqlx::AssertSqlSafe;
 
+use super::columns::Row;
 use super::error::StoreError;
+use super::query::{Connection, Query};
 
-/// A query with bound values.
-pub(crate) type Bound<'q> = Query<'q, Sqlite, SqliteArguments>;
-
-/// Row counts of the prepared inserts. A batch of any size needs few of them, so each is prepared
+/// Row counts of the prepared batches. A batch of any size needs few of them, so each is prepared
 /// once and reused.
 pub(crate) const CHUNKS: [usize; 7] = [64, 32, 16, 8, 4, 2, 1];
 
@@ -27,10 +24,10 @@ pub(crate) fn limit(wanted: usize) -> usize {
 /// Reads at most `max_items` of at most `max_bytes` together, but at least one if there is any.
 /// `read` converts a row and returns its size. Also returns whether there may be more rows.
 pub(crate) fn read_batch<'r, T: Send + 'r>(
-    mut rows: BoxStream<'r, Result<SqliteRow, sqlx::Error>>,
+    mut rows: BoxStream<'r, Result<Row, sqlx::Error>>,
     doing: &'static str,
     (max_items, max_bytes): (usize, usize),
-    read: impl Fn(&SqliteRow) -> Result<(T, usize), StoreError> + Send + 'r,
+    read: impl Fn(&Row) -> Result<(T, usize), StoreError> + Send + 'r,
 ) -> BoxFuture<'r, Result<(Vec<T>, bool), StoreError>> {
     Box::pin(async move {
         let (mut items, mut bytes) = (Vec::new(), 0);
@@ -49,8 +46,8 @@ pub(crate) fn read_batch<'r, T: Send + 'r>(
     })
 }
 
-/// An INSERT of many rows.
-pub(crate) struct Insert {
+/// A statement with many rows of `VALUES`.
+pub(crate) struct Batch {
     /// Text up to and including `VALUES`.
     pub(crate) head: &'static str,
     /// Placeholders of one row, such as `(?,?)`.
@@ -61,26 +58,34 @@ pub(crate) struct Insert {
     pub(crate) doing: &'static str,
 }
 
-impl Insert {
-    /// Inserts the rows in order.
+impl Batch {
+    /// Runs the statement for all rows, in order.
     pub(crate) async fn run<T>(
         &self,
-        conn: &mut SqliteConnection,
+        conn: &mut Connection,
         rows: &[T],
-        bind: impl for<'q> Fn(Bound<'q>, &T) -> Bound<'q>,
+        bind: impl Fn(Query, &T) -> Query,
     ) -> Result<(), StoreError> {
-        let mut rest = rows;
+        self.fetch(conn, rows, bind).await.map(drop)
+    }
+
+    /// Runs the statement for all rows, and returns its results.
+    pub(crate) async fn fetch<T>(
+        &self,
+        conn: &mut Connection,
+        rows: &[T],
+        bind: impl Fn(Query, &T) -> Query,
+    ) -> Result<Vec<Row>, StoreError> {
+        let (mut rest, mut results) = (rows, Vec::new());
         for chunk in CHUNKS {
-            while rest.len() >= chunk {
-                let (now, later) = rest.split_at(chunk);
+            while let Some((now, later)) = rest.split_at_checked(chunk) {
                 // The text consists of constants of this program only.
-                let text = self.text(chunk);
-                let query = now.iter().fold(sqlx::query(AssertSqlSafe(text)), &bind);
-                query.execute(&mut *conn).await.map_err(StoreError::sql(self.doing))?;
+                let query = now.iter().fold(Query::new(AssertSqlSafe(self.text(chunk))), &bind);
+                results.extend(query.fetch_all(&mut *conn).await.map_err(StoreError::sql(self.doing))?);
                 rest = later;
             }
         }
-        Ok(())
+        Ok(results)
     }
 
     fn text(&self, rows: usize) -> String {

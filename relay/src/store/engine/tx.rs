@@ -13,11 +13,11 @@ use posthouse_crypto::mark::MarkKey;
 use posthouse_spec::{Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, Millis, RoomId};
 
 use super::cache::Caches;
-use super::columns::Columns as _;
 use super::conn::Conn;
 use super::error::StoreError;
 use super::journal::Journal;
 use super::pending::{Notifications, Pending, Savepoint};
+use super::query::Query;
 use super::recent_queue::RecentQueues;
 use super::record::{CursorRow, DeviceRow, LaneRow, Record, delete_unreferenced, empty_mailboxes};
 use super::unsettled::{MAX_BYTES, Unsettled};
@@ -79,7 +79,7 @@ pub(crate) struct Tx {
 impl Tx {
     /// Executes a constant statement without values.
     pub(crate) async fn run(&mut self, text: &'static str, doing: &'static str) -> Result<(), StoreError> {
-        sqlx::query(text).execute(self.conn.tx().await?).await.map_err(StoreError::sql(doing))?;
+        Query::new(text).execute(self.conn.tx().await?).await.map_err(StoreError::sql(doing))?;
         Ok(())
     }
 
@@ -89,7 +89,7 @@ impl Tx {
         if self.caches.next_item.is_none() {
             let conn = self.conn.tx().await?;
             self.journal.replay(conn).await?;
-            let row = sqlx::query("SELECT coalesce(max(id), 0) FROM items").fetch_one(conn).await;
+            let row = Query::new("SELECT coalesce(max(id), 0) FROM items").fetch_one(conn).await;
             let last = row.map_err(StoreError::sql("find the last item"))?.row_id(0)?;
             self.caches.next_item = Some(last + 1);
         }
@@ -234,7 +234,7 @@ impl Tx {
             let written = if self.conn.is_open() || self.journal.had_rollback() {
                 self.journal.append_with(self.conn.tx().await?, &record).await?
             } else {
-                self.journal.append(&record).await?
+                self.journal.append(&mut self.conn, &record).await?
             };
             self.unsettled.add_journal_bytes(written);
             self.unsettled.add(record);

@@ -29,6 +29,9 @@ const ACK_PAUSE: Duration = Duration::from_millis(25);
 /// Pause after a rollback until lost acknowledgements are applied again.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
+/// Maximum time of a transaction over a network.
+const REMOTE_TIMEOUT: Duration = Duration::from_secs(60);
+
 /// The closure of a job.
 type Run<T> = Box<dyn for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send>;
 
@@ -121,6 +124,8 @@ pub(crate) struct Writer {
     pub(crate) commands: mpsc::Receiver<Command>,
     /// Cancelled when another node has taken over the store.
     pub(crate) lost: CancellationToken,
+    /// Whether the database is reached over a network.
+    pub(crate) is_remote: bool,
     /// Waiting jobs of other relays.
     pub(crate) peer_queue: FairQueue<Box<dyn Job>>,
     /// Duration of the last commit.
@@ -224,7 +229,10 @@ impl Writer {
         }
         self.acks_due = None;
         let mut peer_jobs = Vec::from_iter(first.map(PeerJob::from));
-        let outcome = self.try_transaction(batch, &mut peer_jobs, settles).await;
+        let outcome = match self.is_remote {
+            true => self.try_remote_transaction(batch, &mut peer_jobs, settles).await,
+            false => self.try_transaction(batch, &mut peer_jobs, settles).await,
+        };
         let jobs = batch.len() + peer_jobs.len();
         if matches!(outcome, Ok(true)) {
             metrics::histogram!(COMMIT_SECONDS).record(begun.elapsed().as_secs_f64());
@@ -232,9 +240,17 @@ impl Writer {
         }
         let outcome = outcome.map(drop);
         if let Err(error) = &outcome {
-            self.tx.roll_back().await;
-            tracing::error!(%error, jobs, "a transaction failed and was rolled back; the relay continues");
-            if matches!(error, StoreError::Fenced) {
+            let rollback = self.tx.roll_back();
+            if !self.is_remote {
+                rollback.await;
+            } else if tokio::time::timeout(REMOTE_TIMEOUT, rollback).await.is_err() {
+                self.tx.conn.abandon();
+                self.lost.cancel();
+            }
+            if !error.is_lost() {
+                tracing::error!(%error, jobs, "a transaction failed and was rolled back; the relay continues");
+            } else if !self.lost.is_cancelled() {
+                tracing::error!(%error, jobs, "a transaction failed; this node cannot write any more");
                 self.lost.cancel();
             }
         }
@@ -243,6 +259,28 @@ impl Writer {
             job.answer(&outcome);
         }
         self.notify(notifications);
+    }
+
+    /// Runs a transaction over a network. If its result is unknown, the connection is given up, and with it the store:
+    /// only a takeover finds out what was committed.
+    async fn try_remote_transaction(
+        &mut self,
+        own: &mut [Box<dyn Job>],
+        peer_jobs: &mut Vec<PeerJob>,
+        settles: bool,
+    ) -> Result<bool, StoreError> {
+        let lost = self.lost.clone();
+        let outcome = tokio::select! {
+            biased;
+            () = lost.cancelled() => Err(StoreError::Fenced),
+            outcome = tokio::time::timeout(REMOTE_TIMEOUT, self.try_transaction(own, peer_jobs, settles)) => {
+                outcome.unwrap_or_else(|_| Err(StoreError::silent("run a transaction")))
+            }
+        };
+        if outcome.as_ref().is_err_and(StoreError::is_lost) {
+            self.tx.conn.abandon();
+        }
+        outcome
     }
 
     /// Returns whether the database or the journal file was written.

@@ -2,10 +2,10 @@
 
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Domain, ManifestSeq, Millis, Signed};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::{Connection, Query};
 use crate::store::handle::Store;
 
 /// Maximum stored manifests of one domain. The oldest ones are deleted.
@@ -33,7 +33,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn pinned(&self, domain: &Domain) -> Result<Option<Signed<Manifest>>, StoreError> {
-        let row = sqlx::query("SELECT manifest FROM pins WHERE domain = ?")
+        let row = Query::new("SELECT manifest FROM pins WHERE domain = ?")
             .bind(domain.as_str())
             .fetch_optional(self.readers())
             .await
@@ -71,7 +71,7 @@ impl Store {
         seq: ManifestSeq,
     ) -> Result<Option<Signed<Manifest>>, StoreError> {
         let text = "SELECT manifest FROM manifests WHERE domain = ? AND seq >= ? ORDER BY seq LIMIT 1";
-        let row = sqlx::query(text)
+        let row = Query::new(text)
             .bind(domain.as_str())
             .bind(sql(seq.0))
             .fetch_optional(self.readers())
@@ -112,7 +112,7 @@ impl Store {
         let (domain, evidence) = (domain.clone(), evidence.clone());
         self.write(move |tx| {
             Box::pin(async move {
-                let done = sqlx::query(
+                let done = Query::new(
                     "INSERT INTO manifest_evidence (domain, pinned, other, found, settled) \
                      SELECT ?1, ?2, ?3, ?4, 0 WHERE NOT EXISTS (SELECT 1 FROM manifest_evidence \
                      WHERE domain = ?1 AND pinned = ?2 AND other = ?3 AND settled = 0) \
@@ -138,12 +138,12 @@ impl Store {
     /// The database cannot be read.
     pub async fn manifest_evidence(&self, domain: &Domain) -> Result<Vec<ManifestEvidence>, StoreError> {
         let text = "SELECT pinned, other, found, settled FROM manifest_evidence WHERE domain = ? ORDER BY id";
-        let rows = sqlx::query(text)
+        let rows = Query::new(text)
             .bind(domain.as_str())
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("find evidence against a relay"))?;
-        let evidence = |row: &SqliteRow| {
+        let evidence = |row: &Row| {
             Ok(ManifestEvidence {
                 pinned: signed(row, 0)?,
                 other: signed(row, 1)?,
@@ -172,7 +172,7 @@ impl Store {
                     "UPDATE manifest_evidence SET settled = 1 WHERE domain = ?1",
                 ];
                 for text in steps {
-                    sqlx::query(text)
+                    Query::new(text)
                         .bind(domain.as_str())
                         .execute(&mut *conn)
                         .await
@@ -186,7 +186,7 @@ impl Store {
     }
 }
 
-fn signed(row: &SqliteRow, column: usize) -> Result<Signed<Manifest>, StoreError> {
+fn signed(row: &Row, column: usize) -> Result<Signed<Manifest>, StoreError> {
     Signed::from_bytes(row.blob(column)?.into()).map_err(|e| StoreError::damaged(e.to_string()))
 }
 
@@ -194,11 +194,8 @@ fn position(manifest: &Signed<Manifest>) -> Result<ManifestSeq, StoreError> {
     manifest.peek().map(|manifest| manifest.seq).map_err(|e| StoreError::damaged(e.to_string()))
 }
 
-async fn pinned_now(
-    conn: &mut SqliteConnection,
-    domain: &Domain,
-) -> Result<Option<Signed<Manifest>>, StoreError> {
-    let row = sqlx::query("SELECT manifest FROM pins WHERE domain = ?")
+async fn pinned_now(conn: &mut Connection, domain: &Domain) -> Result<Option<Signed<Manifest>>, StoreError> {
+    let row = Query::new("SELECT manifest FROM pins WHERE domain = ?")
         .bind(domain.as_str())
         .fetch_optional(conn)
         .await
@@ -207,11 +204,11 @@ async fn pinned_now(
 }
 
 async fn replace(
-    conn: &mut SqliteConnection,
+    conn: &mut Connection,
     domain: &Domain,
     manifest: &Signed<Manifest>,
 ) -> Result<(), StoreError> {
-    sqlx::query(
+    Query::new(
         "INSERT INTO pins (domain, manifest) VALUES (?,?) \
          ON CONFLICT (domain) DO UPDATE SET manifest = excluded.manifest",
     )
@@ -223,12 +220,8 @@ async fn replace(
     Ok(())
 }
 
-async fn keep(
-    conn: &mut SqliteConnection,
-    domain: &Domain,
-    manifest: &Signed<Manifest>,
-) -> Result<(), StoreError> {
-    sqlx::query("INSERT INTO manifests (domain, seq, manifest) VALUES (?,?,?) ON CONFLICT DO NOTHING")
+async fn keep(conn: &mut Connection, domain: &Domain, manifest: &Signed<Manifest>) -> Result<(), StoreError> {
+    Query::new("INSERT INTO manifests (domain, seq, manifest) VALUES (?,?,?) ON CONFLICT DO NOTHING")
         .bind(domain.as_str())
         .bind(sql(position(manifest)?.0))
         .bind(&manifest.as_bytes()[..])
@@ -238,8 +231,8 @@ async fn keep(
     Ok(())
 }
 
-async fn trim(conn: &mut SqliteConnection, domain: &Domain) -> Result<(), StoreError> {
-    sqlx::query(
+async fn trim(conn: &mut Connection, domain: &Domain) -> Result<(), StoreError> {
+    Query::new(
         "DELETE FROM manifests WHERE domain = ?1 AND seq <= \
          (SELECT seq FROM manifests WHERE domain = ?1 ORDER BY seq DESC LIMIT 1 OFFSET ?2)",
     )

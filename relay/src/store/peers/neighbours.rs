@@ -2,8 +2,8 @@
 
 use posthouse_spec::Domain;
 
-use crate::store::engine::columns::Columns;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 
 /// Runs for every claim of key packages, so it must not scan a table.
@@ -16,7 +16,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn neighbours(&self) -> Result<Vec<Domain>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT home FROM members WHERE to_epoch IS NULL AND home <> ?1 \
              UNION SELECT hub FROM rooms WHERE active = 1 AND hub <> ?1 \
              UNION SELECT peer FROM lanes WHERE EXISTS (SELECT 1 FROM outbox WHERE outbox.lane = lanes.id)",
@@ -33,7 +33,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn is_neighbour(&self, relay: &Domain) -> Result<bool, StoreError> {
-        let row = sqlx::query(IS_NEIGHBOUR)
+        let row = Query::new(IS_NEIGHBOUR)
             .bind(relay.as_str())
             .fetch_one(self.readers())
             .await
@@ -44,7 +44,7 @@ impl Store {
 
 #[cfg(test)]
 mod tests {
-    use sqlx::{AssertSqlSafe, Row as _};
+    use sqlx::AssertSqlSafe;
 
     use super::*;
     use crate::store::StoreCallbacks;
@@ -55,8 +55,8 @@ mod tests {
         let own = "a.example".parse().unwrap();
         let store = Store::open(folder.path(), &own, "main", StoreCallbacks::none()).await.unwrap();
         let plan = AssertSqlSafe(format!("EXPLAIN QUERY PLAN {IS_NEIGHBOUR}"));
-        let rows = sqlx::query(plan).bind("b.example").fetch_all(store.readers()).await.unwrap();
-        let steps: Vec<String> = rows.iter().map(|row| row.get(3)).collect();
+        let rows = Query::new(plan).bind("b.example").fetch_all(store.readers()).await.unwrap();
+        let steps: Vec<String> = rows.iter().map(|row| row.text(3).unwrap().to_owned()).collect();
         let scans = |step: &&String| step.starts_with("SCAN") && !step.contains("CONSTANT ROW");
         assert_eq!(steps.iter().find(scans), None, "{steps:?}");
         store.close().await;

@@ -3,8 +3,9 @@
 
 use posthouse_spec::{Domain, Millis};
 
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 
 /// Effect of a rule.
@@ -33,7 +34,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn peer_rules(&self) -> Result<Vec<DomainRule>, StoreError> {
-        let rows = sqlx::query("SELECT domain, rule, created FROM peer_rules ORDER BY domain")
+        let rows = Query::new("SELECT domain, rule, created FROM peer_rules ORDER BY domain")
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("list the rules for other relays"))?;
@@ -56,7 +57,7 @@ impl Store {
     pub async fn set_peer_rule(&self, rule: DomainRule) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                sqlx::query(
+                Query::new(
                     "INSERT INTO peer_rules (domain, rule, created) VALUES (?,?,?) \
                      ON CONFLICT (domain) DO UPDATE SET rule = excluded.rule, created = excluded.created",
                 )
@@ -80,7 +81,7 @@ impl Store {
         let domain = domain.clone();
         self.write(move |tx| {
             Box::pin(async move {
-                let gone = sqlx::query("DELETE FROM peer_rules WHERE domain = ?")
+                let gone = Query::new("DELETE FROM peer_rules WHERE domain = ?")
                     .bind(domain.as_str())
                     .execute(tx.conn.tx().await?)
                     .await

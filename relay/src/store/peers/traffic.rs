@@ -3,8 +3,8 @@
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{Domain, LaneSeq, Millis};
 
-use crate::store::engine::columns::Columns;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 use crate::store::queues::lanes::lane_class;
 
@@ -42,7 +42,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn outgoing_lanes(&self) -> Result<Vec<OutgoingLaneStats>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT l.peer, l.class, l.next, (SELECT min(o.seq) - l.base FROM outbox o \
              WHERE o.lane = l.id), \
              (SELECT i.received FROM outbox o JOIN items i ON i.id = o.item WHERE o.lane = l.id \
@@ -73,11 +73,12 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn incoming_lanes(&self) -> Result<Vec<IncomingLaneStats>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             // Selects the latest incarnation: with max(), SQLite takes the other columns from the
             // same row.
-            "SELECT origin, class, max(touched), next FROM cursors GROUP BY origin, class \
-             ORDER BY origin, class",
+            "SELECT origin, class, touched, next FROM (SELECT *, row_number() OVER \
+             (PARTITION BY origin, class ORDER BY touched DESC) AS place FROM cursors) AS ranked \
+             WHERE place = 1 ORDER BY origin, class",
         )
         .fetch_all(self.settled().await?)
         .await
@@ -99,7 +100,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn known_relays(&self) -> Result<Vec<Domain>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT domain FROM pins UNION SELECT domain FROM peer_rules UNION SELECT peer FROM lanes \
              UNION SELECT origin FROM cursors UNION SELECT home FROM members \
              WHERE to_epoch IS NULL AND home <> ?1 \

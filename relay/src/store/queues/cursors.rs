@@ -9,8 +9,9 @@ use posthouse_spec::{Domain, Incarnation, LaneSeq, Millis};
 use super::lanes::lane_class;
 pub(crate) use crate::rules::lane::ItemDecision;
 use crate::rules::lane::{MAX_INCARNATIONS, excess_incarnations, pass};
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::types::IncomingLaneId;
@@ -33,7 +34,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn cursors(&self, origin: &Domain) -> Result<Vec<LaneCursor>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT class, incarnation, next FROM cursors WHERE origin = ? ORDER BY touched DESC LIMIT ?",
         )
         .bind(origin.as_str())
@@ -59,7 +60,7 @@ impl Tx {
         if let Some(next) = self.caches.cursors.get(lane) {
             return Ok(*next);
         }
-        let row = sqlx::query("SELECT next FROM cursors WHERE origin = ? AND class = ? AND incarnation = ?")
+        let row = Query::new("SELECT next FROM cursors WHERE origin = ? AND class = ? AND incarnation = ?")
             .bind(lane.origin.as_str())
             .bind(sql(lane.class.code()))
             .bind(lane.incarnation.as_bytes().as_slice())
@@ -91,7 +92,7 @@ impl Tx {
     /// Deletes the oldest incarnations of a lane above [`MAX_INCARNATIONS`].
     async fn limit_incarnations(&mut self, origin: Domain, class: LaneClass) -> Result<(), StoreError> {
         let doing = "limit the incarnations of a lane";
-        let rows = sqlx::query("SELECT incarnation, touched FROM cursors WHERE origin = ? AND class = ?")
+        let rows = Query::new("SELECT incarnation, touched FROM cursors WHERE origin = ? AND class = ?")
             .bind(origin.as_str())
             .bind(sql(class.code()))
             .fetch_all(self.conn.tx().await?)
@@ -110,7 +111,7 @@ impl Tx {
                 "DELETE FROM cursors WHERE origin = ? AND class = ? AND incarnation = ?",
                 "DELETE FROM refusals WHERE origin = ? AND class = ? AND incarnation = ?",
             ] {
-                sqlx::query(text)
+                Query::new(text)
                     .bind(origin.as_str())
                     .bind(sql(class.code()))
                     .bind(incarnation.as_bytes().as_slice())

@@ -10,9 +10,10 @@ use posthouse_spec::{Domain, Epoch, Millis, RoomId};
 use super::inbound::PlaceOutcome;
 use super::items::DeferredItem;
 use crate::rules::quota::{Backlog, Quota};
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
-use crate::store::engine::rows::Insert;
+use crate::store::engine::query::Query;
+use crate::store::engine::rows::Batch;
 use crate::store::engine::tx::Tx;
 use crate::store::engine::unsettled::MAX_BYTES;
 use crate::store::handle::Store;
@@ -22,7 +23,7 @@ const RELEASE_CHUNK: i64 = 256;
 /// Maximum deferred items and bytes of one origin in all rooms, since it can invent rooms.
 const MAX_DEFERRED_BY_ORIGIN: Quota = Quota { items: 65_536, bytes: 256 * 1024 * 1024 };
 
-const INSERT_DEFERRED: Insert = Insert {
+const INSERT_DEFERRED: Batch = Batch {
     head: "INSERT INTO aside (room, origin, hub, needs, received, item) VALUES",
     row: "(?,?,?,?,?,?)",
     tail: "",
@@ -35,7 +36,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn rooms_behind(&self, received_before: Millis, limit: u32) -> Result<Vec<RoomId>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT DISTINCT a.room FROM aside a JOIN rooms r ON r.room = a.room \
              WHERE r.active = 1 AND a.needs > r.epoch AND a.received < ? LIMIT ?",
         )
@@ -123,7 +124,7 @@ impl Tx {
 
     async fn count_deferred_by_origin(&mut self, origin: &Domain) -> Result<Backlog, StoreError> {
         self.flush_deferred().await?;
-        let row = sqlx::query("SELECT count(*), coalesce(sum(length(item)), 0) FROM aside WHERE origin = ?")
+        let row = Query::new("SELECT count(*), coalesce(sum(length(item)), 0) FROM aside WHERE origin = ?")
             .bind(origin.as_str())
             .fetch_one(self.conn.tx().await?)
             .await
@@ -133,7 +134,7 @@ impl Tx {
 
     async fn count_deferred(&mut self, origin: &Domain, room: RoomId) -> Result<u64, StoreError> {
         self.flush_deferred().await?;
-        sqlx::query("SELECT count(*) FROM aside WHERE room = ? AND origin = ?")
+        Query::new("SELECT count(*) FROM aside WHERE room = ? AND origin = ?")
             .bind(room.as_bytes().as_slice())
             .bind(origin.as_str())
             .fetch_one(self.conn.tx().await?)
@@ -155,7 +156,7 @@ impl Tx {
             if self.pending.bytes() > MAX_BYTES {
                 self.flush().await?;
             }
-            let rows = sqlx::query(
+            let rows = Query::new(
                 "DELETE FROM aside WHERE id IN \
                  (SELECT id FROM aside WHERE room = ? AND needs <= ? ORDER BY id LIMIT ?) \
                  RETURNING id, origin, item",

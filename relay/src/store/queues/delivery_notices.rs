@@ -15,8 +15,9 @@ use posthouse_spec::{AccountId, Cbor as _, DeviceId, Domain, Epoch, Millis, Numb
 use super::inbound::PlaceOutcome;
 use super::items::{ItemKind, Submitter};
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns as _, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 
 impl Tx {
@@ -59,7 +60,7 @@ impl Tx {
             ));
         };
         let first =
-            sqlx::query("INSERT INTO words (relay, mark, created) VALUES (?,?,?) ON CONFLICT DO NOTHING")
+            Query::new("INSERT INTO words (relay, mark, created) VALUES (?,?,?) ON CONFLICT DO NOTHING")
                 .bind(relay.as_str())
                 .bind(&report.mark[..])
                 .bind(sql(now.0))
@@ -94,7 +95,7 @@ impl Tx {
         failure: Failure,
         detail: &str,
     ) -> Result<(), StoreError> {
-        let row = sqlx::query("SELECT account, device FROM devices WHERE id = ?")
+        let row = Query::new("SELECT account, device FROM devices WHERE id = ?")
             .bind(submitter.device)
             .fetch_optional(self.conn.tx().await?)
             .await

@@ -3,11 +3,11 @@
 use posthouse_spec::client::delivery::Failure;
 use posthouse_spec::envelope::{Item, MessageItem, Undelivered};
 use posthouse_spec::{Domain, Incarnation, LaneSeq, Millis, Number, RoomId};
-use sqlx::sqlite::SqliteRow;
 
 use super::items::Submitter;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::types::{ExpiredCounts, LaneId};
@@ -88,7 +88,7 @@ impl Store {
     }
 }
 
-fn submitter(row: &SqliteRow, column: usize) -> Result<Option<Submitter>, StoreError> {
+fn submitter(row: &Row, column: usize) -> Result<Option<Submitter>, StoreError> {
     let (device, number) = (row.row_id_or_null(column)?, row.row_id_or_null(column + 1)?);
     Ok(device.zip(number).map(|(device, number)| Submitter { device, number: Number(number.unsigned_abs()) }))
 }
@@ -98,7 +98,7 @@ impl Tx {
     /// start again when the table is empty. So callers must also check the time.
     async fn first_recent_item(&mut self, before: Millis) -> Result<i64, StoreError> {
         self.flush().await?;
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT coalesce((SELECT id FROM items WHERE received >= ? ORDER BY id LIMIT 1), \
              (SELECT coalesce(max(id), 0) + 1 FROM items))",
         )
@@ -113,7 +113,7 @@ impl Tx {
     async fn expire_mailboxes(&mut self, now: Millis, before: Millis, old: i64) -> Result<u64, StoreError> {
         let doing = "expire mailboxes";
         self.flush().await?;
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT m.device, m.seq, i.id, i.room, i.submitter, i.number, i.origin, i.mark \
              FROM items i JOIN mailbox m ON m.item = i.id \
              WHERE i.id < ? AND i.received < ? ORDER BY i.id LIMIT ?",
@@ -127,7 +127,7 @@ impl Tx {
         let mut reported = None;
         for row in &rows {
             let item = row.row_id(2)?;
-            sqlx::query("DELETE FROM mailbox WHERE device = ? AND seq = ?")
+            Query::new("DELETE FROM mailbox WHERE device = ? AND seq = ?")
                 .bind(row.row_id(0)?)
                 .bind(row.row_id(1)?)
                 .execute(self.conn.tx().await?)
@@ -177,7 +177,7 @@ impl Tx {
             let entry = self.lane(lane).await?;
             (entry.id, entry.base)
         };
-        let mut rows = sqlx::query(
+        let mut rows = Query::new(
             "SELECT o.seq, i.id, i.room, i.submitter, i.number, i.received \
              FROM outbox o JOIN items i ON i.id = o.item \
              WHERE o.lane = ? AND i.id < ? ORDER BY o.seq LIMIT ?",
@@ -221,7 +221,7 @@ impl Tx {
     }
 
     async fn expire_deferred(&mut self, now: Millis, before: Millis) -> Result<u64, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "DELETE FROM aside WHERE id IN (SELECT id FROM aside WHERE received < ? ORDER BY id LIMIT ?) \
              RETURNING origin, item",
         )
@@ -248,7 +248,7 @@ impl Tx {
     /// Deletes some records of notices that were already delivered. There may be one for each
     /// message.
     async fn expire_notices(&mut self, before: Millis) -> Result<u64, StoreError> {
-        let gone = sqlx::query(
+        let gone = Query::new(
             "DELETE FROM words WHERE (relay, mark) IN (SELECT relay, mark FROM words \
              WHERE created < ? LIMIT ?)",
         )
@@ -265,7 +265,7 @@ impl Tx {
         let timed =
             DELETE_ENDED.map(|text| (text, now)).into_iter().chain(DELETE_OLD.map(|text| (text, before)));
         for (text, until) in timed {
-            sqlx::query(text)
+            Query::new(text)
                 .bind(sql(until.0))
                 .execute(self.conn.tx().await?)
                 .await
@@ -274,7 +274,7 @@ impl Tx {
         self.run(DELETE_OLD_ROSTERS, "delete old rosters").await?;
         // A cursor must outlive everything that the origin can still send on the lane.
         let forgotten = before.0.saturating_sub(now.0.saturating_sub(before.0));
-        sqlx::query("DELETE FROM cursors WHERE touched < ?")
+        Query::new("DELETE FROM cursors WHERE touched < ?")
             .bind(sql(forgotten))
             .execute(self.conn.tx().await?)
             .await

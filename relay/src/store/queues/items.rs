@@ -9,9 +9,8 @@ use posthouse_spec::envelope::{DecidedItem, EpochEndItem, Item, MessageItem};
 use posthouse_spec::limits::MAX_LEAVES;
 use posthouse_spec::room::Decided;
 use posthouse_spec::{Cbor, Domain, Epoch, Millis, Number, RoomId};
-use sqlx::sqlite::SqliteRow;
 
-use crate::store::engine::columns::Columns;
+use crate::store::engine::columns::Row;
 use crate::store::engine::error::StoreError;
 
 /// Room id of items that belong to no room.
@@ -136,7 +135,7 @@ struct Stored {
     epoch: Epoch,
 }
 
-fn stored(row: &SqliteRow) -> Result<Stored, StoreError> {
+fn stored(row: &Row) -> Result<Stored, StoreError> {
     Ok(Stored {
         kind: row.row_id(1)?,
         body: row.blob(2)?,
@@ -154,7 +153,7 @@ fn decided(body: &[u8]) -> Result<Decided, StoreError> {
 }
 
 /// Encodes the item of a row for a device.
-pub(crate) fn delivery(row: &SqliteRow) -> Result<Bytes, StoreError> {
+pub(crate) fn delivery(row: &Row) -> Result<Bytes, StoreError> {
     let item = stored(row)?;
     let delivery = match item.kind {
         kind if kind == ItemKind::Message as i64 => Delivery::Message(MessageDelivery {
@@ -181,7 +180,7 @@ pub(crate) fn delivery(row: &SqliteRow) -> Result<Bytes, StoreError> {
 }
 
 /// Encodes the item of a row for another relay.
-pub(crate) fn lane_item(row: &SqliteRow) -> Result<Bytes, StoreError> {
+pub(crate) fn lane_item(row: &Row) -> Result<Bytes, StoreError> {
     let item = stored(row)?;
     let (room, hub, epoch) = (item.room, row.domain(5)?, item.epoch);
     let item = match item.kind {

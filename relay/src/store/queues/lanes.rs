@@ -9,8 +9,9 @@ use sqlx::AssertSqlSafe;
 use super::items::{LANE_COLUMNS, Submitter, lane_item};
 use crate::rules::lane::{Acknowledged, Ledger};
 use crate::store::engine::cache::LaneEntry;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::recent_queue::QueueEntry;
 use crate::store::engine::record::empty_outbox;
 use crate::store::engine::rows::{limit, read_batch};
@@ -24,7 +25,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn waiting_lanes(&self) -> Result<Vec<LaneId>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT peer, class FROM lanes WHERE EXISTS (SELECT 1 FROM outbox WHERE outbox.lane = lanes.id)",
         )
         .fetch_all(self.settled().await?)
@@ -51,7 +52,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read or written.
     pub async fn lanes_to(&self, peer: &Domain) -> Result<Vec<(LaneClass, LaneStatus)>, StoreError> {
-        let rows = sqlx::query("SELECT class, incarnation, next, acked, handed FROM lanes WHERE peer = ?")
+        let rows = Query::new("SELECT class, incarnation, next, acked, handed FROM lanes WHERE peer = ?")
             .bind(peer.as_str())
             .fetch_all(self.settled().await?)
             .await
@@ -137,7 +138,7 @@ impl Store {
             limit(max_items)
         );
         let read = || {
-            let rows = sqlx::query(AssertSqlSafe(text.as_str()))
+            let rows = Query::new(AssertSqlSafe(text.as_str()))
                 .bind(sql(from.0))
                 .bind(lane.peer.as_str())
                 .bind(sql(lane.class.code()))
@@ -283,9 +284,9 @@ impl Tx {
     pub(crate) async fn lane(&mut self, lane: &LaneId) -> Result<&mut LaneEntry, StoreError> {
         if !self.caches.lanes.contains_key(lane) {
             let fresh = Incarnation::new(rand::random());
-            let row = sqlx::query(
+            let row = Query::new(
                 "INSERT INTO lanes (peer, class, incarnation, next, acked) VALUES (?,?,?,1,1) \
-                 ON CONFLICT (peer, class) DO UPDATE SET next = next \
+                 ON CONFLICT (peer, class) DO UPDATE SET next = lanes.next \
                  RETURNING id, incarnation, next, acked, handed, base, bytes, sending",
             )
             .bind(lane.peer.as_str())
@@ -405,7 +406,7 @@ impl Tx {
         (id, at): (i64, LaneSeq),
         item: &RefusedItem,
     ) -> Result<(), StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT i.id, i.room, i.submitter, i.number FROM outbox o JOIN items i ON i.id = o.item \
              WHERE o.lane = ? AND o.seq = ?",
         )

@@ -10,8 +10,9 @@ use sqlx::AssertSqlSafe;
 
 use super::lanes::lane_class;
 use crate::rules::quota::Backlog;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::rows::limit;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
@@ -129,7 +130,7 @@ impl Store {
     ) -> Result<MailbagList, StoreError> {
         let doing = "list mailbags";
         let rows =
-            sqlx::query("SELECT origin, bags FROM mailbag_usage WHERE destination = ? ORDER BY random()")
+            Query::new("SELECT origin, bags FROM mailbag_usage WHERE destination = ? ORDER BY random()")
                 .bind(destination.as_str())
                 .fetch_all(self.readers())
                 .await
@@ -149,7 +150,7 @@ impl Store {
                  ORDER BY id LIMIT {} OFFSET ?",
                 limit(share)
             );
-            let bags = sqlx::query(AssertSqlSafe(text))
+            let bags = Query::new(AssertSqlSafe(text))
                 .bind(destination.as_str())
                 .bind(origin.as_str())
                 .bind(sql(now.0))
@@ -178,7 +179,7 @@ impl Store {
         bag: &MailbagRef,
         now: Millis,
     ) -> Result<Option<Mailbag>, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT expires, sealed FROM mailbags \
              WHERE destination = ? AND origin = ? AND envelope = ? AND until > ?",
         )
@@ -226,7 +227,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn mailbags_held(&self) -> Result<Backlog, StoreError> {
-        let row = sqlx::query("SELECT coalesce(sum(bags), 0), coalesce(sum(bytes), 0) FROM mailbag_usage")
+        let row = Query::new("SELECT coalesce(sum(bags), 0), coalesce(sum(bytes), 0) FROM mailbag_usage")
             .fetch_one(self.readers())
             .await
             .map_err(StoreError::sql("count mailbags"))?;
@@ -239,7 +240,7 @@ impl Store {
     /// The database cannot be read.
     pub async fn mailbag_progress(&self, peer: &Domain) -> Result<Vec<MailbagProgress>, StoreError> {
         let rows =
-            sqlx::query("SELECT class, incarnation, next, holder, until FROM mailbags_left WHERE peer = ?")
+            Query::new("SELECT class, incarnation, next, holder, until FROM mailbags_left WHERE peer = ?")
                 .bind(peer.as_str())
                 .fetch_all(self.readers())
                 .await
@@ -268,7 +269,7 @@ impl Store {
         incarnation: Incarnation,
         seq: LaneSeq,
     ) -> Result<Option<Millis>, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT i.received FROM lanes l JOIN outbox o ON o.lane = l.id AND o.seq = l.base + ? \
              JOIN items i ON i.id = o.item WHERE l.peer = ? AND l.class = ? AND l.incarnation = ?",
         )
@@ -305,7 +306,7 @@ impl Tx {
     ) -> Result<HoldOutcome, StoreError> {
         let doing = "hold a mailbag";
         let known =
-            sqlx::query("SELECT until FROM mailbags WHERE destination = ? AND origin = ? AND envelope = ?")
+            Query::new("SELECT until FROM mailbags WHERE destination = ? AND origin = ? AND envelope = ?")
                 .bind(bag.destination.as_str())
                 .bind(bag.origin.as_str())
                 .bind(bag.envelope.as_bytes().as_slice())
@@ -319,7 +320,7 @@ impl Tx {
         if let Some(full) = quota.exceeded(usage, bag.sealed.len() as u64) {
             return Ok(HoldOutcome::Full(full));
         }
-        sqlx::query(
+        Query::new(
             "INSERT INTO mailbags (destination, origin, envelope, expires, until, size, sealed) \
              VALUES (?,?,?,?,?,?,?)",
         )
@@ -337,7 +338,7 @@ impl Tx {
     }
 
     async fn mailbag_usage(&mut self, destination: &Domain, origin: &Domain) -> Result<Usage, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT coalesce(sum(bags) FILTER (WHERE destination = ?1), 0), \
              coalesce(sum(bytes) FILTER (WHERE destination = ?1), 0), \
              coalesce(sum(bags) FILTER (WHERE destination = ?1 AND origin = ?2), 0), \
@@ -357,7 +358,7 @@ impl Tx {
         let mut dropped = 0;
         for bag in bags {
             dropped +=
-                sqlx::query("DELETE FROM mailbags WHERE destination = ? AND origin = ? AND envelope = ?")
+                Query::new("DELETE FROM mailbags WHERE destination = ? AND origin = ? AND envelope = ?")
                     .bind(destination.as_str())
                     .bind(bag.origin.as_str())
                     .bind(bag.envelope.as_bytes().as_slice())
@@ -371,12 +372,12 @@ impl Tx {
 
     async fn expire_mailbags(&mut self, now: Millis) -> Result<u64, StoreError> {
         let doing = "delete expired mailbags";
-        sqlx::query("DELETE FROM mailbags_left WHERE until < ?")
+        Query::new("DELETE FROM mailbags_left WHERE until < ?")
             .bind(sql(now.0))
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
-        let gone = sqlx::query(
+        let gone = Query::new(
             "DELETE FROM mailbags WHERE id IN (SELECT id FROM mailbags WHERE until < ? \
              ORDER BY until LIMIT ?)",
         )
@@ -393,7 +394,7 @@ impl Tx {
         peer: &Domain,
         mark: &MailbagProgress,
     ) -> Result<(), StoreError> {
-        sqlx::query(
+        Query::new(
             "INSERT INTO mailbags_left (peer, class, incarnation, next, holder, until) VALUES (?,?,?,?,?,?) \
              ON CONFLICT (peer, class) DO UPDATE \
              SET incarnation = excluded.incarnation, next = excluded.next, \

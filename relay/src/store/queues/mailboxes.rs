@@ -6,8 +6,9 @@ use sqlx::AssertSqlSafe;
 
 use super::items::{DELIVERY_COLUMNS, delivery};
 use crate::rules::mailbox::{MailboxKey, Resume, resume};
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::recent_queue::QueueEntry;
 use crate::store::engine::rows::{limit, read_batch};
 use crate::store::engine::tx::Tx;
@@ -70,7 +71,7 @@ impl Store {
             limit(max_items)
         );
         let read = || {
-            let rows = sqlx::query(AssertSqlSafe(text.as_str()))
+            let rows = Query::new(AssertSqlSafe(text.as_str()))
                 .bind(who.account.as_bytes().as_slice())
                 .bind(who.device.as_bytes().as_slice())
                 .bind(sql(after.0))
@@ -149,14 +150,14 @@ impl Tx {
         self.pending.devices.insert(*who);
         self.notifications.delivered.push(QueueEntry { queue: *who, at: u64::MAX, item: None });
         // Uses negative numbers in between, because positions must be unique at any time.
-        sqlx::query("UPDATE mailbox SET seq = -(seq + ?) WHERE device = ? AND seq > ?")
+        Query::new("UPDATE mailbox SET seq = -(seq + ?) WHERE device = ? AND seq > ?")
             .bind(sql(shift))
             .bind(device)
             .bind(sql(given.0))
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
-        sqlx::query("UPDATE mailbox SET seq = -seq WHERE device = ? AND seq < 0")
+        Query::new("UPDATE mailbox SET seq = -seq WHERE device = ? AND seq < 0")
             .bind(device)
             .execute(self.conn.tx().await?)
             .await

@@ -8,14 +8,12 @@ use posthouse_spec::cbor::Text;
 use posthouse_spec::limits::LANE_WINDOW_ITEMS;
 use posthouse_spec::peer::deliver::{ItemRefusal, RefusedItem};
 use posthouse_spec::{LaneSeq, Millis};
-use sqlx::query::Query;
-use sqlx::sqlite::{SqliteArguments, SqliteRow};
-use sqlx::{Row as _, Sqlite};
 
 use crate::rules::lane::resume_at;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
-use crate::store::engine::rows::Insert;
+use crate::store::engine::query::Query;
+use crate::store::engine::rows::Batch;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::types::IncomingLaneId;
@@ -25,7 +23,7 @@ use crate::store::types::IncomingLaneId;
 /// more items.
 pub(crate) const MAX_REFUSALS: u64 = 8 * LANE_WINDOW_ITEMS;
 
-const REFUSALS: Insert = Insert {
+const REFUSALS: Batch = Batch {
     head: "INSERT INTO refusals (origin, class, incarnation, seq, reason, detail, created) VALUES",
     row: "(?,?,?,?,?,?,?)",
     tail: "",
@@ -40,7 +38,7 @@ impl Store {
     /// The database cannot be written.
     pub async fn resume_at(&self, lane: &IncomingLaneId, oldest: LaneSeq) -> Result<LaneSeq, StoreError> {
         let cursor = self.cursor(lane).await?;
-        let row = sqlx::query(
+        let row = Query::new(
             "SELECT min(seq) FROM refusals WHERE origin = ? AND class = ? AND incarnation = ? AND seq >= ?",
         )
         .bind(lane.origin.as_str())
@@ -76,12 +74,8 @@ impl Store {
     }
 }
 
-fn refusals_query(
-    lane: &IncomingLaneId,
-    from: LaneSeq,
-    to: LaneSeq,
-) -> Query<'static, Sqlite, SqliteArguments> {
-    sqlx::query(FIND_REFUSALS)
+fn refusals_query(lane: &IncomingLaneId, from: LaneSeq, to: LaneSeq) -> Query {
+    Query::new(FIND_REFUSALS)
         .bind(lane.origin.to_string())
         .bind(sql(lane.class.code()))
         .bind(lane.incarnation.as_bytes().to_vec())
@@ -89,9 +83,9 @@ fn refusals_query(
         .bind(sql(to.0))
 }
 
-fn refusal(row: &SqliteRow) -> Result<RefusedItem, StoreError> {
+fn refusal(row: &Row) -> Result<RefusedItem, StoreError> {
     let reason = row.number(1)?;
-    let detail: &str = row.try_get(2).map_err(StoreError::sql("read a refusal"))?;
+    let detail = row.text(2)?;
     Ok(RefusedItem {
         seq: LaneSeq(row.number(0)?),
         reason: ItemRefusal::from_code(reason)
@@ -129,7 +123,7 @@ impl Tx {
         let doing = "delete the oldest refusals";
         let (class, incarnation) = (sql(lane.class.code()), lane.incarnation.as_bytes().as_slice());
         let oldest =
-            sqlx::query("SELECT min(seq) FROM refusals WHERE origin = ? AND class = ? AND incarnation = ?")
+            Query::new("SELECT min(seq) FROM refusals WHERE origin = ? AND class = ? AND incarnation = ?")
                 .bind(lane.origin.as_str())
                 .bind(class)
                 .bind(incarnation)
@@ -141,7 +135,7 @@ impl Tx {
         if next.0.saturating_sub(oldest) <= MAX_REFUSALS {
             return Ok(());
         }
-        let forgotten = sqlx::query(
+        let forgotten = Query::new(
             "DELETE FROM refusals WHERE origin = ?1 AND class = ?2 AND incarnation = ?3 AND seq <= \
              (SELECT seq FROM refusals WHERE origin = ?1 AND class = ?2 AND incarnation = ?3 \
              ORDER BY seq DESC LIMIT 1 OFFSET ?4)",

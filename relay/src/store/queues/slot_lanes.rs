@@ -5,18 +5,18 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::envelope::{Item, LaneClass, SlotItem};
 use posthouse_spec::{Domain, Epoch, Incarnation, LaneSeq, RoomId, SlotChange, SlotTag, SlotVersion};
 use sqlx::AssertSqlSafe;
-use sqlx::sqlite::SqliteRow;
 
 use super::items::octets;
 use super::slots::slot_kind;
 use crate::rules::lane::{KeyedLane, SentItem};
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::rows::limit;
 use crate::store::handle::Store;
 use crate::store::types::{LaneId, LaneItem, LaneStatus};
 
-fn item(row: &SqliteRow) -> Result<Item, StoreError> {
+fn item(row: &Row) -> Result<Item, StoreError> {
     Ok(Item::Slot(SlotItem {
         room: row.fixed(2, RoomId::from_slice)?,
         epoch: Epoch(row.number(3)?),
@@ -33,7 +33,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn waiting_slot_lanes(&self) -> Result<Vec<LaneId>, StoreError> {
-        let rows = sqlx::query("SELECT DISTINCT peer FROM slot_outbox")
+        let rows = Query::new("SELECT DISTINCT peer FROM slot_outbox")
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("list the slots lanes"))?;
@@ -46,7 +46,7 @@ impl Store {
     /// The database cannot be read.
     pub async fn slot_lane(&self, peer: &Domain) -> Result<LaneStatus, StoreError> {
         let through = self.slot_lanes().with(peer, |lane| lane.through());
-        let row = sqlx::query("SELECT count(*) FROM slot_outbox WHERE peer = ? AND change > ?")
+        let row = Query::new("SELECT count(*) FROM slot_outbox WHERE peer = ? AND change > ?")
             .bind(peer.as_str())
             .bind(sql(through.0))
             .fetch_one(self.readers())
@@ -84,7 +84,7 @@ impl Store {
             limit(max_items)
         );
         let mut rows =
-            sqlx::query(AssertSqlSafe(text)).bind(peer.as_str()).bind(sql(through.0)).fetch(self.readers());
+            Query::new(AssertSqlSafe(text)).bind(peer.as_str()).bind(sql(through.0)).fetch(self.readers());
         let (mut items, mut bytes) = (Vec::new(), 0);
         while let Some(row) =
             rows.try_next().await.map_err(StoreError::sql("read the slots that a relay lacks"))?
@@ -120,7 +120,7 @@ impl Store {
         self.queue(move |tx| {
             Box::pin(async move {
                 for sent in acknowledged {
-                    sqlx::query("DELETE FROM slot_outbox WHERE peer = ? AND slot = ? AND change <= ?")
+                    Query::new("DELETE FROM slot_outbox WHERE peer = ? AND slot = ? AND change <= ?")
                         .bind(peer.as_str())
                         .bind(sent.key)
                         .bind(sql(sent.change.0))

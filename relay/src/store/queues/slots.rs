@@ -12,24 +12,31 @@ use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Domain, Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
 use sqlx::AssertSqlSafe;
-use sqlx::sqlite::SqliteRow;
 
 use super::items::octets;
 use crate::rules::mailbox::MailboxKey;
 use crate::rules::room::{Roster, RosterEntry};
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
-use crate::store::engine::rows::limit;
+use crate::store::engine::query::Query;
+use crate::store::engine::rows::{Batch, limit};
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::types::LaneId;
 
 /// Query for the slots that a device may read: those of its current rooms, written since it joined.
 /// `CROSS JOIN` prevents SQLite from scanning all slots first.
-pub(crate) const VISIBLE: &str = "FROM devices d CROSS JOIN members m ON m.device = d.device \
-     AND m.to_epoch IS NULL AND m.account = d.account \
-     CROSS JOIN slots s ON s.room = m.room AND s.change > ?3 AND s.epoch >= m.from_epoch \
-     WHERE d.account = ?1 AND d.device = ?2 AND d.active = 1";
+pub(crate) const VISIBLE: &str = "FROM devices d CROSS JOIN members m CROSS JOIN slots s \
+     WHERE d.account = ?1 AND d.device = ?2 AND d.active = 1 \
+     AND m.device = d.device AND m.to_epoch IS NULL AND m.account = d.account \
+     AND s.room = m.room AND s.change > ?3 AND s.epoch >= m.from_epoch";
+
+const SLOT_OUTBOX: Batch = Batch {
+    head: "INSERT INTO slot_outbox (peer, slot, change) VALUES",
+    row: "(?,?,?)",
+    tail: "ON CONFLICT (peer, slot) DO UPDATE SET change = excluded.change",
+    doing: "add a slot to lanes",
+};
 
 struct StoredSlot {
     id: i64,
@@ -38,7 +45,7 @@ struct StoredSlot {
     version: SlotVersion,
 }
 
-fn stored_slot(row: &SqliteRow) -> Result<StoredSlot, StoreError> {
+fn stored_slot(row: &Row) -> Result<StoredSlot, StoreError> {
     Ok(StoredSlot {
         id: row.row_id(0)?,
         device: row.row_id_or_null(1)?,
@@ -99,12 +106,12 @@ impl Store {
         most: usize,
     ) -> Result<Vec<SlotPush>, StoreError> {
         let text = format!(
-            "SELECT s.change, s.room, s.origin, s.epoch, s.tag, s.kind, s.version, iif(s.device IS d.id, \
-             x'', s.body) \
+            "SELECT s.change, s.room, s.origin, s.epoch, s.tag, s.kind, s.version, \
+             CASE WHEN s.device = d.id THEN substr(s.body, 1, 0) ELSE s.body END \
              {VISIBLE} ORDER BY s.change LIMIT {}",
             limit(most)
         );
-        let rows = sqlx::query(AssertSqlSafe(text))
+        let rows = Query::new(AssertSqlSafe(text))
             .bind(who.account.as_bytes().as_slice())
             .bind(who.device.as_bytes().as_slice())
             .bind(sql(after.0))
@@ -120,10 +127,10 @@ impl Store {
     /// The database cannot be read.
     pub async fn last_slot(&self, who: MailboxKey) -> Result<SlotChange, StoreError> {
         let text = format!("SELECT coalesce(max(s.change), 0) {VISIBLE}");
-        let row = sqlx::query(AssertSqlSafe(text))
+        let row = Query::new(AssertSqlSafe(text))
             .bind(who.account.as_bytes().as_slice())
             .bind(who.device.as_bytes().as_slice())
-            .bind(0)
+            .bind(0_i64)
             .fetch_one(self.readers())
             .await
             .map_err(StoreError::sql("find the last slot of a device"))?;
@@ -131,7 +138,7 @@ impl Store {
     }
 }
 
-fn push(row: &SqliteRow) -> Result<SlotPush, StoreError> {
+fn push(row: &Row) -> Result<SlotPush, StoreError> {
     Ok(SlotPush {
         change: SlotChange(row.number(0)?),
         room: row.fixed(1, RoomId::from_slice)?,
@@ -165,17 +172,13 @@ impl Tx {
         }
         let (id, change) = self.write_slot(now, &own, Some(device), mine.map(|held| held.id), &slot).await?;
         self.notify_slot(&roster);
-        for peer in roster.other_relays(&own) {
-            sqlx::query(
-                "INSERT INTO slot_outbox (peer, slot, change) VALUES (?,?,?) \
-                 ON CONFLICT (peer, slot) DO UPDATE SET change = excluded.change",
-            )
-            .bind(peer.as_str())
-            .bind(id)
-            .bind(sql(change.0))
-            .execute(self.conn.tx().await?)
-            .await
-            .map_err(StoreError::sql("add a slot to a lane"))?;
+        let peers: Vec<_> = roster.other_relays(&own).into_iter().collect();
+        SLOT_OUTBOX
+            .run(self.conn.tx().await?, &peers, |query, peer| {
+                query.bind(peer.as_str()).bind(id).bind(sql(change.0))
+            })
+            .await?;
+        for peer in peers {
             self.notifications.lanes.insert(LaneId { peer, class: LaneClass::Slots });
         }
         Ok(true)
@@ -222,12 +225,10 @@ impl Tx {
     async fn find_slot(
         &mut self,
         condition: &'static str,
-        bind: impl FnOnce(
-            crate::store::engine::rows::Bound<'static>,
-        ) -> crate::store::engine::rows::Bound<'static>,
+        bind: impl FnOnce(Query) -> Query,
     ) -> Result<Option<StoredSlot>, StoreError> {
         let text = format!("SELECT id, device, tag, version FROM slots WHERE {condition}");
-        let row = bind(sqlx::query(AssertSqlSafe(text)))
+        let row = bind(Query::new(AssertSqlSafe(text)))
             .fetch_optional(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql("find a slot"))?;
@@ -243,7 +244,7 @@ impl Tx {
         devices: usize,
     ) -> Result<Option<i64>, StoreError> {
         let rows =
-            sqlx::query("SELECT id FROM slots WHERE room = ? AND origin = ? AND kind = ? ORDER BY change")
+            Query::new("SELECT id FROM slots WHERE room = ? AND origin = ? AND kind = ? ORDER BY change")
                 .bind(slot.room.as_bytes().as_slice())
                 .bind(origin.as_str())
                 .bind(sql(slot.kind.code()))
@@ -273,7 +274,7 @@ impl Tx {
                  VALUES (?1,?2,?3,?4,?5,?6,?7,?8,?9) RETURNING id"
             }
         };
-        let row = sqlx::query(text)
+        let row = Query::new(text)
             .bind(slot.room.as_bytes().as_slice())
             .bind(origin.as_str())
             .bind(sql(slot.kind.code()))
@@ -294,7 +295,7 @@ impl Tx {
         let last = match self.caches.slot_change {
             Some(last) => last,
             None => {
-                let row = sqlx::query("SELECT coalesce(max(change), 0) FROM slots")
+                let row = Query::new("SELECT coalesce(max(change), 0) FROM slots")
                     .fetch_one(self.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql("find the last change of a slot"))?;
@@ -320,7 +321,7 @@ impl Tx {
     ) -> Result<(), StoreError> {
         let doing = "delete the slots of removed devices";
         if !stays {
-            sqlx::query("DELETE FROM slots WHERE room = ?")
+            Query::new("DELETE FROM slots WHERE room = ?")
                 .bind(room.as_bytes().as_slice())
                 .execute(self.conn.tx().await?)
                 .await
@@ -336,11 +337,11 @@ impl Tx {
             } else {
                 "DELETE FROM slots WHERE id IN (SELECT id FROM (SELECT id, row_number() OVER \
                  (PARTITION BY kind ORDER BY change DESC) AS place FROM slots \
-                 WHERE room = ?1 AND origin = ?2) \
+                 WHERE room = ?1 AND origin = ?2) AS ranked \
                  WHERE place > (SELECT count(*) FROM members \
                  WHERE room = ?1 AND home = ?2 AND to_epoch IS NULL))"
             };
-            sqlx::query(text)
+            Query::new(text)
                 .bind(room.as_bytes().as_slice())
                 .bind(gone.home.as_str())
                 .bind(gone.account.as_bytes().as_slice())

@@ -5,8 +5,9 @@ use posthouse_spec::room::Decided;
 use posthouse_spec::{Cbor, CommitHash, Domain, Epoch, Millis, RoomId};
 
 use super::room::RoomState;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
@@ -27,7 +28,7 @@ pub(crate) struct LoggedCommit {
 impl Store {
     /// Returns the latest snapshot of a room.
     pub(crate) async fn snapshot(&self, room: RoomId) -> Result<Option<Snapshot>, StoreError> {
-        let row = sqlx::query("SELECT epoch, snapshot FROM snapshots WHERE room = ?")
+        let row = Query::new("SELECT epoch, snapshot FROM snapshots WHERE room = ?")
             .bind(room.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -41,7 +42,7 @@ impl Store {
         room: RoomId,
         epoch: Epoch,
     ) -> Result<Option<LoggedCommit>, StoreError> {
-        let row = sqlx::query("SELECT commit_hash, decided FROM commits WHERE room = ? AND epoch = ?")
+        let row = Query::new("SELECT commit_hash, decided FROM commits WHERE room = ? AND epoch = ?")
             .bind(room.as_bytes().as_slice())
             .bind(sql(epoch.0))
             .fetch_optional(self.readers())
@@ -60,7 +61,7 @@ impl Store {
         from: Epoch,
         limit: usize,
     ) -> Result<Vec<Decided>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT epoch, decided FROM commits WHERE room = ? AND epoch >= ? ORDER BY epoch LIMIT ?",
         )
         .bind(room.as_bytes().as_slice())
@@ -100,7 +101,7 @@ impl Store {
 
     /// Returns the group info of an epoch, if a device has uploaded one.
     pub(crate) async fn group_info(&self, room: RoomId, epoch: Epoch) -> Result<Option<Vec<u8>>, StoreError> {
-        let row = sqlx::query("SELECT group_info FROM group_infos WHERE room = ? AND epoch = ?")
+        let row = Query::new("SELECT group_info FROM group_infos WHERE room = ? AND epoch = ?")
             .bind(room.as_bytes().as_slice())
             .bind(sql(epoch.0))
             .fetch_optional(self.readers())
@@ -119,7 +120,7 @@ impl Tx {
         commit: CommitHash,
         decided: &Decided,
     ) -> Result<(), StoreError> {
-        sqlx::query(
+        Query::new(
             "INSERT INTO commits (room, epoch, commit_hash, created, decided) VALUES (?,?,?,?,?) \
              ON CONFLICT (room, epoch) DO NOTHING",
         )
@@ -136,7 +137,7 @@ impl Tx {
 
     pub(crate) async fn write_snapshot(&mut self, state: &RoomState) -> Result<(), StoreError> {
         let Some(snapshot) = &state.snapshot else { return Ok(()) };
-        sqlx::query(
+        Query::new(
             "INSERT INTO snapshots (room, epoch, snapshot) VALUES (?,?,?) \
              ON CONFLICT (room) DO UPDATE SET epoch = excluded.epoch, snapshot = excluded.snapshot",
         )
@@ -154,7 +155,7 @@ impl Tx {
         state: &RoomState,
         group_info: &[u8],
     ) -> Result<(), StoreError> {
-        sqlx::query(
+        Query::new(
             "INSERT INTO group_infos (room, epoch, group_info) VALUES (?,?,?) \
              ON CONFLICT (room) DO UPDATE SET epoch = excluded.epoch, group_info = excluded.group_info",
         )

@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_crypto::DigestSecret;
 use posthouse_spec::limits::DIGEST_SHARDS;
 use posthouse_spec::{CommitHash, Domain, Epoch, RoomId};
-use sqlx::sqlite::SqliteRow;
 
 use crate::rules::room::RoomHead;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
@@ -26,15 +26,15 @@ macro_rules! room_heads {
             "SELECT r.room, r.hub, r.epoch, c.commit_hash, m.home FROM rooms r \
              JOIN commits c ON c.room = r.room AND c.epoch = r.epoch - 1 \
              JOIN members m ON m.room = r.room AND m.from_epoch <= r.epoch \
-             AND coalesce(m.to_epoch > r.epoch, 1) \
+             AND coalesce(m.to_epoch > r.epoch, TRUE) \
              WHERE r.active = 1 AND ",
             $such,
-            " GROUP BY r.room, m.home ORDER BY r.room, m.home"
+            " GROUP BY r.room, m.home, c.commit_hash ORDER BY r.room, m.home"
         )
     };
 }
 
-fn room_heads(rows: &[SqliteRow]) -> Result<Vec<RoomHead>, StoreError> {
+fn room_heads(rows: &[Row]) -> Result<Vec<RoomHead>, StoreError> {
     let mut found: Vec<RoomHead> = Vec::new();
     for row in rows {
         let (room, relay) = (row.fixed(0, RoomId::from_slice)?, row.domain(4)?);
@@ -56,7 +56,7 @@ impl Store {
     /// Returns the state of all rooms that another relay takes part in, ordered by id. Rooms at
     /// epoch 0 are missing, because they contain only their creator.
     pub(crate) async fn shared_rooms(&self) -> Result<Vec<RoomHead>, StoreError> {
-        let rows = sqlx::query(room_heads!("1"))
+        let rows = Query::new(room_heads!("1"))
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("read the state of rooms"))?;
@@ -73,7 +73,7 @@ impl Store {
         through: Option<RoomId>,
         limit: usize,
     ) -> Result<Vec<RoomHead>, StoreError> {
-        let rows = sqlx::query(room_heads!(
+        let rows = Query::new(room_heads!(
             "r.room IN (SELECT room FROM members \
              WHERE to_epoch IS NULL AND home = ?1 AND room > ?2 AND room <= ?3 \
              UNION SELECT room FROM rooms WHERE active = 1 AND hub = ?1 AND room > ?2 AND room <= ?3 \
@@ -93,7 +93,7 @@ impl Store {
     /// Returns the state of a room, or `None` if this relay does not take part in it or it is at
     /// epoch 0.
     pub(crate) async fn room_head(&self, room: RoomId) -> Result<Option<RoomHead>, StoreError> {
-        let rows = sqlx::query(room_heads!("r.room = ?"))
+        let rows = Query::new(room_heads!("r.room = ?"))
             .bind(room.as_bytes().as_slice())
             .fetch_all(self.readers())
             .await
@@ -103,7 +103,7 @@ impl Store {
 
     /// Returns the digest keys of all rooms.
     pub(crate) async fn digest_keys(&self) -> Result<BTreeMap<RoomId, DigestSecret>, StoreError> {
-        let rows = sqlx::query("SELECT room, key FROM digest_keys")
+        let rows = Query::new("SELECT room, key FROM digest_keys")
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("read the digest keys"))?;
@@ -156,9 +156,9 @@ impl Tx {
         new: &DigestSecret,
         replace: bool,
     ) -> Result<DigestSecret, StoreError> {
-        let row = sqlx::query(
+        let row = Query::new(
             "INSERT INTO digest_keys (room, key) VALUES (?1, ?2) \
-             ON CONFLICT (room) DO UPDATE SET key = iif(?3, excluded.key, key) RETURNING key",
+             ON CONFLICT (room) DO UPDATE SET key = CASE WHEN ?3 = 1 THEN excluded.key ELSE digest_keys.key END RETURNING key",
         )
         .bind(room.as_bytes().as_slice())
         .bind(new.as_bytes().as_slice())
@@ -172,7 +172,7 @@ impl Tx {
     /// Deletes the digest key of a room after a relay has left, so that it cannot read later
     /// digests.
     pub(crate) async fn drop_digest_key(&mut self, room: RoomId) -> Result<(), StoreError> {
-        sqlx::query("DELETE FROM digest_keys WHERE room = ?")
+        Query::new("DELETE FROM digest_keys WHERE room = ?")
             .bind(room.as_bytes().as_slice())
             .execute(self.conn.tx().await?)
             .await
@@ -181,18 +181,17 @@ impl Tx {
     }
 
     async fn digest_shards(&mut self) -> Result<BTreeSet<u8>, StoreError> {
-        let rows = sqlx::query("SELECT shard FROM digest_shards")
+        let rows = Query::new("SELECT shard FROM digest_shards")
             .fetch_all(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql("read the digest shards"))?;
-        let number = |row: &SqliteRow| {
-            u8::try_from(row.number(0)?).map_err(|_| StoreError::damaged("a shard's number"))
-        };
+        let number =
+            |row: &Row| u8::try_from(row.number(0)?).map_err(|_| StoreError::damaged("a shard's number"));
         let mut shards: BTreeSet<u8> = rows.iter().map(number).collect::<Result<_, _>>()?;
         while shards.len() < MIN_SHARDS {
             let shard = rand::random::<u8>() % DIGEST_SHARDS;
             if shards.insert(shard) {
-                sqlx::query("INSERT INTO digest_shards (shard) VALUES (?)")
+                Query::new("INSERT INTO digest_shards (shard) VALUES (?)")
                     .bind(sql(shard.into()))
                     .execute(self.conn.tx().await?)
                     .await

@@ -10,8 +10,9 @@ use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::room::Decided;
 use posthouse_spec::{Cbor as _, CommitHash, Domain, Epoch, Millis, RoomId};
 
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::queues::cursors::LanePosition;
@@ -69,19 +70,18 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 let (room, epoch) = (fork.room.as_bytes().as_slice(), sql(fork.epoch.0));
-                let known =
-                    sqlx::query("SELECT proven FROM forks WHERE room = ? AND epoch = ? AND relay = ?")
-                        .bind(room)
-                        .bind(epoch)
-                        .bind(fork.relay.as_str())
-                        .fetch_optional(tx.conn.tx().await?)
-                        .await
-                        .map_err(StoreError::sql("look for a fork"))?;
-                sqlx::query(
+                let known = Query::new("SELECT proven FROM forks WHERE room = ? AND epoch = ? AND relay = ?")
+                    .bind(room)
+                    .bind(epoch)
+                    .bind(fork.relay.as_str())
+                    .fetch_optional(tx.conn.tx().await?)
+                    .await
+                    .map_err(StoreError::sql("look for a fork"))?;
+                Query::new(
                     "INSERT INTO forks (room, epoch, relay, began, found, proven) SELECT ?1, ?2, ?3, ?4, \
                      ?5, ?6 \
                      WHERE (SELECT count(*) FROM forks WHERE room = ?1) < ?7 \
-                     ON CONFLICT (room, epoch, relay) DO UPDATE SET proven = max(proven, excluded.proven)",
+                     ON CONFLICT (room, epoch, relay) DO UPDATE SET proven = forks.proven | excluded.proven",
                 )
                 .bind(room)
                 .bind(epoch)
@@ -108,13 +108,13 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn forks(&self) -> Result<Vec<Fork>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT room, epoch, relay, began, found, proven FROM forks ORDER BY found, room, relay",
         )
         .fetch_all(self.readers())
         .await
         .map_err(StoreError::sql("list the forks"))?;
-        let fork = |row: &sqlx::sqlite::SqliteRow| {
+        let fork = |row: &Row| {
             Ok(Fork {
                 room: row.fixed(0, RoomId::from_slice)?,
                 epoch: Epoch(row.number(1)?),
@@ -149,7 +149,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn evidence_count(&self) -> Result<u64, StoreError> {
-        sqlx::query("SELECT count(*) FROM evidence")
+        Query::new("SELECT count(*) FROM evidence")
             .fetch_one(self.readers())
             .await
             .map_err(StoreError::sql("count evidence"))?
@@ -160,7 +160,7 @@ impl Store {
 impl Tx {
     async fn keep_evidence(&mut self, now: Millis, found: Contradiction) -> Result<(), StoreError> {
         let Contradiction { room, epoch, commit, followed, other } = found;
-        let kept = sqlx::query(
+        let kept = Query::new(
             "INSERT INTO evidence (room, epoch, commit_hash, created, decided) SELECT ?1, ?2, ?3, ?4, ?5 \
              WHERE (SELECT count(*) FROM evidence WHERE room = ?1) < ?6 ON CONFLICT DO NOTHING",
         )

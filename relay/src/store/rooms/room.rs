@@ -9,16 +9,15 @@ use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::peer::deliver::{ItemRefusal, RefusedItem};
 use posthouse_spec::room::{Decided, RoomContext, RoomKind, Suite};
 use posthouse_spec::{AccountId, Cbor, CommitHash, DeviceId, Domain, Epoch, Millis, RoomId};
-use sqlx::SqliteConnection;
-use sqlx::sqlite::SqliteRow;
 
 use super::tickets::Invitation;
 use crate::rules::mailbox::MailboxKey;
 use crate::rules::room::{Roster, RosterEntry, no_ticket};
 use crate::store::engine::cache::RoomEntry;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
-use crate::store::engine::rows::Bound;
+use crate::store::engine::query::{Connection, Query};
+use crate::store::engine::rows::Batch;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::queues::cursors::{ItemDecision, LanePosition};
@@ -116,7 +115,7 @@ const FIND_ROOM: &str = "SELECT hub, epoch, suite, context, founded, active FROM
 const FIND_ROSTER: &str = "SELECT account, device, home FROM members \
      WHERE room = ?1 AND from_epoch <= ?2 AND (to_epoch IS NULL OR to_epoch > ?2)";
 
-fn room_row(row: &SqliteRow) -> Result<RoomRow, StoreError> {
+fn room_row(row: &Row) -> Result<RoomRow, StoreError> {
     let suite = row.number(2)?;
     let founded = match row.blob_or_null(4)? {
         Some(hash) => Some(hash.try_into().map_err(|_| StoreError::damaged("a hash's length"))?),
@@ -133,7 +132,7 @@ fn room_row(row: &SqliteRow) -> Result<RoomRow, StoreError> {
     })
 }
 
-fn roster_entry(row: &SqliteRow) -> Result<RosterEntry, StoreError> {
+fn roster_entry(row: &Row) -> Result<RosterEntry, StoreError> {
     Ok(RosterEntry {
         account: row.fixed(0, AccountId::from_slice)?,
         device: row.fixed(1, DeviceId::from_slice)?,
@@ -141,11 +140,11 @@ fn roster_entry(row: &SqliteRow) -> Result<RosterEntry, StoreError> {
     })
 }
 
-fn roster_query(room: RoomId, epoch: Epoch) -> Bound<'static> {
-    sqlx::query(FIND_ROSTER).bind(room.as_bytes().to_vec()).bind(sql(epoch.0))
+fn roster_query(room: RoomId, epoch: Epoch) -> Query {
+    Query::new(FIND_ROSTER).bind(room.as_bytes().to_vec()).bind(sql(epoch.0))
 }
 
-async fn load_roster(conn: &mut SqliteConnection, room: RoomId, epoch: Epoch) -> Result<Roster, StoreError> {
+async fn load_roster(conn: &mut Connection, room: RoomId, epoch: Epoch) -> Result<Roster, StoreError> {
     let rows = roster_query(room, epoch).fetch_all(conn).await.map_err(StoreError::sql("read a roster"))?;
     rows.iter().map(roster_entry).collect()
 }
@@ -156,7 +155,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn room(&self, room: RoomId) -> Result<Option<RoomRow>, StoreError> {
-        let row = sqlx::query(FIND_ROOM)
+        let row = Query::new(FIND_ROOM)
             .bind(room.as_bytes().as_slice())
             .fetch_optional(self.readers())
             .await
@@ -263,7 +262,7 @@ impl Tx {
 
     /// Returns a room from the database.
     pub(crate) async fn room_row(&mut self, room: RoomId) -> Result<Option<RoomRow>, StoreError> {
-        let row = sqlx::query(FIND_ROOM)
+        let row = Query::new(FIND_ROOM)
             .bind(room.as_bytes().as_slice())
             .fetch_optional(self.conn.tx().await?)
             .await
@@ -524,7 +523,7 @@ impl Tx {
         founded: Option<[u8; 32]>,
         active: bool,
     ) -> Result<(), StoreError> {
-        sqlx::query(
+        Query::new(
             "INSERT INTO rooms (room, hub, epoch, suite, context, founded, active) VALUES (?,?,?,?,?,?,?) \
              ON CONFLICT (room) DO UPDATE SET hub = excluded.hub, epoch = excluded.epoch, \
              suite = excluded.suite, \
@@ -567,23 +566,25 @@ impl Tx {
         epoch: Epoch,
         joined: impl Iterator<Item = &RosterEntry>,
     ) -> Result<(), StoreError> {
-        for entry in joined {
-            sqlx::query(
-                "INSERT INTO members (room, account, device, home, from_epoch, to_epoch) \
-                 VALUES (?,?,?,?,?,NULL) \
-                 ON CONFLICT (room, device, from_epoch) DO UPDATE \
-                 SET account = excluded.account, home = excluded.home, to_epoch = NULL",
-            )
-            .bind(room.as_bytes().as_slice())
-            .bind(entry.account.as_bytes().as_slice())
-            .bind(entry.device.as_bytes().as_slice())
-            .bind(entry.home.as_str())
-            .bind(sql(epoch.0))
-            .execute(self.conn.tx().await?)
-            .await
-            .map_err(StoreError::sql("store a room's new members"))?;
-        }
-        Ok(())
+        const JOIN: Batch = Batch {
+            head: "INSERT INTO members (room, account, device, home, from_epoch) VALUES",
+            row: "(?,?,?,?,?)",
+            tail: "ON CONFLICT (room, device, from_epoch) DO UPDATE \
+                   SET account = excluded.account, home = excluded.home, to_epoch = NULL",
+            doing: "store a room's new members",
+        };
+        // One statement must not change a row twice.
+        let by_device: std::collections::BTreeMap<_, _> = joined.map(|entry| (entry.device, entry)).collect();
+        let joined: Vec<_> = by_device.into_values().collect();
+        JOIN.run(self.conn.tx().await?, &joined, |query, entry| {
+            query
+                .bind(room.as_bytes().as_slice())
+                .bind(entry.account.as_bytes().as_slice())
+                .bind(entry.device.as_bytes().as_slice())
+                .bind(entry.home.as_str())
+                .bind(sql(epoch.0))
+        })
+        .await
     }
 
     pub(crate) async fn remove_members(
@@ -593,7 +594,7 @@ impl Tx {
         left: Vec<&RosterEntry>,
     ) -> Result<(), StoreError> {
         for entry in left {
-            sqlx::query("UPDATE members SET to_epoch = ? WHERE room = ? AND device = ? AND to_epoch IS NULL")
+            Query::new("UPDATE members SET to_epoch = ? WHERE room = ? AND device = ? AND to_epoch IS NULL")
                 .bind(sql(epoch.0))
                 .bind(room.as_bytes().as_slice())
                 .bind(entry.device.as_bytes().as_slice())

@@ -3,8 +3,8 @@
 use posthouse_spec::room::{RoomContext, RoomKind};
 use posthouse_spec::{Domain, Epoch, RoomId};
 
-use crate::store::engine::columns::Columns;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::handle::Store;
 
 /// Statistics of a room.
@@ -30,9 +30,9 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn count_rooms(&self) -> Result<Vec<RoomCount>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT r.room, r.hub, r.epoch, r.context, m.home, count(*) FROM rooms r JOIN members m \
-             ON m.room = r.room AND m.from_epoch <= r.epoch AND coalesce(m.to_epoch > r.epoch, 1) \
+             ON m.room = r.room AND m.from_epoch <= r.epoch AND coalesce(m.to_epoch > r.epoch, TRUE) \
              WHERE r.active = 1 GROUP BY r.room, m.home ORDER BY r.room, m.home",
         )
         .fetch_all(self.readers())

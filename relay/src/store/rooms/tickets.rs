@@ -10,12 +10,12 @@ use posthouse_spec::room::{Decided, RoomKind, WelcomeBundle};
 use posthouse_spec::{
     AccountId, Cbor, DeviceId, Domain, Epoch, KeyPackageHash, Millis, RoomId, Signed, Ticket,
 };
-use sqlx::SqliteConnection;
 
 use crate::rules::mailbox::MailboxKey;
 use crate::rules::room::{TicketState, fits_ticket};
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::{Connection, Query};
 use crate::store::engine::tx::Tx;
 
 /// A Welcome that is delivered after the decision to which it belongs.
@@ -36,8 +36,8 @@ struct StoredTicket {
     claim: Vec<u8>,
 }
 
-async fn find(conn: &mut SqliteConnection, ticket: &Ticket) -> Result<Option<StoredTicket>, StoreError> {
-    let row = sqlx::query(
+async fn find(conn: &mut Connection, ticket: &Ticket) -> Result<Option<StoredTicket>, StoreError> {
+    let row = Query::new(
         "SELECT claimant, account, device, key_package, used_room, used_epoch, claim FROM tickets \
          WHERE ticket = ?",
     )
@@ -64,7 +64,7 @@ async fn find(conn: &mut SqliteConnection, ticket: &Ticket) -> Result<Option<Sto
 }
 
 async fn devices_without_ticket(
-    conn: &mut SqliteConnection,
+    conn: &mut Connection,
     own: &Domain,
     room: RoomId,
     epoch: Epoch,
@@ -144,7 +144,7 @@ impl Tx {
     }
 
     async fn use_ticket(&mut self, ticket: &Ticket, room: RoomId, epoch: Epoch) -> Result<(), StoreError> {
-        sqlx::query("UPDATE tickets SET used_room = ?, used_epoch = ? WHERE ticket = ?")
+        Query::new("UPDATE tickets SET used_room = ?, used_epoch = ? WHERE ticket = ?")
             .bind(room.as_bytes().as_slice())
             .bind(sql(epoch.0))
             .bind(ticket.as_bytes().as_slice())

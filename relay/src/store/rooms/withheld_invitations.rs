@@ -9,8 +9,9 @@ use std::collections::HashSet;
 use posthouse_spec::{AccountId, DeviceId, Millis, RoomId};
 
 use crate::rules::mailbox::MailboxKey;
-use crate::store::engine::columns::{Columns, sql};
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 
 /// Maximum rooms that are withheld from one device. Above it, the oldest one is forgotten.
@@ -31,9 +32,11 @@ impl Tx {
     ) -> Result<(), StoreError> {
         let body = (body.len() <= MAX_BODY).then_some(body);
         for who in devices {
-            sqlx::query(
-                "INSERT OR REPLACE INTO withheld (device, room, claimant, received, body) \
-                 SELECT id, ?, ?, ?, ? FROM devices WHERE account = ? AND device = ?",
+            Query::new(
+                "INSERT INTO withheld (device, room, claimant, received, body) \
+                 SELECT id, ?, ?, ?, ? FROM devices WHERE account = ? AND device = ? \
+             ON CONFLICT (device, room) DO UPDATE \
+             SET claimant = excluded.claimant, received = excluded.received, body = excluded.body",
             )
             .bind(room.as_bytes().as_slice())
             .bind(claimant.as_bytes().as_slice())
@@ -44,7 +47,7 @@ impl Tx {
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql("withhold an invitation"))?;
-            sqlx::query(
+            Query::new(
                 "DELETE FROM withheld WHERE device = (SELECT id FROM devices \
                  WHERE account = ?1 AND device = ?2) \
                  AND room NOT IN (SELECT w.room FROM withheld w JOIN devices d ON d.id = w.device \
@@ -71,7 +74,7 @@ impl Tx {
             return Ok(());
         }
         for who in devices {
-            sqlx::query(
+            Query::new(
                 "DELETE FROM withheld WHERE room = ? AND device = (SELECT id FROM devices \
                  WHERE account = ? AND device = ?)",
             )
@@ -92,7 +95,7 @@ impl Tx {
         account: &AccountId,
         claimant: &AccountId,
     ) -> Result<(), StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "DELETE FROM withheld WHERE claimant = ? AND device IN (SELECT id FROM devices \
              WHERE account = ?) \
              RETURNING device, room, received, body",
@@ -104,7 +107,7 @@ impl Tx {
         .map_err(StoreError::sql("deliver withheld invitations"))?;
         for row in rows {
             let Some(body) = row.blob_or_null(3)? else { continue };
-            let device = sqlx::query("SELECT device FROM devices WHERE id = ? AND active = 1")
+            let device = Query::new("SELECT device FROM devices WHERE id = ? AND active = 1")
                 .bind(row.row_id(0)?)
                 .fetch_optional(self.conn.tx().await?)
                 .await
@@ -120,14 +123,14 @@ impl Tx {
 
     /// Returns the devices that receive nothing from a room, because their invitation is withheld.
     pub(crate) async fn excluded_devices(&mut self, room: RoomId) -> Result<HashSet<MailboxKey>, StoreError> {
-        let rows = sqlx::query(
+        let rows = Query::new(
             "SELECT d.account, d.device FROM withheld w JOIN devices d ON d.id = w.device WHERE w.room = ?",
         )
         .bind(room.as_bytes().as_slice())
         .fetch_all(self.conn.tx().await?)
         .await
         .map_err(StoreError::sql("find the devices that are excluded from a room"))?;
-        let who = |row: &sqlx::sqlite::SqliteRow| {
+        let who = |row: &Row| {
             let account = row.fixed(0, AccountId::from_slice)?;
             Ok(MailboxKey { account, device: row.fixed(1, DeviceId::from_slice)? })
         };

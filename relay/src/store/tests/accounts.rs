@@ -10,6 +10,7 @@ use rand::rngs::StdRng;
 
 use super::support::*;
 use crate::rules::mailbox::MailboxKey;
+use crate::store::engine::query::Query;
 use crate::store::types::{AppendOutcome, SessionOutcome, StoreCallbacks, SubmitOutcome};
 use crate::store::{
     CodeOutcome, Entry, EntryOutcome, InviteRow, NewCode, RegisterOutcome, Store, StoreError,
@@ -183,7 +184,7 @@ async fn a_chain_is_checked_once_and_not_for_each_question() {
     let damaged = Signed::<Event>::assemble(damaged.kid(), damaged.payload_bytes(), Signature::new([0; 64]));
     let put = world.store.write(move |tx| {
         Box::pin(async move {
-            let changed = sqlx::query("UPDATE events SET event = ? WHERE account = ?")
+            let changed = Query::new("UPDATE events SET event = ? WHERE account = ?")
                 .bind(damaged.as_bytes().to_vec())
                 .bind(id.as_bytes().to_vec());
             changed.execute(tx.conn.tx().await?).await.map(drop).map_err(StoreError::sql("damage a chain"))

@@ -14,12 +14,13 @@ use posthouse_spec::peer::deliver::ItemRefusal;
 use posthouse_spec::room::Suite;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Cbor as _, ChainSeq, Epoch, Incarnation, LaneSeq, RoomId, SlotTag, SlotVersion};
-use sqlx::{AssertSqlSafe, Row as _};
+use sqlx::AssertSqlSafe;
 
 use super::invitations;
 use super::invitations::{claim, invitation, invited};
 use super::support::*;
 use crate::store::accounts::deletions::{ROWS_OF_ACCOUNT, TABLES_OF_ROOM};
+use crate::store::engine::query::Query;
 use crate::store::queues::inbound::{InboundItem, InboundOutcome};
 use crate::store::rooms::room::{CreateRoomOutcome, RoomState, StepOutcome};
 use crate::store::rooms::tickets::Invitation;
@@ -84,31 +85,40 @@ const OTHER: RoomId = RoomId::new([9; 32]);
 
 impl World {
     async fn names(&self, query: &str) -> Vec<String> {
-        let rows = sqlx::query(AssertSqlSafe(query.to_owned()))
+        let rows = Query::new(AssertSqlSafe(query.to_owned()))
             .fetch_all(self.store.settled().await.unwrap())
             .await
             .unwrap();
-        rows.iter().map(|row| row.get(0)).collect()
+        rows.iter().map(|row| row.text(0).unwrap().to_owned()).collect()
     }
 
     async fn tables(&self) -> Vec<String> {
-        self.names(
+        self.names(self.dialect(
             "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' \
              AND name <> '_sqlx_migrations'",
-        )
+            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema() \
+             AND tablename NOT IN ('lease', 'nodes', 'key_files')",
+        ))
         .await
     }
 
     async fn rows(&self, table: &str, which: &str, of: &[u8; 32]) -> i64 {
         let text = AssertSqlSafe(format!("SELECT count(*) FROM {table} WHERE {which}"));
         let readers = self.store.settled().await.unwrap();
-        sqlx::query(text).bind(of.to_vec()).fetch_one(readers).await.unwrap().get(0)
+        Query::new(text).bind(of.to_vec()).fetch_one(readers).await.unwrap().row_id(0).unwrap()
     }
 
     /// Returns the tables that contain these bytes in any column.
     async fn mentioning(&self, bytes: &[u8; 32]) -> BTreeSet<String> {
         let mut found = BTreeSet::new();
         for table in self.tables().await {
+            if self.store.postgres().is_some() {
+                if self.rows(&format!("{table} t"), "instr(t::text, encode(?1, 'hex')) > 0", bytes).await > 0
+                {
+                    found.insert(table);
+                }
+                continue;
+            }
             let columns = self.names(&format!("SELECT name FROM pragma_table_info('{table}')")).await;
             for column in columns {
                 if self.rows(&table, &format!("instr(CAST({column} AS BLOB), ?1) > 0"), bytes).await > 0 {
@@ -121,11 +131,11 @@ impl World {
 
     async fn insert_session(&self, of: &Person) {
         let (account, device) = (of.who.account, of.who.device);
-        let text = "INSERT INTO sessions (token_hash, account, device, expires) VALUES (x'01', ?, ?, 1)";
+        let text = "INSERT INTO sessions (token_hash, account, device, expires) VALUES (?2, ?1, ?2, 1)";
         let added = self.store.write(move |tx| {
             Box::pin(async move {
                 let insert =
-                    sqlx::query(text).bind(account.as_bytes().to_vec()).bind(device.as_bytes().to_vec());
+                    Query::new(text).bind(account.as_bytes().to_vec()).bind(device.as_bytes().to_vec());
                 insert.execute(tx.conn.tx().await?).await.map_err(StoreError::sql("add a session"))?;
                 Ok(())
             })

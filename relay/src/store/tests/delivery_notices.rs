@@ -89,6 +89,11 @@ async fn old_reports_are_deleted_even_if_there_are_many() {
     let many = "INSERT INTO words (relay, mark, created) \
         WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2000) \
         SELECT 'b.example', CAST(i AS BLOB), iif(i = 1, 1790000001000, 1) FROM n";
+    let many = world.dialect(
+        many,
+        "INSERT INTO words (relay, mark, created) SELECT 'b.example', int4send(i), \
+         CASE i WHEN 1 THEN 1790000001000 ELSE 1 END FROM generate_series(1, 2000) i",
+    );
     let fill = world.store.write(move |tx| Box::pin(async move { tx.run(many, "fill the table").await }));
     fill.await.unwrap();
     world.store.sweep(LATER, RETENTION).await.unwrap();

@@ -229,6 +229,11 @@ async fn deferred_items_of_an_origin_are_limited_in_all_rooms() {
     let many = "INSERT INTO aside (room, origin, hub, needs, received, item) \
         WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 65536) \
         SELECT randomblob(32), 'b.example', 'b.example', 0, 0, x'00' FROM n";
+    let many = world.dialect(
+        many,
+        "INSERT INTO aside (room, origin, hub, needs, received, item) \
+         SELECT sha256(int4send(i)), 'b.example', 'b.example', 0, 0, '0' FROM generate_series(1, 65536) i",
+    );
     world.store.write(move |tx| Box::pin(async move { tx.run(many, "fill the table").await })).await.unwrap();
     assert_eq!(reasons(&receive(&world, 1, &[message(0, "more")]).await), [(1, ItemRefusal::UnknownRoom)]);
     let other = IncomingLaneId { origin: domain("c.example"), ..from_b() };

@@ -3,11 +3,12 @@ use posthouse_spec::client::socket::Hello;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::peer::deliver::{ItemRefusal, RefusedItem};
 use posthouse_spec::{Epoch, Incarnation, LaneSeq, MailboxSeq, Number};
+use sqlx::AssertSqlSafe;
 use sqlx::sqlite::SqliteConnectOptions;
-use sqlx::{AssertSqlSafe, ConnectOptions as _, Row as _};
 
 use super::support::*;
-use crate::store::engine::open::{latest_migration, migrate_through};
+use crate::store::engine::open::{connect_with, latest_migration, migrate_through};
+use crate::store::engine::query::Query;
 use crate::store::types::{HelloOutcome, SubmitOutcome};
 
 fn hello(acked: u64, last: u64) -> Hello {
@@ -72,8 +73,8 @@ async fn items_fetched_immediately_never_get_a_row() {
         Box::pin(async move { Ok((rows.items.len(), rows.mailbox.len(), rows.outbox.len())) })
     });
     assert_eq!(left.await.unwrap(), (0, 0, 0), "what the tables would get");
-    let rows = sqlx::query("SELECT count(*) FROM items").fetch_one(world.store.readers()).await.unwrap();
-    assert_eq!(rows.get::<i64, _>(0), 0, "nobody has asked for the tables");
+    let rows = Query::new("SELECT count(*) FROM items").fetch_one(world.store.readers()).await.unwrap();
+    assert_eq!(rows.row_id(0).unwrap(), 0, "nobody has asked for the tables");
 }
 
 #[tokio::test]
@@ -109,7 +110,7 @@ async fn the_database_alone_has_no_gaps() {
     );
     assert_eq!((third, ended.unwrap()), (SubmitOutcome::Accepted, ()));
     assert_eq!(world.submit(&world.alice, 4, b"in the file").await, SubmitOutcome::Accepted);
-    let whole = world.copy();
+    let whole = world.copy().await;
     let mut alone = whole.clone();
     alone[JOURNAL] = None;
     let mut torn = whole.clone();
@@ -122,7 +123,7 @@ async fn the_database_alone_has_no_gaps() {
     }
     // Journal records of another run are ignored, whichever run is older.
     assert_eq!(world.submit(&world.alice, 4, b"another").await, SubmitOutcome::Accepted);
-    let other = world.copy();
+    let other = world.copy().await;
     let mixed = [whole[0].clone(), whole[1].clone(), whole[2].clone(), other[JOURNAL].clone()];
     world.put_back(&mixed).await;
     assert_eq!(world.lane(LaneClass::Messages).await.len(), 3);
@@ -180,7 +181,7 @@ async fn a_migrated_store_continues_with_the_used_numbers() {
     let folder = tempfile::tempdir().unwrap();
     let options =
         SqliteConnectOptions::new().filename(folder.path().join("relay.db")).create_if_missing(true);
-    let mut conn = options.foreign_keys(false).connect().await.unwrap();
+    let mut conn = connect_with(options.foreign_keys(false)).await.unwrap();
     migrate_through(&mut conn, 14).await.unwrap();
     let (alice, anna) = (Person::new(1, "a.example"), Person::new(2, "a.example"));
     for (id, who) in [(1, alice.who), (2, anna.who)] {
@@ -193,15 +194,15 @@ async fn a_migrated_store_continues_with_the_used_numbers() {
             format!("INSERT INTO device_state (device, accepted, acked, next) VALUES ({id}, 3, 0, 1)"),
             format!("INSERT INTO submits VALUES ({id}, 3, zeroblob(32))"),
         ] {
-            sqlx::query(AssertSqlSafe(text)).execute(&mut conn).await.unwrap();
+            Query::new(AssertSqlSafe(text)).execute(&mut conn).await.unwrap();
         }
     }
-    sqlx::Connection::close(conn).await.unwrap();
+    conn.close().await.unwrap();
     let store = open(folder.path()).await;
     let former = SqliteConnectOptions::new().filename(folder.path().join("relay.db.former")).read_only(true);
-    let mut former = former.connect().await.unwrap();
+    let mut former = connect_with(former).await.unwrap();
     assert_eq!(latest_migration(&mut former).await.unwrap(), 14, "the former program can go on with it");
-    sqlx::Connection::close(former).await.unwrap();
+    former.close().await.unwrap();
     store.create_room(state(Epoch(0), &[&alice, &anna]), [1; 32], vec![1]).await.unwrap();
     for number in [3, 4] {
         let outcome = store.submit(NOW, alice.who, submit(Epoch(0), number, b"x")).await.unwrap();

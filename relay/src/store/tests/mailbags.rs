@@ -5,8 +5,8 @@ use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::peer::mailbag::{Mailbag, MailbagRef};
 use posthouse_spec::{EnvelopeId, Incarnation, LaneSeq, Millis};
 
-use super::support::{NOW, World, domain, own, to_b};
-use crate::store::{ExceededQuota, HoldOutcome, MailbagProgress, MailbagQuota, Store, StoreCallbacks};
+use super::support::{NOW, World, domain, to_b};
+use crate::store::{ExceededQuota, HoldOutcome, MailbagProgress, MailbagQuota, Store};
 
 const UNTIL: Millis = Millis(NOW.0 + 1_000);
 const QUOTA: MailbagQuota = MailbagQuota { destination: 8_000, origin: 4_000, total: 12_000 };
@@ -26,7 +26,7 @@ fn reference(bag: &Mailbag) -> MailbagRef {
 }
 
 async fn store(folder: &tempfile::TempDir) -> Store {
-    Store::open(folder.path(), &own(), "main", StoreCallbacks::none()).await.unwrap()
+    super::support::open(folder.path()).await
 }
 
 async fn hold(store: &Store, bag: Mailbag) -> HoldOutcome {

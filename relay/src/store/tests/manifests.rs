@@ -4,6 +4,7 @@ use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Domain, Lineage, ManifestSeq, Millis, Signed};
 
 use super::support::*;
+use crate::store::engine::query::Query;
 use crate::store::{ManifestEvidence, Store};
 
 /// Returns a manifest of a chain. Only the positions matter here.
@@ -73,7 +74,7 @@ async fn a_pin_from_before_there_was_a_history_is_found_and_kept() {
     world.store.pin(&b(), &manifest(3, 0)).await.unwrap();
     let forgetting = world.store.write(|tx| {
         Box::pin(async move {
-            sqlx::query("DELETE FROM manifests").execute(tx.conn.tx().await?).await.unwrap();
+            Query::new("DELETE FROM manifests").execute(tx.conn.tx().await?).await.unwrap();
             Ok(())
         })
     });

@@ -14,6 +14,7 @@ mod mailbags;
 mod mailboxes;
 mod manifests;
 mod opening;
+mod postgres;
 mod slots;
 mod submits;
 mod support;

@@ -1,8 +1,10 @@
 use posthouse_spec::{Epoch, MailboxSeq};
+use sqlx::ConnectOptions as _;
 use sqlx::sqlite::SqliteConnectOptions;
-use sqlx::{ConnectOptions as _, Row as _};
 
 use super::support::*;
+use crate::store::engine::open::connect_with;
+use crate::store::engine::query::Query;
 use crate::store::types::{StoreCallbacks, SubmitOutcome};
 use crate::store::{Store, StoreError};
 
@@ -125,8 +127,8 @@ async fn what_is_answered_survives_the_loss_of_power() {
                 "SELECT journal_mode = 'wal' FROM pragma_journal_mode",
             ] {
                 let row =
-                    sqlx::query(text).fetch_one(tx.conn.tx().await?).await.map_err(StoreError::sql("ask"))?;
-                found.push(row.get::<i64, _>(0));
+                    Query::new(text).fetch_one(tx.conn.tx().await?).await.map_err(StoreError::sql("ask"))?;
+                found.push(row.row_id(0).unwrap());
             }
             Ok(found)
         })
@@ -142,8 +144,8 @@ async fn commits_are_flushed_to_the_disk_on_every_system() {
     for (text, wanted) in [("PRAGMA fullfsync", 1), ("PRAGMA synchronous", 2)] {
         let found = store.write(move |tx| {
             Box::pin(async move {
-                let row = sqlx::query(text).fetch_one(tx.conn.tx().await?).await;
-                Ok(row.map_err(StoreError::sql("ask a setting"))?.get::<i64, _>(0))
+                let row = Query::new(text).fetch_one(tx.conn.tx().await?).await;
+                Ok(row.map_err(StoreError::sql("ask a setting"))?.row_id(0).unwrap())
             })
         });
         assert_eq!(found.await.unwrap(), wanted, "{text}");
@@ -164,7 +166,9 @@ async fn a_checkpoint_fails_while_a_reader_uses_the_log() {
         .await
         .unwrap();
     let mut conn = crate::store::engine::conn::Conn::new(
-        SqliteConnectOptions::new().filename(world.folder.path().join("relay.db")).connect().await.unwrap(),
+        connect_with(SqliteConnectOptions::new().filename(world.folder.path().join("relay.db")))
+            .await
+            .unwrap(),
         0,
     );
     assert!(matches!(conn.checkpoint().await, Err(StoreError::InUse(_))));

@@ -6,9 +6,10 @@ use posthouse_spec::client::socket::SlotPush;
 use posthouse_spec::envelope::{Item, SlotItem};
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Epoch, LaneSeq, Millis, SlotChange, SlotTag, SlotVersion};
-use sqlx::{AssertSqlSafe, Row as _};
+use sqlx::AssertSqlSafe;
 
 use super::support::*;
+use crate::store::engine::query::Query;
 use crate::store::queues::slots::VISIBLE;
 
 fn slot(tag: u8, version: u64, body: &str) -> SlotItem {
@@ -118,14 +119,14 @@ async fn who_leaves_takes_their_slots_along_and_who_comes_sees_no_old_ones() {
 async fn the_query_of_visible_slots_scans_no_table() {
     let world = World::with_room().await;
     let text = AssertSqlSafe(format!("EXPLAIN QUERY PLAN SELECT s.change {VISIBLE}"));
-    let rows = sqlx::query(text)
+    let rows = Query::new(text)
         .bind(vec![1_u8])
         .bind(vec![1_u8])
-        .bind(0)
+        .bind(0_i64)
         .fetch_all(world.store.readers())
         .await
         .unwrap();
-    let plan: Vec<String> = rows.iter().map(|row| row.get("detail")).collect();
+    let plan: Vec<String> = rows.iter().map(|row| row.text(3).unwrap().to_owned()).collect();
     assert!(plan.iter().all(|step| !step.starts_with("SCAN")), "{plan:?}");
 }
 

@@ -13,16 +13,17 @@ use posthouse_spec::{
     Alias, AliasName, Ballot, Cbor, DeviceId, Domain, Epoch, Incarnation, LaneSeq, Lineage, MailboxSeq,
     ManifestSeq, Millis, Number, RoomId, Signed,
 };
+use posthouse_tests::postgres;
 use rand::SeedableRng as _;
 use rand::rngs::StdRng;
-use sqlx::Row as _;
 
 use crate::rules::mailbox::MailboxKey;
 use crate::rules::quota::{Quota, Quotas};
 use crate::rules::room::{Roster, RosterEntry};
+use crate::store::engine::query::Query;
 use crate::store::rooms::room::{Advance, CreateRoomOutcome, RoomState, StepOutcome};
 use crate::store::types::{IncomingLaneId, LaneId, StoreCallbacks, SubmitOutcome};
-use crate::store::{Entry, RegisterOutcome, Store};
+use crate::store::{Candidate, Entry, Lease, Postgres, RegisterOutcome, Store};
 
 pub(super) const NOW: Millis = Millis(1_790_000_000_000);
 /// The room of most tests.
@@ -90,7 +91,25 @@ pub(super) struct World {
 }
 
 pub(super) async fn open(folder: &Path) -> Store {
-    Store::open(folder, &own(), "test", StoreCallbacks::none()).await.unwrap()
+    open_with(folder, StoreCallbacks::none(), Quotas::default()).await
+}
+
+/// Returns the database for a folder, if the tests run on PostgreSQL.
+pub(super) fn database(folder: &Path) -> Option<Postgres> {
+    postgres::url_for(folder).map(|url| Postgres::new(&url, None, postgres::SECRET).unwrap())
+}
+
+pub(super) async fn open_with(folder: &Path, callbacks: StoreCallbacks, quotas: Quotas) -> Store {
+    match database(folder) {
+        Some(database) => {
+            Store::take_over(lease(&database).await, folder, &own(), callbacks, quotas).await.unwrap()
+        }
+        None => Store::open_with(folder, &own(), "test", callbacks, quotas).await.unwrap(),
+    }
+}
+
+pub(super) async fn lease(database: &Postgres) -> Lease {
+    Candidate::connect(database, &own(), "test").await.unwrap().acquire().await.unwrap().unwrap()
 }
 
 impl World {
@@ -111,8 +130,11 @@ impl World {
 
     async fn within(quotas: Quotas) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let store =
-            Store::open_with(folder.path(), &own(), "test", StoreCallbacks::none(), quotas).await.unwrap();
+        let store = open_with(folder.path(), StoreCallbacks::none(), quotas).await;
+        Self::on(folder, store, quotas).await
+    }
+
+    pub(super) async fn on(folder: tempfile::TempDir, store: Store, quotas: Quotas) -> Self {
         let (alice, anna, bob) =
             (Person::new(1, "a.example"), Person::new(2, "a.example"), Person::new(3, "b.example"));
         assert_eq!(alice.register(&store, "alice").await, RegisterOutcome::Registered);
@@ -137,26 +159,30 @@ impl World {
     pub(super) async fn restart(&mut self) {
         self.store.close().await;
         let folder = self.folder.path();
-        self.store =
-            Store::open_with(folder, &own(), "test", StoreCallbacks::none(), self.quotas).await.unwrap();
+        self.store = open_with(folder, StoreCallbacks::none(), self.quotas).await;
     }
 
     /// Simulates a crash: continues with the files as they are now, without closing the store
     /// first.
     pub(super) async fn die(&mut self) {
-        let copy = self.copy();
+        let copy = self.copy().await;
         self.put_back(&copy).await;
     }
 
     /// Returns the current contents of the files.
-    pub(super) fn copy(&self) -> Copy {
-        FILES.map(|file| std::fs::read(self.folder.path().join(file)).ok())
+    pub(super) async fn copy(&self) -> Copy {
+        let exported = tempfile::tempdir().unwrap();
+        let folder = match self.store.postgres() {
+            Some(database) => database.export(&own(), exported.path()).await.map(|_| &exported).unwrap(),
+            None => &self.folder,
+        };
+        FILES.map(|file| std::fs::read(folder.path().join(file)).ok())
     }
 
     /// Closes the store, copies its files, and opens it again.
     pub(super) async fn back_up(&mut self) -> Copy {
         self.store.close().await;
-        let copy = self.copy();
+        let copy = self.copy().await;
         self.restart().await;
         copy
     }
@@ -171,6 +197,11 @@ impl World {
                 None if path.exists() => std::fs::remove_file(path).unwrap(),
                 None => {}
             }
+        }
+        if let Some(database) = self.store.postgres() {
+            database.retire(&own(), |_| Ok(())).await.unwrap();
+            database.import(&own(), self.folder.path(), &Default::default()).await.unwrap();
+            database.activate(&own()).await.unwrap();
         }
         self.restart().await;
     }
@@ -201,10 +232,15 @@ impl World {
         items.iter().map(|item| (item.seq.0, Item::from_cbor(&item.bytes).unwrap())).collect()
     }
 
+    /// Chooses the SQL for the engine of this store.
+    pub(super) fn dialect<T>(&self, sqlite: T, postgres: T) -> T {
+        if self.store.postgres().is_some() { postgres } else { sqlite }
+    }
+
     /// Returns the number of rows of a table.
     pub(super) async fn count(&self, table: &'static str) -> i64 {
         let text = sqlx::AssertSqlSafe(format!("SELECT count(*) FROM {table}"));
-        sqlx::query(text).fetch_one(self.store.settled().await.unwrap()).await.unwrap().get(0)
+        Query::new(text).fetch_one(self.store.settled().await.unwrap()).await.unwrap().row_id(0).unwrap()
     }
 }
 

@@ -135,7 +135,12 @@ async fn serve(listener: TcpListener, relay: &TestRelay, directory: &Directory) 
         }),
         store: relay.store.clone(),
         network,
-        operation: MetricsAccess { recorder: None, token: None, is_open_here: true },
+        operation: MetricsAccess {
+            proxies: Default::default(),
+            recorder: None,
+            token: None,
+            is_open_here: true,
+        },
         clock,
     };
     let state = LookupState { at: relay.domain.clone(), directory: directory.clone() };

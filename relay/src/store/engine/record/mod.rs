@@ -2,14 +2,17 @@
 
 mod encoding;
 
+use std::collections::HashMap;
+
 use posthouse_spec::limits::SUBMIT_WINDOW;
 use posthouse_spec::{Incarnation, LaneSeq, MailboxSeq, Millis, Number};
-use sqlx::{AssertSqlSafe, SqliteConnection};
+use sqlx::AssertSqlSafe;
 
 use super::cache::{DeviceEntry, LaneEntry};
-use super::columns::{Columns as _, sql};
+use super::columns::sql;
 use super::error::StoreError;
-use super::rows::{CHUNKS, Insert};
+use super::query::{Connection, Query};
+use super::rows::{Batch, CHUNKS};
 use crate::rules::lane::Ledger;
 use crate::rules::mailbox::HASH_LEN;
 use crate::store::queues::items::NewItem;
@@ -82,26 +85,26 @@ pub(crate) struct CursorRow {
     pub(crate) touched: Millis,
 }
 
-const ITEMS: Insert = Insert {
+const ITEMS: Batch = Batch {
     head: "INSERT INTO items (id, kind, room, hub, epoch, origin, received, submitter, number, relays, \
            body, mark) VALUES",
     row: "(?,?,?,?,?,?,?,?,?,?,?,?)",
     tail: "",
     doing: "store items",
 };
-const MAILBOX: Insert = Insert {
+const MAILBOX: Batch = Batch {
     head: "INSERT INTO mailbox (device, seq, item) VALUES",
     row: "(?,?,?)",
     tail: "",
     doing: "add items to mailboxes",
 };
-const OUTBOX: Insert = Insert {
+const OUTBOX: Batch = Batch {
     head: "INSERT INTO outbox (lane, seq, item, bytes) VALUES",
     row: "(?,?,?,?)",
     tail: "",
     doing: "add items to lanes",
 };
-const DEVICE_STATE: Insert = Insert {
+const DEVICE_STATE: Batch = Batch {
     head: "INSERT INTO device_state (device, incarnation, accepted, acked, next, given, greeted, taken) \
            VALUES",
     row: "(?,?,?,?,?,?,?,?)",
@@ -113,8 +116,31 @@ const DEVICE_STATE: Insert = Insert {
            taken = coalesce(substr(CAST(device_state.taken || excluded.taken AS BLOB), -2048), x'')",
     doing: "store the state of devices",
 };
-const _: () = assert!(SUBMIT_WINDOW as usize * HASH_LEN == 2048);
-const CURSORS: Insert = Insert {
+const DEVICE_STATE_POSTGRES: Batch = Batch {
+    tail: "ON CONFLICT (device) DO UPDATE SET incarnation = excluded.incarnation, \
+           accepted = excluded.accepted, acked = excluded.acked, \
+           next = excluded.next, given = excluded.given, greeted = excluded.greeted, \
+           taken = substr(device_state.taken || excluded.taken, \
+           length(device_state.taken) + length(excluded.taken) - 2048 + 1)",
+    ..DEVICE_STATE
+};
+/// Length of the hashes of a credit window, bytes.
+const MAX_TAKEN: usize = 2048;
+const _: () = assert!(SUBMIT_WINDOW as usize * HASH_LEN == MAX_TAKEN);
+const LANES: Batch = Batch {
+    head: "UPDATE lanes SET incarnation = column1, next = column2, acked = column3, handed = column4, \
+           sending = column5, base = column6, bytes = column7 FROM (VALUES",
+    row: "(?,?,?,?,?,?,?,?)",
+    tail: ") AS changed WHERE id = column8",
+    doing: "store the state of lanes",
+};
+const READ_ITEMS_POSTGRES: Batch = Batch {
+    head: "DELETE FROM mailbox USING (VALUES",
+    row: "(?,?)",
+    tail: ") AS acked WHERE device = column1 AND seq <= column2 RETURNING item",
+    doing: "delete acknowledged items from mailboxes",
+};
+const CURSORS: Batch = Batch {
     head: "INSERT INTO cursors (origin, class, incarnation, next, touched) VALUES",
     row: "(?,?,?,?,?)",
     tail: "ON CONFLICT (origin, class, incarnation) DO UPDATE \
@@ -123,8 +149,30 @@ const CURSORS: Insert = Insert {
 };
 
 impl Record {
+    /// Returns one record with the effect of successive ones.
+    pub(crate) fn merged(records: Vec<Self>) -> Self {
+        let (mut all, mut lanes, mut cursors) = (Self::default(), HashMap::new(), HashMap::new());
+        let mut devices = HashMap::<i64, DeviceRow>::new();
+        for record in records {
+            all.items.extend(record.items);
+            all.mailbox.extend(record.mailbox);
+            all.outbox.extend(record.outbox);
+            for row in record.devices {
+                let mut taken = devices.remove(&row.id).map(|earlier| earlier.taken).unwrap_or_default();
+                taken.extend(&row.taken);
+                devices.insert(row.id, DeviceRow { taken, ..row });
+            }
+            lanes.extend(record.lanes.into_iter().map(|row| (row.id, row)));
+            cursors.extend(record.cursors.into_iter().map(|row| (row.lane.clone(), row)));
+        }
+        all.devices.extend(devices.into_values());
+        all.lanes.extend(lanes.into_values());
+        all.cursors.extend(cursors.into_values());
+        all
+    }
+
     /// Writes the rows to their tables.
-    pub(crate) async fn write_rows(&self, conn: &mut SqliteConnection) -> Result<(), StoreError> {
+    pub(crate) async fn write_rows(&self, conn: &mut Connection) -> Result<(), StoreError> {
         ITEMS
             .run(conn, &self.items, |query, (id, item)| {
                 query
@@ -152,7 +200,8 @@ impl Record {
                 query.bind(*lane).bind(sql(row.0)).bind(*item).bind(sql(*bytes))
             })
             .await?;
-        DEVICE_STATE
+        let device_state = if conn.is_postgres() { DEVICE_STATE_POSTGRES } else { DEVICE_STATE };
+        device_state
             .run(conn, &self.devices, |query, row| {
                 query
                     .bind(row.id)
@@ -162,26 +211,22 @@ impl Record {
                     .bind(sql(row.next.0))
                     .bind(sql(row.given.0))
                     .bind(row.greeted)
-                    .bind(&row.taken[..])
+                    .bind(&row.taken[row.taken.len().saturating_sub(MAX_TAKEN)..])
             })
             .await?;
-        for row in &self.lanes {
-            sqlx::query(
-                "UPDATE lanes SET incarnation = ?, next = ?, acked = ?, handed = ?, sending = ?, base = ?, \
-                 bytes = ? WHERE id = ?",
-            )
-            .bind(row.ledger.incarnation.as_bytes().as_slice())
-            .bind(sql(row.ledger.next.0))
-            .bind(sql(row.ledger.acked.0))
-            .bind(sql(row.ledger.handed.0))
-            .bind(row.ledger.sending)
-            .bind(sql(row.base))
-            .bind(sql(row.bytes))
-            .bind(row.id)
-            .execute(&mut *conn)
-            .await
-            .map_err(StoreError::sql("store the state of a lane"))?;
-        }
+        LANES
+            .run(conn, &self.lanes, |query, row| {
+                query
+                    .bind(row.ledger.incarnation.as_bytes().as_slice())
+                    .bind(sql(row.ledger.next.0))
+                    .bind(sql(row.ledger.acked.0))
+                    .bind(sql(row.ledger.handed.0))
+                    .bind(row.ledger.sending)
+                    .bind(sql(row.base))
+                    .bind(sql(row.bytes))
+                    .bind(row.id)
+            })
+            .await?;
         CURSORS
             .run(conn, &self.cursors, |query, row| {
                 query
@@ -197,17 +242,24 @@ impl Record {
 
 /// Deletes the rows of mailboxes up to a position each. Returns the items that have lost a row.
 pub(crate) async fn empty_mailboxes(
-    conn: &mut SqliteConnection,
+    conn: &mut Connection,
     through: &[(i64, MailboxSeq)],
 ) -> Result<Vec<i64>, StoreError> {
+    let bind = |query: Query, (device, through): &(i64, MailboxSeq)| query.bind(*device).bind(sql(through.0));
+    if conn.is_postgres() {
+        return READ_ITEMS_POSTGRES
+            .fetch(conn, through, bind)
+            .await?
+            .iter()
+            .map(|row| row.row_id(0))
+            .collect();
+    }
     let (mut rest, mut unreferenced) = (through, Vec::new());
     for chunk in CHUNKS {
         while let Some((now, later)) = rest.split_at_checked(chunk) {
             // One round trip to the connection's thread for many mailboxes.
             let text = "DELETE FROM mailbox WHERE device = ? AND seq <= ? RETURNING item;".repeat(chunk);
-            let query = now.iter().fold(sqlx::query(AssertSqlSafe(text)), |query, (device, through)| {
-                query.bind(*device).bind(sql(through.0))
-            });
+            let query = now.iter().fold(Query::new(AssertSqlSafe(text)), bind);
             let rows = query.fetch_all(&mut *conn).await;
             for row in rows.map_err(StoreError::sql("delete acknowledged items from mailboxes"))? {
                 unreferenced.push(row.row_id(0)?);
@@ -221,11 +273,11 @@ pub(crate) async fn empty_mailboxes(
 /// Deletes the rows of a lane before a row number. Returns the items that have lost a row, and
 /// their bytes.
 pub(crate) async fn empty_outbox(
-    conn: &mut SqliteConnection,
+    conn: &mut Connection,
     lane: i64,
     before: LaneSeq,
 ) -> Result<(Vec<i64>, u64), StoreError> {
-    let rows = sqlx::query("DELETE FROM outbox WHERE lane = ? AND seq < ? RETURNING item, bytes")
+    let rows = Query::new("DELETE FROM outbox WHERE lane = ? AND seq < ? RETURNING item, bytes")
         .bind(lane)
         .bind(sql(before.0))
         .fetch_all(conn)
@@ -241,7 +293,7 @@ pub(crate) async fn empty_outbox(
 
 /// Deletes those of the items that have no row left.
 pub(crate) async fn delete_unreferenced(
-    conn: &mut SqliteConnection,
+    conn: &mut Connection,
     mut unreferenced: Vec<i64>,
 ) -> Result<(), StoreError> {
     unreferenced.sort_unstable();
@@ -250,7 +302,7 @@ pub(crate) async fn delete_unreferenced(
         // Powers of two keep the number of prepared statements low. The last id fills the remaining
         // placeholders.
         let places = chunk.len().next_power_of_two();
-        let mut query = sqlx::query(AssertSqlSafe(delete_statement(places)));
+        let mut query = Query::new(AssertSqlSafe(delete_statement(places)));
         for i in 0..places {
             query = query.bind(chunk.get(i).or(chunk.last()).copied());
         }

@@ -1,0 +1,84 @@
+//! Moves the store of a stopped relay to PostgreSQL, or back.
+//!
+//! Two relays of one domain would sign contradictions. So the old place is closed before the new one opens. A move
+//! that was interrupted is completed by repeating it.
+
+use std::fs;
+use std::path::PathBuf;
+
+use serde::Serialize;
+
+use super::key_files::{self, failed};
+use super::peers::stopped::{self, OpenStoreError};
+use crate::config::Settings;
+use crate::durable::{make_folder, sync_folder};
+use crate::store::{POSTGRES_MARK, Postgres, STORE_FILE, STORE_FILES, Store, StoreError};
+
+/// Name of the SQLite database after its store has moved away.
+const MOVED: &str = "relay.db.moved";
+/// Folder for the SQLite database until it is complete.
+const ARRIVING: &str = "arriving";
+
+/// A store that has moved.
+#[derive(Debug, Serialize)]
+pub struct Moved {
+    /// Rows that were copied and compared. 0 if an earlier run had done so.
+    pub rows: u64,
+    /// The SQLite database: the former one, or the new one.
+    pub file: PathBuf,
+}
+
+/// Moves the store from the data folder to PostgreSQL.
+///
+/// # Errors
+/// The relay runs, the database has a store, or something cannot be read or written.
+pub async fn to_postgres(settings: &Settings, database: &Postgres) -> Result<Moved, OpenStoreError> {
+    let (data, domain, file) = (&settings.data, &settings.domain, settings.data.join(MOVED));
+    if matches!(Store::must_exist(data), Err(StoreError::InPostgres(_))) {
+        let why = "the store is in PostgreSQL already: start the relay";
+        return match file.exists() && database.activate(domain).await? {
+            true => Ok(Moved { rows: 0, file }),
+            false => Err(StoreError::Unusable(why.into()).into()),
+        };
+    }
+    // Opening migrates the tables, and gives them what the journal has.
+    stopped::open(&Settings { postgres: None, ..settings.clone() }).await?.0.close().await;
+    let _lock = Store::hold(data)?;
+    let files = key_files::read(data)?;
+    let rows = database.import(domain, data, &files).await?;
+    key_files::mark(data, &files)?;
+    fs::rename(data.join(STORE_FILE), &file).and_then(|()| sync_folder(&file)).map_err(failed(&file))?;
+    database.activate(domain).await?;
+    Ok(Moved { rows, file })
+}
+
+/// Moves the store from PostgreSQL to the data folder.
+///
+/// # Errors
+/// A node runs, the folder has a store, or something cannot be read or written.
+pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved, StoreError> {
+    let (data, domain, file) = (&settings.data, &settings.domain, settings.data.join(STORE_FILE));
+    let _lock = Store::create_and_hold(data)?;
+    if Store::must_exist(data).is_ok() {
+        return Err(StoreError::Unusable(format!(
+            "{} exists, and nothing is overwritten: remove `store.url` to use it",
+            file.display()
+        )));
+    }
+    let arriving = data.join(ARRIVING);
+    if arriving.exists() {
+        fs::remove_dir_all(&arriving).map_err(failed(&arriving))?;
+    }
+    database.retire(domain, |files| key_files::load(data, files)).await?;
+    make_folder(&arriving).map_err(failed(&arriving))?;
+    let (rows, _) = database.export(domain, &arriving).await?;
+    // The log of an earlier database would damage this one.
+    for leftover in STORE_FILES.map(|name| data.join(name)).iter().filter(|path| path.exists()) {
+        fs::remove_file(leftover).map_err(failed(leftover))?;
+    }
+    fs::rename(arriving.join(STORE_FILE), &file).and_then(|()| sync_folder(&file)).map_err(failed(&file))?;
+    fs::remove_dir_all(&arriving)
+        .and_then(|()| fs::remove_file(data.join(POSTGRES_MARK)))
+        .map_err(failed(data))?;
+    Ok(Moved { rows, file })
+}

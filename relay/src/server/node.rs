@@ -1,0 +1,262 @@
+//! A node of a relay whose store is in PostgreSQL. It follows the owner, and takes over when the lease is free. Only the
+//! database decides that; nodes never judge each other.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::sync::{oneshot, watch};
+use tokio::time::{Instant, sleep, timeout};
+use tokio_util::task::TaskTracker;
+
+use super::error::StartError;
+use super::ports::{Ports, Routers};
+use super::process::Process;
+use super::services::{Services, Started};
+use super::{listen, tasks};
+use crate::blobs::storage::{ChunkStorage, StorageConfig};
+use crate::http;
+use crate::metrics::{OWNER, TAKEOVERS};
+use crate::nodes::owner::{Owner, OwnerRoutes, Port, Route};
+use crate::nodes::socket::Sockets;
+use crate::nodes::tls::NodeTls;
+use crate::nodes::{downloads, forward, link};
+use crate::operator::key_files;
+use crate::operator::ready::Ready;
+use crate::store::{Candidate, Lease, LeaseHolder, Postgres, Store, StoreError};
+
+/// Interval between two looks at the lease.
+const POLL: Duration = Duration::from_millis(100);
+/// Pause after an error of the database.
+const RETRY: Duration = Duration::from_millis(500);
+/// Pause after this node was the owner or failed to become it, so that another one comes first.
+const YIELD: Duration = Duration::from_secs(1);
+/// Interval at which a node records that it runs.
+const REPORT: Duration = Duration::from_secs(1);
+/// Maximum time that the start waits for an owner. After it the node runs, but is not ready.
+const START_TIMEOUT: Duration = Duration::from_secs(30);
+/// Name of a node that has no address for others.
+const ALONE: &str = "main";
+
+struct ClusterNode {
+    process: Arc<Process>,
+    database: Postgres,
+    name: String,
+    tls: NodeTls,
+    owner: Owner,
+    storage: ChunkStorage,
+    ready: watch::Sender<Ready>,
+    /// The store, while this node is the owner.
+    store: watch::Sender<Option<Store>>,
+}
+
+/// Starts a node. It runs until the process stops.
+pub(super) async fn start(
+    process: &Arc<Process>,
+    database: &Postgres,
+    ports: Ports,
+) -> Result<Ready, StartError> {
+    let Process { settings, tasks, stop, .. } = &**process;
+    let health = database.health(&settings.domain).await?;
+    key_files::load(&settings.data, &health.key_files)?;
+    for finding in health.findings {
+        tracing::warn!("{}; {}", finding.what, finding.fix);
+    }
+    let tls = NodeTls::new(database.secret(), settings.domain.as_str()).map_err(StartError::NodeTls)?;
+    let owner = Owner::default();
+    let name = listen_for_nodes(process, &tls, &owner)?;
+    // What is wrong from the start ends the program. Later the node waits until it is mended.
+    Candidate::connect(database, &settings.domain, &name).await?.holder().await?;
+    let node = Arc::new(ClusterNode {
+        process: Arc::clone(process),
+        database: database.clone(),
+        name,
+        tls,
+        owner,
+        storage: ChunkStorage::open(&settings.media.storage).await?,
+        ready: watch::Sender::new(ports.ready(process)),
+        store: watch::Sender::new(None),
+    });
+    let sockets =
+        Sockets::new(node.owner.clone(), settings.http.max_connections, stop.clone(), tasks.clone());
+    ports.serve(process, node.routers(&sockets))?;
+    let store = node.store.subscribe();
+    tasks::measure_load(tasks, stop, move || {
+        (sockets.used(), store.borrow().as_ref().map_or(0.0, Store::queue_used))
+    });
+    let (failure, failed) = oneshot::channel();
+    tasks.spawn(Arc::clone(&node).report());
+    tasks.spawn(Arc::clone(&node).run(failure));
+    tokio::select! {
+        Ok(error) = failed => Err(error),
+        _ = node.owner.route(Instant::now() + START_TIMEOUT) => Ok(node.ready.borrow().clone()),
+    }
+}
+
+/// Opens the port for other nodes, if there is one. Returns the name of this node.
+fn listen_for_nodes(process: &Process, tls: &NodeTls, owner: &Owner) -> Result<String, StartError> {
+    let Some(cluster) = &process.settings.cluster else { return Ok(ALONE.to_owned()) };
+    let (what, key) = ("other nodes", "cluster.listen");
+    let failed = |error| listen::listen_error(what, key, cluster.listen, error);
+    let listener =
+        tokio::net::TcpListener::from_std(listen::tcp(what, key, cluster.listen)?).map_err(failed)?;
+    let address = listener.local_addr().map_err(failed)?;
+    tracing::info!(%address, "listening for other nodes");
+    let (serving, stop) = (link::serve(listener, tls.clone(), owner.clone()), process.stop.clone());
+    process.tasks.spawn(async move {
+        let mut serving = std::pin::pin!(serving);
+        stop.run_until_cancelled(&mut serving).await;
+        // Running requests of other nodes get their time.
+        let Err(_) = timeout(link::DRAIN, serving).await;
+    });
+    Ok(cluster.announce.clone().unwrap_or_else(|| address.to_string()))
+}
+
+impl ClusterNode {
+    fn routers(&self, sockets: &Arc<Sockets>) -> Routers {
+        let forward = |port| forward::router(&self.owner, port);
+        let mut clients = forward(Port::Clients)
+            .merge(sockets.router())
+            .merge(http::router_of_process(self.process.metrics.clone()));
+        // With redirects the bytes pass no node at all.
+        if matches!(&self.process.settings.media.storage, StorageConfig::S3(bucket) if !bucket.redirect) {
+            clients = clients.merge(downloads::router(&self.owner, self.storage.clone()));
+        }
+        Routers { clients, admin: forward(Port::Admin), control: forward(Port::Control) }
+    }
+
+    /// Follows and owns in turns. `failure` gets the first error that is not one of a passing state of the database.
+    async fn run(self: Arc<Self>, failure: oneshot::Sender<StartError>) {
+        let (stop, mut failure) = (&self.process.stop, Some(failure));
+        let _failed = self.process.failed.clone().drop_guard();
+        let mut not_before = Instant::now();
+        metrics::gauge!(OWNER).set(0);
+        while let Some(lease) = stop.run_until_cancelled(Box::pin(self.follow(not_before))).await {
+            if let Err(error) = Box::pin(self.own(lease)).await {
+                tracing::error!(%error, "this node cannot take over");
+                let passes = matches!(&error, StartError::Store(error) if error.is_temporary());
+                if let Some(failure) = failure.take_if(|_| !passes) {
+                    // After the start, nobody waits for it.
+                    let _ = failure.send(error);
+                }
+            }
+            not_before = Instant::now() + YIELD;
+        }
+    }
+
+    /// Keeps a link to whichever node has the lease, until this one has it.
+    async fn follow(&self, not_before: Instant) -> Lease {
+        let (holder, mut seen) = watch::channel(None::<LeaseHolder>);
+        let links = async {
+            loop {
+                let address = seen.borrow_and_update().as_ref().map(|holder| holder.node.clone());
+                // The lease may be that of an earlier process of this node, or of a command.
+                let address = address.filter(|address| *address != self.name && address.contains(':'));
+                tokio::select! {
+                    _ = seen.changed() => {}
+                    _ = link::keep(&self.tls, address.as_deref().unwrap_or_default(), &self.owner), if address.is_some() => {}
+                }
+            }
+        };
+        let lease = async {
+            let mut last = String::new();
+            loop {
+                match self.watch_lease(&holder, not_before).await.map_err(|error| error.to_string()) {
+                    Ok(Some(lease)) => return lease,
+                    Ok(None) => {}
+                    Err(error) => {
+                        if error != last {
+                            tracing::warn!(error, "this node cannot take over now");
+                            last = error;
+                        }
+                        sleep(RETRY).await;
+                    }
+                }
+            }
+        };
+        tokio::select! {
+            lease = lease => lease,
+            never = links => never,
+        }
+    }
+
+    /// Reports who has the lease until it is free, and then tries to acquire it.
+    async fn watch_lease(
+        &self,
+        holder: &watch::Sender<Option<LeaseHolder>>,
+        not_before: Instant,
+    ) -> Result<Option<Lease>, StoreError> {
+        let mut candidate = self.connect().await?;
+        loop {
+            let now = candidate.holder().await?;
+            holder.send_if_modified(|before| std::mem::replace(before, now.clone()) != now);
+            if now.is_none() && Instant::now() >= not_before {
+                return candidate.acquire().await;
+            }
+            sleep(POLL).await;
+        }
+    }
+
+    async fn connect(&self) -> Result<Candidate, StoreError> {
+        Candidate::connect(&self.database, &self.process.settings.domain, &self.name).await
+    }
+
+    /// Runs the services until the store is lost or the process stops.
+    async fn own(&self, lease: Lease) -> Result<(), StartError> {
+        let (began, ready) = (Instant::now(), self.ready.borrow().clone());
+        let mut services = Services::take_over(&self.process, lease).await?;
+        let result = match Box::pin(services.start(ready, self.storage.clone())).await {
+            Ok(started) => {
+                tracing::info!(node = self.name, took = ?began.elapsed(), "this node is the owner");
+                self.answer(&services, started).await;
+                Ok(())
+            }
+            Err(error) => Err(error),
+        };
+        services.shutdown(Some(link::DRAIN)).await;
+        result
+    }
+
+    async fn answer(&self, services: &Services, Started { ready, routers, for_nodes }: Started) {
+        let Routers { clients, admin, control } = routers;
+        let routers = [
+            (Port::Clients, clients),
+            (Port::Admin, admin),
+            (Port::Control, control),
+            (Port::Nodes, for_nodes),
+        ];
+        let requests = TaskTracker::new();
+        self.ready.send_replace(ready);
+        self.store.send_replace(Some(services.store.clone()));
+        metrics::gauge!(OWNER).set(1);
+        metrics::counter!(TAKEOVERS).increment(1);
+        let route =
+            self.owner.set(Route::Local(Arc::new(OwnerRoutes { routers, requests: requests.clone() })));
+        self.process.stop.run_until_cancelled(services.join()).await;
+        drop(route);
+        metrics::gauge!(OWNER).set(0);
+        self.store.send_replace(None);
+        requests.close();
+        if timeout(link::DRAIN, requests.wait()).await.is_err() {
+            tracing::debug!(left = requests.len(), "some requests are cut off; their clients repeat them");
+        }
+    }
+
+    /// Keeps this node on the list that `posthouse-relay doctor` shows.
+    async fn report(self: Arc<Self>) {
+        let stop = &self.process.stop;
+        while let Some(connected) = stop.run_until_cancelled(self.connect()).await {
+            let reports = async {
+                let mut candidate = connected?;
+                while !stop.is_cancelled() {
+                    candidate.report(true).await?;
+                    stop.run_until_cancelled(sleep(REPORT)).await;
+                }
+                candidate.report(false).await
+            };
+            if let Err(error) = reports.await {
+                tracing::debug!(%error, "this node cannot record that it runs");
+                stop.run_until_cancelled(sleep(REPORT)).await;
+            }
+        }
+    }
+}

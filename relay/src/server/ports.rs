@@ -1,0 +1,173 @@
+//! The ports for clients and administrators, and the control socket.
+
+use std::net::{SocketAddr, TcpListener};
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use axum_server::Handle;
+use axum_server::tls_rustls::RustlsAcceptor;
+use futures::future::Either;
+
+use super::certificates::Certificates;
+use super::connection_limit::ConnectionLimit;
+use super::error::StartError;
+use super::process::Process;
+use super::{listen, tasks};
+use crate::acme;
+use crate::acme::challenges::Challenges;
+use crate::acme::{certificate, renewal};
+use crate::operator::control::server::ControlSocket;
+use crate::operator::ready::Ready;
+
+/// Maximum time for running requests to complete during shutdown.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The certificate of the ports.
+pub(super) struct PortTls {
+    pub(super) certificates: Option<Certificates>,
+    /// Answers to the certificate authority, if the relay gets its certificate itself.
+    challenges: Option<Challenges>,
+}
+
+impl PortTls {
+    pub(super) fn open(Process { settings, clock, .. }: &Process) -> Result<Self, StartError> {
+        let challenges = settings.acme.as_ref().map(|_| Challenges::default());
+        if let Some(acme) = &settings.acme {
+            certificate::make_if_missing(acme)?;
+        }
+        let files = settings.http.tls.as_ref();
+        let certificates =
+            files.map(|files| Certificates::open(files, challenges.clone(), clock)).transpose()?;
+        Ok(Self { certificates, challenges })
+    }
+
+    /// Starts to watch and to renew the certificate.
+    fn maintain(&self, Process { settings, clock, tasks, stop, .. }: &Process) -> Result<(), StartError> {
+        if let Some(certificates) = &self.certificates {
+            tasks::check_certificates(tasks, stop, certificates);
+        }
+        if let (Some(acme), Some(challenges)) = (settings.acme.clone(), self.challenges.clone()) {
+            if let Some(address) = acme.http_listen {
+                let listener = listen::tcp("the certificate authority", "acme.http_listen", address)?;
+                tasks.spawn(acme::http::serve(listener, challenges.clone(), stop.clone()));
+            }
+            tasks.spawn(renewal::run(acme, challenges, Arc::clone(clock), stop.clone()));
+        }
+        Ok(())
+    }
+}
+
+/// What answers at each port.
+#[derive(Clone)]
+pub(super) struct Routers {
+    pub(super) clients: Router,
+    pub(super) admin: Router,
+    pub(super) control: Router,
+}
+
+/// Ports that are bound, and accept no connections yet.
+pub(super) struct Ports {
+    clients: WebPort,
+    admin: Option<WebPort>,
+    tls: PortTls,
+}
+
+impl Ports {
+    pub(super) fn bind(Process { settings, .. }: &Process, tls: PortTls) -> Result<Self, StartError> {
+        let clients =
+            WebPort::bind("clients", "http.listen", settings.http.listen, tls.certificates.clone())?;
+        let admin = settings.admin_listen.map(|address| {
+            // A certificate is not for a loopback address.
+            WebPort::bind(
+                "administrators",
+                "admin.listen",
+                address,
+                tls.certificates.clone().filter(|_| !address.ip().is_loopback()),
+            )
+        });
+        Ok(Self { clients, admin: admin.transpose()?, tls })
+    }
+
+    /// Returns the addresses, without those for other relays.
+    pub(super) fn ready(&self, process: &Process) -> Ready {
+        let (domain, admin) = (process.settings.domain.to_string(), self.admin.as_ref().map(WebPort::url));
+        Ready { domain, http: self.clients.url(), peers: Vec::new(), admin }
+    }
+
+    /// Serves until the process stops. It must hold the lock of the data folder.
+    pub(super) fn serve(self, process: &Process, routers: Routers) -> Result<(), StartError> {
+        let control = ControlSocket::bind(&process.settings.data)?;
+        process.tasks.spawn(control.serve(routers.control, process.stop.clone()));
+        if let Some(admin) = self.admin {
+            process.tasks.spawn(admin.serve(process, routers.admin)?);
+        }
+        let (serving, ended) =
+            (self.clients.serve(process, routers.clients)?, process.failed.clone().drop_guard());
+        process.tasks.spawn(async move {
+            serving.await;
+            drop(ended);
+        });
+        self.tls.maintain(process)
+    }
+}
+
+/// A port for HTTP.
+struct WebPort {
+    /// Who connects, and the key in the configuration.
+    what: &'static str,
+    key: &'static str,
+    listener: TcpListener,
+    address: SocketAddr,
+    tls: Option<Certificates>,
+}
+
+impl WebPort {
+    fn bind(
+        what: &'static str,
+        key: &'static str,
+        address: SocketAddr,
+        tls: Option<Certificates>,
+    ) -> Result<Self, StartError> {
+        let listener = listen::tcp(what, key, address)?;
+        let address =
+            listener.local_addr().map_err(|error| listen::listen_error(what, key, address, error))?;
+        Ok(Self { what, key, listener, address, tls })
+    }
+
+    fn url(&self) -> String {
+        format!("{}://{}", if self.tls.is_some() { "https" } else { "http" }, self.address)
+    }
+
+    fn serve(
+        self,
+        process: &Process,
+        router: Router,
+    ) -> Result<impl Future<Output = ()> + use<>, StartError> {
+        let Self { what, key, listener, address, tls } = self;
+        let (handle, stop) = (Handle::new(), process.stop.clone());
+        let server = axum_server::from_tcp(listener)
+            .map_err(|error| listen::listen_error(what, key, address, error))?;
+        let server = listen::with_timeouts(server.handle(handle.clone()), listen::CLIENT_TIMEOUTS);
+        let limit = ConnectionLimit::new(&process.settings.http, listen::CLIENT_TIMEOUTS.head);
+        let service = router.into_make_service_with_connect_info::<SocketAddr>();
+        let mut serving = Box::pin(match tls {
+            Some(certificates) => Either::Left(
+                server.acceptor(RustlsAcceptor::new(certificates.served()).acceptor(limit)).serve(service),
+            ),
+            None => Either::Right(server.acceptor(limit).serve(service)),
+        });
+        Ok(async move {
+            let served = match stop.run_until_cancelled(&mut serving).await {
+                Some(served) => served,
+                None => {
+                    handle.graceful_shutdown(Some(REQUEST_TIMEOUT));
+                    serving.await
+                }
+            };
+            if let Err(error) = served {
+                tracing::error!(%error, "the port for {what} failed");
+            }
+        })
+    }
+}

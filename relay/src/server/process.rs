@@ -1,0 +1,47 @@
+//! What a process has for its whole life, whether it is the owner or not.
+
+use std::sync::Arc;
+
+use posthouse_federation::Clock;
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
+
+use super::reload::BasePolicy;
+use crate::app::MetricsAccess;
+use crate::config::Settings;
+use crate::metrics;
+use crate::operator::control::ConfigSlot;
+
+pub(super) struct Process {
+    pub(super) settings: Settings,
+    pub(super) clock: Clock,
+    pub(super) metrics: MetricsAccess,
+    pub(super) config: ConfigSlot,
+    pub(super) policy: BasePolicy,
+    /// Cancelled at shutdown.
+    pub(super) stop: CancellationToken,
+    /// Cancelled if the process cannot continue.
+    pub(super) failed: CancellationToken,
+    pub(super) tasks: TaskTracker,
+}
+
+impl Process {
+    pub(super) fn new(settings: Settings, clock: Clock) -> Arc<Self> {
+        let metrics = MetricsAccess {
+            recorder: metrics::start(),
+            token: settings.http.metrics_token.as_deref().map(Arc::from),
+            is_open_here: settings.is_for_this_machine(),
+            proxies: Arc::new(settings.http.trusted_proxies.clone()),
+        };
+        Arc::new(Self {
+            policy: BasePolicy::new(settings.peers.policy.clone()),
+            settings,
+            clock,
+            metrics,
+            config: ConfigSlot::default(),
+            stop: CancellationToken::new(),
+            failed: CancellationToken::new(),
+            tasks: TaskTracker::new(),
+        })
+    }
+}

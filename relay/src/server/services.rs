@@ -1,0 +1,414 @@
+//! What the owner runs: the store, and everything that uses it.
+
+use std::sync::{Arc, OnceLock, Weak};
+use std::time::Duration;
+
+use axum::Router;
+use posthouse_federation::{Host, Node};
+use posthouse_spec::Millis;
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
+
+use super::error::StartError;
+use super::ports::Routers;
+use super::process::Process;
+use super::{listen, tasks};
+use crate::accounts::Accounts;
+use crate::app::{App, RequestIntake};
+use crate::blobs::Blobs;
+use crate::blobs::storage::ChunkStorage;
+use crate::config::{Registration, Settings, full};
+use crate::enrolment::{Codes, Enrolment, SignIn};
+use crate::federation::canaries::Canaries;
+use crate::federation::digests::DigestExchange;
+use crate::federation::host::RelayHost;
+use crate::federation::mailbags::MailbagService;
+use crate::federation::network::Network;
+use crate::http;
+use crate::hub::RoomService;
+use crate::identity::keys::{KEYS_FILE, Keys, KeysError, OrderingKey};
+use crate::identity::manifest;
+use crate::identity::manifest::Announcement;
+use crate::identity::manifest_chain::ManifestChain;
+use crate::operator::administration::Administration;
+use crate::operator::control::{self, ControlState};
+use crate::operator::key_files;
+use crate::operator::key_rotation;
+use crate::operator::key_rotation::Keyring;
+use crate::operator::peers::rules::PeerRules;
+use crate::operator::ready::Ready;
+use crate::rules::quota::Quotas;
+use crate::sessions::{Ephemerals, SessionContext, Sessions};
+use crate::store::{Lease, Store, StoreCallbacks, StoreError};
+use crate::wake::Wakes;
+use crate::wake::sender::WakeSender;
+use crate::wake::web_push::VapidKey;
+
+/// The name of the node in a store on SQLite.
+const NODE: &str = "main";
+/// Maximum number of nodes whose connections the owner serves, if each has all that it may.
+const MAX_NODES: u32 = 64;
+/// Maximum time for all tasks to end.
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// The store and its users. They must be stopped with [`Services::shutdown`], also if the start fails.
+pub(super) struct Services {
+    process: Arc<Process>,
+    pub(super) store: Store,
+    pub(super) sessions: Sessions,
+    network: Network,
+    rules: PeerRules,
+    /// What the store calls for devices that are not connected.
+    called: Arc<OnceLock<Wakes>>,
+    keyring: Option<Keyring>,
+    stop: CancellationToken,
+    /// Cancelled if the services cannot continue.
+    failed: CancellationToken,
+    tasks: TaskTracker,
+}
+
+/// What running services offer.
+pub(super) struct Started {
+    pub(super) ready: Ready,
+    pub(super) routers: Routers,
+    pub(super) for_nodes: Router,
+}
+
+impl Services {
+    /// Opens the store in the data folder.
+    pub(super) async fn on_sqlite(process: &Arc<Process>) -> Result<Self, StartError> {
+        Self::open(process, |callbacks, quotas| open_folder(&process.settings, callbacks, quotas)).await
+    }
+
+    /// Takes over the store in PostgreSQL.
+    pub(super) async fn take_over(process: &Arc<Process>, lease: Lease) -> Result<Self, StoreError> {
+        let Settings { data, domain, .. } = &process.settings;
+        Self::open(process, |callbacks, quotas| Store::take_over(lease, data, domain, callbacks, quotas))
+            .await
+    }
+
+    async fn open<E, F: Future<Output = Result<Store, E>>>(
+        process: &Arc<Process>,
+        store: impl FnOnce(StoreCallbacks, Quotas) -> F,
+    ) -> Result<Self, E> {
+        let settings = &process.settings;
+        let (stop, tasks) = (process.stop.child_token(), TaskTracker::new());
+        let network = Network::new(settings.domain.clone()).with_chain(ManifestChain::of(&settings.data));
+        let nodes = if settings.cluster.is_some() { MAX_NODES } else { 1 };
+        let sessions =
+            Sessions::new(settings.http.max_connections.saturating_mul(nodes), stop.clone(), tasks.clone());
+        let quotas = Quotas { outbox: settings.outbox, ..Quotas::default() };
+        let called = Arc::new(OnceLock::new());
+        let callbacks = store_callbacks(&sessions, &network, Arc::clone(&called));
+        let store = store(callbacks, quotas).await?;
+        let rules = process
+            .policy
+            .attach(|policy| PeerRules::new(store.clone(), Some(network.clone()), policy))
+            .await;
+        let (process, failed) = (Arc::clone(process), CancellationToken::new());
+        Ok(Self { process, store, sessions, network, rules, called, keyring: None, stop, failed, tasks })
+    }
+
+    /// Starts the parts in the order of their dependencies: keys, the port for other relays, the manifest, which names
+    /// both, and the rest. `ready` has the addresses of the other ports.
+    pub(super) async fn start(&mut self, ready: Ready, storage: ChunkStorage) -> Result<Started, StartError> {
+        let Process { settings, clock, .. } = &*self.process;
+        if let Some(stored) = self.store.key_files().await? {
+            key_files::load(&settings.data, &stored)?;
+        }
+        // Read while the store is locked, because a command may have replaced a key just before.
+        let keys = open_keys(settings, clock())?;
+        let (addresses, policy) =
+            (key_rotation::multiaddresses(&settings.peers.listen), self.rules.effective().await?);
+        let listening = Node::listen(key_rotation::node_config(
+            settings,
+            keys.node.copy(),
+            addresses,
+            policy,
+            clock,
+            &self.failed,
+        ))
+        .await?;
+        let canaries = Canaries::new(self.store.clone(), Arc::clone(clock));
+        let peers = listening.addresses();
+        let last = manifest::newest(&settings.data, &settings.domain)?;
+        let offered = last.as_ref().and_then(|last| last.mailbags.as_ref());
+        let mailbags = MailbagService::open(settings, offered, &self.store, clock)?;
+        let announcement = Announcement {
+            mailbags: mailbags.offer(),
+            domain: settings.domain.clone(),
+            addresses: listen::announced_addresses(settings, &peers),
+            circuits: settings.circuits.through.clone(),
+            client_url: settings
+                .public_url
+                .clone()
+                .unwrap_or_else(|| listen::client_url(settings, &ready.http)),
+        };
+        let own = manifest::current(&settings.data, &keys, &announcement, clock())?;
+        key_files::save(&self.store).await?;
+        self.network.announce(own.clone());
+        let ordering = OrderingKey::new(keys.ordering.copy());
+        let rooms = RoomService::new(
+            self.store.clone(),
+            settings.domain.clone(),
+            ordering.clone(),
+            Arc::new(self.network.clone()),
+        );
+        let accounts = Accounts::new(
+            self.store.clone(),
+            self.network.clone(),
+            ordering.clone(),
+            settings.registration,
+            settings.codes.as_ref().is_some_and(|codes| codes.invite),
+            settings.rates,
+            Arc::clone(clock),
+        );
+        let blobs = Blobs::new(
+            self.store.clone(),
+            storage,
+            self.network.clone(),
+            settings.media.limits,
+            Arc::clone(clock),
+        );
+        let host = RelayHost::new(
+            self.store.clone(),
+            rooms.clone(),
+            Arc::new(accounts.clone()),
+            mailbags.holder(),
+            Arc::clone(clock),
+        );
+        let digests =
+            DigestExchange::new(self.store.clone(), rooms.clone(), self.network.clone(), Arc::clone(clock));
+        let digests = Arc::new(digests);
+        let host = host
+            .with_canaries(canaries.clone())
+            .with_digests(Arc::clone(&digests))
+            .with_ephemerals(self.ephemerals())
+            .with_blobs(blobs.clone());
+        let host = Arc::new(host);
+        let wakes = self.wakes(&announcement.client_url).await?;
+        let node = listening.start(own.signed().clone(), Arc::clone(&host) as Arc<dyn Host>)?;
+        rooms.connect(Arc::new(self.network.clone()));
+        self.network.connect(node.federation());
+        let bags_host = Arc::clone(&host) as Arc<dyn Host>;
+        mailbags.spawn(&self.network, bags_host, &self.tasks, &self.stop);
+        tasks::exchange_digests(&self.tasks, &self.stop, &digests, settings.peers.gossip_interval());
+        let app = self.app(accounts, rooms, blobs, wakes);
+        let peers = listen::with_peer_id(&peers, &keys.node.public());
+        let client_url = announcement.client_url.clone();
+        let ready = Ready { peers, ..ready };
+        let keyring = Keyring::new(key_rotation::KeyringParts {
+            settings: settings.clone(),
+            store: self.store.clone(),
+            rules: self.rules.clone(),
+            clock: Arc::clone(clock),
+            network: self.network.clone(),
+            ordering,
+            host,
+            tasks: self.tasks.clone(),
+            failed: self.failed.clone(),
+            announcement,
+            manifest: own,
+            node,
+        });
+        tasks::spawn(&self.tasks, &self.stop, &app, settings.retention_ms);
+        let state = ControlState {
+            administration: Administration {
+                store: self.store.clone(),
+                clock: Arc::clone(clock),
+                sessions: Some(self.sessions.clone()),
+                blobs: Some(app.blobs.clone()),
+                client_url: client_url.into(),
+                files_quota: settings.media.limits.quota,
+            },
+            certificate: settings.http.tls.clone(),
+            app: app.clone(),
+            config: Arc::clone(&self.process.config),
+            rules: self.rules.clone(),
+            canaries,
+            keyring: self.keyring.insert(keyring).clone(),
+            ready: Arc::new(ready.clone()),
+            started: clock(),
+            stop: self.stop.clone(),
+        };
+        let routers = Routers {
+            clients: http::router(app.clone()),
+            admin: if settings.admin_listen.is_some() || settings.cluster.is_some() {
+                control::remote::router(state.clone())
+            } else {
+                Router::new()
+            },
+            control: control::server::router(state),
+        };
+        Ok(Started { ready, routers, for_nodes: http::router_for_nodes(app) })
+    }
+
+    /// Waits until the services cannot continue.
+    pub(super) async fn join(&self) {
+        tokio::select! {
+            () = self.failed.cancelled() => {}
+            () = self.store.lost() => tracing::error!("this node is no longer the owner of the store, and accepts nothing itself"),
+            () = self.store.ended() => tracing::error!("the store's writer has failed, so nothing can be stored"),
+        }
+    }
+
+    /// Ends all tasks, completes accepted writes, and closes the store. With `deadline` the store is closed after that
+    /// time at the latest, because the next owner waits for it.
+    pub(super) async fn shutdown(self, deadline: Option<Duration>) {
+        self.stop.cancel();
+        self.tasks.close();
+        let ended = CancellationToken::new();
+        let end_tasks = async {
+            if tokio::time::timeout(SHUTDOWN_TIMEOUT, self.tasks.wait()).await.is_err() {
+                tracing::warn!(left = self.tasks.len(), "some tasks did not end in time");
+            }
+            if let Some(keyring) = &self.keyring {
+                keyring.shutdown().await;
+            }
+            ended.cancel();
+        };
+        let close_store = async {
+            ended.run_until_cancelled(tokio::time::sleep(deadline.unwrap_or(Duration::MAX))).await;
+            self.store.close().await;
+        };
+        tokio::join!(end_tasks, close_store);
+        self.process.policy.detach().await;
+        // The federation and the services refer to each other.
+        self.network.disconnect();
+    }
+
+    fn enrolment(&self) -> Enrolment {
+        let Settings { registration, codes, sign_in, .. } = &self.process.settings;
+        let (store, clock) = (&self.store, &self.process.clock);
+        let code_needs_invite = codes.as_ref().is_some_and(|codes| codes.invite);
+        let provider =
+            sign_in.clone().map(|settings| SignIn::new(store.clone(), settings, Arc::clone(clock)));
+        let sign_in = provider.and_then(|provider| {
+            provider
+                .inspect_err(|error| tracing::error!(%error, "nobody can sign in at the organisation"))
+                .ok()
+        });
+        let codes = codes.clone().map(|settings| Codes::new(store.clone(), settings, Arc::clone(clock)));
+        Enrolment {
+            registration: registration.name(),
+            invite: match registration {
+                Registration::Invite => true,
+                Registration::Code => code_needs_invite,
+                _ => false,
+            },
+            codes: codes.filter(|_| *registration == Registration::Code),
+            sign_in: sign_in.filter(|_| *registration == Registration::SignIn),
+        }
+    }
+
+    fn ephemerals(&self) -> Ephemerals {
+        Ephemerals::new(self.sessions.clone(), self.store.clone(), self.network.clone())
+    }
+
+    /// Starts the service that wakes devices.
+    async fn wakes(&self, client_url: &str) -> Result<Wakes, StartError> {
+        let new = VapidKey::generate().map_err(StartError::wake)?;
+        let key = VapidKey::read(&self.store.wake_key(new).await?).map_err(StartError::wake)?;
+        let private = self.process.settings.is_for_this_machine();
+        let sender = WakeSender::new(key, client_url.to_owned(), private).map_err(StartError::wake)?;
+        let (store, sessions) = (self.store.clone(), self.sessions.clone());
+        let wakes = Wakes::open(store, sessions, sender, Arc::clone(&self.process.clock)).await?;
+        let (connected, left) = (Arc::downgrade(&self.called), Arc::downgrade(&self.called));
+        self.sessions.watch(
+            move |who| with_wakes(&connected, |wakes| wakes.connected(who)),
+            move |who| with_wakes(&left, |wakes| wakes.left(who)),
+        );
+        let wakes = self.called.get_or_init(|| wakes).clone();
+        self.tasks.spawn(wakes.clone().run(self.stop.clone()));
+        Ok(wakes)
+    }
+
+    fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes) -> App {
+        App {
+            accounts,
+            enrolment: self.enrolment(),
+            rooms,
+            blobs,
+            wakes,
+            sockets: Arc::new(SessionContext {
+                domain: self.process.settings.domain.clone(),
+                store: self.store.clone(),
+                clock: Arc::clone(&self.process.clock),
+                sessions: self.sessions.clone(),
+                ephemerals: self.ephemerals(),
+            }),
+            store: self.store.clone(),
+            network: self.network.clone(),
+            reception: RequestIntake::behind(self.process.settings.http.trusted_proxies.clone()),
+            operation: self.process.metrics.clone(),
+            clock: Arc::clone(&self.process.clock),
+        }
+    }
+}
+
+/// Opens the store on SQLite.
+async fn open_folder(
+    settings: &Settings,
+    callbacks: StoreCallbacks,
+    quotas: Quotas,
+) -> Result<Store, StartError> {
+    // Checked first, so that the error names the domain to which the folder belongs.
+    Keys::read(&settings.data)?;
+    match manifest::newest(&settings.data, &settings.domain)? {
+        Some(_) => Store::must_exist(&settings.data)?,
+        None => Store::must_be_new(&settings.data).await?,
+    }
+    let is_new = Store::must_exist(&settings.data).is_err();
+    let store = Store::open_with(&settings.data, &settings.domain, NODE, callbacks, quotas).await?;
+    if is_new {
+        let (data, domain) = (full(&settings.data), &settings.domain);
+        tracing::warn!(
+            data = %data.display(),
+            "A NEW RELAY STARTS: no account is registered here. If {domain} was served before, stop \
+             this relay now, and name the old data folder"
+        );
+    }
+    Ok(store)
+}
+
+/// The service for wake-ups refers to the sessions. They refer to it weakly, so that both are freed after a takeover.
+fn with_wakes(wakes: &Weak<OnceLock<Wakes>>, run: impl FnOnce(&Wakes)) {
+    if let Some(wakes) = wakes.upgrade().as_deref().and_then(OnceLock::get) {
+        run(wakes);
+    }
+}
+
+/// Reads or creates the keys, and converts the file to the newest format.
+fn open_keys(settings: &Settings, now: Millis) -> Result<Keys, KeysError> {
+    let is_new = Keys::read(&settings.data)?.is_none();
+    let keys = Keys::open(&settings.data, now, &mut rand::rng())?;
+    if is_new {
+        let path = full(&settings.data.join(KEYS_FILE));
+        tracing::warn!(path = %path.display(), "MADE NEW KEYS for this relay");
+    }
+    keys.upgrade_file(&settings.data)?;
+    Ok(keys)
+}
+
+/// Returns the notifications that the store sends after a commit with new data.
+fn store_callbacks(sessions: &Sessions, network: &Network, wakes: Arc<OnceLock<Wakes>>) -> StoreCallbacks {
+    let (sessions, slots, ended, network) =
+        (sessions.clone(), sessions.clone(), sessions.clone(), network.clone());
+    let revoked = Arc::clone(&wakes);
+    StoreCallbacks {
+        mailbox: Arc::new(move |who| sessions.wake(&who)),
+        call: Arc::new(move |who, room| {
+            if let Some(wakes) = wakes.get() {
+                wakes.call(&who, &room);
+            }
+        }),
+        slots: Arc::new(move |who| slots.wake_slots(&who)),
+        lane: Arc::new(move |lane| network.wake(&lane.into())),
+        revoked: Arc::new(move |who| {
+            ended.revoke(&who);
+            if let Some(wakes) = revoked.get() {
+                wakes.remove(&who);
+            }
+        }),
+    }
+}

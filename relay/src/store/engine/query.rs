@@ -1,0 +1,252 @@
+//! Statements that run on SQLite and on PostgreSQL with the same text.
+//!
+//! Write placeholders as `?` or `?1`, and only SQL that both know: `CASE` instead of `iif`, a target for each
+//! `ON CONFLICT … DO UPDATE`, and there the name of the table before its columns. Truth values are bound as 0 and 1.
+
+use std::io;
+
+use futures::future::BoxFuture;
+use futures::stream::{self, BoxStream};
+use futures::{FutureExt as _, StreamExt as _, TryFutureExt as _, TryStreamExt as _};
+use sqlx::postgres::{PgArguments, PgRow};
+use sqlx::sqlite::SqliteArguments;
+use sqlx::{
+    AssertSqlSafe, Connection as _, Executor as _, PgConnection, PgPool, Postgres, SqlSafeStr, SqlStr,
+    Sqlite, SqliteConnection, SqlitePool,
+};
+use tokio_util::sync::CancellationToken;
+
+use super::columns::Row;
+
+/// Maximum time of a read over a network.
+const READ_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(60);
+
+/// A connection to a database.
+#[derive(Debug)]
+pub(crate) enum Connection {
+    Sqlite(SqliteConnection),
+    Postgres(PgConnection),
+}
+
+impl Connection {
+    pub(crate) fn is_postgres(&self) -> bool {
+        matches!(self, Self::Postgres(_))
+    }
+
+    /// Runs statements without values in one round trip.
+    pub(crate) async fn script(&mut self, text: &'static str) -> sqlx::Result<Vec<Row>> {
+        match self {
+            Self::Sqlite(_) => Query::new(text).fetch_all(self).await,
+            Self::Postgres(conn) => conn.fetch_all(text).await.map(postgres_rows),
+        }
+    }
+
+    pub(crate) async fn close(self) -> sqlx::Result<()> {
+        match self {
+            Self::Sqlite(conn) => conn.close().await,
+            Self::Postgres(conn) => conn.close().await,
+        }
+    }
+}
+
+/// The connections for reading.
+pub(crate) enum Readers {
+    Sqlite(SqlitePool),
+    /// With the token that is cancelled when the store is lost. All reads fail from then on.
+    Postgres(PgPool, CancellationToken),
+}
+
+impl Readers {
+    pub(crate) async fn close(&self) {
+        match self {
+            Self::Sqlite(pool) => pool.close().await,
+            // Does not wait for connections in use, whose server may be gone. They close when they return.
+            Self::Postgres(pool, _) => drop(pool.close().now_or_never()),
+        }
+    }
+}
+
+/// Where a query runs.
+pub(crate) enum Executor<'c> {
+    Connection(&'c mut Connection),
+    Readers(&'c Readers),
+}
+
+impl<'c> From<&'c mut Connection> for Executor<'c> {
+    fn from(conn: &'c mut Connection) -> Self {
+        Self::Connection(conn)
+    }
+}
+
+impl<'c> From<&'c Readers> for Executor<'c> {
+    fn from(readers: &'c Readers) -> Self {
+        Self::Readers(readers)
+    }
+}
+
+/// The value of a placeholder. NULL has a type, too.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) enum Value {
+    Integer(Option<i64>),
+    Text(Option<String>),
+    Bytes(Option<Vec<u8>>),
+}
+
+macro_rules! values {
+    ($($variant:ident: $($from:ty),+;)+) => {$($(
+        impl From<$from> for Value {
+            fn from(value: $from) -> Self {
+                Some(value).into()
+            }
+        }
+
+        impl From<Option<$from>> for Value {
+            fn from(value: Option<$from>) -> Self {
+                Self::$variant(value.map(Into::into))
+            }
+        }
+    )+)+};
+}
+
+values! {
+    Integer: i64, u32, u16, bool;
+    Text: &str, &String, String;
+    Bytes: &[u8], Vec<u8>;
+}
+
+/// The result of a statement that changes rows.
+pub(crate) struct Executed(u64);
+
+impl Executed {
+    pub(crate) fn rows_affected(&self) -> u64 {
+        self.0
+    }
+}
+
+/// A statement with its values.
+pub(crate) struct Query {
+    text: SqlStr,
+    values: Vec<Value>,
+}
+
+impl Query {
+    pub(crate) fn new(text: impl SqlSafeStr) -> Self {
+        Self { text: text.into_sql_str(), values: Vec::new() }
+    }
+
+    /// Sets the value of the next placeholder.
+    pub(crate) fn bind(mut self, value: impl Into<Value>) -> Self {
+        self.values.push(value.into());
+        self
+    }
+
+    pub(crate) fn execute(self, conn: &mut Connection) -> BoxFuture<'_, sqlx::Result<Executed>> {
+        match conn {
+            Connection::Sqlite(conn) => {
+                conn.execute(self.sqlite()).map_ok(|done| Executed(done.rows_affected())).boxed()
+            }
+            Connection::Postgres(conn) => {
+                conn.execute(self.postgres()).map_ok(|done| Executed(done.rows_affected())).boxed()
+            }
+        }
+    }
+
+    /// Returns the rows one by one.
+    pub(crate) fn fetch<'c>(self, on: impl Into<Executor<'c>>) -> BoxStream<'c, sqlx::Result<Row>> {
+        match on.into() {
+            Executor::Connection(Connection::Sqlite(conn)) => {
+                conn.fetch(self.sqlite()).map_ok(Row::Sqlite).boxed()
+            }
+            Executor::Connection(Connection::Postgres(conn)) => {
+                conn.fetch(self.postgres()).map_ok(Row::Postgres).boxed()
+            }
+            Executor::Readers(Readers::Sqlite(pool)) => pool.fetch(self.sqlite()).map_ok(Row::Sqlite).boxed(),
+            Executor::Readers(Readers::Postgres(pool, lost)) => until_lost(pool.fetch(self.postgres()), lost),
+        }
+    }
+
+    pub(crate) fn fetch_all<'c>(self, on: impl Into<Executor<'c>>) -> BoxFuture<'c, sqlx::Result<Vec<Row>>> {
+        self.fetch(on).try_collect().boxed()
+    }
+
+    pub(crate) fn fetch_optional<'c>(
+        self,
+        on: impl Into<Executor<'c>>,
+    ) -> BoxFuture<'c, sqlx::Result<Option<Row>>> {
+        let row = match on.into() {
+            Executor::Connection(Connection::Sqlite(conn)) => conn.fetch_optional(self.sqlite()),
+            Executor::Readers(Readers::Sqlite(pool)) => pool.fetch_optional(self.sqlite()),
+            // Reads to the end, because a statement outside of a transaction commits after its last row.
+            postgres => return self.fetch_all(postgres).map_ok(|rows| rows.into_iter().next()).boxed(),
+        };
+        row.map_ok(|row| row.map(Row::Sqlite)).boxed()
+    }
+
+    pub(crate) fn fetch_one<'c>(self, on: impl Into<Executor<'c>>) -> BoxFuture<'c, sqlx::Result<Row>> {
+        self.fetch_optional(on).map(|row| row?.ok_or(sqlx::Error::RowNotFound)).boxed()
+    }
+
+    fn sqlite(self) -> sqlx::query::Query<'static, Sqlite, SqliteArguments> {
+        self.values.into_iter().fold(sqlx::query(self.text), |query, value| match value {
+            Value::Integer(number) => query.bind(number),
+            Value::Text(text) => query.bind(text),
+            Value::Bytes(bytes) => query.bind(bytes),
+        })
+    }
+
+    fn postgres(self) -> sqlx::query::Query<'static, Postgres, PgArguments> {
+        let query = sqlx::query(AssertSqlSafe(numbered(self.text.as_str())));
+        self.values.into_iter().fold(query, |query, value| match value {
+            Value::Integer(number) => query.bind(number),
+            Value::Text(text) => query.bind(text.as_deref().map(without_nul)),
+            Value::Bytes(bytes) => query.bind(bytes),
+        })
+    }
+}
+
+/// Returns a text as PostgreSQL can store it.
+pub(crate) fn without_nul(text: &str) -> String {
+    text.replace('\0', "\u{fffd}")
+}
+
+fn postgres_rows(rows: Vec<PgRow>) -> Vec<Row> {
+    rows.into_iter().map(Row::Postgres).collect()
+}
+
+/// Returns rows that end with an error when the store is lost or its server is silent.
+fn until_lost<'c>(
+    rows: BoxStream<'c, sqlx::Result<PgRow>>,
+    lost: &'c CancellationToken,
+) -> BoxStream<'c, sqlx::Result<Row>> {
+    let rows = stream::try_unfold(rows, move |mut rows| async move {
+        let next = lost.run_until_cancelled(tokio::time::timeout(READ_TIMEOUT, rows.try_next())).await;
+        let next = next.ok_or_else(|| io::Error::other("this node is no longer the owner"))?;
+        Ok(next.map_err(io::Error::from)??.map(|row| (Row::Postgres(row), rows)))
+    });
+    rows.boxed()
+}
+
+/// Converts placeholders to the form of PostgreSQL. A text has no other question marks.
+fn numbered(text: &str) -> String {
+    let mut parts = text.split('?');
+    let mut converted = String::from(parts.next().unwrap_or_default());
+    for (number, part) in (1_usize..).zip(parts) {
+        converted.push('$');
+        if !part.starts_with(|first: char| first.is_ascii_digit()) {
+            converted.push_str(&number.to_string());
+        }
+        converted.push_str(part);
+    }
+    converted
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn placeholders_get_numbers() {
+        assert_eq!(numbered("VALUES (?,?) LIMIT ?"), "VALUES ($1,$2) LIMIT $3");
+        assert_eq!(numbered("a = ?2 OR b = ?10 OR c = ?2"), "a = $2 OR b = $10 OR c = $2");
+    }
+}

@@ -1,0 +1,204 @@
+//! The lease, which says when a node may take over the store.
+//!
+//! Its time is that of the database's clock. No promise rests on it: the fence keeps a former owner from writing.
+
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use posthouse_spec::Domain;
+use sqlx::postgres::PgConnectOptions;
+use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::AbortOnDropHandle;
+
+use super::database::Postgres;
+use super::schema;
+use crate::store::engine::columns::Row;
+use crate::store::engine::error::StoreError;
+use crate::store::engine::query::{Connection, Query};
+
+/// Duration of a lease, seconds.
+const LEASE_SECONDS: u32 = 5;
+/// Interval between two renewals.
+const RENEWAL: Duration = Duration::from_secs(1);
+/// Time without a renewal after which the owner gives up, before another node may take over.
+const PATIENCE: Duration = Duration::from_secs(LEASE_SECONDS as u64 - 1);
+/// Maximum time to create the tables.
+const CREATE_TIMEOUT: Duration = Duration::from_secs(60);
+/// Condition for the rows of nodes that run.
+pub(super) const RUNNING: &str = "seen > now() - interval '5 seconds'";
+
+/// The node that has the lease.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LeaseHolder {
+    /// Its name: the address at which other nodes reach it.
+    pub node: String,
+    /// Number that grows with each takeover.
+    pub term: i64,
+}
+
+/// A node that waits for the lease.
+#[derive(Debug)]
+pub struct Candidate {
+    conn: Connection,
+    database: Postgres,
+    server: Server,
+    node: String,
+}
+
+/// The address of the primary. It contains the password, so it is not shown.
+struct Server(Box<PgConnectOptions>);
+
+impl std::fmt::Debug for Server {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.0.get_host())
+    }
+}
+
+impl Candidate {
+    /// Connects to the primary, and creates the tables if there are none.
+    ///
+    /// # Errors
+    /// There is no primary, or the database belongs to another domain.
+    pub async fn connect(database: &Postgres, domain: &Domain, node: &str) -> Result<Self, StoreError> {
+        let (mut conn, server) = database.primary().await?;
+        let created = timeout(CREATE_TIMEOUT, schema::create(&mut conn, database, domain)).await;
+        created.map_err(|_| StoreError::silent("create the tables"))??;
+        let mut candidate = Self {
+            conn,
+            database: database.clone(),
+            server: Server(Box::new(server)),
+            node: node.to_owned(),
+        };
+        // A commit that waits for a standby keeps its locks. Those behind it must not use up the connections.
+        candidate.ask("connect", Query::new("SET lock_timeout = '3s'")).await?;
+        Ok(candidate)
+    }
+
+    /// Runs a statement. After an error the connection must not be used again.
+    async fn ask(&mut self, doing: &'static str, query: Query) -> Result<Option<Row>, StoreError> {
+        let answer = timeout(PATIENCE, query.fetch_optional(&mut self.conn)).await;
+        answer.map_err(|_| StoreError::silent(doing))?.map_err(StoreError::sql(doing))
+    }
+
+    /// Returns who has the lease, or `None` if this node may try to acquire it.
+    ///
+    /// # Errors
+    /// The database fails, the store is not in it, or nobody has the lease and this program is too old for it.
+    pub async fn holder(&mut self) -> Result<Option<LeaseHolder>, StoreError> {
+        let row = self
+            .ask("read the lease", Query::new("SELECT state, until > now(), node, term, version FROM lease"))
+            .await?;
+        let row = row.ok_or_else(|| StoreError::damaged("there is no lease"))?;
+        check_active(row.text(0)?)?;
+        match (row.number(1)? != 0, row.row_id(4)?) {
+            (true, _) => Ok(Some(LeaseHolder { node: row.text(2)?.to_owned(), term: row.row_id(3)? })),
+            (false, version) if version > schema::VERSION => Err(schema::newer(version)),
+            (false, _) => Ok(None),
+        }
+    }
+
+    /// Tries to acquire the lease. Returns `None` if another node has it.
+    ///
+    /// # Errors
+    /// The database fails.
+    pub async fn acquire(mut self) -> Result<Option<Lease>, StoreError> {
+        let text = "UPDATE lease SET term = greatest(term, (SELECT fence FROM owner)) + 1, node = ?, \
+                    until = now() + ? * interval '1 second' \
+                    WHERE until <= now() AND state = 'active' AND version <= ? RETURNING term";
+        let (asked, query) =
+            (Instant::now(), Query::new(text).bind(&self.node).bind(LEASE_SECONDS).bind(schema::VERSION));
+        let Some(row) = self.ask("acquire the lease", query).await? else { return Ok(None) };
+        let (term, lost) = (row.row_id(0)?, CancellationToken::new());
+        let (database, server) = (self.database.clone(), (*self.server.0).clone());
+        let renewal = AbortOnDropHandle::new(tokio::spawn(self.keep(term, asked, lost.clone())));
+        Ok(Some(Lease { database, server, term, lost, renewal: Mutex::new(Some(renewal)) }))
+    }
+
+    /// Renews the lease until that fails or `lost` is cancelled. Then gives it up.
+    async fn keep(mut self, term: i64, mut renewed: Instant, lost: CancellationToken) {
+        let _lost = lost.clone().drop_guard();
+        let doing = "renew the lease";
+        let extend = |seconds: u32| {
+            Query::new("UPDATE lease SET until = now() + ? * interval '1 second' WHERE term = ? RETURNING 1")
+                .bind(seconds)
+                .bind(term)
+        };
+        while lost.run_until_cancelled(sleep_until(renewed + RENEWAL)).await.is_some() {
+            let asked = Instant::now();
+            let answer = timeout_at(renewed + PATIENCE, self.ask(doing, extend(LEASE_SECONDS))).await;
+            match answer
+                .unwrap_or_else(|_| Err(StoreError::silent(doing)))
+                .and_then(|row| row.ok_or(StoreError::Fenced))
+            {
+                Ok(_) => renewed = asked,
+                Err(error) => {
+                    return tracing::error!(%error, "the lease was not renewed in time; this node accepts nothing more");
+                }
+            }
+        }
+        if let Err(error) = self.ask("give up the lease", extend(0)).await {
+            tracing::warn!(%error, "the lease was not given up; the next owner waits for its end");
+        }
+    }
+
+    /// Records for the operator that this node runs, or that it does no more.
+    ///
+    /// # Errors
+    /// The database fails.
+    pub async fn report(&mut self, runs: bool) -> Result<(), StoreError> {
+        // This need not be durable, and must not wait for a standby.
+        let text = "WITH gone AS (DELETE FROM nodes WHERE node <> ?1 AND seen < now() - interval '1 hour') \
+                    INSERT INTO nodes (node, version, seen) VALUES (?1, ?2, CASE WHEN ?3 = 1 THEN now() ELSE '-infinity' END) \
+                    ON CONFLICT (node) DO UPDATE SET version = excluded.version, seen = excluded.seen \
+                    RETURNING set_config('synchronous_commit', 'off', true)";
+        let query = Query::new(text).bind(&self.node).bind(env!("CARGO_PKG_VERSION")).bind(runs);
+        self.ask("list this node", query).await.map(drop)
+    }
+}
+
+/// Checks that the store is in the database, by the `state` of the lease.
+pub(super) fn check_active(state: &str) -> Result<(), StoreError> {
+    let why = match state {
+        "active" => return Ok(()),
+        "arriving" => {
+            "the move to this database was interrupted: repeat `posthouse-relay migrate --to postgres`"
+        }
+        _ => {
+            "the store was moved from this database to SQLite: remove `store.url` on that machine, and start no other node"
+        }
+    };
+    Err(StoreError::Unusable(why.into()))
+}
+
+/// The right to take over the store. It is renewed until it is released or dropped.
+pub struct Lease {
+    database: Postgres,
+    /// The server that has granted it.
+    pub(super) server: PgConnectOptions,
+    pub(super) term: i64,
+    lost: CancellationToken,
+    renewal: Mutex<Option<AbortOnDropHandle<()>>>,
+}
+
+impl Lease {
+    pub(crate) fn database(&self) -> &Postgres {
+        &self.database
+    }
+
+    /// Returns the token that is cancelled when the lease ends. Cancelling it gives up the lease.
+    pub(crate) fn lost(&self) -> &CancellationToken {
+        &self.lost
+    }
+
+    /// Gives up the lease, so that another node takes over at once.
+    pub(crate) async fn release(&self) {
+        self.lost.cancel();
+        let renewal = self.renewal.lock().unwrap_or_else(PoisonError::into_inner).take();
+        if let Some(renewal) = renewal
+            && let Err(error) = renewal.await
+        {
+            tracing::error!(%error, "the task that renews the lease failed");
+        }
+    }
+}

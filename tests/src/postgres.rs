@@ -1,0 +1,278 @@
+//! PostgreSQL servers on loopback, and running other tests once more on one.
+
+use std::ffi::OsStr;
+use std::fs::{self, File};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::net::{SocketAddr, TcpListener};
+use std::os::unix::fs::{MetadataExt as _, chown};
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use tempfile::TempDir;
+use tokio::process::{Child, Command};
+
+use crate::process::{ProcessGuard, signal, tail, until, within};
+use crate::tools;
+
+/// Environment variable with the URL of a database. If it is set, the stores of tests are there.
+const STORE: &str = "POSTHOUSE_TEST_STORE";
+/// The secret of all stores in tests.
+pub const SECRET: &str = "the secret that all nodes of a test share";
+/// The user `nobody`. PostgreSQL refuses to run as root.
+const NOBODY: u32 = 65_534;
+/// Attempts to start. PostgreSQL cannot choose a free port itself, and another process may take the chosen one first.
+const STARTS: usize = 5;
+
+/// Returns the URL for the store of the relay in a folder, if the tests run on PostgreSQL.
+#[must_use]
+pub fn url_for(folder: &Path) -> Option<String> {
+    std::env::var(STORE).ok().map(|url| with_schema(&url, folder))
+}
+
+/// Adds a schema to a URL that belongs to this folder alone.
+#[must_use]
+pub fn with_schema(url: &str, folder: &Path) -> String {
+    let mut hash = DefaultHasher::new();
+    folder.hash(&mut hash);
+    format!("{url}{}schema=relay_{:x}", if url.contains('?') { '&' } else { '?' }, hash.finish())
+}
+
+/// Writes [`SECRET`] to a file in a folder.
+///
+/// # Errors
+/// It cannot be written.
+pub fn secret_file(folder: &Path) -> Result<PathBuf> {
+    let path = folder.join("store.secret");
+    fs::write(&path, SECRET)?;
+    Ok(path)
+}
+
+/// Runs tests of this test program again, with their stores in PostgreSQL: those with one of `names` in their path, and
+/// none of `except`.
+///
+/// # Errors
+/// One of them fails, or there is none.
+pub async fn run_again(names: &[&str], except: &[&str]) -> Result<()> {
+    // The test that calls this may be among them.
+    if std::env::var_os(STORE).is_some() {
+        return Ok(());
+    }
+    let Some(server) = PostgresServer::start().await? else { return Ok(()) };
+    let mut tests = Command::new(std::env::current_exe()?);
+    tests
+        .args(names)
+        .args(except.iter().flat_map(|name| ["--skip", name]))
+        .args(["--quiet", "--test-threads=2"]);
+    let output = tests.env(STORE, server.url()).kill_on_drop(true).output().await?;
+    let said = String::from_utf8_lossy(&output.stdout);
+    ensure!(
+        output.status.success() && !said.contains(" 0 passed"),
+        "{said}\nPostgreSQL's log ends:\n{}",
+        server.log()
+    );
+    Ok(())
+}
+
+/// Returns the URL of the database `posthouse` at these servers. Its user has no rights beyond that database.
+#[must_use]
+pub fn url(servers: &[SocketAddr]) -> String {
+    let servers: Vec<_> = servers.iter().map(ToString::to_string).collect();
+    format!("postgres://posthouse@{}/posthouse", servers.join(","))
+}
+
+/// A server with its folder.
+#[derive(Debug)]
+pub struct PostgresServer {
+    programs: PathBuf,
+    is_root: bool,
+    address: SocketAddr,
+    running: Option<(ProcessGuard, Child)>,
+    folder: TempDir,
+}
+
+impl PostgresServer {
+    /// Starts a new primary. `None` means that PostgreSQL is missing, and the test must be skipped.
+    ///
+    /// # Errors
+    /// It does not start.
+    pub async fn start() -> Result<Option<Self>> {
+        let of_debian = fs::read_dir("/usr/lib/postgresql")
+            .into_iter()
+            .flatten()
+            .flatten()
+            .map(|entry| entry.path().join("bin/initdb"));
+        let Some(initdb) = tools::find("initdb").or_else(|| of_debian.filter(|path| path.exists()).max())
+        else {
+            return tools::missing("PostgreSQL", "apt-get install postgresql").map(|()| None);
+        };
+        let mut server = Self::new(initdb.canonicalize()?.parent().context("a program is in a folder")?)?;
+        server
+            .run(
+                "initdb",
+                ["-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"],
+            )
+            .await?;
+        server.restart(None).await?;
+        server.run("createuser", ["posthouse"]).await?;
+        server.run("createdb", ["--owner", "posthouse", "posthouse"]).await?;
+        Ok(Some(server))
+    }
+
+    /// Starts a standby of this server.
+    ///
+    /// # Errors
+    /// It does not start.
+    pub async fn standby(&self) -> Result<Self> {
+        let mut standby = Self::new(&self.programs)?;
+        standby.address = self.address;
+        standby
+            .run(
+                "pg_basebackup",
+                ["-D", "data", "--write-recovery-conf", "--no-sync", "--checkpoint=fast", "--no-manifest"],
+            )
+            .await?;
+        standby.restart(Some(self.address)).await?;
+        Ok(standby)
+    }
+
+    fn new(programs: &Path) -> Result<Self> {
+        let folder = tempfile::Builder::new().prefix("posthouse-postgres-").tempdir()?;
+        let is_root = folder.path().metadata()?.uid() == 0;
+        if is_root {
+            chown(folder.path(), Some(NOBODY), Some(NOBODY))?;
+        }
+        Ok(Self {
+            programs: programs.to_owned(),
+            is_root,
+            address: ([127, 0, 0, 1], 1).into(),
+            running: None,
+            folder,
+        })
+    }
+
+    /// Returns the address. It changes with each start.
+    #[must_use]
+    pub fn address(&self) -> SocketAddr {
+        self.address
+    }
+
+    /// Returns the URL for a relay.
+    #[must_use]
+    pub fn url(&self) -> String {
+        url(&[self.address])
+    }
+
+    /// Returns the end of the log.
+    #[must_use]
+    pub fn log(&self) -> String {
+        tail(&self.folder.path().join("log"))
+    }
+
+    /// Runs SQL as the superuser. Returns the rows as text.
+    ///
+    /// # Errors
+    /// It fails.
+    pub async fn sql(&self, text: &str) -> Result<String> {
+        self.run("psql", ["--no-psqlrc", "--tuples-only", "--no-align", "--command", text, "posthouse"]).await
+    }
+
+    /// Makes commits wait for one standby whenever this server is the primary.
+    ///
+    /// # Errors
+    /// The server does not answer.
+    pub async fn make_synchronous(&self) -> Result<()> {
+        self.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'").await?;
+        self.sql("SELECT pg_reload_conf()").await.map(drop)
+    }
+
+    /// Kills the server if it runs, and starts it. A standby follows `primary`.
+    ///
+    /// # Errors
+    /// It does not start.
+    pub async fn restart(&mut self, primary: Option<SocketAddr>) -> Result<()> {
+        self.kill().await?;
+        for _ in 0..STARTS {
+            self.address = TcpListener::bind("127.0.0.1:0")?.local_addr()?;
+            let mut command = self.command("postgres");
+            command.args([
+                "-D",
+                "data",
+                "-h",
+                "127.0.0.1",
+                "-k",
+                "",
+                "--shared_buffers=32MB",
+                "--wal_keep_size=1GB",
+                "--dynamic_shared_memory_type=mmap",
+            ]);
+            command.args(
+                primary.map(|at| {
+                    format!("--primary_conninfo=host={} port={} user=postgres", at.ip(), at.port())
+                }),
+            );
+            let mut child = command.stderr(File::create(self.folder.path().join("log"))?).spawn()?;
+            let guard = ProcessGuard::on(&child)?;
+            let is_ready = async || match child.try_wait()? {
+                Some(_) => Ok(Some(false)),
+                None => Ok(self.log().contains("ready to accept").then_some(true)),
+            };
+            if until("starting PostgreSQL", is_ready).await? {
+                self.running = Some((guard, child));
+                return Ok(());
+            }
+        }
+        bail!("PostgreSQL does not start; its log ends:\n{}", self.log())
+    }
+
+    /// Kills all processes of the server at one moment, as the death of its machine would.
+    ///
+    /// # Errors
+    /// They cannot be listed.
+    pub async fn kill(&mut self) -> Result<()> {
+        let Some((_guard, mut child)) = self.running.take() else { return Ok(()) };
+        let pid = child.id().context("PostgreSQL has ended")?;
+        signal("STOP", pid)?;
+        let children = Command::new("pgrep").args(["-P", &pid.to_string()]).output().await?.stdout;
+        Command::new("kill")
+            .arg("-KILL")
+            .args(String::from_utf8(children)?.split_whitespace())
+            .output()
+            .await?;
+        Ok(child.kill().await?)
+    }
+
+    fn command(&self, program: &str) -> Command {
+        let mut command = Command::new(self.programs.join(program));
+        command
+            .env_clear()
+            .env("PGHOST", "127.0.0.1")
+            .env("PGPORT", self.address.port().to_string())
+            .env("PGUSER", "postgres");
+        command.env("LC_ALL", "C").current_dir(self.folder.path()).stdin(Stdio::null()).kill_on_drop(true);
+        if self.is_root {
+            command.uid(NOBODY).gid(NOBODY);
+        }
+        command
+    }
+
+    async fn run(&self, program: &str, args: impl IntoIterator<Item = impl AsRef<OsStr>>) -> Result<String> {
+        let output = within(program, self.command(program).args(args).output()).await??;
+        ensure!(output.status.success(), "{program} failed: {}", String::from_utf8_lossy(&output.stderr));
+        Ok(String::from_utf8(output.stdout)?.trim().to_owned())
+    }
+}
+
+impl Drop for PostgresServer {
+    /// Lets the server end its processes and free its shared memory.
+    fn drop(&mut self) {
+        if let Some((_, child)) = &mut self.running
+            && child.id().is_some_and(|pid| signal("QUIT", pid).is_ok())
+        {
+            while matches!(child.try_wait(), Ok(None)) {
+                std::thread::sleep(Duration::from_millis(5));
+            }
+        }
+    }
+}
