@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::{CliUser, Network, RelayProcess};
+use posthouse_tests::{CliUser, Network, RelayProcess, tail, until};
 use serde_json::Value;
 
 /// Number of texts that each side sends while a key is replaced.
@@ -184,8 +184,16 @@ async fn a_thief_with_all_old_keys_has_nothing() -> Result<()> {
         rotate(b, &["keys", "rotate", "node"]).await?;
     }
     let from = a.log_length()?;
+    // It is refused while its chain cannot be fetched, and also when it tries again with the chain in reach.
+    b.client_proxy().cut();
     b.start().await?;
-    a.until_logged(from, &["manifest-chain", "root-changed"]).await?;
+    a.until_logged(from, &["manifest-chain", "cannot be fetched"]).await?;
+    b.client_proxy().restore();
+    let tries_again = async || {
+        b.admin_output(&["peers", "doctor", "a.localhost"]).await?;
+        Ok(a.expect_logged(from, &["manifest-chain", "root-changed"]).ok())
+    };
+    until("the refusal of the old root key", tries_again).await.with_context(|| tail(&a.log()))?;
     // The real relay returns, and receives the message that was meant for it.
     b.terminate().await?;
     fs::rename(&real, &stolen)?;

@@ -9,6 +9,7 @@ mod api;
 mod backups;
 mod certificates;
 mod chat;
+mod cluster;
 mod connection;
 mod conversations;
 mod direct_chats;

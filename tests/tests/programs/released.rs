@@ -5,7 +5,9 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::{CliUser, Network, Programs, Room};
+use posthouse_tests::postgres::{PostgresServer, with_schema};
+use posthouse_tests::{CliUser, Network, Programs, RelayProcess, Room};
+use serde_json::Value;
 
 /// Keeps the old messages that wait at the relays, which would otherwise have expired.
 const KEEP: (&str, &str) = ("POSTHOUSE_LIMITS_RETENTION_DAYS", "3650");
@@ -29,12 +31,39 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
 
 #[tokio::test]
 async fn a_group_of_0_1_0_goes_on() -> Result<()> {
+    group_goes_on(None).await
+}
+
+#[tokio::test]
+async fn a_group_of_0_1_0_moves_to_postgresql_and_back() -> Result<()> {
+    let Some(server) = PostgresServer::start().await? else { return Ok(()) };
+    group_goes_on(Some(&server)).await
+}
+
+/// Moves the store of a stopped relay, and checks that its former place is closed. An empty URL means SQLite.
+async fn migrate(relay: &RelayProcess, to: &str, [former, new]: [&str; 2], refusal: &str) -> Result<()> {
+    let moved: Value = serde_json::from_str(&relay.admin(&["migrate", "--to", to, "--json"]).await?)?;
+    ensure!(moved["rows"].as_u64() > Some(20), "{moved}");
+    ensure!(relay.admin(&["migrate", "--to", to]).await.is_err(), "it has moved twice");
+    relay.use_postgres(former)?;
+    let refused = relay.start().await.err().context("the former store still serves")?.to_string();
+    ensure!(refused.contains(refusal), "{refused}");
+    relay.use_postgres(new)
+}
+
+/// With a server, the first half happens on PostgreSQL.
+async fn group_goes_on(server: Option<&PostgresServer>) -> Result<()> {
+    let url = |relay: &RelayProcess| server.map(|server| with_schema(&server.url(), relay.folder()));
     let released = Programs::workspace().join("tests/released/1905b13");
     let mut network = Network::new()?;
     for domain in ["a.localhost", "b.localhost"] {
         let relay = network.add(domain).await?;
         copy(&released.join(domain), &relay.data())?;
         relay.set_variable(KEEP.0, KEEP.1);
+        if let Some(url) = url(relay) {
+            relay.use_postgres(&url)?;
+            migrate(relay, "postgres", ["", &url], "is in PostgreSQL").await?;
+        }
         relay.start().await?;
     }
     let person = |name: &str, domain: &str| -> Result<CliUser> {
@@ -72,10 +101,25 @@ async fn a_group_of_0_1_0_goes_on() -> Result<()> {
     garden.await_member(&dora, carol.alias()).await?;
     garden.say(&dora, "may I dig here?").await?;
     garden.expect_all(&carol, &[&texts[..], &["may I dig here?"]].concat()).await?;
+    for (relay, url) in network.relays().filter_map(|relay| Some((relay, url(relay)?))) {
+        ensure!(relay.metric("posthouse_lane_restores_total", "").await? == 0.0);
+        relay.terminate().await?;
+        migrate(relay, "sqlite", [&url, ""], "was moved from this database").await?;
+        relay.start().await?;
+    }
     alice.ok(&["room", "remove", garden.id(), carol.alias()]).await?;
     garden.await_state(&carol, "removed").await?;
     garden.say(&bob, "just us three").await?;
     garden.expect(&dora, &["may I dig here?", "just us three"]).await?;
+
+    for relay in network.relays() {
+        ensure!(relay.metric("posthouse_lane_restores_total", "").await? == 0.0);
+        ensure!(
+            relay.expect_logged(0, &["restored"]).is_err(),
+            "{} takes the move for a restore",
+            relay.domain()
+        );
+    }
 
     let backup = released.join("alice.backup").display().to_string();
     let verified = alice.ok(&["backup", "verify", &backup]).await?;

@@ -1,5 +1,6 @@
 //! A device with its keys in memory, which sends API requests directly.
 
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicU8, Ordering};
 
 use anyhow::{Context as _, Result, ensure};
@@ -34,7 +35,7 @@ pub(crate) type Socket = WebSocketStream<MaybeTlsStream<TcpStream>>;
 
 /// A device with its account, its session and its socket.
 pub(crate) struct TestDevice {
-    url: String,
+    pub(crate) url: String,
     web: reqwest::Client,
     domain: Domain,
     alias: Alias,
@@ -68,8 +69,9 @@ fn is_described(method: &reqwest::Method, path: &str, status: u16) -> bool {
         pattern.clone().count() == path.clone().count()
             && pattern.zip(path).all(|(expected, found)| expected == found || expected.starts_with('{'))
     };
-    let document = serde_json::to_value(posthouse_relay::http::document()).unwrap_or_default();
-    let operations = document["paths"].as_object().into_iter().flatten().filter(|(pattern, _)| fits(pattern));
+    static DOCUMENT: LazyLock<Value> =
+        LazyLock::new(|| serde_json::to_value(posthouse_relay::http::document()).unwrap_or_default());
+    let operations = DOCUMENT["paths"].as_object().into_iter().flatten().filter(|(pattern, _)| fits(pattern));
     let key = method.as_str().to_ascii_lowercase();
     operations.into_iter().any(|(_, path)| path[&key]["responses"].get(status.to_string()).is_some())
 }
@@ -342,12 +344,17 @@ impl TestDevice {
     }
 
     pub(crate) async fn connect(&mut self) -> Result<Ready> {
+        self.connect_after(Number(0)).await
+    }
+
+    /// Connects as a device that has used the numbers up to this one.
+    pub(crate) async fn connect_after(&mut self, last_number: Number) -> Result<Ready> {
         self.open().await?;
         let hello = Hello {
             version: SOCKET_VERSION,
             incarnation: Incarnation::new([1; 16]),
             acked: self.acked,
-            last_number: Number(0),
+            last_number,
             slots: None,
         };
         self.send(Up::Hello(hello)).await?;

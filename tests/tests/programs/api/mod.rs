@@ -2,7 +2,7 @@
 //! socket, on one relay and between two.
 
 mod close_codes;
-mod device;
+pub(super) mod device;
 mod takeover;
 
 use std::time::Duration;
@@ -25,20 +25,28 @@ use serde_json::json;
 const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Alice and Bob in a direct room that Alice has created, each with an open socket.
-struct DevicePair {
-    alice: TestDevice,
-    bob: TestDevice,
-    at_alice: Room,
+pub(super) struct DevicePair {
+    pub(super) alice: TestDevice,
+    pub(super) bob: TestDevice,
+    pub(super) at_alice: Room,
     at_bob: Room,
 }
 
 impl DevicePair {
     async fn meet(network: &Network, bobs_relay: &str, suite: Suite) -> Result<Self> {
-        let mut alice = TestDevice::register(network.relay("a.localhost"), "alice").await?;
-        let mut bob = TestDevice::register(network.relay(bobs_relay), "bob").await?;
+        let alice = TestDevice::register(network.relay("a.localhost"), "alice").await?;
+        let bob = TestDevice::register(network.relay(bobs_relay), "bob").await?;
+        Box::pin(Self::of(alice, bob, RoomId::new([7; 32]), suite)).await
+    }
+
+    pub(super) async fn of(
+        mut alice: TestDevice,
+        mut bob: TestDevice,
+        room: RoomId,
+        suite: Suite,
+    ) -> Result<Self> {
         bob.stock(suite, 2).await?;
         bob.connect().await?;
-        let room = RoomId::new([7; 32]);
         let mut at_alice = alice.create_room(room, suite).await?;
         let claimed = alice.claim(&bob, suite).await?;
         ensure!(claimed.len() == 1 && !claimed[0].last_resort, "{claimed:?}");

@@ -1,7 +1,7 @@
 //! Files between people of two relays: pictures, interruptions, limits, and both kinds of storage.
 
 mod kills;
-mod s3_server;
+pub(super) mod s3_server;
 mod storage;
 
 use std::fs;

@@ -18,7 +18,7 @@ use tokio::net::TcpListener;
 use tokio::task::{JoinHandle, JoinSet};
 
 /// An S3 server with one bucket and one access key. It ends when this is dropped, and its objects go with it.
-pub(super) struct S3Server {
+pub(crate) struct S3Server {
     address: SocketAddr,
     serving: JoinHandle<()>,
     signed_downloads: Arc<AtomicU64>,
@@ -30,7 +30,7 @@ impl S3Server {
     ///
     /// # Errors
     /// The folder or the socket cannot be made.
-    pub(super) async fn start(bucket: &str, key_id: &str, secret: &str) -> anyhow::Result<Self> {
+    pub(crate) async fn start(bucket: &str, key_id: &str, secret: &str) -> anyhow::Result<Self> {
         let folder = tempfile::tempdir()?;
         std::fs::create_dir(folder.path().join(bucket))?;
         let files = FileSystem::new(folder.path()).map_err(|error| anyhow::anyhow!("{error:?}"))?;
@@ -45,13 +45,13 @@ impl S3Server {
 
     /// Returns the URL of the server, for `endpoint`.
     #[must_use]
-    pub(super) fn url(&self) -> String {
+    pub(crate) fn url(&self) -> String {
         format!("http://{}", self.address)
     }
 
     /// Returns how many requests had their signature in the URL.
     #[must_use]
-    pub(super) fn signed_downloads(&self) -> u64 {
+    pub(crate) fn signed_downloads(&self) -> u64 {
         self.signed_downloads.load(Ordering::Relaxed)
     }
 }

@@ -1,0 +1,125 @@
+//! Three nodes of `a.localhost`, a primary with two standbys, and a bucket. All connections pass proxies.
+
+use anyhow::{Context as _, Result};
+use futures::future::try_join_all;
+use posthouse_tests::postgres::{self, PostgresServer};
+use posthouse_tests::{Network, Proxy, RelayProcess, tail, until};
+
+use crate::files::s3_server::S3Server;
+
+pub(super) const DOMAIN: &str = "a.localhost";
+pub(super) const NODES: usize = 3;
+
+pub(super) struct Node {
+    pub(super) process: RelayProcess,
+    /// The way of the other nodes to this one.
+    pub(super) link: Proxy,
+    /// Its ways to the servers of the database.
+    pub(super) databases: [Proxy; 3],
+}
+
+pub(super) struct Cluster {
+    pub(super) nodes: Vec<Node>,
+    /// The primary comes first.
+    pub(super) servers: [PostgresServer; 3],
+    /// Its relay `a.localhost` is never started: the proxy of that is the load balancer.
+    pub(super) network: Network,
+    _bucket: S3Server,
+}
+
+impl Node {
+    pub(super) async fn start(&self) -> Result<()> {
+        let from = self.process.log_length().unwrap_or(0);
+        let address = until("the port for other nodes", async || {
+            let log = std::fs::read_to_string(self.process.log()).unwrap_or_default();
+            let line = log[from..]
+                .split_once("listening for other nodes address=")
+                .and_then(|(_, rest)| rest.split_once('\n'));
+            Ok(line.map(|(address, _)| self.link.set_target(address.parse().ok())))
+        });
+        tokio::try_join!(self.process.start(), address).map(drop)
+    }
+
+    /// Waits until the health check of the node says this.
+    pub(super) async fn until_ready(&self, is_ready: bool) -> Result<()> {
+        let (url, web) = (format!("{}/readyz", self.process.direct_url()), reqwest::Client::new());
+        until("a change of /readyz", async || {
+            Ok((web.get(&url).send().await?.status().is_success() == is_ready).then_some(()))
+        })
+        .await
+    }
+}
+
+impl Cluster {
+    /// Runs a test with a new cluster, unless PostgreSQL is missing. A failure shows the logs.
+    pub(super) async fn test(run: impl AsyncFnOnce(&mut Self) -> Result<()>) -> Result<()> {
+        let Some(primary) = PostgresServer::start().await? else { return Ok(()) };
+        let mut cluster = Box::pin(Self::start(primary)).await?;
+        let result = Box::pin(run(&mut cluster)).await;
+        result.with_context(|| {
+            let logs = cluster
+                .nodes
+                .iter()
+                .map(|node| format!("node {}:\n{}", node.link.address(), tail(&node.process.log())));
+            logs.chain([cluster.servers[0].log()]).collect::<Vec<_>>().join("\n")
+        })
+    }
+
+    async fn start(primary: PostgresServer) -> Result<Self> {
+        let (one, two) = (primary.standby().await?, primary.standby().await?);
+        let servers = [primary, one, two];
+        try_join_all(servers.iter().map(PostgresServer::make_synchronous)).await?;
+        let (mut network, mut nodes) = (Network::new()?, Vec::new());
+        let bucket = S3Server::start("chat", "key-id", "secret-key").await?;
+        network.add(DOMAIN).await?;
+        for number in 0..NODES {
+            let (process, link) = (network.node(DOMAIN, number).await?, Proxy::tcp().await?);
+            let databases = [Proxy::tcp().await?, Proxy::tcp().await?, Proxy::tcp().await?];
+            process.use_postgres(&postgres::url(&databases.each_ref().map(Proxy::address)))?;
+            process.set_variable("POSTHOUSE_CLUSTER_LISTEN", "127.0.0.1:0");
+            process.set_variable("POSTHOUSE_CLUSTER_ANNOUNCE", &link.address().to_string());
+            process.set_variable("POSTHOUSE_MEDIA_STORE", "s3://chat/files");
+            process.set_variable("POSTHOUSE_MEDIA_ENDPOINT", &bucket.url());
+            process.set_variable("AWS_ACCESS_KEY_ID", "key-id");
+            process.set_variable("AWS_SECRET_ACCESS_KEY", "secret-key");
+            nodes.push(Node { process, link, databases });
+        }
+        let cluster = Self { nodes, servers, network, _bucket: bucket };
+        cluster.point_to_servers();
+        try_join_all(cluster.nodes.iter().map(Node::start)).await?;
+        cluster.balance_away_from(cluster.owner().await?);
+        Ok(cluster)
+    }
+
+    /// Tells the proxies where the servers are now. Each node has them in another order.
+    pub(super) fn point_to_servers(&self) {
+        for (number, node) in self.nodes.iter().enumerate() {
+            for (proxy, server) in node.databases.iter().zip(self.servers.iter().cycle().skip(number)) {
+                proxy.set_target(Some(server.address()));
+            }
+        }
+    }
+
+    /// Lets the public URL lead to the node after this one. Returns that node.
+    pub(super) fn balance_away_from(&self, node: usize) -> &RelayProcess {
+        let next = &self.nodes[(node + 1) % NODES].process;
+        self.network.relay(DOMAIN).client_proxy().set_target(Some(next.client_proxy().address()));
+        next
+    }
+
+    /// Waits until a node has the lease and the store.
+    pub(super) async fn owner(&self) -> Result<usize> {
+        until("an owner", async || {
+            let name = self.servers[0]
+                .sql("SELECT l.node FROM lease l, owner WHERE until > now() AND fence = term")
+                .await?;
+            Ok(self.nodes.iter().position(|node| node.link.address().to_string() == name))
+        })
+        .await
+    }
+
+    /// Waits until another node is the owner.
+    pub(super) async fn until_replaced(&self, former: usize) -> Result<usize> {
+        until("another owner", async || Ok(Some(self.owner().await?).filter(|owner| *owner != former))).await
+    }
+}

@@ -1,0 +1,22 @@
+//! One domain on three nodes, with real PostgreSQL servers.
+#![expect(clippy::print_stdout, reason = "the tests print their seeds and figures")]
+
+mod failures;
+mod fixture;
+mod load;
+mod operation;
+
+#[tokio::test]
+#[ignore = "repeats many tests: `.ci/run --long` runs it"]
+async fn conversations_pass_on_postgresql() -> anyhow::Result<()> {
+    let names = [
+        "administration::",
+        "api::",
+        "conversations::groups",
+        "conversations::whole_day",
+        "conversations::receipts",
+        "files::storage",
+        "wake::",
+    ];
+    posthouse_tests::postgres::run_again(&names, &[]).await
+}

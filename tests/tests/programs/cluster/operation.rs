@@ -1,0 +1,138 @@
+//! What people and operators do with a relay on PostgreSQL, and their mistakes.
+
+use std::fs;
+
+use anyhow::{Context as _, Result, ensure};
+use posthouse_tests::postgres::{PostgresServer, with_schema};
+use posthouse_tests::{CliUser, Network, RelayProcess, until};
+
+use super::fixture::{Cluster, DOMAIN};
+use crate::files::{random_file, received, save_and_compare};
+
+#[tokio::test]
+async fn files_and_commands_work_at_every_node() -> Result<()> {
+    Cluster::test(async |cluster| {
+        let owner = cluster.owner().await?;
+        let other = cluster.balance_away_from(owner);
+        let alice = CliUser::register(&cluster.network, "alice@a.localhost").await?;
+        let bob = CliUser::register(&cluster.network, "bob@a.localhost").await?;
+        alice.befriend(&bob).await?;
+        let film = random_file(&cluster.network, "film.bin", 3_000_000)?;
+        alice.ok(&["send", bob.alias(), "--file", &film.display().to_string()]).await?;
+        save_and_compare(&bob, received(&bob, &alice, "film.bin").await?, &film).await?;
+        let downloaded = async |node: &RelayProcess| {
+            node.metric("posthouse_media_traffic_bytes_total", "downloaded").await
+        };
+        ensure!(downloaded(other).await? >= 3e6 && downloaded(&cluster.nodes[owner].process).await? == 0.0);
+
+        // A client can neither read without a session, nor choose the port of its request.
+        let (web, blob) =
+            (reqwest::Client::new(), cluster.servers[0].sql("SELECT encode(blob, 'hex') FROM blobs").await?);
+        let get = |path: &str| {
+            web.get(format!("{}{path}", other.direct_url())).header("posthouse-port", "control").send()
+        };
+        ensure!(get(&format!("/v1/blobs/{blob}/{blob}")).await?.status() == 401);
+        ensure!(get("/accounts").await?.status() == 404);
+
+        ensure!(other.admin(&["accounts", "list"]).await?.contains("alice"));
+        for command in [
+            &["status"][..],
+            &["rooms", "list"],
+            &["peers", "list"],
+            &["media", "list"],
+            &["accounts", "export", "bob"],
+        ] {
+            other.admin(command).await?;
+        }
+        let said = other.admin(&["doctor"]).await?;
+        ensure!(
+            said.matches("\n  node ").count() == 3
+                && said.contains("the owner")
+                && !said.contains("store.url"),
+            "{said}"
+        );
+        cluster.servers[0].sql("ALTER SYSTEM RESET synchronous_standby_names").await?;
+        cluster.servers[0].sql("SELECT pg_reload_conf()").await?;
+        for command in ["doctor", "status"] {
+            until("the warning", async || {
+                Ok(other.admin(&[command]).await?.contains("replicates asynchronously").then_some(()))
+            })
+            .await?;
+        }
+
+        // After a newer owner has migrated the tables, older nodes forward, but do not take over.
+        cluster.servers[0].sql("UPDATE lease SET version = version + 1").await?;
+        alice.send(&bob, "through an older node").await?;
+        cluster.nodes[owner].process.terminate().await?;
+        other.until_logged(0, &["cannot take over", "newer version"]).await
+    })
+    .await
+}
+
+/// Checks that neither `serve` nor `doctor` accepts a configuration, and that both say why.
+async fn refuses(relay: &RelayProcess, why: &str) -> Result<()> {
+    let error =
+        relay.start().await.err().with_context(|| format!("it starts in spite of this: {why}"))?.to_string();
+    let doctor = relay.admin_output(&["doctor"]).await?;
+    let said = String::from_utf8(doctor.stdout)?;
+    ensure!(error.contains(why) && said.contains(why) && !doctor.status.success(), "{error}\n{said}");
+    ensure!(!error.contains("hunter2") && !said.contains("hunter2"), "the password is shown");
+    Ok(())
+}
+
+#[tokio::test]
+async fn mistakes_are_named_and_a_backup_restores() -> Result<()> {
+    let Some(server) = PostgresServer::start().await? else { return Ok(()) };
+    let (mut network, url) = (Network::new()?, server.url().replace('@', ":hunter2@"));
+    network.add("b.localhost").await?.use_postgres(&url)?;
+    network.start(DOMAIN).await?;
+    let relay = network.relay(DOMAIN);
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    relay.use_postgres(&url)?;
+    ensure!(format!("{:?}", relay.admin(&["migrate", "--to", "postgres"]).await).contains("stop it first"));
+    relay.terminate().await?;
+    refuses(relay, "has a store of its own").await?;
+    relay.admin(&["migrate", "--to", &url]).await?;
+    // As if the command had been killed before its last step.
+    server.sql("UPDATE lease SET state = 'arriving'").await?;
+    refuses(relay, "was interrupted").await?;
+    relay.admin(&["migrate", "--to", "postgres"]).await?;
+
+    refuses(network.relay("b.localhost"), "belongs to the relay of a.localhost").await?;
+    fs::write(relay.folder().join("store.secret"), "another secret that is long enough for this")?;
+    refuses(relay, "another secret").await?;
+    let empty = with_schema(&url, relay.folder());
+    for (wrong, why) in [
+        (&empty, "the database is empty"),
+        (&format!("{url}x"), "does not exist"),
+        (&format!("{url}?ssl=on"), "another parameter"),
+    ] {
+        relay.use_postgres(wrong)?;
+        refuses(relay, why).await?;
+    }
+    relay.use_postgres(&url)?;
+    ensure!(relay.admin(&["accounts", "list"]).await?.contains("alice"), "while no node runs");
+    ensure!(!relay.admin(&["config", "show"]).await?.contains("hunter2"));
+    ensure!(
+        server.sql("SELECT instr(sealed, 'ordering'::bytea) FROM key_files WHERE name = 'keys.toml'").await?
+            == "0"
+    );
+
+    // A new machine needs nothing but the configuration.
+    fs::remove_dir_all(relay.data())?;
+    relay.start().await?;
+    let bob = CliUser::register(&network, "bob@a.localhost").await?;
+    bob.befriend(&alice).await?;
+    bob.send(&alice, "before the backup").await?;
+    let backup = network.folder().join("backup").display().to_string();
+    relay.admin(&["backup", "create", &backup]).await?;
+    relay.kill().await?;
+    relay.admin(&["backup", "restore", &backup]).await?;
+    ensure!(
+        format!("{:?}", relay.admin(&["migrate", "--to", "postgres"]).await).contains("has a store already")
+    );
+    relay.use_postgres(&empty)?;
+    relay.admin(&["migrate", "--to", "postgres"]).await?;
+    relay.start().await?;
+    alice.expect(&["before the backup"]).await
+}
