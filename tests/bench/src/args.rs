@@ -327,6 +327,13 @@ pub(crate) struct Args {
     /// Connect clients to relays with TLS, as over a network (not in client, compare and silent).
     #[arg(long)]
     pub(crate) tls: bool,
+    /// Keep the stores in this PostgreSQL database. Each relay leaves a schema in it. The CPU time of all PostgreSQL
+    /// processes on this machine counts as that of the relays.
+    #[arg(long, value_name = "URL")]
+    pub(crate) store: Option<String>,
+    /// Nodes of each relay. With more than one, all clients connect to a node that is not the owner.
+    #[arg(long, value_name = "N", default_value_t = 1, requires = "store", value_parser = clap::value_parser!(u32).range(1..=64))]
+    pub(crate) nodes: u32,
     /// Fail with exit code 1 unless a figure keeps a bound: 'ratio<=1.2', 'delivered_per_s>=5000'.
     /// Can be repeated. Each bound holds for all scenarios that measure the figure. Figures have
     /// the names of --json.

@@ -11,7 +11,7 @@ use anyhow::{Context as _, Result, bail};
 use crate::stats::percentile_ms;
 
 /// Unit of the CPU time in `/proc/PID/stat` (`USER_HZ`, the same on all current architectures).
-const TICKS_PER_SECOND: f64 = 100.0;
+pub(crate) const TICKS_PER_SECOND: f64 = 100.0;
 /// Number of writes that measure the disk latency.
 const SYNC_PROBES: usize = 50;
 /// Pause between these writes.

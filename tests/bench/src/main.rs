@@ -14,6 +14,7 @@
 mod args;
 mod client;
 mod closed_loop;
+mod cluster;
 mod conversation;
 mod echo;
 mod endpoint;
@@ -115,7 +116,8 @@ fn run(args: &Args) -> Result<RunResult> {
     // After the build, which may use all cores, and before the runtime, whose threads inherit the
     // core.
     let pinned = machine::pin_generator();
-    let setup = Setup { program, pinned, tls: args.tls, limits_loopback: false, many_files: false };
+    let cluster = args.store.clone().map(|url| cluster::Cluster { url, nodes: args.nodes });
+    let setup = Setup { program, pinned, tls: args.tls, limits_loopback: false, many_files: false, cluster };
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().context("starting the runtime")?;
     runtime.block_on(async {

@@ -20,6 +20,7 @@ use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt as _, BufReader, Lines};
 use tokio::process::{Child, ChildStdout, Command};
 
+use crate::cluster::{Cluster, database_cpu_seconds};
 use crate::endpoint::{Certificates, Endpoint};
 use crate::machine;
 
@@ -53,6 +54,8 @@ pub(crate) struct Setup {
     /// Whether one account may store files of any number and size. Builds without files do not know the
     /// configuration for it.
     pub(crate) many_files: bool,
+    /// Where the stores are, if not on SQLite.
+    pub(crate) cluster: Option<Cluster>,
 }
 
 impl Setup {
@@ -71,7 +74,10 @@ impl Setup {
 /// Relays that find each other, in a temporary folder.
 #[derive(Debug)]
 pub(crate) struct Network {
+    /// The processes to which clients connect.
     relays: Vec<RelayProcess>,
+    /// The other nodes of the relays. They start first, so the owners are among them.
+    nodes: Vec<RelayProcess>,
     // Last, so that the folder is removed after the processes that write to it have ended.
     folder: TempDir,
 }
@@ -109,19 +115,33 @@ impl Network {
             .context("making a temporary folder")?;
         let overrides = folder.path().join("overrides.toml");
         let certificates = if setup.tls { Some(Certificates::issue(folder.path())?) } else { None };
-        let mut relays = Vec::new();
+        let (mut relays, mut nodes) = (Vec::new(), Vec::new());
         let mut book = String::new();
         for domain in domains {
             let relay = RelayProcess::create(setup, folder.path(), domain, certificates.as_ref())?;
-            relay.configure(&overrides, sockets)?;
+            relay.configure(&relay, &overrides, sockets)?;
+            for number in 1..setup.cluster.as_ref().map_or(1, |cluster| cluster.nodes) {
+                anyhow::ensure!(
+                    !setup.many_files,
+                    "several nodes would need a bucket for files: leave out `--nodes`"
+                );
+                let node = RelayProcess::create(
+                    setup,
+                    &folder.path().join(number.to_string()),
+                    domain,
+                    certificates.as_ref(),
+                )?;
+                node.configure(&relay, &overrides, sockets)?;
+                nodes.push(node);
+            }
             book.push_str(&format!("\"{domain}\" = \"{}\"\n", relay.url()));
             relays.push(relay);
         }
         fs::write(&overrides, book).with_context(|| format!("writing {}", overrides.display()))?;
-        for relay in &mut relays {
+        for relay in nodes.iter_mut().chain(&mut relays) {
             relay.start().await?;
         }
-        Ok(Self { relays, folder })
+        Ok(Self { relays, nodes, folder })
     }
 
     /// Starts `count` relays with generated domains.
@@ -146,9 +166,16 @@ impl Network {
         &mut self.relays
     }
 
-    /// Returns the CPU seconds of all relays together.
+    /// Returns the CPU seconds of all relays together, with their nodes and their database.
     pub(crate) fn cpu_seconds(&self) -> Result<f64> {
-        self.relays.iter().map(RelayProcess::cpu_seconds).sum()
+        Ok(self.cpu_parts()?.iter().sum())
+    }
+
+    /// Returns the CPU seconds of the processes with clients, of the other nodes, and of PostgreSQL.
+    pub(crate) fn cpu_parts(&self) -> Result<[f64; 3]> {
+        let sum = |all: &[RelayProcess]| all.iter().map(RelayProcess::cpu_seconds).sum::<Result<f64>>();
+        let has_database = self.relays.iter().any(|relay| relay.setup.cluster.is_some());
+        Ok([sum(&self.relays)?, sum(&self.nodes)?, if has_database { database_cpu_seconds() } else { 0.0 }])
     }
 }
 
@@ -346,7 +373,10 @@ impl RelayProcess {
         command
     }
 
-    fn configure(&self, overrides: &Path, sockets: u32) -> Result<()> {
+    /// `public` is the node of this relay to which clients connect.
+    fn configure(&self, public: &Self, overrides: &Path, sockets: u32) -> Result<()> {
+        let cluster = self.setup.cluster.as_ref().map(|cluster| cluster.configuration(&public.folder));
+        let cluster = cluster.transpose()?.unwrap_or_default();
         let tls = self.certificates.as_ref().map_or_else(String::new, |files| {
             format!("certificate = '{}'\nkey = '{}'\n", files.certificate.display(), files.key.display())
         });
@@ -378,12 +408,13 @@ registrations_per_minute = {NO_LIMIT}
 logins_per_minute = {NO_LIMIT}
 claims_per_minute = {NO_LIMIT}
 {media}
+{cluster}
 [log]
 level = "warn"
 "#,
             domain = self.domain,
             data = self.folder.join("data").display(),
-            url = self.url(),
+            url = public.url(),
             http = self.endpoint.address,
             peers = self.peers,
             overrides = overrides.display(),

@@ -284,6 +284,7 @@ mod tests {
             tls: false,
             limits_loopback: false,
             many_files: false,
+            cluster: None,
         };
         let row = run(&Args::parse_from(words), &setup).await.expect("a client");
         for figure in Scenario::Client.figures() {

@@ -187,6 +187,7 @@ mod tests {
             tls: false,
             limits_loopback: false,
             many_files: false,
+            cluster: None,
         };
         let row = run(&args, &setup).await.expect("figures");
         let servers = XmppServer::ALL.into_iter().filter(|peer| peer.is_installed()).map(XmppServer::name);

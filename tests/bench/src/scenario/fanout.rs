@@ -309,6 +309,7 @@ mod tests {
             tls: false,
             limits_loopback: false,
             many_files: false,
+            cluster: None,
         };
         let row = run(&args, &setup).await.expect("a group");
         assert!(!row.is_broken() && row.delivered_per_s > Some(0.0), "{row:?}");

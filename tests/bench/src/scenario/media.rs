@@ -309,7 +309,14 @@ mod tests {
         let program = Programs::build_relay().expect("a relay");
         for tls in [false, true] {
             let program = program.clone();
-            let setup = Setup { program, pinned: false, tls, limits_loopback: false, many_files: true };
+            let setup = Setup {
+                program,
+                pinned: false,
+                tls,
+                limits_loopback: false,
+                many_files: true,
+                cluster: None,
+            };
             let network = Network::start(&["a.localhost", "b.localhost"], &setup, OTHER_SOCKETS).await;
             let mut settings = Map::new();
             measure_client(&network.expect("relays"), 3 * MIB, &mut settings).await.expect("files");

@@ -83,13 +83,17 @@ fn distant(args: &Args) -> Result<u32> {
 /// Returns the settings that every scenario reports.
 async fn settings(network: &Network, setup: &Setup) -> Result<Map<String, Value>> {
     let cores = if setup.pinned { "relays on 0, generator on 1" } else { "not pinned" };
-    let settings = json!({
+    let mut settings = json!({
         "version": env!("CARGO_PKG_VERSION"),
         "tls": setup.tls,
         "durability": "answered after a flush of the disk",
         "disk_sync_ms": rounded(machine::sync_ms(network.folder()).await?, 2),
         "cores": cores,
     });
+    if let Some(cluster) = &setup.cluster {
+        settings["store"] = json!("PostgreSQL");
+        settings["nodes"] = json!(cluster.nodes);
+    }
     match settings {
         Value::Object(settings) => Ok(settings),
         _ => Ok(Map::new()),

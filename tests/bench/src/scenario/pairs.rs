@@ -31,7 +31,17 @@ pub(super) async fn run(scenario: Scenario, relays: u32, args: &Args, setup: &Se
     }
     let time = Duration::from_secs(args.seconds);
     let before: u64 = resident(&network)?;
+    let cpu_before = network.cpu_parts()?;
     let mut measured = closed_loop(&|| network.cpu_seconds(), pairs, args.outstanding, time).await?;
+    if setup.cluster.is_some() {
+        let used: Vec<f64> =
+            network.cpu_parts()?.iter().zip(cpu_before).map(|(now, before)| now - before).collect();
+        for (name, part) in
+            ["cpu_share_client_node", "cpu_share_other_nodes", "cpu_share_database"].iter().zip(&used)
+        {
+            settings.insert((*name).into(), json!(rounded(part / used.iter().sum::<f64>(), 2)));
+        }
+    }
     settings.insert("rss_kib_before".into(), json!(before));
     settings.insert("rss_kib_after".into(), json!(resident(&network)?));
     let tally = &mut measured.tally;

@@ -109,6 +109,7 @@ mod tests {
             tls: true,
             limits_loopback: false,
             many_files: false,
+            cluster: None,
         };
         let row = run(&args, &setup).await.expect("a group");
         let figure = |name: &str| row.settings[name].as_f64().expect(name);
