@@ -72,7 +72,7 @@ pub async fn run_again(names: &[&str], except: &[&str]) -> Result<()> {
         "{said}\nPostgreSQL's log ends:\n{}",
         server.log()
     );
-    Ok(())
+    server.check_statements()
 }
 
 /// Returns the URL of the database `posthouse` at these servers. Its user has no rights beyond that database.
@@ -170,6 +170,20 @@ impl PostgresServer {
         tail(&self.folder.path().join("log"))
     }
 
+    /// Checks that the server has understood all statements. A relay only logs the errors of its background tasks.
+    ///
+    /// # Errors
+    /// The log has an error of syntax, types or data, apart from the one that a test makes on purpose.
+    pub fn check_statements(&self) -> Result<()> {
+        let log = fs::read_to_string(self.folder.path().join("log"))?;
+        let is_wrong = |line: &&str| {
+            ["[0A", "[21", "[22", "[42"].iter().any(|class| line.contains(class)) && !line.contains("nowhere")
+        };
+        let wrong: Vec<_> = log.lines().filter(is_wrong).take(10).collect();
+        ensure!(wrong.is_empty(), "{}", wrong.join("\n"));
+        Ok(())
+    }
+
     /// Runs SQL as the superuser. Returns the rows as text.
     ///
     /// # Errors
@@ -204,6 +218,7 @@ impl PostgresServer {
                 "-k",
                 "",
                 "--shared_buffers=32MB",
+                "--log_line_prefix=%m [%e] ",
                 "--wal_keep_size=1GB",
                 "--dynamic_shared_memory_type=mmap",
             ]);

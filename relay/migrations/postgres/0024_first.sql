@@ -575,6 +575,8 @@ INSERT INTO code_key (one, key) VALUES (1, sha256(uuid_send(gen_random_uuid()) |
 ALTER TABLE journal ALTER records SET STORAGE EXTERNAL;
 ALTER TABLE items ALTER body SET STORAGE EXTERNAL;
 ALTER TABLE device_state ALTER taken SET STORAGE PLAIN;
+-- Each row is rewritten often. With space for that in its page, only the changed bytes go to the log.
+ALTER TABLE device_state SET (fillfactor = 45);
 -- To give space back, vacuum would lock the queues against the writer. They need the space again anyway.
 ALTER TABLE journal SET (vacuum_truncate = false);
 ALTER TABLE items SET (vacuum_truncate = false);
@@ -650,7 +652,8 @@ CREATE TRIGGER blobs_refused BEFORE INSERT ON blobs FOR EACH ROW EXECUTE FUNCTIO
 -- The remaining tables exist only here. Nodes of every version read them, so they may get more columns, but never lose one.
 
 -- Which node may take the store over. `term` grows with each owner and becomes its fence. `version` is the last migration.
--- `state` is `active`, unless `posthouse-relay migrate` brings the store here (`arriving`) or has taken it away (`left`).
+-- `state` is `active`, unless `posthouse-relay migrate` brings the store here (`arriving`) or has taken it away (`left`). After that,
+-- `node` is the id of the move.
 CREATE TABLE lease (
     one bigint PRIMARY KEY DEFAULT 1 CHECK (one = 1),
     domain text NOT NULL,

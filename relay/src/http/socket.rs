@@ -40,10 +40,12 @@ pub(super) async fn tunnel(
     request: Request,
 ) -> ApiResult<Response> {
     // The device may have given this connection up during a takeover. It must not replace the newer one.
-    if request.headers().contains_key(tunnel::RESUMED) && context.sessions.is_online(&caller) {
+    let is_resumed = request.headers().contains_key(tunnel::RESUMED);
+    if is_resumed && context.sessions.is_online(&caller) {
         return Err(ApiError::new(Refusal::Busy, "this device has another connection; try again later"));
     }
-    let permit = admit(&context, &caller)?;
+    let mut permit = admit(&context, &caller)?;
+    permit.is_resumed = is_resumed;
     let (sink, body) = tunnel::writer();
     // The permit makes a shutdown wait for this task.
     tokio::spawn(serve(sink, TunnelReader::new(request.into_body()).map(Ok), caller.0, context, permit));

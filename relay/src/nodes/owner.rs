@@ -6,7 +6,7 @@ use std::sync::Arc;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::{ConnectInfo, Request};
-use axum::http::header::{EXPECT, HOST};
+use axum::http::header::{CONNECTION, EXPECT, HOST};
 use axum::http::{HeaderValue, StatusCode, Uri, Version};
 use axum::response::{IntoResponse as _, Response};
 use hyper::client::conn::http2::SendRequest;
@@ -59,6 +59,8 @@ impl OwnerRoutes {
         if let Some(client) = header(CLIENT).and_then(|client| client.parse::<SocketAddr>().ok()) {
             request.extensions_mut().insert(ConnectInfo(client));
         }
+        // Handlers must not see the protocol of the link.
+        *request.version_mut() = Version::default();
         let Ok(response) = self.requests.track_future(router.clone().call(request)).await;
         response
     }
@@ -136,7 +138,7 @@ impl Owner {
 /// Replaces what belongs to the client's connection by what the owner must know of it.
 fn for_owner(port: Port, request: Request) -> Option<Request> {
     let (mut parts, body) = request.into_parts();
-    for name in [CLIENT, HOST.as_str(), EXPECT.as_str()] {
+    for name in [CLIENT, CONNECTION.as_str(), HOST.as_str(), EXPECT.as_str()] {
         parts.headers.remove(name);
     }
     parts.headers.insert(PORT, HeaderValue::from_static(port.name()));

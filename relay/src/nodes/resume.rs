@@ -60,10 +60,6 @@ fn encode(frame: &Up) -> Message {
 }
 
 impl Resume {
-    pub(super) fn is_greeted(&self) -> bool {
-        self.is_greeted
-    }
-
     /// Checks whether another message of the client may be read.
     pub(super) fn has_room(&self) -> bool {
         self.submits.len() as u64 <= SUBMIT_WINDOW

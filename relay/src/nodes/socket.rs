@@ -220,15 +220,10 @@ impl Connection {
         // Pings before and after, so that the client does not give up on a silent relay.
         let ping = || vec![Message::Ping(bytes::Bytes::new())];
         send(sink, ping()).await?;
-        let (deadline, is_resumed) = (Instant::now() + MAX_WAIT, self.resume().is_greeted());
+        let deadline = Instant::now() + MAX_WAIT;
         while Instant::now() < deadline {
             sleep(RETRY).await;
-            match self
-                .node
-                .tunnel(&self.session, is_resumed, deadline)
-                .await
-                .map_err(|refusal| refusal.status())
-            {
+            match self.node.tunnel(&self.session, true, deadline).await.map_err(|refusal| refusal.status()) {
                 Ok(tunnel) => return send(sink, ping()).await.map(|()| tunnel),
                 // The client learns the reason when it connects again.
                 Err(status) if status.is_client_error() => break,

@@ -1,7 +1,7 @@
 //! Keys and manifests of a relay whose store is in PostgreSQL.
 //!
-//! The database has the valid ones, and the owner's data folder a working copy. A node loads it when it takes over. It
-//! saves each change before it publishes anything, which only the owner can. So no two manifests of one position are
+//! The database has the valid ones, and the data folder of each node a working copy. The owner saves each change
+//! before it publishes anything, which a former owner cannot. So no two manifests of one position are
 //! ever published.
 
 use std::path::Path;

@@ -11,13 +11,16 @@ use serde::Serialize;
 use super::key_files::{self, failed};
 use super::peers::stopped::{self, OpenStoreError};
 use crate::config::Settings;
-use crate::durable::{make_folder, sync_folder};
-use crate::store::{POSTGRES_MARK, Postgres, STORE_FILE, STORE_FILES, Store, StoreError};
+use crate::durable::{make_folder, sync_folder, write_new};
+use crate::store::{Postgres, STORE_FILE, STORE_FILES, Store, StoreError, remove_postgres_mark};
 
 /// Name of the SQLite database after its store has moved away.
 const MOVED: &str = "relay.db.moved";
 /// Folder for the SQLite database until it is complete.
 const ARRIVING: &str = "arriving";
+
+/// File with the id of a move to SQLite, so that only this folder can repeat it.
+const MOVE_ID: &str = "arriving.id";
 
 /// A store that has moved.
 #[derive(Debug, Serialize)]
@@ -69,7 +72,12 @@ pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved
     if arriving.exists() {
         fs::remove_dir_all(&arriving).map_err(failed(&arriving))?;
     }
-    database.retire(domain, |files| key_files::load(data, files)).await?;
+    let id_file = data.join(MOVE_ID);
+    if !id_file.exists() {
+        write_new(&id_file, hex::encode(rand::random::<[u8; 16]>()).as_bytes()).map_err(failed(&id_file))?;
+    }
+    let id = fs::read_to_string(&id_file).map_err(failed(&id_file))?;
+    database.retire(domain, &id, |files| key_files::load(data, files)).await?;
     make_folder(&arriving).map_err(failed(&arriving))?;
     let (rows, _) = database.export(domain, &arriving).await?;
     // The log of an earlier database would damage this one.
@@ -77,8 +85,7 @@ pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved
         fs::remove_file(leftover).map_err(failed(leftover))?;
     }
     fs::rename(arriving.join(STORE_FILE), &file).and_then(|()| sync_folder(&file)).map_err(failed(&file))?;
-    fs::remove_dir_all(&arriving)
-        .and_then(|()| fs::remove_file(data.join(POSTGRES_MARK)))
-        .map_err(failed(data))?;
+    fs::remove_dir_all(&arriving).and_then(|()| fs::remove_file(id_file)).map_err(failed(data))?;
+    remove_postgres_mark(data)?;
     Ok(Moved { rows, file })
 }

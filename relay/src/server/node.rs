@@ -20,8 +20,8 @@ use crate::nodes::owner::{Owner, OwnerRoutes, Port, Route};
 use crate::nodes::socket::Sockets;
 use crate::nodes::tls::NodeTls;
 use crate::nodes::{downloads, forward, link};
-use crate::operator::key_files;
 use crate::operator::ready::Ready;
+use crate::operator::{control, key_files};
 use crate::store::{Candidate, Lease, LeaseHolder, Postgres, Store, StoreError};
 
 /// Interval between two looks at the lease.
@@ -30,7 +30,7 @@ const POLL: Duration = Duration::from_millis(100);
 const RETRY: Duration = Duration::from_millis(500);
 /// Pause after this node was the owner or failed to become it, so that another one comes first.
 const YIELD: Duration = Duration::from_secs(1);
-/// Interval at which a node records that it runs.
+/// Interval at which a node records that it runs, and looks for new keys.
 const REPORT: Duration = Duration::from_secs(1);
 /// Maximum time that the start waits for an owner. After it the node runs, but is not ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
@@ -121,7 +121,12 @@ impl ClusterNode {
         if matches!(&self.process.settings.media.storage, StorageConfig::S3(bucket) if !bucket.redirect) {
             clients = clients.merge(downloads::router(&self.owner, self.storage.clone()));
         }
-        Routers { clients, admin: forward(Port::Admin), control: forward(Port::Control) }
+        Routers {
+            clients,
+            admin: forward(Port::Admin),
+            control: forward(Port::Control)
+                .merge(control::server::router_of_process(Arc::clone(&self.process.config))),
+        }
     }
 
     /// Follows and owns in turns. `failure` gets the first error that is not one of a passing state of the database.
@@ -186,11 +191,20 @@ impl ClusterNode {
         not_before: Instant,
     ) -> Result<Option<Lease>, StoreError> {
         let mut candidate = self.connect().await?;
+        let (mut files, mut files_due) = (0, Instant::now());
         loop {
             let now = candidate.holder().await?;
             holder.send_if_modified(|before| std::mem::replace(before, now.clone()) != now);
             if now.is_none() && Instant::now() >= not_before {
                 return candidate.acquire().await;
+            }
+            // So every node has the newest keys if the database is restored from a copy.
+            if Instant::now() >= files_due {
+                files_due = Instant::now() + REPORT;
+                if let Some(stored) = candidate.new_key_files(files).await? {
+                    key_files::load(&self.process.settings.data, &stored)?;
+                    files = stored.len();
+                }
             }
             sleep(POLL).await;
         }

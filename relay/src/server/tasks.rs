@@ -138,6 +138,7 @@ pub(super) fn exchange_digests(
     }
 }
 
+/// The work is cancelled at any point, because a hand-over waits for it.
 async fn every<F: Future<Output = ()>>(
     period: Duration,
     stop: CancellationToken,
@@ -148,7 +149,7 @@ async fn every<F: Future<Output = ()>>(
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            _ = ticks.tick() => work().await,
+            _ = ticks.tick() => stop.run_until_cancelled(work()).await.unwrap_or(()),
         }
     }
 }

@@ -48,7 +48,7 @@ pub async fn serve(
     mut permit: ConnectionPermit,
 ) {
     let who = session.who;
-    let end = match &handshake(&mut sink, &mut stream, session, &context).await {
+    let end = match &handshake(&mut sink, &mut stream, session, &context, permit.is_resumed).await {
         Ok(shared) => {
             permit.hello_received();
             run_loops(shared, &mut sink, &mut stream).await
@@ -94,6 +94,7 @@ async fn handshake(
     stream: &mut Stream,
     session: Session,
     context: &Arc<SessionContext>,
+    is_resumed: bool,
 ) -> Result<SharedState, Disconnect> {
     let hello = receive_hello(stream, context).await?;
     if hello.version != SOCKET_VERSION {
@@ -108,7 +109,10 @@ async fn handshake(
     let who = session.who;
     // Registered before the mailbox is read, so that items which arrive in between wake this
     // connection.
-    let connected = context.sessions.register(who, hello.slots.is_some());
+    let connected = context
+        .sessions
+        .register(who, hello.slots.is_some(), is_resumed)
+        .ok_or_else(Disconnect::shutting_down)?;
     let now = (context.clock)();
     let outcome = context.store.hello(who, &hello).await.map_err(|error| failed(&error))?;
     // It may have begun since the session was checked.

@@ -63,6 +63,8 @@ struct Signals {
 pub struct ConnectionPermit {
     /// `Some` until the device has sent `Hello`.
     before_hello: Option<Box<Share<MailboxKey>>>,
+    /// Whether a node continues a connection that was open before.
+    pub(crate) is_resumed: bool,
     _permit: OwnedSemaphorePermit,
     _task: TaskTrackerToken,
 }
@@ -171,7 +173,12 @@ impl Sessions {
     pub fn admit(&self, who: MailboxKey) -> Option<ConnectionPermit> {
         let before_hello = Some(Box::new(self.0.before_hello.take(who, 1)?));
         let permit = Arc::clone(&self.0.permits).try_acquire_owned().ok()?;
-        Some(ConnectionPermit { before_hello, _permit: permit, _task: self.0.tasks.token() })
+        Some(ConnectionPermit {
+            before_hello,
+            is_resumed: false,
+            _permit: permit,
+            _task: self.0.tasks.token(),
+        })
     }
 
     /// Returns the part of all permitted connections that are open.
@@ -259,8 +266,14 @@ impl Sessions {
         self.0.stop.cancelled().await;
     }
 
-    /// Registers a device that has sent `Hello`. An older connection of the device is closed.
-    pub(super) fn register(&self, who: MailboxKey, takes_slots: bool) -> ConnectedDevice {
+    /// Registers a device that has sent `Hello`. An older connection of the device is closed. A resumed connection may be
+    /// the older one itself, so it is refused instead.
+    pub(super) fn register(
+        &self,
+        who: MailboxKey,
+        takes_slots: bool,
+        is_resumed: bool,
+    ) -> Option<ConnectedDevice> {
         if let Some(watcher) = self.0.watcher.get() {
             (watcher.connected)(&who);
         }
@@ -272,11 +285,14 @@ impl Sessions {
             why: OnceLock::new(),
         });
         let mut all = self.live();
+        if is_resumed && all.contains_key(&who) {
+            return None;
+        }
         if let Some(older) = all.insert(who, LiveConnection { id, signals: Arc::clone(&signals) }) {
             older.signals.ends.cancel();
         }
         metrics::gauge!(SOCKETS).set(count(all.len()));
-        ConnectedDevice { sessions: self.clone(), who, id, signals }
+        Some(ConnectedDevice { sessions: self.clone(), who, id, signals })
     }
 
     fn live(&self) -> MutexGuard<'_, HashMap<MailboxKey, LiveConnection>> {
@@ -316,8 +332,9 @@ mod tests {
     fn a_newer_connection_supersedes_the_older_and_outlives_it() {
         let sessions = sessions();
         let who = MailboxKey { account: AccountId::new([1; 32]), device: DeviceId::new([2; 32]) };
-        let first = sessions.register(who, false);
-        let second = sessions.register(who, true);
+        let first = sessions.register(who, false, true).unwrap();
+        assert!(sessions.register(who, false, true).is_none(), "a resumed connection replaces none");
+        let second = sessions.register(who, true, false).unwrap();
         assert_eq!(first.wait_for_close().now_or_never(), Some(CloseReason::Superseded));
         assert_eq!(second.wait_for_close().now_or_never(), None);
         drop(first);
@@ -326,13 +343,13 @@ mod tests {
         assert_eq!(second.wait_for_close().now_or_never(), Some(CloseReason::Revoked));
         drop(second);
         assert!(!sessions.is_online(&who));
-        let deleted = sessions.register(who, true);
+        let deleted = sessions.register(who, true, false).unwrap();
         sessions.end_account(&AccountId::new([9; 32]));
         assert_eq!(deleted.wait_for_close().now_or_never(), None);
         sessions.end_account(&who.account);
         assert_eq!(deleted.wait_for_close().now_or_never(), Some(CloseReason::Deleted));
         drop(deleted);
-        let third = sessions.register(who, true);
+        let third = sessions.register(who, true, false).unwrap();
         sessions.0.stop.cancel();
         assert_eq!(third.wait_for_close().now_or_never(), Some(CloseReason::ShuttingDown));
     }

@@ -75,7 +75,7 @@ pub use self::accounts::suspensions::Suspension;
 pub use self::accounts::wakes::WakeRow;
 pub use self::administration::{AdminToken, AuditEntry};
 pub use self::blobs::{BlobQuota, BlobRow, BlobTotals, DeletedBlob, KeepOutcome, NewBlob};
-pub(crate) use self::engine::data_folder::POSTGRES_MARK;
+pub(crate) use self::engine::data_folder::{POSTGRES_MARK, remove_postgres_mark};
 pub use self::engine::error::StoreError;
 pub use self::engine::inspect::FolderGuard;
 pub(crate) use self::engine::open::{FILE as STORE_FILE, FILES as STORE_FILES};

@@ -102,7 +102,7 @@ async fn a_file_in_a_report_can_be_refused_and_everybody_is_told_why() -> Result
     );
     a.admin(&["media", "refuse", address, "--yes", "--note", "case 4711"]).await?;
     ensure!(a.admin(&["media", "refused"]).await?.contains("case 4711"));
-    ensure!(a.admin(&["media", "list"]).await?.contains("nobody keeps files"));
+    ensure!(a.admin(&["media", "list"]).await?.contains("no account keeps files"));
     let failed = bob.run(&["save", &local.to_string()]).await?;
     ensure!(failed.error_code() == Some("policy"), "{failed:?}");
     ensure!(

@@ -12,7 +12,7 @@ use crate::blobs::storage::{INCOMING, StorageConfig};
 use crate::config::Settings;
 use crate::durable::make_folder;
 use crate::operator::key_files;
-use crate::store::{POSTGRES_MARK, STORE_FILE, STORE_FILES, Store};
+use crate::store::{POSTGRES_MARK, STORE_FILE, STORE_FILES, Store, remove_postgres_mark};
 
 /// A backup that was restored.
 #[derive(Debug, serde::Serialize)]
@@ -85,5 +85,6 @@ fn put_back(settings: &Settings, backup: &Path, description: &BackupDescription)
         files::share_media(&backup.join(MEDIA), media, INCOMING)?;
     }
     // Last, because a relay starts as soon as it is there.
-    files::copy(&backup.join(STORE_FILE), &settings.data.join(STORE_FILE))
+    files::copy(&backup.join(STORE_FILE), &settings.data.join(STORE_FILE))?;
+    Ok(remove_postgres_mark(&settings.data)?)
 }

@@ -15,6 +15,7 @@ use tokio::net::{UnixListener, UnixSocket};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
+use super::config::{self, ConfigSlot};
 use super::socket_path::{SOCKET, SocketPath};
 use super::state::ControlState;
 use super::table;
@@ -88,6 +89,11 @@ pub fn router(relay: ControlState) -> Router {
     table::complete(routes, &relay)
         .layer(from_fn_with_state(Arc::new(Semaphore::new(MAX_COMMANDS)), limit_commands))
         .with_state(relay)
+}
+
+/// Returns the router for what each node answers about itself: its configuration.
+pub fn router_of_process(slot: ConfigSlot) -> Router {
+    config::routes().split_for_parts().0.with_state(slot)
 }
 
 /// Removes a leftover socket, but no other kind of file.

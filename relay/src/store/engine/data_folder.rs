@@ -32,6 +32,15 @@ pub(crate) fn make_folder(folder: &Path) -> Result<(), StoreError> {
     Ok(())
 }
 
+/// Removes [`POSTGRES_MARK`] from a folder that has a store of its own again.
+pub(crate) fn remove_postgres_mark(folder: &Path) -> Result<(), StoreError> {
+    let path = folder.join(POSTGRES_MARK);
+    match std::fs::remove_file(&path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        removed => removed.map_err(io_error("remove", &path)),
+    }
+}
+
 pub(crate) fn open_private_file(path: &Path) -> Result<File, StoreError> {
     let mut options = OpenOptions::new();
     options.read(true).write(true).create(true).truncate(false);

@@ -10,7 +10,7 @@ use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, S
 use sqlx::{ConnectOptions as _, SqlSafeStr as _};
 
 use super::conn::BUSY_TIMEOUT;
-use super::data_folder::{FolderLock, io_error, make_folder, open_private_file};
+use super::data_folder::{FolderLock, io_error, make_folder, open_private_file, remove_postgres_mark};
 use super::error::StoreError;
 use super::journal;
 use super::journal::Journal;
@@ -83,6 +83,8 @@ pub(crate) async fn open(
     let mut writer = connect(folder).await?;
     migrate(&mut writer, folder).await?;
     let (fence, journal) = take_over(&mut writer, folder, &lock, domain, node).await?;
+    // An interrupted move may have left it.
+    remove_postgres_mark(folder)?;
     let mark_key = load_mark_key(&mut writer).await?;
     let readers = SqlitePoolOptions::new()
         .max_connections(READERS)

@@ -195,7 +195,7 @@ impl Query {
     }
 
     fn postgres(self) -> sqlx::query::Query<'static, Postgres, PgArguments> {
-        let query = sqlx::query(AssertSqlSafe(numbered(self.text.as_str())));
+        let query = sqlx::query(AssertSqlSafe(numbered(&with_item_lookups(self.text.as_str()))));
         self.values.into_iter().fold(query, |query, value| match value {
             Value::Integer(number) => query.bind(number),
             Value::Text(text) => query.bind(text.as_deref().map(without_nul)),
@@ -224,6 +224,20 @@ fn until_lost<'c>(
         Ok(next.map_err(io::Error::from)??.map(|row| (Row::Postgres(row), rows)))
     });
     rows.boxed()
+}
+
+/// Makes PostgreSQL look up the item of each queue row by its id. Its statistics often say that the queues are empty, and
+/// then it would compare every row with every item.
+fn with_item_lookups(text: &str) -> String {
+    let join = text
+        .split_once(" JOIN items i ON i.id = ")
+        .and_then(|(head, rest)| Some((head, rest.split_once(' ')?)));
+    match join {
+        Some((head, (id, tail))) => {
+            format!("{head} JOIN LATERAL (SELECT * FROM items WHERE id = {id} OFFSET 0) i ON TRUE {tail}")
+        }
+        None => text.to_owned(),
+    }
 }
 
 /// Converts placeholders to the form of PostgreSQL. A text has no other question marks.

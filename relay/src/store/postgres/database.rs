@@ -24,11 +24,12 @@ const MAX_SCHEMA: usize = 63;
 /// Parameters of a URL that sqlx handles. It would ignore a misspelt one.
 const PARAMETERS: [&str; 5] = ["host", "sslmode", "sslrootcert", "sslcert", "sslkey"];
 /// Settings of each connection.
-const SETTINGS: [(&str, &str); 7] = [
+const SETTINGS: [(&str, &str); 8] = [
     ("synchronous_commit", "on"),
     ("client_min_messages", "warning"),
     // Queues are empty when a statement is planned, and long a moment later.
     ("enable_seqscan", "off"),
+    ("enable_bitmapscan", "off"),
     ("jit", "off"),
     // Frees the connections of a machine that is gone.
     ("tcp_keepalives_idle", "10"),

@@ -12,8 +12,9 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
 
 use super::database::Postgres;
+use super::key_files::{self, KeyFiles};
 use super::schema;
-use crate::store::engine::columns::Row;
+use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
 use crate::store::engine::query::{Connection, Query};
 
@@ -140,6 +141,17 @@ impl Candidate {
         if let Err(error) = self.ask("give up the lease", extend(0)).await {
             tracing::warn!(%error, "the lease was not given up; the next owner waits for its end");
         }
+    }
+
+    /// Returns the keys and manifests, unless there are `known` of them. Each new key comes with a new manifest.
+    pub(crate) async fn new_key_files(&mut self, known: usize) -> Result<Option<KeyFiles>, StoreError> {
+        let doing = "read the relay's keys";
+        let count = Query::new("SELECT 1 FROM key_files HAVING count(*) <> ?").bind(sql(known as u64));
+        if self.ask(doing, count).await?.is_none() {
+            return Ok(None);
+        }
+        let files = timeout(PATIENCE, key_files::read((&mut self.conn).into(), &self.database)).await;
+        files.map_err(|_| StoreError::silent(doing))?.map(Some)
     }
 
     /// Records for the operator that this node runs, or that it does no more.

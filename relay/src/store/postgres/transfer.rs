@@ -7,7 +7,7 @@ use sqlx::AssertSqlSafe;
 
 use super::database::Postgres;
 use super::key_files::{self, KeyFiles};
-use super::lease::RUNNING;
+use super::lease::{RUNNING, check_active};
 use super::takeover::end_former_writer;
 use super::{schema, tables};
 use crate::store::engine::commit::{commit, confirmed};
@@ -60,19 +60,26 @@ impl Postgres {
     }
 
     /// Keeps all nodes from using the store from now on. None may run. Changes nothing if `take_keys` fails.
+    /// Only the same move can do this again.
     pub(crate) async fn retire(
         &self,
         domain: &Domain,
+        move_id: &str,
         take_keys: impl FnOnce(&KeyFiles) -> Result<(), StoreError>,
     ) -> Result<(), StoreError> {
         let mut conn = self.existing(domain).await?;
         schema::version(&mut conn).await?;
-        conn.script("BEGIN").await.map_err(failed)?;
+        for lease in conn.script("BEGIN; SELECT state, node FROM lease FOR UPDATE").await.map_err(failed)? {
+            if (lease.text(0)?, lease.text(1)?) != ("left", move_id) {
+                check_active(lease.text(0)?)?;
+            }
+        }
         let text = format!(
-            "UPDATE lease SET state = 'left', term = term + 1 \
+            "UPDATE lease SET state = 'left', node = ?, term = term + 1 \
              WHERE until <= now() AND NOT EXISTS (SELECT 1 FROM nodes WHERE {RUNNING}) RETURNING term"
         );
-        let row = Query::new(AssertSqlSafe(text)).fetch_optional(&mut conn).await.map_err(failed)?;
+        let row =
+            Query::new(AssertSqlSafe(text)).bind(move_id).fetch_optional(&mut conn).await.map_err(failed)?;
         let why = "a node has used the database in the last 5 seconds: stop all nodes, and try again";
         end_former_writer(&mut conn, row.ok_or_else(|| StoreError::Unusable(why.into()))?.row_id(0)?).await?;
         conn.script("UPDATE owner SET fence = fence + 1").await.map_err(failed)?;

@@ -130,10 +130,11 @@ impl Store {
             return self.record_sent(lane, incarnation, items).await;
         }
         let watch = self.shared().lanes.watch(queue.clone());
+        // With the lane in a join, PostgreSQL would sort all its rows.
         let text = format!(
-            "SELECT o.seq - l.base, {LANE_COLUMNS} \
-             FROM lanes l JOIN outbox o ON o.lane = l.id AND o.seq >= l.base + ? \
-             JOIN items i ON i.id = o.item WHERE l.peer = ? AND l.class = ? AND l.incarnation = ? \
+            "WITH l AS (SELECT id, base FROM lanes WHERE peer = ?2 AND class = ?3 AND incarnation = ?4) \
+             SELECT o.seq - (SELECT base FROM l), {LANE_COLUMNS} FROM outbox o JOIN items i ON i.id = o.item \
+             WHERE o.lane = (SELECT id FROM l) AND o.seq >= (SELECT base FROM l) + ?1 \
              ORDER BY o.seq LIMIT {}",
             limit(max_items)
         );

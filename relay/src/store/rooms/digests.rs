@@ -56,7 +56,7 @@ impl Store {
     /// Returns the state of all rooms that another relay takes part in, ordered by id. Rooms at
     /// epoch 0 are missing, because they contain only their creator.
     pub(crate) async fn shared_rooms(&self) -> Result<Vec<RoomHead>, StoreError> {
-        let rows = Query::new(room_heads!("1"))
+        let rows = Query::new(room_heads!("TRUE"))
             .fetch_all(self.readers())
             .await
             .map_err(StoreError::sql("read the state of rooms"))?;

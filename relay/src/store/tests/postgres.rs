@@ -88,3 +88,28 @@ async fn a_commit_that_is_cancelled_while_it_waits_for_a_standby_is_no_success()
     let (error, ()) = tokio::try_join!(commit, cancel).unwrap();
     assert!(error.is_lost() && error.to_string().contains("warning"), "{error}");
 }
+
+#[tokio::test]
+async fn a_backlog_takes_linear_work_although_the_statistics_say_that_the_queues_are_empty() {
+    const ITEMS: u64 = 2000;
+    let Some(server) = PostgresServer::start().await.unwrap() else { return };
+    let mut world = world(&server).await;
+    for round in 0..2 {
+        server.sql("VACUUM ANALYZE").await.unwrap();
+        let (first, last) = (round * ITEMS + 2, (round + 1) * ITEMS + 1);
+        let submits = (first..=last).map(|number| submit(Epoch(0), number, b"waits")).collect();
+        world.store.submit_all(NOW, world.alice.who, submits).await.await.unwrap();
+        let next = usurp(&server).await;
+        std::mem::replace(&mut world.store, next).close().await;
+        assert!(world.mailbox(&world.anna).await.len() as u64 >= ITEMS);
+        world.store.acknowledge(world.anna.who, posthouse_spec::MailboxSeq(last));
+        assert_eq!(world.count("items").await, 0);
+    }
+    world.store.close().await;
+    drop(world);
+    // A connection reports its counts when it ends.
+    let text = "SELECT sum(seq_tup_read + idx_tup_fetch) FROM pg_stat_user_tables \
+                WHERE NOT EXISTS (SELECT 1 FROM pg_stat_activity WHERE usename = 'posthouse')";
+    let read: u64 = until("the counts", async || Ok(server.sql(text).await?.parse().ok())).await.unwrap();
+    assert!((ITEMS..100 * ITEMS).contains(&read), "{read} rows were read");
+}

@@ -199,7 +199,7 @@ impl World {
             }
         }
         if let Some(database) = self.store.postgres() {
-            database.retire(&own(), |_| Ok(())).await.unwrap();
+            database.retire(&own(), "test", |_| Ok(())).await.unwrap();
             database.import(&own(), self.folder.path(), &Default::default()).await.unwrap();
             database.activate(&own()).await.unwrap();
         }

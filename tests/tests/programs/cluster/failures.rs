@@ -99,20 +99,19 @@ async fn the_owner_dies_again_and_again_and_nothing_is_signed_twice() -> Result<
         let mut published = BTreeMap::new();
         for round in 0..takeovers().unwrap_or(3) {
             let owner = cluster.owner().await?;
-            let (other, before, name) =
-                (cluster.balance_away_from(owner), load.mark(), format!("Garden {round}"));
+            let (other, before) = (cluster.balance_away_from(owner), load.mark());
             let kill = async {
                 moments.next().await;
                 cluster.nodes[owner].process.kill().await
             };
             // Both may fail. The client repeats its change by itself.
-            let rename = ["room", "rename", garden.id(), &name];
-            tokio::try_join!(kill, other.admin_output(&["keys", "rotate", "root"]), alice.run(&rename))?;
+            let change =
+                ["room", if round % 2 == 0 { "promote" } else { "demote" }, garden.id(), bob.alias()];
+            tokio::try_join!(kill, other.admin_output(&["keys", "rotate", "root"]), alice.run(&change))?;
             println!("pause after the death of the owner: {:?}", load.survives(&before, owner).await?);
             cluster.nodes[owner].start().await?;
             compare_manifests(other, &mut published).await?;
         }
-        alice.ok(&["room", "rename", garden.id(), "Orchard"]).await?;
         garden.say(&alice, "still here").await?;
         garden.expect_all(&bob, &["still here"]).await?;
         garden.say(&bob, "so am I").await?;

@@ -55,7 +55,7 @@ impl Cluster {
     pub(super) async fn test(run: impl AsyncFnOnce(&mut Self) -> Result<()>) -> Result<()> {
         let Some(primary) = PostgresServer::start().await? else { return Ok(()) };
         let mut cluster = Box::pin(Self::start(primary)).await?;
-        let result = Box::pin(run(&mut cluster)).await;
+        let result = Box::pin(run(&mut cluster)).await.and_then(|()| cluster.servers[0].check_statements());
         result.with_context(|| {
             let logs = cluster
                 .nodes

@@ -29,7 +29,10 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
         let (web, blob) =
             (reqwest::Client::new(), cluster.servers[0].sql("SELECT encode(blob, 'hex') FROM blobs").await?);
         let get = |path: &str| {
-            web.get(format!("{}{path}", other.direct_url())).header("posthouse-port", "control").send()
+            web.get(format!("{}{path}", other.direct_url()))
+                .header("posthouse-port", "control")
+                .header("connection", "posthouse-port")
+                .send()
         };
         ensure!(get(&format!("/v1/blobs/{blob}/{blob}")).await?.status() == 401);
         ensure!(get("/accounts").await?.status() == 404);
@@ -44,6 +47,16 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
         ] {
             other.admin(command).await?;
         }
+        ensure!(
+            other.admin(&["config", "show"]).await?.contains(&other.data().display().to_string()),
+            "its own settings"
+        );
+        other.admin(&["keys", "rotate", "root"]).await?;
+        let keys = |node: &RelayProcess| fs::read(node.data().join("keys.toml")).ok();
+        until("the new keys at another node", async || {
+            Ok((keys(other) == keys(&cluster.nodes[owner].process)).then_some(()))
+        })
+        .await?;
         let said = other.admin(&["doctor"]).await?;
         ensure!(
             said.matches("\n  node ").count() == 3
@@ -134,5 +147,21 @@ async fn mistakes_are_named_and_a_backup_restores() -> Result<()> {
     relay.use_postgres(&empty)?;
     relay.admin(&["migrate", "--to", "postgres"]).await?;
     relay.start().await?;
-    alice.expect(&["before the backup"]).await
+    alice.expect(&["before the backup"]).await?;
+
+    // Only one folder gets the store back.
+    relay.terminate().await?;
+    relay.admin(&["migrate", "--to", "sqlite"]).await?;
+    let second = relay.admin(&["migrate", "--to", "sqlite", "--data", "second"]).await;
+    ensure!(format!("{second:?}").contains("was moved from this database"), "{second:?}");
+    // A mark that a crash has left must not make a later restore take new keys for unpublished ones.
+    fs::write(relay.data().join("relay.postgres"), "1")?;
+    relay.use_postgres("")?;
+    relay.start().await?;
+    relay.admin(&["keys", "rotate", "root"]).await?;
+    relay.terminate().await?;
+    let keys = fs::read(relay.data().join("keys.toml"))?;
+    relay.admin(&["backup", "restore", "--replace", &backup]).await?;
+    ensure!(keys == fs::read(relay.data().join("keys.toml"))?, "the restore has replaced newer keys");
+    server.check_statements()
 }

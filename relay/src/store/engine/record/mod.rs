@@ -135,9 +135,10 @@ const LANES: Batch = Batch {
     doing: "store the state of lanes",
 };
 const READ_ITEMS_POSTGRES: Batch = Batch {
-    head: "DELETE FROM mailbox USING (VALUES",
+    head: "DELETE FROM mailbox WHERE ctid = ANY (ARRAY (SELECT place FROM (VALUES",
     row: "(?,?)",
-    tail: ") AS acked WHERE device = column1 AND seq <= column2 RETURNING item",
+    tail: ") AS acked, LATERAL (SELECT ctid AS place FROM mailbox \
+           WHERE device = column1 AND seq <= column2 OFFSET 0) m)) RETURNING item",
     doing: "delete acknowledged items from mailboxes",
 };
 const CURSORS: Batch = Batch {
@@ -311,11 +312,12 @@ pub(crate) async fn delete_unreferenced(
     Ok(())
 }
 
+/// With `NOT EXISTS`, PostgreSQL would scan a queue that it believes to be empty.
 fn delete_statement(places: usize) -> String {
     let places = vec!["?"; places].join(",");
     format!(
         "DELETE FROM items WHERE id IN ({places}) \
-         AND NOT EXISTS (SELECT 1 FROM mailbox WHERE mailbox.item = items.id) \
-         AND NOT EXISTS (SELECT 1 FROM outbox WHERE outbox.item = items.id)"
+         AND (SELECT 1 FROM mailbox WHERE mailbox.item = items.id LIMIT 1) IS NULL \
+         AND (SELECT 1 FROM outbox WHERE outbox.item = items.id LIMIT 1) IS NULL"
     )
 }
