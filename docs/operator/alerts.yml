@@ -62,3 +62,8 @@ groups:
         expr: increase(posthouse_codes_total{outcome="failed"}[15m]) > 0
         labels: { severity: warn }
         annotations: { summary: "New people get no codes: see the log" }
+      - alert: PosthouseNoOwner
+        expr: sum by (job) (posthouse_owner) == 0
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: "No node is the owner, so nothing is accepted: run `posthouse-relay doctor`" }

@@ -1,0 +1,58 @@
+# Three nodes behind HAProxy. PostgreSQL and the bucket are your own. See ../cluster.md.
+# Set your domain here and in haproxy.cfg. Put the files that both name into ./secrets, readable for the user 10001.
+# Then: docker compose up --detach; docker compose exec node1 posthouse-relay doctor
+x-environment: &environment
+  POSTHOUSE_DOMAIN: a.example
+  POSTHOUSE_PUBLIC_URL: https://a.example
+  POSTHOUSE_REGISTRATION: invite
+  POSTHOUSE_HTTP_LISTEN: "[::]:8443"
+  POSTHOUSE_HTTP_CERTIFICATE: /etc/posthouse/tls.crt
+  POSTHOUSE_HTTP_KEY: /etc/posthouse/tls.key
+  POSTHOUSE_HTTP_TRUSTED_PROXIES: private # only the balancer reaches the nodes
+  POSTHOUSE_PEERS_LISTEN: "[::]:6481"
+  POSTHOUSE_PEERS_ANNOUNCE: /dns/a.example/tcp/6481
+  POSTHOUSE_STORE_URL: postgres://posthouse@db1.internal,db2.internal,db3.internal/posthouse?sslmode=verify-full
+  POSTHOUSE_STORE_PASSWORD_FILE: /etc/posthouse/postgres.password
+  POSTHOUSE_STORE_SECRET_FILE: /etc/posthouse/store.secret
+  POSTHOUSE_MEDIA_STORE: s3://posthouse/files
+  POSTHOUSE_MEDIA_ACCESS_KEY_FILE: /etc/posthouse/s3.key
+  POSTHOUSE_CLUSTER_LISTEN: "[::]:6483"
+
+x-service: &service
+  image: posthouse-relay:0.1.0
+  user: "10001:10001"
+  volumes:
+    - ./secrets:/etc/posthouse:ro
+  restart: unless-stopped
+  stop_grace_period: 60s
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: [no-new-privileges]
+  ulimits:
+    nofile: 65536 # one for each connection
+
+services:
+  node1:
+    <<: *service
+    environment:
+      <<: *environment
+      POSTHOUSE_CLUSTER_ANNOUNCE: node1:6483
+  node2:
+    <<: *service
+    environment:
+      <<: *environment
+      POSTHOUSE_CLUSTER_ANNOUNCE: node2:6483
+  node3:
+    <<: *service
+    environment:
+      <<: *environment
+      POSTHOUSE_CLUSTER_ANNOUNCE: node3:6483
+  balancer:
+    <<: *service
+    image: haproxy:lts
+    volumes:
+      - ./secrets:/etc/posthouse:ro
+      - ./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
+    ports:
+      - "443:8443"
+      - "6481:6481"

@@ -1,0 +1,157 @@
+# Three nodes in Kubernetes. PostgreSQL and the bucket are your own. See ../cluster.md. Set your domain and the image, then:
+#   kubectl create secret tls posthouse-tls --cert fullchain.pem --key privkey.pem      (or let cert-manager keep it)
+#   kubectl create secret generic posthouse-relay --from-file store.secret --from-file postgres.password --from-file s3.key
+#   kubectl apply --filename kubernetes.yaml
+# Let a.example lead to the service posthouse-relay, and n0, n1 and n2.a.example to the three services for other relays.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: posthouse-relay
+data:
+  relay.toml: |
+    domain = "a.example"
+    data = "/var/lib/posthouse/data"
+    registration = "invite"
+    public_url = "https://a.example"
+
+    [http]
+    listen = "[::]:8443"
+    certificate = "tls.crt"
+    key = "tls.key"
+    trusted_proxies = []
+
+    [peers]
+    listen = "[::]:6481"
+    announce = ["/dns/n0.a.example/tcp/6481", "/dns/n1.a.example/tcp/6481", "/dns/n2.a.example/tcp/6481"]
+
+    [store]
+    url = "postgres://posthouse@postgres-primary/posthouse?sslmode=require"
+    password_file = "postgres.password"
+    secret_file = "store.secret"
+
+    [media]
+    store = "s3://posthouse/files"
+    access_key_file = "s3.key"
+
+    [cluster]
+    listen = "[::]:6483"
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: posthouse-relay
+spec:
+  replicas: 3
+  serviceName: posthouse-relay
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: { app: posthouse-relay }
+  template:
+    metadata:
+      labels: { app: posthouse-relay }
+    spec:
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app: posthouse-relay }
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: relay
+          image: posthouse-relay:0.1.0
+          env:
+            - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }
+            - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
+            - { name: POSTHOUSE_CLUSTER_ANNOUNCE, value: "$(POD_IP):6483" }
+          ports:
+            - { name: clients, containerPort: 8443 }
+            - { name: peers, containerPort: 6481 }
+            - { name: nodes, containerPort: 6483 }
+          startupProbe:
+            httpGet: { scheme: HTTPS, port: clients, path: /healthz }
+            failureThreshold: 60
+          livenessProbe:
+            httpGet: { scheme: HTTPS, port: clients, path: /healthz }
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: { scheme: HTTPS, port: clients, path: /readyz }
+            timeoutSeconds: 5
+            periodSeconds: 5
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: configuration, mountPath: /etc/posthouse, readOnly: true }
+            - { name: data, mountPath: /var/lib/posthouse }
+      volumes:
+        - name: configuration
+          projected:
+            defaultMode: 0440
+            sources:
+              - configMap: { name: posthouse-relay }
+              - secret: { name: posthouse-relay }
+              - secret: { name: posthouse-tls }
+        # Only a copy of the keys.
+        - name: data
+          emptyDir: { medium: Memory }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: posthouse-relay
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app: posthouse-relay }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: posthouse-relay
+spec:
+  type: LoadBalancer
+  # Keeps the addresses of clients, by which limits count them.
+  externalTrafficPolicy: Local
+  selector: { app: posthouse-relay }
+  ports: [{ port: 443, targetPort: clients }]
+---
+# Other relays try each node. Only the owner answers.
+apiVersion: v1
+kind: Service
+metadata:
+  name: posthouse-peers-0
+spec:
+  type: LoadBalancer
+  externalTrafficPolicy: Local
+  selector: { statefulset.kubernetes.io/pod-name: posthouse-relay-0 }
+  ports: [{ port: 6481, targetPort: peers }]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: posthouse-peers-1
+spec:
+  type: LoadBalancer
+  externalTrafficPolicy: Local
+  selector: { statefulset.kubernetes.io/pod-name: posthouse-relay-1 }
+  ports: [{ port: 6481, targetPort: peers }]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: posthouse-peers-2
+spec:
+  type: LoadBalancer
+  externalTrafficPolicy: Local
+  selector: { statefulset.kubernetes.io/pod-name: posthouse-relay-2 }
+  ports: [{ port: 6481, targetPort: peers }]
