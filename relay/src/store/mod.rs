@@ -54,6 +54,7 @@ pub mod administration;
 pub mod blobs;
 pub mod engine;
 mod handle;
+mod keys;
 pub mod media;
 pub mod peers;
 pub mod postgres;

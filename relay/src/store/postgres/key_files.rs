@@ -9,7 +9,6 @@ use zeroize::Zeroizing;
 use super::database::Postgres;
 use crate::store::engine::error::StoreError;
 use crate::store::engine::query::{Connection, Executor, Query};
-use crate::store::handle::Store;
 
 /// Contents of files, by their path in a data folder.
 pub type KeyFiles = BTreeMap<String, Zeroizing<Vec<u8>>>;
@@ -23,7 +22,7 @@ fn key(database: &Postgres, salt: &[u8], name: &str) -> StreamKey {
     StreamKey::derive("posthouse key file", &[salt, name.as_bytes()].concat(), database.secret())
 }
 
-pub(super) async fn read(on: Executor<'_>, database: &Postgres) -> Result<KeyFiles, StoreError> {
+pub(crate) async fn read(on: Executor<'_>, database: &Postgres) -> Result<KeyFiles, StoreError> {
     let rows = Query::new("SELECT name, sealed FROM key_files").fetch_all(on).await;
     let mut files = KeyFiles::new();
     for row in rows.map_err(StoreError::sql("read the relay's keys"))? {
@@ -37,7 +36,7 @@ pub(super) async fn read(on: Executor<'_>, database: &Postgres) -> Result<KeyFil
     Ok(files)
 }
 
-pub(super) async fn write(
+pub(crate) async fn write(
     conn: &mut Connection,
     database: &Postgres,
     files: &KeyFiles,
@@ -54,19 +53,4 @@ pub(super) async fn write(
             .map_err(StoreError::sql("store the relay's keys"))?;
     }
     Ok(())
-}
-
-impl Store {
-    /// Returns the keys and manifests, or `None` on SQLite, where only the data folder has them.
-    pub(crate) async fn key_files(&self) -> Result<Option<KeyFiles>, StoreError> {
-        let Some(database) = self.postgres() else { return Ok(None) };
-        read(self.readers().into(), database).await.map(Some)
-    }
-
-    /// Adds or replaces files, all or none. A former owner cannot.
-    pub(crate) async fn put_key_files(&self, files: KeyFiles) -> Result<(), StoreError> {
-        let Some(database) = self.postgres().cloned() else { return Ok(()) };
-        self.write(move |tx| Box::pin(async move { write(tx.conn.tx().await?, &database, &files).await }))
-            .await
-    }
 }

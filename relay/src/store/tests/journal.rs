@@ -85,8 +85,8 @@ async fn a_failed_job_does_not_undo_earlier_jobs() {
         world.store.write::<()>(|tx| {
             Box::pin(async move {
                 tx.flush().await?;
-                tx.run("UPDATE items SET body = x''", "spoil everything").await?;
-                tx.run("no statement", "fail").await
+                tx.run("UPDATE items SET body = room", "spoil everything").await?;
+                tx.run("SELECT nothing FROM nowhere", "fail").await
             })
         }),
         world.submit(&world.alice, 2, b"two"),
@@ -142,9 +142,9 @@ async fn acknowledgements_survive_a_failed_job() {
     // One job fails alone, the other one fails its whole transaction.
     for isolated in [true, false] {
         let failed = if isolated {
-            world.store.write(|tx| Box::pin(tx.run("no statement", "fail"))).await
+            world.store.write(|tx| Box::pin(tx.run("SELECT nothing FROM nowhere", "fail"))).await
         } else {
-            world.store.queue(|tx| Box::pin(tx.run("no statement", "fail"))).await
+            world.store.queue(|tx| Box::pin(tx.run("SELECT nothing FROM nowhere", "fail"))).await
         };
         assert!(failed.is_err());
         assert_eq!((world.count("outbox").await, world.count("mailbox").await), (1, 1));
@@ -164,7 +164,7 @@ async fn a_sender_is_notified_once_of_a_refusal() {
     // The failure rolls back the acknowledgement together with the refusal.
     let (acknowledged, failed) = tokio::join!(
         world.store.lane_acknowledged(NOW, &lane, incarnation, LaneSeq(2), refused()),
-        world.store.queue::<()>(|tx| Box::pin(tx.run("no statement", "fail")))
+        world.store.queue::<()>(|tx| Box::pin(tx.run("SELECT nothing FROM nowhere", "fail")))
     );
     assert!(acknowledged.is_err() && failed.is_err());
     assert_eq!(world.store.lane(&lane).await.unwrap().oldest, LaneSeq(1));
