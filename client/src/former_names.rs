@@ -111,5 +111,6 @@ mod tests {
     fn a_program_for_the_released_version_compiles() {
         let flag: fn(Option<u64>) -> Shelf = Shelf::Muted;
         assert!(matches!(flag(None), Shelf::Muted(None)));
+        let _methods = (Client::complain, Client::shelve, Client::looked_at, NewDevice::meet);
     }
 }

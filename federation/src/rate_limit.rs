@@ -191,6 +191,14 @@ mod tests {
     }
 
     #[test]
+    fn a_bucket_refills_after_the_clock_was_set_back() {
+        let (mut bucket, rate) = (TokenBucket::default(), Rate::per_second(10).with_burst(3));
+        assert_eq!(bucket.take(rate, 3, NOW.after(86_400_000)), Ok(()));
+        assert_eq!(bucket.take(rate, 1, NOW), Err(100));
+        assert_eq!(bucket.take(rate, 1, NOW.after(100)), Ok(()));
+    }
+
+    #[test]
     fn each_key_has_a_bucket_of_its_own() {
         let mut limiter = RateLimiter::new(Rate::per_hour(4), 2);
         assert!((0..4).all(|_| limiter.take('a', NOW).is_ok()));
