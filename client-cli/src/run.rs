@@ -57,7 +57,7 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
                 let message = if is_asking {
                     "stopped at the question: nothing was done"
                 } else {
-                    "stopped before the end; what was stored stays stored, and goes on with the next command"
+                    "stopped before the end; the next command sends what is queued"
                 };
                 Err(Failure::new(Exit::Interrupted, "interrupted", message))
             }

@@ -30,7 +30,7 @@ pub(crate) struct Wanted {
 
 /// Where the running program is reached. The port stays the same, because browsers remember permissions for it.
 #[derive(Debug, Serialize, Deserialize)]
-struct Place {
+struct InstanceAddress {
     port: u16,
     secret: String,
 }
@@ -85,7 +85,7 @@ impl Instance {
             .mode(0o600)
             .open(&lock)
             .with_context(|| format!("cannot open {}", lock.display()))?;
-        let known: Option<Place> =
+        let known: Option<InstanceAddress> =
             std::fs::read(&path).ok().and_then(|text| serde_json::from_slice(&text).ok());
         if rustix::fs::flock(&lock, rustix::fs::FlockOperation::NonBlockingLockExclusive).is_err() {
             let place = known.context("the program is starting: try again")?;
@@ -99,7 +99,7 @@ impl Instance {
             Some(listener) => listener,
             None => free_port().await.context("cannot listen on 127.0.0.1")?,
         };
-        let place = Place { port: listener.port()?, secret: random_token() };
+        let place = InstanceAddress { port: listener.port()?, secret: random_token() };
         write_private(&path, &serde_json::to_string(&place)?)?;
         Ok(Found::Started(Self { listener, port: place.port, secret: place.secret, _lock: lock }))
     }
@@ -115,7 +115,7 @@ async fn free_port() -> std::io::Result<OwnConnections> {
     }
 }
 
-async fn ask(place: &Place, wanted: &Wanted) -> Result<Option<String>> {
+async fn ask(place: &InstanceAddress, wanted: &Wanted) -> Result<Option<String>> {
     let address = SocketAddr::from((Ipv4Addr::LOCALHOST, place.port));
     let client =
         reqwest::Client::builder().no_proxy().timeout(TIMEOUT).resolve(HOST_NAME, address).build()?;

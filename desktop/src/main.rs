@@ -145,7 +145,7 @@ async fn run(options: Options) -> Result<()> {
         _ = terminate.recv() => {}
         _ = interrupt.recv() => {}
         () = app.quit.cancelled() => {}
-        ended = serving => ended.context("the server broke off")??,
+        ended = serving => ended.context("the server stopped unexpectedly")??,
     }
     showing.abort();
     locking.abort();

@@ -174,7 +174,7 @@ impl ConversationCommand {
             Self::Typing { with, stop } => {
                 let conversation = resolve::conversation(session, &with, local, output).await?;
                 if !client.typing(&conversation, !stop).await? {
-                    let why = "nobody is told: it is switched off there (see `privacy`), or nothing was said there yet";
+                    let why = "not sent: typing notifications are off for this chat (see `privacy`), or the chat is empty";
                     return output.warn("not-told", why).await;
                 }
                 if session.live().is_none() {

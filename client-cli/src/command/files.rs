@@ -39,8 +39,7 @@ pub(super) fn full(path: &Path) -> Result<PathBuf, Failure> {
 /// Returns the path of a file that is there.
 pub(super) fn existing(path: &Path) -> Result<PathBuf, Failure> {
     if path.try_exists().is_ok_and(|exists| !exists) {
-        let message =
-            format!("there is no file {}: a text for the files stands behind --caption", path.display());
+        let message = format!("there is no file {}: to add a text, use --caption", path.display());
         return Err(Failure::new(Exit::NotFound, "file-missing", message));
     }
     full(path)

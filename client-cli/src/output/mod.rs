@@ -15,7 +15,7 @@ use posthouse_client::Message;
 
 use self::channel::OutputItem;
 use self::line::Line;
-use self::picture::place::Place;
+use self::picture::place::PictureLayout;
 use self::picture::protocol::{PictureChoice, Protocol};
 use self::style::{ColorChoice, Style};
 use crate::failure::{Exit, Failure};
@@ -137,7 +137,7 @@ impl Output {
     fn picture(&mut self, picture: &[u8]) -> Result<(), Failure> {
         let indent = u16::try_from(text::message::TEXT_COLUMN).unwrap_or_default();
         // A damaged picture is only not shown: its message names the file.
-        match self.pictures.draw(picture, Place::here(indent, PICTURE_COLUMNS, PICTURE_ROWS)) {
+        match self.pictures.draw(picture, PictureLayout::here(indent, PICTURE_COLUMNS, PICTURE_ROWS)) {
             Ok(picture) => self.write(&picture),
             Err(_) => Ok(()),
         }

@@ -76,8 +76,8 @@ pub(crate) async fn run(
     let (kept, served) = tokio::join!(Box::pin(kept), server.serve(input, &stop, GRACE));
     // Closes the channel, so that the writer ends.
     drop((sender, server));
-    let written = writer
-        .await
-        .unwrap_or_else(|_| Err(Failure::new(Exit::Other, "internal", "the output broke off: start again")));
+    let written = writer.await.unwrap_or_else(|_| {
+        Err(Failure::new(Exit::Other, "internal", "the output stopped unexpectedly: start again"))
+    });
     written.and(kept).and(served)
 }

@@ -183,7 +183,7 @@ impl Server {
         let done = match collected.is_cut() {
             true => Ok(()),
             false => command.await.unwrap_or_else(|_| {
-                Err(Failure::new(Exit::Other, "internal", "the command broke off: see the log"))
+                Err(Failure::new(Exit::Other, "internal", "the command stopped unexpectedly: see the log"))
             }),
         };
         collected.into_result(&method.result, done)
@@ -202,7 +202,6 @@ fn refusal(invalid: Invalid) -> Answer {
 }
 
 fn stopped() -> Failure {
-    let message =
-        "`rpc` ended before this was done; what was stored stays stored, and goes on with the next command";
+    let message = "`rpc` ended before this was done; the next command sends what is queued";
     Failure::new(Exit::Interrupted, "interrupted", message)
 }

@@ -54,8 +54,7 @@ pub(crate) async fn wait_for_decisions(
         is_waiting = true;
     }
     if is_waiting {
-        let message =
-            "what is kept goes on with the next command that connects; `room show` tells how it stands";
+        let message = "the next command that connects retries the change; `room show` shows its state";
         output.warn("waiting", message).await?;
     }
     Ok(changes.0.into_values().collect())

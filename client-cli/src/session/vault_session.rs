@@ -292,7 +292,7 @@ impl LiveSync {
                 output.warn("relay-not-running", format!("{reason}. Shown is what the vault holds")).await
             }
             _ => {
-                let message = "not everything has arrived yet: the running `listen` goes on with it";
+                let message = "not everything has arrived yet: the running `listen` is still syncing";
                 output.warn("not-caught-up", message).await
             }
         }

@@ -135,7 +135,11 @@ async fn run_locally(
     }
     match work.await {
         Ok(done) => done,
-        Err(_) => Err(Failure::new(Exit::Other, "internal", "the command broke off; the vault is as it was")),
+        Err(_) => Err(Failure::new(
+            Exit::Other,
+            "internal",
+            "the command stopped unexpectedly; the vault is as it was",
+        )),
     }
 }
 

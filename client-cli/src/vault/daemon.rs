@@ -113,7 +113,9 @@ impl Daemon {
         self.tasks.wait().await;
         match self.sync.await {
             Ok(ended) => Ok(ended?),
-            Err(_) => Err(Failure::new(Exit::Other, "internal", "the live sync broke off: start again")),
+            Err(_) => {
+                Err(Failure::new(Exit::Other, "internal", "the live sync stopped unexpectedly: start again"))
+            }
         }
     }
 }
@@ -166,9 +168,11 @@ async fn serve_connection(
         let last = match command.await {
             Ok(Ok(())) => Reply::Done,
             Ok(Err(failure)) => Reply::Failed(failure),
-            Err(_) => {
-                Reply::Failed(Failure::new(Exit::Other, "internal", "the command broke off: see the log"))
-            }
+            Err(_) => Reply::Failed(Failure::new(
+                Exit::Other,
+                "internal",
+                "the command stopped unexpectedly: see the log",
+            )),
         };
         socket::write(&mut write, &last).await?;
     }

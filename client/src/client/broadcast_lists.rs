@@ -5,7 +5,7 @@ use posthouse_spec::Alias;
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
-use super::send::{check_length, check_person, write_down};
+use super::send::{check_length, check_person, store_outgoing};
 use crate::context::clock;
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -160,7 +160,7 @@ impl Client {
 async fn send_one(inbound: &mut InboundTx<'_>, alias: Alias, text: &str) -> Result<Sent, ClientError> {
     let to = To::Person(alias.clone());
     let (local, state) = match check_person(inbound, &alias).await {
-        Ok(()) => (write_down(inbound, &to, MessageBody::of(text)).await?, MessageState::Queued),
+        Ok(()) => (store_outgoing(inbound, &to, MessageBody::of(text)).await?, MessageState::Queued),
         Err(error @ ClientError::Blocked(_)) => {
             let (own, now) = (inbound.owner.account.id(), inbound.now);
             let local = outgoing::insert(inbound.tx.db()?, &to, &own, &MessageBody::of(text), now).await?;

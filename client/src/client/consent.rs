@@ -14,7 +14,7 @@ use crate::model::person::SafetyNumber;
 use crate::sync;
 use crate::vault::account::records;
 use crate::vault::messages::deferred;
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, person, requests};
 
@@ -63,11 +63,11 @@ impl Client {
             }
         };
         let (_, standing) = contacts::alias_and_standing(tx.db()?, &account).await?;
-        if standing == Standing::Contact && asking.is_empty() {
+        if standing == Relationship::Contact && asking.is_empty() {
             tx.commit().await?;
             return Err(ClientError::NoRequest(alias.clone()));
         }
-        if standing == Standing::Blocked {
+        if standing == Relationship::Blocked {
             contacts::set_blocked(tx.db()?, &account, false).await?;
         }
         for request in asking.iter().filter(|request| request.account == account) {

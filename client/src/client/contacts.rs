@@ -118,7 +118,7 @@ impl Client {
 /// Returns a picture of a person or a group as it is sent.
 pub(super) async fn fitting_picture(picture: Vec<u8>) -> Result<Vec<u8>, ClientError> {
     let work = tokio::task::spawn_blocking(move || profile_picture(picture)).await;
-    work.map_err(|error| VaultError::Content(format!("work on a picture broke off: {error}")))?
+    work.map_err(|error| VaultError::Content(format!("picture processing failed: {error}")))?
 }
 
 fn check(what: &'static str, len: usize, limit: usize) -> Result<(), ClientError> {

@@ -13,7 +13,7 @@ use tokio::sync::broadcast;
 use zeroize::Zeroizing;
 
 use super::Client;
-use super::send::write_down_or_wait;
+use super::send::store_or_hold;
 use crate::context::clock;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
@@ -87,7 +87,7 @@ impl Client {
             Conversation::Room(room) => To::Room(*room),
         };
         // Refused before a large file is read.
-        drop(self.begin_saying(&to, text).await?);
+        drop(self.begin_message(&to, text).await?);
         let budget = (MAX_PREVIEWS / files.len().max(1)).min(MAX_PREVIEW);
         let (mut stored, mut sealed, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for file in files {
@@ -150,7 +150,7 @@ impl Client {
             let sealed = seal(&folder, source, opened, &name, report)?;
             Ok::<_, ClientError>((prepared, sealed))
         });
-        work.await.map_err(|error| VaultError::Content(format!("work on a file broke off: {error}")))?
+        work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
     }
 
     fn stored(&self, prepared: Prepared, sealed: &SealedFile) -> StoredFile {
@@ -195,7 +195,7 @@ impl Client {
         let (folder, stored, to) = (self.0.vault.files().clone(), file.clone(), to.clone());
         let saved = tokio::task::spawn_blocking(move || save(&folder, &stored, &chunks, &to)).await;
         let saved =
-            saved.map_err(|error| VaultError::Content(format!("work on a file broke off: {error}")))??;
+            saved.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??;
         self.opened(&message, &file).await?;
         delete_unused(&self.0.vault).await?;
         Ok(saved)
@@ -286,7 +286,7 @@ impl Client {
         mut body: MessageBody,
         sealed: &mut [SealedFile],
     ) -> Result<u64, ClientError> {
-        let mut inbound = self.begin_saying(to, &body.text).await?;
+        let mut inbound = self.begin_message(to, &body.text).await?;
         let now = clock::now();
         let mut is_new = Vec::new();
         for (file, sealed) in body.details.files.iter_mut().zip(sealed.iter()) {
@@ -306,7 +306,7 @@ impl Client {
             is_new.push(file.blob == sealed.blob.blob);
         }
         let blobs: Vec<_> = body.details.files.iter().map(|file| file.blob).collect();
-        let local = write_down_or_wait(&mut inbound, to, body).await?;
+        let local = store_or_hold(&mut inbound, to, body).await?;
         for (blob, sealed) in blobs.iter().zip(sealed.iter()) {
             uploads::put(inbound.tx.db()?, local, blob).await?;
             uploads::remember(inbound.tx.db()?, &sealed.digest, blob, local).await?;

@@ -14,7 +14,7 @@ use crate::rooms::admission;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::owner::Owner;
 use crate::vault::people::contacts;
-use crate::vault::rooms::applicants::{ApplicantRow, Standing};
+use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::{applicants, invite_links, joins, room};
@@ -88,7 +88,7 @@ impl Client {
     pub async fn applicants(&self, room: &RoomId) -> Result<Vec<Applicant>, ClientError> {
         let mut inbound = InboundTx::begin(&self.0).await?;
         let mut shown = Vec::new();
-        for applicant in applicants::standing(inbound.tx.db()?, Standing::Asking).await? {
+        for applicant in applicants::in_state(inbound.tx.db()?, ApplicantState::Asking).await? {
             if applicant.room == *room {
                 shown.push(admission::shown(&mut inbound, &applicant).await?);
             }
@@ -184,7 +184,7 @@ async fn asking(
     room: &RoomId,
     alias: &Alias,
 ) -> Result<ApplicantRow, ClientError> {
-    let asking = applicants::standing(inbound.tx.db()?, Standing::Asking).await?;
+    let asking = applicants::in_state(inbound.tx.db()?, ApplicantState::Asking).await?;
     let found = asking.into_iter().find(|applicant| applicant.room == *room && applicant.alias == *alias);
     Ok(found.ok_or_else(|| LinkFault::NoApplicant(alias.clone()))?)
 }

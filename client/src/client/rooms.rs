@@ -17,7 +17,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{after_commit, closed, create, decisions, leaving, profile};
 use crate::vault::people::contacts;
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, contexts, members, profiles, rejoins, room};
@@ -292,7 +292,9 @@ async fn check_newcomer(inbound: &mut InboundTx<'_>, change: &RoomChange) -> Res
         return Err(ClientError::OwnAlias(alias.clone()));
     }
     match contacts::by_alias(inbound.tx.db()?, alias).await? {
-        Some(contact) if contact.standing == Standing::Blocked => Err(ClientError::Blocked(alias.clone())),
+        Some(contact) if contact.standing == Relationship::Blocked => {
+            Err(ClientError::Blocked(alias.clone()))
+        }
         _ => Ok(()),
     }
 }

@@ -27,7 +27,7 @@ use crate::vault::delivery::{outbox, outgoing, slot_state};
 use crate::vault::files::uploads;
 use crate::vault::messages::message;
 use crate::vault::messages::retention::ConversationId;
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, deleted_accounts, profiles};
 use crate::vault::rooms::facts::Subject;
 use crate::vault::rooms::{facts, members, room};
@@ -41,7 +41,7 @@ impl Client {
     /// # Errors
     /// The text is too long, who it is for is blocked, or what the vault says.
     pub async fn send(&self, to: &Alias, text: &str) -> Result<Sent, ClientError> {
-        let local = self.say(&To::Person(to.clone()), MessageBody::of(text)).await?;
+        let local = self.queue_message(&To::Person(to.clone()), MessageBody::of(text)).await?;
         Ok(Sent { local, to: to.clone(), state: MessageState::Queued })
     }
 
@@ -50,7 +50,7 @@ impl Client {
     /// # Errors
     /// The text is too long, there is no such room, it is over, the own role does not write there, or what the vault says.
     pub async fn send_to_room(&self, room: &RoomId, text: &str) -> Result<SentToRoom, ClientError> {
-        let local = self.say(&To::Room(*room), MessageBody::of(text)).await?;
+        let local = self.queue_message(&To::Room(*room), MessageBody::of(text)).await?;
         Ok(SentToRoom { local, room: *room, state: MessageState::Queued })
     }
 
@@ -65,7 +65,7 @@ impl Client {
             return Err(MarkFault::NoText(local).into());
         }
         let to = self.place_of(&message).await?;
-        self.say(&to, MessageBody { in_reply_to, ..MessageBody::of(text) }).await
+        self.queue_message(&to, MessageBody { in_reply_to, ..MessageBody::of(text) }).await
     }
 
     /// Hands the text and the files of a message on, marked as such; returns the new message's place.
@@ -86,8 +86,8 @@ impl Client {
         };
         let blobs: Vec<_> = files.iter().map(|file| file.blob).collect();
         let body = MessageBody { details: Details { forwarded: true, files }, ..MessageBody::of(&text) };
-        let mut inbound = self.begin_saying(&to, &body.text).await?;
-        let new = write_down_or_wait(&mut inbound, &to, body).await?;
+        let mut inbound = self.begin_message(&to, &body.text).await?;
+        let new = store_or_hold(&mut inbound, &to, body).await?;
         for blob in &blobs {
             // The own relay keeps them for this message, too.
             uploads::put(inbound.tx.db()?, new, blob).await?;
@@ -97,15 +97,15 @@ impl Client {
         Ok(new)
     }
 
-    async fn say(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
-        let mut inbound = self.begin_saying(to, &body.text).await?;
-        let local = write_down_or_wait(&mut inbound, to, body).await?;
+    async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
+        let mut inbound = self.begin_message(to, &body.text).await?;
+        let local = store_or_hold(&mut inbound, to, body).await?;
         self.finish(inbound).await?;
         Ok(local)
     }
 
     /// Begins a transaction for a text that may be said there.
-    pub(super) async fn begin_saying(&self, to: &To, text: &str) -> Result<InboundTx<'_>, ClientError> {
+    pub(super) async fn begin_message(&self, to: &To, text: &str) -> Result<InboundTx<'_>, ClientError> {
         self.0.enrolled()?;
         check_length(text)?;
         let mut inbound = InboundTx::begin(&self.0).await?;
@@ -128,12 +128,12 @@ impl Client {
 }
 
 /// Stores what is said to whom it may be said to, with the reason if it has to wait; returns its place.
-pub(super) async fn write_down_or_wait(
+pub(super) async fn store_or_hold(
     inbound: &mut InboundTx<'_>,
     to: &To,
     body: MessageBody,
 ) -> Result<u64, ClientError> {
-    let local = write_down(inbound, to, body).await?;
+    let local = store_outgoing(inbound, to, body).await?;
     if let To::Room(room) = to
         && room::is_awaited(inbound.tx.db()?, room).await?
     {
@@ -143,7 +143,7 @@ pub(super) async fn write_down_or_wait(
 }
 
 /// Stores what is said to whom it may be said to; returns its place.
-pub(super) async fn write_down(
+pub(super) async fn store_outgoing(
     inbound: &mut InboundTx<'_>,
     to: &To,
     mut body: MessageBody,
@@ -202,7 +202,7 @@ pub(super) async fn check_person(inbound: &mut InboundTx<'_>, alias: &Alias) -> 
         return Err(ClientError::OwnAlias(alias.clone()));
     }
     match contacts::named(inbound.tx.db()?, alias).await? {
-        Some((_, Standing::Blocked)) => Err(ClientError::Blocked(alias.clone())),
+        Some((_, Relationship::Blocked)) => Err(ClientError::Blocked(alias.clone())),
         Some((account, _)) if deleted_accounts::find(inbound.tx.db()?, &account).await?.is_some() => {
             Err(ClientError::AccountDeleted(alias.clone()))
         }

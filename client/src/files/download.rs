@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use posthouse_crypto::{BlobOpener, BlobToken, chunk_name, open_list};
+use posthouse_spec::backoff::{exponential, jitter};
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::BLOB_CHUNK;
@@ -25,7 +26,7 @@ use crate::vault::rooms::members;
 /// Maximum number of attempts for a chunk without any progress.
 const ATTEMPTS: u32 = 5;
 /// Delay before the second attempt. It doubles with each one.
-const FIRST_DELAY: Duration = Duration::from_millis(250);
+const FIRST_DELAY_MS: u64 = 350;
 
 /// A file of a message that is being downloaded.
 pub(crate) struct Download<'a> {
@@ -179,7 +180,8 @@ impl Download<'_> {
             if is_lasting || attempt >= ATTEMPTS {
                 return Err(error);
             }
-            tokio::time::sleep(FIRST_DELAY * 2_u32.pow(attempt)).await;
+            let delay = exponential(FIRST_DELAY_MS, u64::MAX, attempt.into());
+            tokio::time::sleep(Duration::from_millis(jitter(delay, rand::random()))).await;
         }
     }
 
@@ -218,5 +220,5 @@ pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, VaultError> + Send + 'static,
 ) -> Result<T, ClientError> {
     let done = tokio::task::spawn_blocking(work).await;
-    Ok(done.map_err(|error| VaultError::Content(format!("work on a file broke off: {error}")))??)
+    Ok(done.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??)
 }

@@ -11,7 +11,7 @@ use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::Applicant;
 use crate::model::room_change::RoomChange;
-use crate::vault::rooms::applicants::{ApplicantRow, Standing};
+use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
 use crate::vault::rooms::{applicants, cards, changes, invite_links, profiles, room};
 
@@ -58,7 +58,7 @@ pub(crate) async fn decide(inbound: &mut InboundTx<'_>, applicant: ApplicantRow)
             let_in(inbound, applicant).await?;
         }
         JoinOutcome::Waits => {
-            let asking = ApplicantRow { standing: Standing::Asking, ..applicant };
+            let asking = ApplicantRow { standing: ApplicantState::Asking, ..applicant };
             applicants::put(inbound.tx.db()?, &asking).await?;
             send_answer(inbound, &asking, outcome).await?;
             let shown = shown(inbound, &asking).await?;
@@ -75,7 +75,7 @@ pub(crate) async fn let_in(inbound: &mut InboundTx<'_>, applicant: ApplicantRow)
     let account = applicant.account;
     let change = changes::insert(inbound.tx.db()?, &applicant.room, &add, Some(&account), now).await?;
     invite_links::count_use(inbound.tx.db()?, applicant.link).await?;
-    let admitted = ApplicantRow { standing: Standing::Admitted, change: Some(change), ..applicant };
+    let admitted = ApplicantRow { standing: ApplicantState::Admitted, change: Some(change), ..applicant };
     applicants::put(inbound.tx.db()?, &admitted).await?;
     send_answer(inbound, &admitted, JoinOutcome::Admitted).await?;
     inbound.work = true;
@@ -88,7 +88,7 @@ pub(crate) async fn reject(
     applicant: ApplicantRow,
     outcome: JoinOutcome,
 ) -> Result<(), ClientError> {
-    let over = ApplicantRow { standing: Standing::Over, ..applicant };
+    let over = ApplicantRow { standing: ApplicantState::Over, ..applicant };
     applicants::put(inbound.tx.db()?, &over).await?;
     send_answer(inbound, &over, outcome).await
 }

@@ -12,7 +12,7 @@ use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
 use crate::vault::people::contacts;
-use crate::vault::rooms::applicants::{ApplicantRow, Standing};
+use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::{applicants, invite_links, joins};
@@ -52,7 +52,7 @@ async fn take_join_request(
         return Ok(());
     }
     let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &ask.account).await?;
-    if standing == contacts::Standing::Blocked {
+    if standing == contacts::Relationship::Blocked {
         return Ok(());
     }
     let before = applicants::find(inbound.tx.db()?, &link.room, &ask.account).await?;
@@ -73,7 +73,7 @@ async fn take_join_request(
         reply: ask.reply,
         asked: ask.created,
         received: card.received,
-        standing: Standing::Unchecked,
+        standing: ApplicantState::Unchecked,
         change: None,
     };
     applicants::put(inbound.tx.db()?, &applicant).await?;

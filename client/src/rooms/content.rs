@@ -22,7 +22,7 @@ use crate::model::room_summary::RoomState;
 use crate::vault::messages::message::Incoming;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{message, unattributed};
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{contexts, room};
@@ -43,7 +43,7 @@ pub(crate) async fn take(
         return store(inbound, room, &message).await;
     }
     let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &message.account).await?;
-    if standing == Standing::Blocked {
+    if standing == Relationship::Blocked {
         return Ok(());
     }
     if unattributed::count(inbound.tx.db()?, &room.room).await? >= MAX_UNATTRIBUTED {
@@ -72,7 +72,7 @@ pub(crate) async fn attribute(
         }
         let reason = match why {
             Some(why) => {
-                format!("a message of somebody of whom it could not be found out who they are: {why}")
+                format!("a message from a sender who could not be identified: {why}")
             }
             None => UNLISTED.to_owned(),
         };
@@ -122,7 +122,7 @@ async fn store(
         return Ok(());
     }
     let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, sender).await?;
-    if standing == Standing::Blocked || room.state == RoomState::Left {
+    if standing == Relationship::Blocked || room.state == RoomState::Left {
         return Ok(());
     }
     match content.as_fact() {
@@ -139,7 +139,7 @@ async fn store(
     {
         // Relays let the clients of those who do not write talk to each other; people are not bothered with it.
         inbound.note_control(message).await?;
-        tracing::info!(room = %room.room, account = %sender, "somebody wrote who does not write in the room");
+        tracing::info!(room = %room.room, account = %sender, "ignored a message from a member without permission to write");
         return Ok(());
     }
     match MessageBody::from_content(&content) {

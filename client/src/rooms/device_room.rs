@@ -27,7 +27,7 @@ use crate::vault::delivery::{outbox, slot_state};
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{actions, deferred, expiry, message, retention, system_messages};
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::Answer;
 use crate::vault::people::{contacts, person, requests};
 use crate::vault::rooms::{members, room};
@@ -210,7 +210,7 @@ async fn apply(inbound: &mut InboundTx<'_>, record: &Record) -> Result<(), Clien
             } else if let Some(request) = requests::by_room(inbound.tx.db()?, &room).await? {
                 requests::reopen(inbound.tx.db()?, &request.account).await?;
                 let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &request.account).await?;
-                if standing == Standing::Contact {
+                if standing == Relationship::Contact {
                     requests::answer(inbound.tx.db()?, &request.account, Answer::Accepted).await?;
                 }
                 inbound.work = true;
@@ -308,7 +308,7 @@ async fn set_contact(
         person::forget(&mut *db, account).await?;
     }
     let (_, standing) = contacts::alias_and_standing(&mut *db, account).await?;
-    if blocked != (standing == Standing::Blocked) {
+    if blocked != (standing == Relationship::Blocked) {
         contacts::set_blocked(&mut *db, account, blocked).await?;
     }
     if blocked {

@@ -19,7 +19,7 @@ use crate::model::room_summary::RoomState;
 use crate::vault::account::privacy;
 use crate::vault::delivery::slot_state::OwnSlot;
 use crate::vault::delivery::{receipts, slot_state};
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, last_seen};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{foreign_devices, room};
@@ -117,8 +117,9 @@ async fn is_valid_writer(inbound: &mut InboundTx<'_>, opened: &DecryptedSlot) ->
         return Ok(false);
     }
     let contact = contacts::by_account(inbound.tx.db()?, &writer.account).await?;
-    Ok(contact
-        .is_some_and(|contact| contact.standing != Standing::Blocked && contact.account.had(&writer.device)))
+    Ok(contact.is_some_and(|contact| {
+        contact.standing != Relationship::Blocked && contact.account.had(&writer.device)
+    }))
 }
 
 async fn apply(
@@ -249,7 +250,7 @@ async fn body(inbound: &mut InboundTx<'_>, slot: &OwnSlot) -> Result<Option<Slot
         Some(peer) => Some(contacts::alias_and_standing(inbound.tx.db()?, peer).await?.1),
         None => None,
     };
-    if standing == Some(Standing::Blocked) {
+    if standing == Some(Relationship::Blocked) {
         return Ok(None);
     }
     let allowed = privacy::find(inbound.tx.db()?, Some(&room.conversation())).await?;
@@ -259,8 +260,8 @@ async fn body(inbound: &mut InboundTx<'_>, slot: &OwnSlot) -> Result<Option<Slot
         SlotKind::LastSeen => {
             // An account that stops publishing last seen says so once.
             let at = slot_state::active(inbound.tx.db()?).await?;
-            let at =
-                Some(at).filter(|at| allowed.last_seen && standing == Some(Standing::Contact) && at.0 > 0);
+            let at = Some(at)
+                .filter(|at| allowed.last_seen && standing == Some(Relationship::Contact) && at.0 > 0);
             let silent = at.is_none() && slot.version == SlotVersion(0);
             Ok((!silent).then_some(SlotBody::LastSeen(LastSeen { at })))
         }

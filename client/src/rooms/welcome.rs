@@ -13,7 +13,7 @@ use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::vault::Tx;
 use crate::vault::messages::deferred;
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::{joins, room};
@@ -63,15 +63,15 @@ pub(crate) async fn take(inbound: &mut InboundTx<'_>, welcome: &WelcomeDelivery)
             Err(_) => false,
         };
     let answer = match standing {
-        Standing::Contact => Answer::Accepted,
+        Relationship::Contact => Answer::Accepted,
         // The user agreed before, by following the inviter's link to the room or by having been a
         // member.
-        Standing::Known if asked || back => Answer::Accepted,
-        Standing::Known => Answer::Asking,
+        Relationship::Known if asked || back => Answer::Accepted,
+        Relationship::Known => Answer::Asking,
         // A group does not belong to the member who lets this device in again, so blocking that
         // member does not matter.
-        Standing::Blocked if back && kind != RoomKind::Direct => Answer::Accepted,
-        Standing::Blocked => Answer::Blocked,
+        Relationship::Blocked if back && kind != RoomKind::Direct => Answer::Accepted,
+        Relationship::Blocked => Answer::Blocked,
     };
     let request = RequestRow {
         room: welcome.room,

@@ -18,7 +18,7 @@ use crate::model::room_change::ChangeState;
 use crate::rooms::admission;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::own_commit::failed;
-use crate::vault::rooms::applicants::{ApplicantRow, Standing};
+use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::{applicants, cards, changes, joins};
 
@@ -36,7 +36,10 @@ pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<Pass
     let mut outcome = PassOutcome::default();
     let (following, unchecked) = {
         let mut reader = context.vault.read().await?;
-        (joins::open(reader.db()?).await?, applicants::standing(reader.db()?, Standing::Unchecked).await?)
+        (
+            joins::open(reader.db()?).await?,
+            applicants::in_state(reader.db()?, ApplicantState::Unchecked).await?,
+        )
     };
     let asks = following.into_iter().map(|join| follow(context, emitter, join));
     collect_errors(&mut outcome, stream::iter(asks).buffer_unordered(AT_ONCE).collect().await)?;
@@ -128,7 +131,7 @@ async fn check(context: &Context, emitter: &Emitter, applicant: ApplicantRow) ->
     let mut inbound = InboundTx::begin(context).await?;
     let now = applicants::find(inbound.tx.db()?, &applicant.room, &applicant.account).await?;
     // The applicant may have asked again meanwhile.
-    let now = now.filter(|now| now.standing == Standing::Unchecked && now.asked == applicant.asked);
+    let now = now.filter(|now| now.standing == ApplicantState::Unchecked && now.asked == applicant.asked);
     let theirs = found.filter(|known| {
         known.account.id() == applicant.account && known.account.is_active(&applicant.device)
     });
@@ -151,12 +154,12 @@ async fn check(context: &Context, emitter: &Emitter, applicant: ApplicantRow) ->
 }
 
 fn closed(applicant: ApplicantRow) -> ApplicantRow {
-    ApplicantRow { standing: Standing::Over, ..applicant }
+    ApplicantRow { standing: ApplicantState::Over, ..applicant }
 }
 
 /// Updates the state of admitted applicants by the result of their addition.
 async fn settle_admitted(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let admitted = applicants::standing(context.vault.read().await?.db()?, Standing::Admitted).await?;
+    let admitted = applicants::in_state(context.vault.read().await?.db()?, ApplicantState::Admitted).await?;
     if admitted.is_empty() {
         return Ok(());
     }

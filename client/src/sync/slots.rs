@@ -27,7 +27,7 @@ use crate::rooms::slots;
 use crate::vault::account::privacy;
 use crate::vault::delivery::slot_state;
 use crate::vault::people::contacts;
-use crate::vault::people::contacts::Standing;
+use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::{profiles, room};
 
 /// Range of the random delay before changes are written, milliseconds.
@@ -236,7 +236,7 @@ async fn read_ephemeral(
     };
     let (alias, standing) = contacts::alias_and_standing(tx.db()?, &member.account).await?;
     let allowed = privacy::find(tx.db()?, Some(&row.conversation())).await?;
-    if standing == Standing::Blocked || !allowed.typing || member.account == context.owner.account.id() {
+    if standing == Relationship::Blocked || !allowed.typing || member.account == context.owner.account.id() {
         return Ok(None);
     }
     let room_name = profiles::find(tx.db()?, &push.room).await?.map(|info| info.name);

@@ -55,7 +55,7 @@ impl Blobs {
             (_, None) => return Err(failed((Refusal::NotFound, "the chunk is empty".to_owned()))),
         };
         drop(begun);
-        let place = Place { len, offset, restarts, next: 0, position: 0 };
+        let place = ReadPosition { len, offset, restarts, next: 0, position: 0 };
         let reader = Reader { blobs: self.clone(), key: key.0, progress, place, rest: None };
         Ok(ChunkBody { len, bytes: reader.into_stream() })
     }
@@ -228,14 +228,14 @@ struct Reader {
     blobs: Blobs,
     key: ChunkKey,
     progress: watch::Receiver<Progress>,
-    place: Place,
+    place: ReadPosition,
     /// What the storage has of it, once it is cached.
     rest: Option<BoxStream<'static, io::Result<Bytes>>>,
 }
 
 /// What a response has passed on.
 #[derive(Clone, Copy)]
-struct Place {
+struct ReadPosition {
     /// Length of the chunk that the client was told, bytes.
     len: u64,
     /// First byte that the client wants.
@@ -255,7 +255,7 @@ enum Step {
     Fail(String),
 }
 
-impl Place {
+impl ReadPosition {
     /// Returns whether there is a next step.
     fn is_ready(&mut self, progress: &Progress) -> bool {
         if self.restarts != progress.restarts && self.position <= self.offset {

@@ -185,7 +185,9 @@ pub fn overrides(settings: &Settings, problems: &mut Vec<Problem>) {
     };
     let bytes = match std::fs::read(path) {
         Ok(bytes) => bytes,
-        Err(error) => return wrong(format!("cannot be read ({error})"), "mend the path, or make the file"),
+        Err(error) => {
+            return wrong(format!("cannot be read ({error})"), "correct the path, or create the file");
+        }
     };
     let text = match in_utf8(path, bytes) {
         Ok(text) => text,

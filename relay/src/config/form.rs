@@ -25,7 +25,7 @@ impl Form {
     ) -> Option<T> {
         parse(text)
             .map_err(|error| {
-                self.0.push(Problem::new(key, error.to_string(), "mend it in the configuration"))
+                self.0.push(Problem::new(key, error.to_string(), "correct it in the configuration"))
             })
             .ok()
     }
@@ -71,7 +71,7 @@ pub(super) fn relays(key: &str, names: &[String], own: &str, problems: &mut Vec<
             Ok(domain) if domain.as_str() == own => {
                 (format!("`{name}` is this relay itself"), "name other relays")
             }
-            Ok(domain) if found.contains(&domain) => (format!("`{name}` stands there twice"), "name it once"),
+            Ok(domain) if found.contains(&domain) => (format!("`{name}` is listed twice"), "name it once"),
             Ok(domain) => {
                 found.push(domain);
                 continue;

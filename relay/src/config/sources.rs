@@ -211,7 +211,7 @@ fn unknown_in_file(path: &Path, text: &str) -> Vec<Problem> {
             let before = text.get(..error.span().unwrap_or_default().start).unwrap_or_default();
             let line = before.matches('\n').count() + 1;
             let what = format!("it is not TOML: line {line}: {}", error.message().replace('\n', " "));
-            vec![Problem::new(path.display().to_string(), what, "mend that line")]
+            vec![Problem::new(path.display().to_string(), what, "correct that line")]
         }
     }
 }

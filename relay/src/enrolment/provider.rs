@@ -182,7 +182,7 @@ impl Provider {
             return Err("the ID token has expired; compare the clocks of the two machines".into());
         }
         let subject = text("sub").filter(|subject| !subject.is_empty());
-        let subject = subject.ok_or("the ID token names nobody")?.to_owned();
+        let subject = subject.ok_or("the ID token has no `sub` claim")?.to_owned();
         let name = match &self.settings.name_claim {
             Some(claim) => {
                 let name = text(claim).ok_or_else(|| format!("the ID token has no claim `{claim}`"))?;

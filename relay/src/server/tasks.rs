@@ -54,11 +54,11 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
             // In parts, so that messages do not wait for this.
             for part in accounts.into_iter().collect::<Vec<_>>().chunks(ACTIVITY_PART) {
                 if let Err(error) = store.record_activity(now, part.to_vec()).await {
-                    tracing::warn!(%error, "it cannot be stored which accounts are active; retrying in an hour");
+                    tracing::warn!(%error, "cannot record account activity; retrying in an hour");
                 }
             }
             if let Err(error) = store.sweep_enrolment(now).await {
-                tracing::warn!(%error, "what new people have left could not be deleted; retrying in an hour");
+                tracing::warn!(%error, "cannot delete expired registration data; retrying in an hour");
             }
         }
     }));

@@ -259,7 +259,7 @@ impl Wakes {
         if !rows.is_empty()
             && let Err(error) = self.0.store.update_wakes(rows).await
         {
-            tracing::warn!(%error, "it could not be stored that devices were woken");
+            tracing::warn!(%error, "cannot record wake-ups");
         }
     }
 

@@ -7,7 +7,7 @@ use ratatui::style::{Color, Style};
 use ratatui::text::{Line, Span};
 
 use super::decode::{OPAQUE, PictureError, decode, scaled, size};
-use super::place::{Place, Size};
+use super::place::{PictureLayout, Size};
 
 /// Brightness of the steps of the 256 colours' cube.
 const STEPS: [u8; 6] = [0, 95, 135, 175, 215, 255];
@@ -31,7 +31,7 @@ pub(crate) enum Colours {
 /// The bytes are no picture, or a damaged or too large one.
 pub(crate) fn half_blocks(
     picture: &[u8],
-    place: Place,
+    place: PictureLayout,
     colours: Colours,
 ) -> Result<Vec<Line<'static>>, PictureError> {
     let picture = decode(picture)?;

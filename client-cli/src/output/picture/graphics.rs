@@ -8,7 +8,7 @@ use base64::engine::general_purpose::STANDARD;
 use image::{DynamicImage, ImageFormat, RgbaImage, imageops};
 
 use super::decode::{scaled, size};
-use super::place::{Place, Size, share};
+use super::place::{PictureLayout, Size, share};
 use super::sixel::sixel;
 
 /// Number of a picture's pixels for which it gets a column, as on a usual screen. On a finer one, it is enlarged.
@@ -29,7 +29,7 @@ pub(crate) enum Graphics {
 
 impl Graphics {
     /// Returns text that makes room for a picture, draws it there, and ends on the line below it.
-    pub(super) fn text(self, picture: &DynamicImage, place: Place) -> String {
+    pub(super) fn text(self, picture: &DynamicImage, place: PictureLayout) -> String {
         let (pixels, cell) = (size(picture), place.cell);
         let shown = pixels.within(Size {
             width: share(pixels.width, cell.width, PIXELS_PER_COLUMN)

@@ -37,7 +37,7 @@ pub(super) fn share(length: u32, part: u32, whole: u32) -> u32 {
 
 /// The part of a terminal's window that a picture may take.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct PictureLayout {
     /// Number of columns to the left of the picture.
     pub(super) indent: u16,
     /// Maximum width, columns.
@@ -48,7 +48,7 @@ pub(crate) struct Place {
     pub(super) cell: Size,
 }
 
-impl Place {
+impl PictureLayout {
     /// Returns a place in this program's window, which is cut to leave room for the line below it.
     pub(crate) fn here(indent: u16, columns: u16, rows: u16) -> Self {
         let window =

@@ -7,7 +7,7 @@ use clap::ValueEnum;
 use super::blocks::{self, Colours, half_blocks};
 use super::decode::{PictureError, decode};
 use super::graphics::Graphics;
-use super::place::Place;
+use super::place::PictureLayout;
 
 /// How pictures are shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -55,7 +55,7 @@ impl Protocol {
     ///
     /// # Errors
     /// The bytes are no picture, or a damaged or too large one.
-    pub(crate) fn draw(self, picture: &[u8], place: Place) -> Result<String, PictureError> {
+    pub(crate) fn draw(self, picture: &[u8], place: PictureLayout) -> Result<String, PictureError> {
         match self {
             Self::Graphics(graphics) => Ok(graphics.text(&decode(picture)?, place)),
             Self::Blocks(colours) => Ok(blocks::text(&half_blocks(picture, place, colours)?, place.indent)),

@@ -16,13 +16,14 @@ use proptest::test_runner::RngSeed;
 use super::blocks::Colours;
 use super::decode::{PictureError, decode};
 use super::graphics::Graphics;
-use super::place::{Place, Size};
+use super::place::{PictureLayout, Size};
 use super::protocol::Protocol;
 
 const RED: Rgba<u8> = Rgba([255, 0, 0, 255]);
 const BLUE: Rgba<u8> = Rgba([0, 0, 255, 255]);
 const CLEAR: Rgba<u8> = Rgba([0; 4]);
-const PLACE: Place = Place { indent: 2, columns: 20, rows: 10, cell: Size { width: 8, height: 16 } };
+const PLACE: PictureLayout =
+    PictureLayout { indent: 2, columns: 20, rows: 10, cell: Size { width: 8, height: 16 } };
 const ALL_FORMS: [Protocol; 5] = [
     Protocol::Graphics(Graphics::Kitty),
     Protocol::Graphics(Graphics::Iterm),
@@ -156,7 +157,7 @@ fn a_picture_keeps_its_shape_in_every_form() {
         assert_eq!(draw(protocol, &picture).matches('\n').count(), 5, "{protocol:?}");
     }
     // Cells that are as wide as high.
-    let place = Place { cell: Size { width: 16, height: 16 }, ..PLACE };
+    let place = PictureLayout { cell: Size { width: 16, height: 16 }, ..PLACE };
     for protocol in ALL_FORMS {
         let text = protocol.draw(&encoded(&picture, ImageFormat::Png), place).unwrap();
         assert_eq!(text.matches('\n').count(), 10, "{protocol:?}");

@@ -27,7 +27,10 @@ pub(super) fn code(alias: &Alias, code: &str, scan: &str, style: Style) -> Strin
 }
 
 pub(super) fn number(number: &str, style: Style) -> String {
-    format!("Both devices show this number, if nobody stands between them:\n\n    {}\n", style.bold(number))
+    format!(
+        "Both devices show this number, unless the connection is intercepted:\n\n    {}\n",
+        style.bold(number)
+    )
 }
 
 pub(super) fn linked(enrolled: &Enrolled, style: Style) -> String {
@@ -44,7 +47,7 @@ pub(super) fn recovered(enrolled: &Enrolled, style: Style) -> String {
         more => format!(" {more} other devices were revoked."),
     };
     let before = if enrolled.revoked.is_empty() {
-        " If another device of yours is left, what was said before comes from that, while `posthouse listen` runs on both."
+        " If another device of yours is left, it sends the history while `posthouse listen` runs on both."
     } else {
         ""
     };

@@ -218,7 +218,7 @@ fn request(request: &Request, style: Style) -> String {
         let with = if people.is_empty() { String::new() } else { format!(", with {}", people.join(", ")) };
         let _ = write!(
             line,
-            "\n    It says that another device of yours is there{with}. If you were in such a conversation, accept to go on with it."
+            "\n    It says that another device of yours is there{with}. If you were in such a conversation, accept to continue it."
         );
     }
     if let Some(reason) = &request.reason {

@@ -12,7 +12,7 @@ use crate::vault::db::columns::{cbor, id, int, number, optional_name};
 
 /// Whether an account may write to this one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Standing {
+pub(crate) enum Relationship {
     /// Looked up or asking. The user has not agreed.
     Known,
     /// Accepted, or written to.
@@ -20,13 +20,13 @@ pub(crate) enum Standing {
     Blocked,
 }
 
-fn standing(row: &SqliteRow) -> Result<Standing, VaultError> {
+fn standing(row: &SqliteRow) -> Result<Relationship, VaultError> {
     Ok(if number(row, "blocked")? == 1 {
-        Standing::Blocked
+        Relationship::Blocked
     } else if number(row, "consent")? == 1 {
-        Standing::Contact
+        Relationship::Contact
     } else {
-        Standing::Known
+        Relationship::Known
     })
 }
 
@@ -36,7 +36,7 @@ pub(crate) struct Contact {
     /// Alias that is pinned to the account.
     pub(crate) alias: Option<Alias>,
     pub(crate) account: Account,
-    pub(crate) standing: Standing,
+    pub(crate) standing: Relationship,
 }
 
 fn read(row: &SqliteRow) -> Result<Contact, VaultError> {
@@ -74,7 +74,7 @@ pub(crate) async fn by_alias(
 pub(crate) async fn named(
     db: &mut SqliteConnection,
     alias: &Alias,
-) -> Result<Option<(AccountId, Standing)>, VaultError> {
+) -> Result<Option<(AccountId, Relationship)>, VaultError> {
     let row = sqlx::query(
         "SELECT c.account, c.consent, coalesce(b.blocked, 0) AS blocked
          FROM contacts c LEFT JOIN blocks b ON b.account = c.account WHERE c.alias = ?",
@@ -104,7 +104,7 @@ pub(crate) async fn by_account(
 pub(crate) async fn alias_and_standing(
     db: &mut SqliteConnection,
     account: &AccountId,
-) -> Result<(Option<Alias>, Standing), VaultError> {
+) -> Result<(Option<Alias>, Relationship), VaultError> {
     let row = sqlx::query(
         "SELECT (SELECT alias FROM contacts WHERE account = ?1) AS alias,
              coalesce((SELECT consent FROM contacts WHERE account = ?1),

@@ -10,7 +10,7 @@ use crate::vault::db::columns::{enum_by_name, id, int, name, number, optional_nu
 /// State of an application.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Standing {
+pub(crate) enum ApplicantState {
     /// The applicant's identity is not verified yet.
     Unchecked,
     /// An admin has to decide.
@@ -21,7 +21,7 @@ pub(crate) enum Standing {
     Over,
 }
 
-impl Standing {
+impl ApplicantState {
     fn name(self) -> &'static str {
         self.into()
     }
@@ -47,7 +47,7 @@ pub(crate) struct ApplicantRow {
     pub(crate) asked: Millis,
     /// Time at which the relay accepted the request.
     pub(crate) received: Millis,
-    pub(crate) standing: Standing,
+    pub(crate) standing: ApplicantState,
     /// Id of the change that adds the applicant.
     pub(crate) change: Option<u64>,
 }
@@ -62,7 +62,7 @@ fn read(row: &SqliteRow) -> Result<ApplicantRow, VaultError> {
         reply: id(row, "reply", SealKey::from_slice)?,
         asked: Millis(number(row, "asked")?),
         received: Millis(number(row, "received")?),
-        standing: enum_by_name(row, "state", Standing::from_name)?,
+        standing: enum_by_name(row, "state", ApplicantState::from_name)?,
         change: optional_number(row, "change")?,
     })
 }
@@ -104,9 +104,9 @@ pub(crate) async fn find(
 }
 
 /// Returns all applications in a state, in the order in which they arrived.
-pub(crate) async fn standing(
+pub(crate) async fn in_state(
     db: &mut SqliteConnection,
-    standing: Standing,
+    standing: ApplicantState,
 ) -> Result<Vec<ApplicantRow>, VaultError> {
     let rows = sqlx::query("SELECT * FROM applicants WHERE state = ? ORDER BY received, account")
         .bind(standing.name())

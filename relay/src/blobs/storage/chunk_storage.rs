@@ -20,10 +20,10 @@ use super::folder::Folder;
 ///
 /// The caller checks that the name of a chunk is the SHA-256 of its bytes, and never deletes a chunk while it is put.
 #[derive(Debug, Clone)]
-pub struct ChunkStorage(Place);
+pub struct ChunkStorage(Backend);
 
 #[derive(Debug, Clone)]
-enum Place {
+enum Backend {
     Folder(Arc<Folder>),
     Bucket(Arc<Bucket>),
 }
@@ -35,8 +35,8 @@ impl ChunkStorage {
     /// The storage cannot be used. [`StorageError::is_temporary`] tells whether it may be later.
     pub async fn open(config: &StorageConfig) -> Result<Self, StorageError> {
         Ok(Self(match config {
-            StorageConfig::Folder(root) => Place::Folder(Arc::new(Folder::open(root.clone()).await?)),
-            StorageConfig::S3(config) => Place::Bucket(Arc::new(Bucket::open(config).await?)),
+            StorageConfig::Folder(root) => Backend::Folder(Arc::new(Folder::open(root.clone()).await?)),
+            StorageConfig::S3(config) => Backend::Bucket(Arc::new(Bucket::open(config).await?)),
         }))
     }
 
@@ -57,7 +57,7 @@ impl ChunkStorage {
         root: std::path::PathBuf,
         free: super::folder::FreeSpace,
     ) -> Result<Self, StorageError> {
-        Ok(Self(Place::Folder(Arc::new(Folder::open_on(root, free).await?))))
+        Ok(Self(Backend::Folder(Arc::new(Folder::open_on(root, free).await?))))
     }
 
     /// Stores a chunk. When this returns, the chunk survives a power loss. Storing it again changes nothing but its age. With
@@ -67,8 +67,8 @@ impl ChunkStorage {
     /// The chunk is not stored, or may not survive. It can be put again.
     pub async fn put(&self, key: &ChunkKey, bytes: Bytes, beside_messages: bool) -> Result<(), StorageError> {
         match &self.0 {
-            Place::Folder(folder) => folder.put(key, bytes, beside_messages).await,
-            Place::Bucket(bucket) => bucket.put(key, bytes).await,
+            Backend::Folder(folder) => folder.put(key, bytes, beside_messages).await,
+            Backend::Bucket(bucket) => bucket.put(key, bytes).await,
         }
     }
 
@@ -82,8 +82,8 @@ impl ChunkStorage {
         range: Option<Range<u64>>,
     ) -> Result<Option<ChunkRead>, StorageError> {
         match &self.0 {
-            Place::Folder(folder) => folder.get(key, range).await,
-            Place::Bucket(bucket) => bucket.get(key, range).await,
+            Backend::Folder(folder) => folder.get(key, range).await,
+            Backend::Bucket(bucket) => bucket.get(key, range).await,
         }
     }
 
@@ -93,8 +93,8 @@ impl ChunkStorage {
     /// The chunk may still be there.
     pub async fn delete(&self, key: &ChunkKey) -> Result<(), StorageError> {
         match &self.0 {
-            Place::Folder(folder) => folder.delete(key).await,
-            Place::Bucket(bucket) => bucket.delete(key).await,
+            Backend::Folder(folder) => folder.delete(key).await,
+            Backend::Bucket(bucket) => bucket.delete(key).await,
         }
     }
 
@@ -104,8 +104,8 @@ impl ChunkStorage {
     /// The storage cannot be read.
     pub async fn stored(&self, blob: &BlobName, chunks: &[BlobName]) -> Result<Vec<bool>, StorageError> {
         match &self.0 {
-            Place::Folder(folder) => folder.stored(blob, chunks).await,
-            Place::Bucket(bucket) => {
+            Backend::Folder(folder) => folder.stored(blob, chunks).await,
+            Backend::Bucket(bucket) => {
                 let found: HashSet<BlobName> = bucket.chunks_of(blob).await?.into_iter().collect();
                 Ok(chunks.iter().map(|chunk| found.contains(chunk)).collect())
             }
@@ -118,8 +118,8 @@ impl ChunkStorage {
     /// The storage cannot be read.
     pub async fn chunks_of(&self, blob: &BlobName) -> Result<Vec<BlobName>, StorageError> {
         match &self.0 {
-            Place::Folder(folder) => folder.chunks_of(blob).await,
-            Place::Bucket(bucket) => bucket.chunks_of(blob).await,
+            Backend::Folder(folder) => folder.chunks_of(blob).await,
+            Backend::Bucket(bucket) => bucket.chunks_of(blob).await,
         }
     }
 
@@ -127,8 +127,8 @@ impl ChunkStorage {
     #[must_use]
     pub fn list(&self) -> BoxStream<'static, Result<ChunkFile, StorageError>> {
         match &self.0 {
-            Place::Folder(folder) => folder.list(),
-            Place::Bucket(bucket) => bucket.list(),
+            Backend::Folder(folder) => folder.list(),
+            Backend::Bucket(bucket) => bucket.list(),
         }
     }
 
@@ -139,8 +139,8 @@ impl ChunkStorage {
     /// A file cannot be removed.
     pub async fn remove_leftovers(&self, before: SystemTime) -> Result<u64, StorageError> {
         match &self.0 {
-            Place::Folder(folder) => folder.remove_leftovers(before).await,
-            Place::Bucket(_) => Ok(0),
+            Backend::Folder(folder) => folder.remove_leftovers(before).await,
+            Backend::Bucket(_) => Ok(0),
         }
     }
 
@@ -150,8 +150,8 @@ impl ChunkStorage {
     /// The file system does not tell.
     pub async fn free_bytes(&self) -> Result<Option<u64>, StorageError> {
         match &self.0 {
-            Place::Folder(folder) => folder.free_bytes().await.map(Some),
-            Place::Bucket(_) => Ok(None),
+            Backend::Folder(folder) => folder.free_bytes().await.map(Some),
+            Backend::Bucket(_) => Ok(None),
         }
     }
 
@@ -162,8 +162,8 @@ impl ChunkStorage {
     /// The storage cannot be read.
     pub async fn download_url(&self, key: &ChunkKey) -> Result<Option<Url>, StorageError> {
         match &self.0 {
-            Place::Folder(_) => Ok(None),
-            Place::Bucket(bucket) => bucket.download_url(key).await,
+            Backend::Folder(_) => Ok(None),
+            Backend::Bucket(bucket) => bucket.download_url(key).await,
         }
     }
 }

@@ -48,7 +48,7 @@ impl AccessKey {
             Some(path) => {
                 let wrong = |error| {
                     let what = format!("{} cannot be read ({error})", path.display());
-                    Problem::new(about, what, "mend the path, or let the user that runs the relay read it")
+                    Problem::new(about, what, "correct the path, or let the user that runs the relay read it")
                 };
                 let text = Zeroizing::new(std::fs::read_to_string(path).map_err(wrong)?);
                 let mode = path.metadata().map_err(wrong)?.permissions().mode();

@@ -1,5 +1,7 @@
 //! Formatting of dates and durations.
 
+use jiff::Timestamp;
+
 /// Seconds in a minute, an hour and a day.
 const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
@@ -18,29 +20,16 @@ pub(super) fn age(ms: u64) -> String {
 
 /// Formats a time in UTC, such as `2026-03-01 12:00:00Z`.
 pub(crate) fn utc(ms: u64) -> String {
-    let seconds = ms / 1000;
-    let (year, month, day) = civil(seconds / DAY);
-    let (hour, minute, second) = (seconds % DAY / HOUR, seconds % HOUR / MINUTE, seconds % MINUTE);
-    format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}Z")
+    timestamp(ms).strftime("%F %TZ").to_string()
 }
 
 /// Formats a date in UTC, such as `2026-03-01`.
 pub(crate) fn date(ms: u64) -> String {
-    let (year, month, day) = civil(ms / 1000 / DAY);
-    format!("{year:04}-{month:02}-{day:02}")
+    timestamp(ms).strftime("%F").to_string()
 }
 
-/// Returns the date of a day since 1970-01-01 (Howard Hinnant, "chrono-compatible low-level date
-/// algorithms").
-fn civil(days: u64) -> (u64, u64, u64) {
-    let shifted = days + 719_468;
-    let (era, day_of_era) = (shifted / 146_097, shifted % 146_097);
-    let year_of_era = (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let shifted_month = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * shifted_month + 2) / 5 + 1;
-    let month = if shifted_month < 10 { shifted_month + 3 } else { shifted_month - 9 };
-    (era * 400 + year_of_era + u64::from(month <= 2), month, day)
+fn timestamp(ms: u64) -> Timestamp {
+    i64::try_from(ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok()).unwrap_or(Timestamp::MAX)
 }
 
 #[cfg(test)]

@@ -62,7 +62,7 @@ pub enum KeyringError {
     )]
     Node(#[from] BindError),
     /// Only the owner has the current keys.
-    #[error("the keys are in PostgreSQL: run this command beside a node that runs")]
+    #[error("the keys are in PostgreSQL: run this command on the machine of a running node")]
     InPostgres,
     /// The store fails.
     #[error(transparent)]
