@@ -29,6 +29,8 @@ pub(crate) enum Scenario {
     Idle,
     /// One relay is down while others send to it.
     Outage,
+    /// The owner of a relay with several nodes is stopped or killed: the pause. Needs --nodes.
+    Takeover,
     /// One relay of many is dead: effect on the latency to the others.
     DeadPeer,
     /// A hostile relay floods one of two relays: effect on their users.
@@ -62,6 +64,7 @@ impl Scenario {
             Self::Cold => "cold",
             Self::Idle => "idle",
             Self::Outage => "outage",
+            Self::Takeover => "takeover",
             Self::DeadPeer => "dead-peer",
             Self::Flood => "flood",
             Self::Silent => "silent",
@@ -102,6 +105,7 @@ impl Scenario {
                 "peak_growth_mib_of_origins",
                 "peak_growth_mib_of_the_returned",
             ],
+            Self::Takeover => &["handover_pause_s", "takeover_pause_s"],
             Self::DeadPeer => &["ratio", "p99_ms"],
             Self::Fanout => &[
                 "delivered_per_s",
@@ -265,7 +269,7 @@ pub(crate) struct Args {
     /// fanout, compare; dead-peer, flood, silent, media: of each turn).
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) seconds: u64,
-    /// Idle connections (idle, compare), or connections that never complete a request (silent).
+    /// Idle connections (idle, takeover, compare), or connections that never complete a request (silent).
     #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..=28_000))]
     pub(crate) connections: u32,
     /// Number of loopback addresses from which the connections come (silent).
@@ -369,8 +373,12 @@ pub(crate) struct Args {
 
 impl Args {
     /// Returns the scenarios to run, in the order in which they were named.
-    pub(crate) fn scenarios(&self) -> &[Scenario] {
-        if self.scenarios.is_empty() { Scenario::value_variants() } else { &self.scenarios }
+    pub(crate) fn scenarios(&self) -> Vec<Scenario> {
+        if !self.scenarios.is_empty() {
+            return self.scenarios.clone();
+        }
+        let can_run = |scenario: &Scenario| *scenario != Scenario::Takeover || self.nodes > 1;
+        Scenario::value_variants().iter().copied().filter(can_run).collect()
     }
 
     /// Returns the requirements that apply to one scenario.
@@ -406,7 +414,9 @@ mod tests {
 
     #[test]
     fn without_words_everything_runs() {
-        assert_eq!(parse(&[]).unwrap().scenarios().len(), Scenario::value_variants().len());
+        let with_nodes = parse(&["--store", "postgres://", "--nodes", "3"]).unwrap();
+        assert_eq!(with_nodes.scenarios(), Scenario::value_variants());
+        assert_eq!(parse(&[]).unwrap().scenarios().len(), Scenario::value_variants().len() - 1);
     }
 
     #[test]

@@ -136,7 +136,7 @@ async fn run_all(args: &Args, setup: &Setup) -> Result<RunResult> {
     let (mut rows, mut errors) = (Vec::new(), Vec::new());
     for scenario in args.scenarios() {
         tell(&format!("running {}", scenario.name()));
-        let mut row = match scenario::run(*scenario, args, setup).await {
+        let mut row = match scenario::run(scenario, args, setup).await {
             Ok(row) => row,
             // The other scenarios still run.
             Err(error) => {
@@ -145,7 +145,7 @@ async fn run_all(args: &Args, setup: &Setup) -> Result<RunResult> {
                 continue;
             }
         };
-        row.judge(args.required_of(*scenario))?;
+        row.judge(args.required_of(scenario))?;
         if args.json {
             report::json(&row, &mut io::stdout().lock())?;
         }

@@ -161,6 +161,11 @@ impl Network {
         &self.relays
     }
 
+    /// Returns the node that was the owner of the first relay at its start, if relays have several nodes.
+    pub(crate) fn first_owner(&self) -> Option<&RelayProcess> {
+        self.nodes.first()
+    }
+
     /// Returns the relays for stopping and starting.
     pub(crate) fn relays_mut(&mut self) -> &mut [RelayProcess] {
         &mut self.relays
@@ -304,7 +309,8 @@ impl RelayProcess {
         Ok(detail["conduct"].take())
     }
 
-    async fn signal(&self, signal: &str) -> Result<()> {
+    /// Sends a signal, named as an option of `kill`.
+    pub(crate) async fn signal(&self, signal: &str) -> Result<()> {
         let pid = self.pid()?.to_string();
         let status = Command::new("kill").args([signal, &pid]).status().await.context("running `kill`")?;
         if !status.success() {

@@ -59,7 +59,7 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     Ok(row)
 }
 
-async fn register(network: &Network, count: u32) -> Result<Vec<LoadClient>> {
+pub(super) async fn register(network: &Network, count: u32) -> Result<Vec<LoadClient>> {
     let relay = network.relays().first().context("the scenario has a relay")?;
     let home = home(relay).await?;
     stream::iter(0..count)
@@ -73,7 +73,11 @@ async fn register(network: &Network, count: u32) -> Result<Vec<LoadClient>> {
 }
 
 /// Logs in all users and holds their sockets. Their HTTP connections are closed.
-async fn connect(home: &RelayApi, people: Vec<LoadClient>, held: &mut JoinSet<anyhow::Error>) -> Result<()> {
+pub(super) async fn connect(
+    home: &RelayApi,
+    people: Vec<LoadClient>,
+    held: &mut JoinSet<anyhow::Error>,
+) -> Result<()> {
     let mut sockets = stream::iter(people)
         .map(|mut person| async move {
             person.reached_by(&home.apart()?);

@@ -16,6 +16,7 @@ mod outage;
 mod pairs;
 mod room;
 mod silent;
+mod takeover;
 
 use anyhow::{Context as _, Result, ensure};
 use futures::future::try_join_all;
@@ -61,6 +62,7 @@ async fn run_once(scenario: Scenario, args: &Args, setup: &Setup) -> Result<Row>
         Scenario::Cold => Box::pin(cold::run(args, setup)).await,
         Scenario::Idle => idle::run(args, setup).await,
         Scenario::Outage => Box::pin(outage::run(args, setup)).await,
+        Scenario::Takeover => Box::pin(takeover::run(args, setup)).await,
         Scenario::DeadPeer => Box::pin(dead_peer::run(args, setup)).await,
         Scenario::Flood => Box::pin(flood::run(args, setup)).await,
         Scenario::Silent => Box::pin(silent::run(args, setup)).await,
