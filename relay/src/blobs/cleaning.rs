@@ -6,6 +6,7 @@ use std::time::{Duration, SystemTime};
 use futures::TryStreamExt as _;
 use posthouse_spec::BlobName;
 
+use super::admissions::Admission;
 use super::service::{Blobs, Inner, unavailable};
 use super::storage::StorageError;
 use crate::accounts::service::store_failed;
@@ -67,20 +68,22 @@ impl Blobs {
         Ok(())
     }
 
-    /// Makes space by deleting cached chunks of other relays: for `new` bytes in the total of all files,
+    /// Makes space by deleting cached chunks of other relays: for the `new` bytes in the total of all files,
     /// and for `writing` bytes on the disk, beside those that must stay free. Returns whether there is
     /// enough now.
-    pub(super) async fn make_space(&self, new: u64, writing: u64) -> ApiResult<bool> {
+    pub(super) async fn make_space(&self, new: Option<&Admission<'_>>, writing: u64) -> ApiResult<bool> {
         let doing = "counting all files";
-        let Inner { store, storage, settings, .. } = &*self.inner;
-        let exceeds_total = |bytes: u64| new > 0 && bytes.saturating_add(new) > settings.total;
+        let Inner { store, storage, settings, admissions, small_uploads, .. } = &*self.inner;
         loop {
             let free = storage.free_bytes().await.map_err(|error| unavailable(&error))?;
             let is_free = free.is_none_or(|free| free >= settings.min_free.saturating_add(writing));
-            if is_free && new == 0 {
+            if is_free && new.is_none() {
                 return Ok(true);
             }
+            // Read in the order in which a file moves through them, so that none is missed.
+            let unstored = admissions.bytes().saturating_add(small_uploads.bytes());
             let totals = store.blob_totals().await.map_err(store_failed(doing))?;
+            let exceeds_total = |bytes: u64| new.is_some() && bytes.saturating_add(unstored) > settings.total;
             if exceeds_total(totals.kept) {
                 return Ok(false);
             }

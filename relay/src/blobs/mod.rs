@@ -13,6 +13,7 @@
 //! blob whose chunks were deleted. `deletion` keeps a blob from being uploaded again while its chunks
 //! are deleted.
 
+mod admissions;
 pub mod cleaning;
 mod damage;
 mod deletion;

@@ -202,7 +202,8 @@ impl Blobs {
         let inner = &self.inner;
         let bytes = chunk.len() as u64;
         let writing = inner.reservations.total().saturating_add(bytes);
-        if !matches!(self.make_space(bytes, writing).await, Ok(true)) {
+        let admission = inner.admissions.begin(bytes);
+        if !matches!(self.make_space(Some(&admission), writing).await, Ok(true)) {
             return false;
         }
         let now = (inner.clock)();
@@ -210,6 +211,7 @@ impl Blobs {
             tracing::warn!(%error, "a chunk of another relay could not be cached");
             return false;
         }
+        drop(admission);
         inner.deletions.wait(&key.blob).await;
         let stored = inner.storage.put(key, chunk, inner.store.has_unsettled()).await;
         if let Err(error) = &stored {

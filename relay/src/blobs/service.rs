@@ -17,6 +17,7 @@ use tokio::sync::Semaphore;
 use tokio::time::Instant;
 use url::Url;
 
+use super::admissions::Admissions;
 use super::deletion::{Deletion, Deletions};
 use super::reservations::Reservations;
 use super::settings::BlobSettings;
@@ -62,6 +63,7 @@ pub(super) struct Inner {
     pub(super) storage: ChunkStorage,
     pub(super) settings: BlobSettings,
     pub(super) clock: Clock,
+    pub(super) admissions: Admissions,
     pub(super) deletions: Deletions,
     pub(super) reservations: Reservations,
     pub(super) transfers: Transfers,
@@ -105,6 +107,7 @@ impl Blobs {
             storage,
             settings,
             clock,
+            admissions: Admissions::default(),
             deletions: Deletions::default(),
             reservations: Reservations::default(),
             transfers: Transfers::new(sources),
@@ -140,7 +143,7 @@ impl Blobs {
         account: AccountId,
         announcement: &BlobAnnouncement,
     ) -> ApiResult<BlobStatus> {
-        let Inner { store, settings, clock, deletions, reservations, small_uploads, .. } = &*self.inner;
+        let Inner { store, settings, clock, admissions, deletions, reservations, small_uploads, .. } = &*self.inner;
         if settings.total == 0 {
             return Err(ApiError::new(Refusal::Policy, "this relay stores no files; ask its operator"));
         }
@@ -155,7 +158,7 @@ impl Blobs {
         if small_uploads.get(&account, &new.blob, until).is_some_and(|upload| upload.is(&new)) {
             return self.finish_small(account, new).await;
         }
-        let mut reservation = None;
+        let mut space = None;
         let lease = store.blob_lease(&account, &new.blob).await.map_err(store_failed(LIST))?;
         let row = store.blob(&new.blob).await.map_err(store_failed(LIST))?;
         if row.is_none() {
@@ -171,8 +174,9 @@ impl Blobs {
                 .map_err(|wait| ApiError::rate_limited("new files", wait))?;
             if row.as_ref().is_none_or(|row| row.chunks.is_empty()) {
                 // Reserved first, so that two announcements cannot both get the last space.
-                reservation = Some(reservations.begin(new.blob, new.bytes));
-                if !self.make_space(new.bytes, reservations.total()).await? {
+                let (_, admission) =
+                    space.insert((reservations.begin(new.blob, new.bytes), admissions.begin(new.bytes)));
+                if !self.make_space(Some(admission), reservations.total()).await? {
                     tracing::warn!("a new file is refused: the space for files, or the disk, is full");
                     return Err(full());
                 }
@@ -186,7 +190,7 @@ impl Blobs {
                 kept(KeepOutcome::AccountFull(used))?;
             }
             if small_uploads.begin(account, &new, until) {
-                if let Some(reservation) = reservation {
+                if let Some((reservation, _admission)) = space {
                     reservation.keep();
                 }
                 return self.finish_small(account, new).await;
@@ -197,7 +201,7 @@ impl Blobs {
             let outcome = store.announce_blob(account, new, until, quota).await;
             kept(outcome.map_err(store_failed(LIST))?)?;
         }
-        if let Some(reservation) = reservation {
+        if let Some((reservation, _admission)) = space {
             reservation.keep();
         }
         // A deletion that has begun before the blob was stored again still deletes its chunks.
@@ -342,7 +346,7 @@ impl Blobs {
             let outcome = store.keep_blob(account, blob, row.token, until, self.quota(&account).await?).await;
             kept(outcome.map_err(store_failed(LIST))?)?;
         }
-        if !self.make_space(0, expected as u64).await? {
+        if !self.make_space(None, expected as u64).await? {
             tracing::warn!("a part of a file is refused: the disk is nearly full");
             return Err(full());
         }

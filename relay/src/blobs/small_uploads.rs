@@ -25,6 +25,8 @@ pub(super) struct SmallUploads(Mutex<State>);
 struct State {
     uploads: BTreeMap<(BlobName, AccountId), Upload>,
     accounts: HashMap<AccountId, Usage>,
+    /// Bytes of all uploads. A file that two accounts upload counts twice.
+    bytes: u64,
 }
 
 #[derive(Debug)]
@@ -49,15 +51,14 @@ impl SmallUploads {
         if new.bytes > MAX_BYTES || usage.uploads >= MAX_OF_ONE || state.uploads.len() >= MAX_UPLOADS {
             return false;
         }
+        // It may have been announced twice at once, or with another length.
+        state.remove(&(new.blob, account));
         let upload = Upload { row: BlobRow::from(new), bytes: new.bytes, until };
-        let former = state.uploads.insert((new.blob, account), upload);
+        state.uploads.insert((new.blob, account), upload);
+        state.bytes += new.bytes;
         let usage = state.accounts.entry(account).or_default();
+        usage.uploads += 1;
         usage.bytes += new.bytes;
-        match former {
-            // Announced twice at once, or with another length.
-            Some(former) => usage.bytes -= former.bytes,
-            None => usage.uploads += 1,
-        }
         true
     }
 
@@ -72,6 +73,11 @@ impl SmallUploads {
     /// Returns the bytes of all files that an account uploads.
     pub(super) fn bytes_of(&self, account: &AccountId) -> u64 {
         self.state().accounts.get(account).map_or(0, |usage| usage.bytes)
+    }
+
+    /// Returns the bytes of all files that are uploaded.
+    pub(super) fn bytes(&self) -> u64 {
+        self.state().bytes
     }
 
     /// Returns whether any account uploads a file.
@@ -109,6 +115,7 @@ impl State {
     fn remove(&mut self, key: &(BlobName, AccountId)) -> Option<DeletedBlob> {
         let upload = self.uploads.remove(key)?;
         let (blob, account) = key;
+        self.bytes -= upload.bytes;
         if let Some(usage) = self.accounts.get_mut(account) {
             usage.uploads -= 1;
             usage.bytes -= upload.bytes;
@@ -145,7 +152,7 @@ mod tests {
         assert_eq!(uploads.bytes_of(&alice), 1000);
         for bytes in [2000, 1000] {
             assert!(uploads.begin(alice, &NewBlob { bytes, ..small.clone() }, NOW));
-            assert_eq!(uploads.bytes_of(&alice), bytes);
+            assert_eq!((uploads.bytes_of(&alice), uploads.bytes()), (bytes, bytes + 1000));
         }
         assert!(uploads.get(&alice, &small.blob, NOW).unwrap().is(&small));
 
@@ -155,6 +162,7 @@ mod tests {
         assert!(uploads.take_expired(NOW.after(1)).is_empty());
         assert_eq!(uploads.take_expired(NOW.after(2)).len(), 1);
         assert!(!uploads.contains(&small.blob) && uploads.state().accounts.is_empty());
+        assert_eq!(uploads.bytes(), 0);
     }
 
     #[test]

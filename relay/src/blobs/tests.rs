@@ -445,3 +445,32 @@ async fn a_broken_transfer_continues_with_the_next_relay() {
         world.blobs.expire().await.unwrap();
     }
 }
+
+#[tokio::test]
+async fn unfinished_small_uploads_count_towards_the_total() {
+    let world = World::with(BlobSettings { total: 350 * KIB, ..SETTINGS }).await;
+    let files: Vec<_> = (0..8).map(|seed| TestFile::new(seed, 100 * KIB)).collect();
+    let at_once = futures::future::join_all(files.iter().map(|file| world.announce(file))).await;
+    assert!(at_once.iter().flatten().count() <= 3);
+    for file in &files {
+        world.blobs.give_up(ALICE, file.name).await.unwrap();
+    }
+
+    for file in &files[..3] {
+        world.announce(file).await.unwrap();
+        world.put(file).await.unwrap();
+    }
+    let left = 350 * KIB - 3 * files[0].chunk.len() as u64;
+    assert_eq!(world.blobs.space().await.unwrap(), left);
+    assert_eq!(world.announce(&files[3]).await.unwrap_err().reason(), Refusal::Busy);
+    files[4].give_to(&world.others, "b.example");
+    world.read(&files[4], &["b.example"]).await.unwrap();
+    until(async || world.blobs.inner.transfers.running().is_empty()).await;
+    assert_eq!(world.read(&files[4], &[]).await, Err("not-found".to_owned()), "it is not cached");
+
+    // A finished upload counts once.
+    assert_eq!(world.announce(&files[0]).await.unwrap().missing, [0; 0]);
+    assert_eq!(world.blobs.space().await.unwrap(), left);
+    world.blobs.give_up(ALICE, files[1].name).await.unwrap();
+    world.announce(&files[3]).await.unwrap();
+}

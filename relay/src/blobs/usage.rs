@@ -14,13 +14,15 @@ impl Blobs {
     }
 
     /// Returns how many bytes new files can take. Cached parts of other relays' files make room for them.
-    async fn space(&self) -> Result<u64, SweepError> {
+    pub(super) async fn space(&self) -> Result<u64, SweepError> {
         let inner = &*self.inner;
+        let unfinished = inner.small_uploads.bytes();
         let totals = inner.store.blob_totals().await?;
-        for (kind, bytes) in [("own", totals.kept), ("cached", totals.cached)] {
+        let own = totals.kept.saturating_add(unfinished);
+        for (kind, bytes) in [("own", own), ("cached", totals.cached)] {
             metrics::gauge!(MEDIA_BYTES, "kind" => kind).set(gauge_value(bytes));
         }
-        let left = inner.settings.total.saturating_sub(totals.kept);
+        let left = inner.settings.total.saturating_sub(own);
         let free = inner.storage.free_bytes().await?;
         Ok(free.map_or(left, |free| {
             left.min(free.saturating_add(totals.cached).saturating_sub(inner.settings.min_free))
