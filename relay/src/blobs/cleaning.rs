@@ -98,8 +98,9 @@ impl Blobs {
 
     /// Deletes the chunks of a blob that was deleted from the store, unless a client has announced it
     /// again since.
-    async fn delete_unless_known(&self, gone: &DeletedBlob) -> Result<(), StoreError> {
-        let Some(_deletion) = self.inner.deletions.begin(gone.blob) else { return Ok(()) };
+    pub(super) async fn delete_unless_known(&self, gone: &DeletedBlob) -> Result<(), StoreError> {
+        // Another deletion may concern other chunks only, so it cannot replace this one.
+        let _deletion = self.begin_deletion(gone.blob).await;
         if !self.is_known(&gone.blob).await? {
             self.delete_chunks(gone).await;
         }

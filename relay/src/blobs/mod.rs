@@ -11,7 +11,7 @@
 //! The store, or `small_uploads`, knows a blob before its first chunk is written, and forgets it before its chunks are
 //! deleted. So after a crash there may be chunks without a blob, which the daily sweep removes, but no
 //! blob whose chunks were deleted. `deletion` keeps a blob from being uploaded again while its chunks
-//! are deleted.
+//! are deleted. A chunk that arrives during a deletion is deleted by the request that has written it.
 
 mod admissions;
 pub mod cleaning;

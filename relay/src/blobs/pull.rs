@@ -25,6 +25,7 @@ use super::storage::ChunkKey;
 use super::traffic::Traffic;
 use super::transfers::{End, Failure, Progress, TransferKey};
 use crate::error::{ApiError, ApiResult};
+use crate::store::DeletedBlob;
 
 /// Maximum number of attempts with one relay. Each continues where the previous one ended.
 const ATTEMPTS: usize = 3;
@@ -216,6 +217,11 @@ impl Blobs {
         let stored = inner.storage.put(key, chunk, inner.store.has_unsettled()).await;
         if let Err(error) = &stored {
             tracing::warn!(%error, "a chunk of another relay could not be cached");
+        }
+        // The blob may have been deleted or refused while the chunk was written.
+        let written = DeletedBlob { blob: key.blob, chunks: vec![key.chunk] };
+        if let Err(error) = self.delete_unless_known(&written).await {
+            tracing::warn!(%error, "a cached chunk could not be checked; the daily sweep does it");
         }
         stored.is_ok()
     }

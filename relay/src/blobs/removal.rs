@@ -29,12 +29,17 @@ impl Blobs {
         Ok(was_stored || was_unfinished)
     }
 
-    /// Deletes all files that an account keeps, except those that other accounts keep, too. Returns their number.
+    /// Deletes all files that an account keeps or uploads, except those that other accounts keep, too. Returns their number.
     ///
     /// # Errors
     /// The store cannot be read or written.
     pub async fn delete_files_of(&self, account: AccountId) -> Result<u64, SweepError> {
         let mut count = 0;
+        // These first, because the store gets an upload that is finished meanwhile.
+        for blob in self.inner.small_uploads.blobs_of(&account) {
+            self.try_give_up(account, blob).await?;
+            count += 1;
+        }
         loop {
             let blobs = self.inner.store.blobs_of(&account, BATCH).await?;
             if blobs.is_empty() {
@@ -72,6 +77,17 @@ impl Blobs {
             store.domain()
         );
         Err(ApiError::new(Refusal::Policy, detail))
+    }
+
+    /// Returns an error if the operator refuses the file of a small upload, and deletes the upload then. The refusal may have come
+    /// while the upload was announced. The caller must have begun a deletion.
+    pub(super) async fn end_if_refused(&self, blob: BlobName) -> ApiResult<()> {
+        let checked = self.check_not_refused(&blob).await;
+        if checked.as_ref().is_err_and(|error| error.reason() == Refusal::Policy) {
+            self.inner.small_uploads.forget(&blob);
+            self.delete_chunks(&DeletedBlob { blob, chunks: Vec::new() }).await;
+        }
+        checked
     }
 
     /// Deletes all stored chunks of a blob, including those without a row in the store.

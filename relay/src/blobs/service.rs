@@ -13,7 +13,7 @@ use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{BlobAnnouncement, BlobStatus, MediaLimits};
 use posthouse_spec::{AccountId, BlobName, Domain, Millis};
-use tokio::sync::Semaphore;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::Instant;
 use url::Url;
 
@@ -68,7 +68,7 @@ pub(super) struct Inner {
     pub(super) reservations: Reservations,
     pub(super) transfers: Transfers,
     pub(super) small_uploads: SmallUploads,
-    uploads: Semaphore,
+    uploads: Arc<Semaphore>,
     upload_shares: Arc<Shares<AccountId>>,
     announcements: SharedRateLimiter<AccountId>,
 }
@@ -112,7 +112,7 @@ impl Blobs {
             reservations: Reservations::default(),
             transfers: Transfers::new(sources),
             small_uploads: SmallUploads::default(),
-            uploads: Semaphore::new(MAX_UPLOADS),
+            uploads: Arc::new(Semaphore::new(MAX_UPLOADS)),
             upload_shares: Shares::new(MAX_UPLOADS_OF_ONE, MAX_WAITING_UPLOADS),
             announcements,
         };
@@ -224,6 +224,7 @@ impl Blobs {
         let (chunks, until) = (BlobRow::from(&new).chunks, now.after(UNFINISHED_MS));
         // Prevents the deletion of the chunks until the store contains the blob.
         let _deletion = self.begin_deletion(blob).await;
+        self.end_if_refused(blob).await?;
         if small_uploads.get(&account, &blob, until).is_none() {
             // It was deleted since. The client finds out with its next chunk, and begins again.
             return Ok(BlobStatus {
@@ -309,25 +310,11 @@ impl Blobs {
         chunk: BlobName,
         body: impl Stream<Item = Result<Bytes, E>>,
     ) -> ApiResult<()> {
-        let Inner {
-            store,
-            storage,
-            clock,
-            deletions,
-            reservations,
-            uploads,
-            upload_shares,
-            small_uploads,
-            ..
-        } = &*self.inner;
+        let Inner { store, clock, uploads, upload_shares, small_uploads, .. } = &*self.inner;
         let share = upload_shares.take(account, 1);
         let _share = share.ok_or_else(|| ApiError::rate_limited("uploads at once", UPLOAD_WAIT_MS))?;
         // The semaphore is never closed, so a permit is always granted.
-        let _permit = uploads.acquire().await;
-        let not_announced = || {
-            let detail = "this account has not announced the file, or has given it up; announce it first";
-            ApiError::new(Refusal::NotFound, detail)
-        };
+        let permit = Arc::clone(uploads).acquire_owned().await.ok();
         let now = clock();
         let (row, lease) = match small_uploads.get(&account, &blob, now.after(UNFINISHED_MS)) {
             Some(row) => (row, None),
@@ -356,11 +343,33 @@ impl Blobs {
         if name != chunk {
             return Err(ApiError::malformed("the chunk", "its SHA-256 is not its name; upload it again"));
         }
-        let key = ChunkKey { blob, chunk };
+        // In a task, because a client that cancels an upload also ends this request. The permit limits the tasks.
+        let stored = tokio::spawn(self.clone().store_chunk(account, ChunkKey { blob, chunk }, bytes, permit));
+        stored.await.map_err(|error| ApiError::internal("storing a chunk", &error))?
+    }
+
+    /// Stores a received chunk. Deletes it again if its blob was deleted while it arrived.
+    async fn store_chunk(
+        self,
+        account: AccountId,
+        key: ChunkKey,
+        bytes: Bytes,
+        _permit: Option<OwnedSemaphorePermit>,
+    ) -> ApiResult<()> {
+        let Inner { store, storage, clock, deletions, reservations, small_uploads, .. } = &*self.inner;
+        let (blob, len) = (key.blob, bytes.len());
         deletions.wait(&blob).await;
         storage.put(&key, bytes, store.has_unsettled()).await.map_err(|error| unavailable(&error))?;
-        reservations.arrived(&blob, expected as u64);
-        Traffic::Uploaded.count(expected);
+        // A deletion forgets the blob first. So either it finds this chunk, or this check fails.
+        let is_wanted = small_uploads.get(&account, &blob, clock().after(UNFINISHED_MS)).is_some()
+            || store.blob_lease(&account, &blob).await.map_err(store_failed(LIST))?.is_some();
+        if !is_wanted {
+            let written = DeletedBlob { blob, chunks: vec![key.chunk] };
+            self.delete_unless_known(&written).await.map_err(store_failed(LIST))?;
+            return Err(not_announced());
+        }
+        reservations.arrived(&blob, len as u64);
+        Traffic::Uploaded.count(len);
         Ok(())
     }
 
@@ -569,7 +578,15 @@ fn kept(outcome: KeepOutcome) -> ApiResult<Millis> {
             Err(ApiError::new(Refusal::Quota, detail))
         }
         KeepOutcome::RelayFull => Err(full()),
+        KeepOutcome::Refused => {
+            Err(ApiError::new(Refusal::Policy, "the operator of this relay has refused this file"))
+        }
     }
+}
+
+fn not_announced() -> ApiError {
+    let detail = "this account has not announced the file, or has given it up; announce it first";
+    ApiError::new(Refusal::NotFound, detail)
 }
 
 fn full() -> ApiError {

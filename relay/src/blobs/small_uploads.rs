@@ -75,6 +75,11 @@ impl SmallUploads {
         self.state().accounts.get(account).map_or(0, |usage| usage.bytes)
     }
 
+    /// Returns the files that an account uploads.
+    pub(super) fn blobs_of(&self, account: &AccountId) -> Vec<BlobName> {
+        self.state().uploads.keys().filter(|(_, owner)| owner == account).map(|(blob, _)| *blob).collect()
+    }
+
     /// Returns the bytes of all files that are uploaded.
     pub(super) fn bytes(&self) -> u64 {
         self.state().bytes

@@ -25,7 +25,7 @@ use super::sources::{SourceAnswer, Sources};
 use super::storage::ChunkStorage;
 use super::{BlobSettings, Blobs};
 use crate::error::ApiResult;
-use crate::store::{Store, StoreCallbacks};
+use crate::store::{KeepOutcome, NewBlob, RefusedBlob, Store, StoreCallbacks};
 
 const NOW: Millis = Millis(1_800_000_000_000);
 const KIB: u64 = 1024;
@@ -172,6 +172,10 @@ impl TestFile {
     fn announcement(&self) -> BlobAnnouncement {
         let (blob, length, token) = (self.name, self.length, self.token.hash());
         BlobAnnouncement { blob, length, token, chunks: Base64(self.name.as_bytes().to_vec()) }
+    }
+
+    fn refusal(&self) -> RefusedBlob {
+        RefusedBlob { blob: self.name, since: NOW, note: None }
     }
 
     /// Lets another relay have the file.
@@ -473,4 +477,77 @@ async fn unfinished_small_uploads_count_towards_the_total() {
     assert_eq!(world.blobs.space().await.unwrap(), left);
     world.blobs.give_up(ALICE, files[1].name).await.unwrap();
     world.announce(&files[3]).await.unwrap();
+}
+
+#[tokio::test]
+async fn a_chunk_in_flight_does_not_survive_the_deletion_of_its_file() {
+    let world = World::new().await;
+    let blobs = &world.blobs;
+    for seed in 0..8 {
+        let file = TestFile::new(seed, 100 * KIB);
+        world.announce(&file).await.unwrap();
+        if seed >= 4 {
+            // Now the store has the file, as it has a large one from the beginning.
+            world.put(&file).await.unwrap();
+            world.announce(&file).await.unwrap();
+        }
+        let body = stream::once(async {
+            match seed % 4 {
+                0 => blobs.give_up(ALICE, file.name).await.unwrap(),
+                1 => assert!(blobs.delete_file(file.name).await.unwrap()),
+                2 => blobs.refuse_file(file.refusal()).await.unwrap(),
+                _ => assert_eq!(blobs.delete_files_of(ALICE).await.unwrap(), 1),
+            }
+            Ok::<_, io::Error>(file.chunk.clone())
+        });
+        let put = blobs.put(ALICE, file.name, file.name, body).await;
+        assert_eq!((put.unwrap_err().reason(), world.free()), (Refusal::NotFound, DISK), "case {seed}");
+    }
+}
+
+#[tokio::test]
+async fn a_refusal_during_an_announcement_ends_the_upload() {
+    let world = World::new().await;
+    let (file, store) = (TestFile::new(1, 100 * KIB), &world.blobs.inner.store);
+    world.announce(&file).await.unwrap();
+    // The state after a refusal that has not found the upload, because that began a moment later.
+    store.refuse_blob(file.refusal()).await.unwrap();
+    world.put(&file).await.unwrap();
+    assert_eq!(world.announce(&file).await.unwrap_err().reason(), Refusal::Policy);
+    assert_eq!((world.free(), world.blobs.inner.small_uploads.bytes()), (DISK, 0));
+    assert_eq!(world.put(&file).await.unwrap_err().reason(), Refusal::NotFound);
+
+    // The announcement of a large file goes to the store at this point.
+    let BlobAnnouncement { blob, length, token, chunks } = file.announcement();
+    let new = NewBlob { blob, token, length, bytes: length, chunks: chunks.0 };
+    let quota = world.blobs.quota(&ALICE).await.unwrap();
+    assert_eq!(store.announce_blob(ALICE, new, NOW, quota).await.unwrap(), KeepOutcome::Refused);
+}
+
+#[tokio::test]
+async fn the_files_of_an_account_include_its_unfinished_uploads() {
+    let world = World::new().await;
+    let [own, shared] = [1, 2].map(|seed| TestFile::new(seed, 100 * KIB));
+    world.blobs.announce(BOB, &shared.announcement()).await.unwrap();
+    for file in [&own, &shared] {
+        world.announce(file).await.unwrap();
+        world.put(file).await.unwrap();
+    }
+    assert_eq!(world.blobs.delete_files_of(ALICE).await.unwrap(), 2);
+    assert_eq!(DISK - world.free(), shared.chunk.len() as u64);
+    assert_eq!(world.put(&own).await.unwrap_err().reason(), Refusal::NotFound);
+    assert_eq!(world.blobs.announce(BOB, &shared.announcement()).await.unwrap().missing, [0; 0]);
+}
+
+#[tokio::test]
+async fn an_expired_file_is_deleted_after_another_deletion_of_its_chunks() {
+    let world = World::new().await;
+    let file = TestFile::new(1, 100 * KIB);
+    world.announce(&file).await.unwrap();
+    world.put(&file).await.unwrap();
+    world.clock.fetch_add(3 * 24 * 60 * 60 * 1000, Ordering::Relaxed);
+    let other = world.blobs.begin_deletion(file.name).await;
+    let (expired, ()) = futures::join!(world.blobs.expire(), async move { drop(other) });
+    expired.unwrap();
+    assert_eq!(world.free(), DISK);
 }

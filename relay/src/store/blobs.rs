@@ -49,6 +49,8 @@ pub enum KeepOutcome {
     AccountFull(u64),
     /// The relay has no space for more files.
     RelayFull,
+    /// The operator refuses the blob.
+    Refused,
 }
 
 /// A stored blob.
@@ -295,6 +297,8 @@ impl Tx {
                 }
                 bytes = Some(row.number(2)?);
             }
+        } else if self.is_blob_refused(&new.blob).await? {
+            return Ok(KeepOutcome::Refused);
         }
         if bytes.is_none() {
             let kept = Query::new("SELECT bytes FROM blob_totals WHERE cached = 0")
@@ -328,6 +332,15 @@ impl Tx {
             .map_err(StoreError::sql(doing))?;
         }
         Ok(KeepOutcome::Kept(expires))
+    }
+
+    async fn is_blob_refused(&mut self, blob: &BlobName) -> Result<bool, StoreError> {
+        let row = Query::new("SELECT since FROM refused_blobs WHERE blob = ?")
+            .bind(blob.as_bytes().as_slice())
+            .fetch_optional(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql("find a refused file"))?;
+        Ok(row.is_some())
     }
 
     async fn keep_blob(

@@ -18,7 +18,8 @@ use super::folder::Folder;
 
 /// Storage of chunks. Clones share it.
 ///
-/// The caller checks that the name of a chunk is the SHA-256 of its bytes, and never deletes a chunk while it is put.
+/// The caller checks that the name of a chunk is the SHA-256 of its bytes. A chunk that is deleted while it is put may
+/// remain.
 #[derive(Debug, Clone)]
 pub struct ChunkStorage(Backend);
 
