@@ -71,6 +71,15 @@ impl Blobs {
     ) {
         let transfers = &self.inner.transfers;
         let running = transfers.run(key, progress.clone());
+        // An earlier transfer may have ended since the reader looked into the storage.
+        if let Ok(Some(ChunkBody { len, .. })) = self.own_chunk(key.0.blob, key.0.chunk, &token, 0).await {
+            drop(running);
+            progress.send_modify(|progress| {
+                progress.len = Some(len);
+                progress.finish(End::Cached);
+            });
+            return;
+        }
         let mut permit = None;
         let arrived = tokio::select! {
             // A client may leave with the last byte. The chunk is complete then.

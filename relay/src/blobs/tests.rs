@@ -551,3 +551,23 @@ async fn an_expired_file_is_deleted_after_another_deletion_of_its_chunks() {
     expired.unwrap();
     assert_eq!(world.free(), DISK);
 }
+
+#[tokio::test]
+async fn many_readers_cause_one_transfer() {
+    let world = World::new().await;
+    let file = TestFile::new(1, 300 * KIB);
+    let requests = Arc::new(AtomicU64::new(0));
+    let (chunk, counted) = (file.chunk.clone(), Arc::clone(&requests));
+    world.others.set("b.example", move |request| {
+        counted.fetch_add(1, Ordering::Relaxed);
+        Some(Ok(found(&chunk, request)))
+    });
+    for read in futures::future::join_all((0..200).map(|_| world.read(&file, &["b.example"]))).await {
+        assert_eq!(read, Ok(file.chunk.clone()));
+    }
+    until(async || world.blobs.inner.transfers.running().is_empty()).await;
+    // A reader that has looked into the storage just before the transfer ended.
+    let late = world.blobs.pull(file.name, file.name, &file.token, 0, vec!["b.example".parse().unwrap()]);
+    let parts: Vec<Bytes> = late.await.unwrap().bytes.try_collect().await.unwrap();
+    assert_eq!((Bytes::from(parts.concat()), requests.load(Ordering::Relaxed)), (file.chunk, 1));
+}
