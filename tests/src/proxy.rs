@@ -40,12 +40,29 @@ impl Route {
     }
 }
 
+/// Number of bytes that TCP clients may still send, all together. `None` is no limit.
+#[derive(Debug, Clone, Default)]
+struct Allowance(watch::Sender<Option<usize>>);
+
+impl Allowance {
+    /// Waits until `bytes` may be sent, and subtracts them.
+    async fn take(&self, bytes: usize) {
+        // The sender cannot be dropped, because `self` owns it.
+        drop(self.0.subscribe().wait_for(|left| left.is_none_or(|left| left >= bytes)).await);
+        self.0.send_if_modified(|left| {
+            *left = left.map(|left| left.saturating_sub(bytes));
+            false
+        });
+    }
+}
+
 /// A TCP or UDP proxy on a loopback port.
 #[derive(Debug)]
 pub struct Proxy {
     address: SocketAddr,
     route: watch::Sender<Route>,
     delay: watch::Sender<Duration>,
+    allowance: Allowance,
     _task: AbortOnDropHandle<()>,
 }
 
@@ -57,7 +74,10 @@ impl Proxy {
     pub async fn tcp() -> io::Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let address = listener.local_addr()?;
-        Ok(Self::start(address, |route, delay| tokio::spawn(serve_tcp(listener, route, delay))))
+        let allowance = Allowance::default();
+        let serve = |route, delay| tokio::spawn(serve_tcp(listener, route, delay, allowance.clone()));
+        let proxy = Self::start(address, serve);
+        Ok(Self { allowance, ..proxy })
     }
 
     /// Creates a UDP proxy without a target.
@@ -77,7 +97,7 @@ impl Proxy {
         let (route, route_seen) = watch::channel(Route::default());
         let (delay, delay_seen) = watch::channel(Duration::ZERO);
         let task = AbortOnDropHandle::new(spawn(route_seen, delay_seen));
-        Self { address, route, delay, _task: task }
+        Self { address, route, delay, allowance: Allowance::default(), _task: task }
     }
 
     /// Returns the public address.
@@ -107,20 +127,25 @@ impl Proxy {
         self.delay(if stalls { STALLED } else { Duration::ZERO });
     }
 
+    /// Lets TCP clients send this many more bytes, all together, and holds back the rest. `None` lets everything pass again.
+    pub fn pass_only(&self, bytes: Option<usize>) {
+        self.allowance.0.send_replace(bytes);
+    }
+
     /// Delays all data by `delay` in each direction.
     pub fn delay(&self, delay: Duration) {
         self.delay.send_replace(delay);
     }
 }
 
-async fn serve_tcp(listener: TcpListener, route: watch::Receiver<Route>, delay: watch::Receiver<Duration>) {
+async fn serve_tcp(listener: TcpListener, route: watch::Receiver<Route>, delay: watch::Receiver<Duration>, allowance: Allowance) {
     let mut connections = tokio::task::JoinSet::new();
     loop {
         tokio::select! {
             accepted = listener.accept() => {
                 let target = route.borrow().open();
                 if let (Ok((near, _)), Some(target)) = (accepted, target) {
-                    connections.spawn(carry_tcp(near, target, route.clone(), delay.clone()));
+                    connections.spawn(carry_tcp(near, target, route.clone(), delay.clone(), allowance.clone()));
                 }
             }
             Some(_) = connections.join_next() => {}
@@ -133,14 +158,17 @@ async fn carry_tcp(
     target: SocketAddr,
     mut route: watch::Receiver<Route>,
     delay: watch::Receiver<Duration>,
+    allowance: Allowance,
 ) {
     let Ok(far) = TcpStream::connect(target).await else { return };
     // The proxy must not delay small writes.
     let (_, _) = (near.set_nodelay(true), far.set_nodelay(true));
     let (near_read, near_write) = near.into_split();
     let (far_read, far_write) = far.into_split();
+    let there = pump(near_read, far_write, delay.clone(), allowance);
+    let back = pump(far_read, near_write, delay, Allowance::default());
     tokio::select! {
-        _ = async { tokio::join!(pump(near_read, far_write, delay.clone()), pump(far_read, near_write, delay.clone())) } => {}
+        _ = async { tokio::join!(there, back) } => {}
         _ = route.wait_for(|route| route.open() != Some(target)) => {}
     }
 }
@@ -149,6 +177,7 @@ async fn pump(
     mut from: impl AsyncRead + Unpin,
     mut to: impl AsyncWrite + Unpin,
     mut delay: watch::Receiver<Duration>,
+    allowance: Allowance,
 ) {
     let (sender, mut held) = mpsc::channel::<(Instant, Vec<u8>)>(HELD_PIECES);
     let read = async move {
@@ -157,6 +186,7 @@ async fn pump(
             let read = from.read(&mut piece).await;
             let due = delay.wait_for(|delay| *delay != STALLED).await.map(|delay| Instant::now() + *delay);
             let (Ok(len @ 1..), Ok(due)) = (read, due) else { break };
+            allowance.take(len).await;
             if sender.send((due, piece[..len].to_vec())).await.is_err() {
                 break;
             }

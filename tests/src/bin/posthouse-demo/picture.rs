@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::{CliUser, Network};
+use posthouse_tests::{CliUser, Network, RelayProcess, until};
 
 use crate::output::Output;
 
@@ -15,6 +15,10 @@ const NAME: &str = "inn-yard.bmp";
 const PIXELS: &str = "snow on the roof of the inn yard";
 /// Width and height, pixels. The file has 3.2 MB.
 const SIZE: (u32, u32) = (1200, 900);
+/// Number of chunks of the encrypted picture: four with content, and their list.
+const CHUNKS: usize = 5;
+/// Bytes that reach the relay before it is killed. That is enough for two chunks with content, and not for three.
+const BEFORE_THE_KILL: usize = 2_500_000;
 
 /// Returns a picture as an uncompressed bitmap.
 fn picture() -> Vec<u8> {
@@ -31,6 +35,18 @@ fn picture() -> Vec<u8> {
     file
 }
 
+/// Returns the number of complete chunks on a relay's disk.
+fn stored_chunks(relay: &RelayProcess) -> Result<usize> {
+    let mut chunks = 0;
+    for folder in fs::read_dir(relay.data().join("media"))? {
+        let folder = folder?.path();
+        if !folder.ends_with("incoming") {
+            chunks += fs::read_dir(folder)?.count();
+        }
+    }
+    Ok(chunks)
+}
+
 /// Plays the chapter.
 pub(crate) async fn play(
     network: &Network,
@@ -43,18 +59,28 @@ pub(crate) async fn play(
     fs::write(&path, picture())?;
     let file = path.to_str().context("the temporary folder has an unusual name")?;
     let send = ["send", bob.alias(), "--file", file, "--as-file", "--caption", CAPTION];
-    let mut sending = alice.start_interactive(&send)?;
-    let transfer = sending.next_of("transfer").await?;
     let relay = network.relay("a.localhost");
+    let before = stored_chunks(relay)?;
+    relay.client_proxy().pass_only(Some(BEFORE_THE_KILL));
+    let sending = alice.start_interactive(&send)?;
+    // The list, and a chunk with content.
+    let has_begun = async || Ok((stored_chunks(relay)? >= before + 2).then_some(()));
+    until("the beginning of the upload", has_begun).await?;
     relay.kill().await?;
-    let (done, total) = (transfer["done"].as_u64(), transfer["total"].as_u64());
-    ensure!(done < total, "the picture was sent before the relay could be killed");
+    relay.client_proxy().pass_only(None);
+    let stored = stored_chunks(relay)? - before;
+    ensure!(stored < CHUNKS, "the picture was sent before the relay could be killed");
     output.say("Alice sends Bob a picture of 3.2 MB. Her relay is killed while it takes it.");
+    output.checked(&format!("the relay had stored {stored} of the {CHUNKS} encrypted parts"));
     relay.start().await?;
     sending.end().await?;
     alice.ok(&["inbox"]).await?;
     bob.expect_from(alice, &[CAPTION]).await?;
     output.say("a.localhost starts again, the upload continues, and Bob sees a new picture.");
+    let rest = relay.metric("posthouse_media_traffic_bytes_total", "uploaded").await?;
+    let whole = f64::from(SIZE.0 * SIZE.1 * 3);
+    ensure!(0.0 < rest && rest < whole, "{rest} bytes were uploaded after the restart, not the missing ones");
+    output.checked(&format!("only the missing {:.1} MB were uploaded after the restart", rest / 1e6));
     let message = bob.ok(&["history", alice.alias()]).await?.pop().context("Bob's history is empty")?;
     let saved = network.folder().join("saved.bmp");
     let to = saved.to_str().context("the temporary folder has an unusual name")?;
