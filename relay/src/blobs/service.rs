@@ -143,7 +143,8 @@ impl Blobs {
         account: AccountId,
         announcement: &BlobAnnouncement,
     ) -> ApiResult<BlobStatus> {
-        let Inner { store, settings, clock, admissions, deletions, reservations, small_uploads, .. } = &*self.inner;
+        let Inner { store, settings, clock, admissions, deletions, reservations, small_uploads, .. } =
+            &*self.inner;
         if settings.total == 0 {
             return Err(ApiError::new(Refusal::Policy, "this relay stores no files; ask its operator"));
         }

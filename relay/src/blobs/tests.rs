@@ -571,3 +571,17 @@ async fn many_readers_cause_one_transfer() {
     let parts: Vec<Bytes> = late.await.unwrap().bytes.try_collect().await.unwrap();
     assert_eq!((Bytes::from(parts.concat()), requests.load(Ordering::Relaxed)), (file.chunk, 1));
 }
+
+#[tokio::test]
+async fn a_fetched_chunk_does_not_survive_the_deletion_of_its_file() {
+    let world = World::new().await;
+    let (file, inner) = (TestFile::new(1, 100 * KIB), &world.blobs.inner);
+    file.give_to(&world.others, "b.example");
+    // The chunk is written when this deletion has ended, which has found its row, but no chunk.
+    let deletion = world.blobs.begin_deletion(file.name).await;
+    world.read(&file, &["b.example"]).await.unwrap();
+    until(async || inner.store.delete_blob(file.name).await.unwrap()).await;
+    drop(deletion);
+    until(async || inner.transfers.running().is_empty()).await;
+    assert_eq!(world.free(), DISK);
+}
