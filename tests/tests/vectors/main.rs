@@ -3,6 +3,7 @@
 //! if `POSTHOUSE_BLESS=1` is set.
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
+mod blobs;
 mod chains;
 mod containers;
 mod keys;
@@ -12,7 +13,8 @@ use std::path::PathBuf;
 use serde_json::{Value, json};
 
 const ABOUT: &str = "Real keys, made from the seeds under `keys`: signed containers, account chains (good, broken by \
-                     the named rule, and long ones that grow), safety numbers, recovery codes and message ids.";
+                     the named rule, and long ones that grow), safety numbers, recovery codes, message ids and \
+                     encrypted files.";
 
 fn file() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../spec/vectors/signed.json")
@@ -32,6 +34,8 @@ fn made() -> Value {
         "recovery_codes": keys::recovery_codes(),
         "bad_recovery_codes": keys::bad_recovery_codes(),
         "message_ids": keys::message_ids(),
+        "blobs": blobs::good(),
+        "refused_blob_lists": blobs::refused_lists(),
     })
 }
 
