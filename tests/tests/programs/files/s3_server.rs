@@ -1,6 +1,7 @@
 //! An S3 server in the test process, which keeps its objects in a temporary folder.
 
 use std::net::{Ipv4Addr, SocketAddr};
+use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -22,7 +23,7 @@ pub(crate) struct S3Server {
     address: SocketAddr,
     serving: JoinHandle<()>,
     signed_downloads: Arc<AtomicU64>,
-    _folder: TempDir,
+    folder: TempDir,
 }
 
 impl S3Server {
@@ -40,13 +41,19 @@ impl S3Server {
         let address = listener.local_addr()?;
         let signed_downloads = Arc::new(AtomicU64::new(0));
         let serving = tokio::spawn(serve(listener, service.build(), Arc::clone(&signed_downloads)));
-        Ok(Self { address, serving, signed_downloads, _folder: folder })
+        Ok(Self { address, serving, signed_downloads, folder })
     }
 
     /// Returns the URL of the server, for `endpoint`.
     #[must_use]
     pub(crate) fn url(&self) -> String {
         format!("http://{}", self.address)
+    }
+
+    /// Returns the folder in which each object is a file: `BUCKET/KEY`.
+    #[must_use]
+    pub(crate) fn folder(&self) -> &Path {
+        self.folder.path()
     }
 
     /// Returns how many requests had their signature in the URL.

@@ -1,51 +1,120 @@
-//! The same files with S3-compatible storage.
+//! The same tests with files in a folder and in S3-compatible storage.
+
+/// Makes a module of two tests from a function that takes the kind of storage. The attributes belong to the one with a bucket.
+macro_rules! on_both_storages {
+    ($test:ident $(, #[$attribute:meta])*) => {
+        mod $test {
+            use crate::files::storage::fixture::Storage;
+
+            #[tokio::test]
+            async fn in_a_folder() -> anyhow::Result<()> {
+                Box::pin(super::$test(Storage::folder()?)).await
+            }
+
+            #[tokio::test]
+            $(#[$attribute])*
+            async fn in_a_bucket() -> anyhow::Result<()> {
+                Box::pin(super::$test(Storage::bucket().await?)).await
+            }
+        }
+    };
+}
+pub(super) use on_both_storages;
+
+pub(super) mod fixture;
+mod service;
 
 use std::fs;
 
-use anyhow::{Result, ensure};
-use posthouse_tests::{CliUser, Network};
+use anyhow::{Context as _, Result, ensure};
+use futures::future::try_join_all;
+use posthouse_spec::blob::BlobShape;
+use posthouse_tests::{CliUser, Room, until};
 
-use super::s3_server::S3Server;
+use self::fixture::{Storage, befriended};
 use super::{random_file, received, save_and_compare, text};
 
-#[tokio::test]
-async fn files_may_be_in_a_bucket() -> Result<()> {
-    let server = S3Server::start("chat", "key-id", "secret-key").await?;
-    send_and_save(&server, false).await?;
-    ensure!(server.signed_downloads() == 0, "clients were sent to the bucket, which is not configured");
+/// Size of a file of three chunks and their list, bytes.
+const SIZE: usize = 2_200_000;
+
+on_both_storages!(a_relay_keeps_what_it_has_fetched);
+async fn a_relay_keeps_what_it_has_fetched(storage: Storage) -> Result<()> {
+    send_and_save(&storage, false).await?;
+    ensure!(storage.signed_downloads() == 0, "clients were sent to the bucket, which is not configured");
     Ok(())
 }
 
 #[tokio::test]
 async fn clients_may_download_from_the_bucket_themselves() -> Result<()> {
-    let server = S3Server::start("chat", "key-id", "secret-key").await?;
-    send_and_save(&server, true).await?;
-    // Bob's relay has what it has fetched in its bucket from then on.
-    ensure!(server.signed_downloads() >= 3, "{} of 4 chunks came from the bucket", server.signed_downloads());
+    let storage = Storage::bucket().await?;
+    send_and_save(&storage, true).await?;
+    let signed = storage.signed_downloads();
+    ensure!(signed >= 4, "{signed} of 4 chunks came from the bucket");
     Ok(())
 }
 
-/// Sends a file of three chunks to another relay, and saves it twice.
-async fn send_and_save(server: &S3Server, redirect: bool) -> Result<()> {
-    let mut network = Network::new()?;
-    for domain in ["a.localhost", "b.localhost"] {
-        let relay = network.add(domain).await?;
-        relay.set_variable("POSTHOUSE_MEDIA_STORE", &format!("s3://chat/{domain}"));
-        relay.set_variable("POSTHOUSE_MEDIA_ENDPOINT", &server.url());
-        relay.set_variable("POSTHOUSE_MEDIA_REDIRECT", if redirect { "true" } else { "false" });
-        relay.set_variable("AWS_ACCESS_KEY_ID", "key-id");
-        relay.set_variable("AWS_SECRET_ACCESS_KEY", "secret-key");
-        relay.start().await?;
-    }
-    let alice = CliUser::register(&network, "alice@a.localhost").await?;
-    let bob = CliUser::register(&network, "bob@b.localhost").await?;
-    alice.befriend(&bob).await?;
-    let film = random_file(&network, "film.bin", 3_000_000)?;
-    alice.ok(&["send", bob.alias(), "--file", text(&film)]).await?;
+/// Sends a file to another relay, and saves it twice: the second time without the sender's relay.
+async fn send_and_save(storage: &Storage, redirect: bool) -> Result<()> {
+    let network = storage.network(&["a.localhost", "b.localhost"], redirect).await?;
+    let (alice, bob) = befriended(&network).await?;
+    let film = random_file(&network, "film.bin", SIZE)?;
+    alice.ok(&["--timeout", "60", "send", bob.alias(), "--file", text(&film)]).await?;
     let local = received(&bob, &alice, "film.bin").await?;
     save_and_compare(&bob, local, &film).await?;
+    let cache = storage.of("b.localhost");
+    until("caching", async || Ok((cache.chunks()?.len() == 4).then_some(()))).await?;
+    network.relay("a.localhost").kill().await?;
     fs::remove_dir_all(bob.profile().join("files"))?;
     save_and_compare(&bob, local, &film).await?;
-    ensure!(!network.relay("a.localhost").data().join("media").exists(), "the relay has a copy on its disk");
+    ensure!(!network.relay("a.localhost").data().join("media").exists(), "the relay has a second copy");
     Ok(())
+}
+
+on_both_storages!(
+    each_relay_of_a_group_fetches_each_chunk_once,
+    #[ignore = "repeats a slow test: `.ci/run --long` runs it"]
+);
+async fn each_relay_of_a_group_fetches_each_chunk_once(storage: Storage) -> Result<()> {
+    const READERS_AT_EACH: usize = 4;
+    let domains = ["a.localhost", "b.localhost", "c.localhost"];
+    let network = storage.network(&domains, false).await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let aliases: Vec<_> = (0..2 * READERS_AT_EACH)
+        .map(|number| format!("reader{number}@{}", domains[1 + number % 2]))
+        .collect();
+    let readers = try_join_all(aliases.iter().map(|alias| CliUser::register(&network, alias))).await?;
+    let room = Room::create(&alice, "Cinema", &[], &readers.iter().collect::<Vec<_>>()).await?;
+    let film = random_file(&network, "film.bin", SIZE)?;
+    alice.ok(&["--timeout", "60", "send", room.id(), "--file", text(&film), "--caption", "tonight"]).await?;
+    let locals = try_join_all(readers.iter().map(|reader| received_in(reader, &room, &alice))).await?;
+    try_join_all(readers.iter().zip(locals).map(|(reader, local)| save_and_compare(reader, local, &film)))
+        .await?;
+
+    let once = BlobShape::of_file(SIZE as u64).context("no file has this size")?.sealed_total();
+    let traffic = async |domain: &str, direction: &str| -> Result<u64> {
+        Ok(network.relay(domain).metric("posthouse_media_traffic_bytes_total", direction).await? as u64)
+    };
+    let uploaded = traffic(domains[0], "uploaded").await?;
+    ensure!(uploaded == once, "{uploaded} bytes were uploaded for a file of {once}");
+    for domain in &domains[1..] {
+        let (fetched, served) = (traffic(domain, "fetched").await?, traffic(domain, "downloaded").await?);
+        ensure!(fetched == once, "{domain} has fetched {fetched} bytes for a file of {once}");
+        ensure!(served >= once * READERS_AT_EACH as u64, "{domain} has served {served} bytes only");
+    }
+    Ok(())
+}
+
+/// Accepts the invitation to a room, and waits for a message with a file in it. Returns its number.
+async fn received_in(reader: &CliUser, room: &Room, inviter: &CliUser) -> Result<u64> {
+    until("the invitation", async || Ok(reader.ok(&["requests"]).await?.pop())).await?;
+    reader.ok(&["accept", inviter.alias()]).await?;
+    until("the message with the file", async || {
+        let history = reader.run(&["history", room.id()]).await?;
+        Ok(history
+            .lines
+            .iter()
+            .find(|line| line["files"][0].is_object())
+            .and_then(|line| line["local"].as_u64()))
+    })
+    .await
 }
