@@ -138,7 +138,12 @@ impl Proxy {
     }
 }
 
-async fn serve_tcp(listener: TcpListener, route: watch::Receiver<Route>, delay: watch::Receiver<Duration>, allowance: Allowance) {
+async fn serve_tcp(
+    listener: TcpListener,
+    route: watch::Receiver<Route>,
+    delay: watch::Receiver<Duration>,
+    allowance: Allowance,
+) {
     let mut connections = tokio::task::JoinSet::new();
     loop {
         tokio::select! {
