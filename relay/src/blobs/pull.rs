@@ -25,6 +25,7 @@ use super::storage::ChunkKey;
 use super::traffic::Traffic;
 use super::transfers::{End, Failure, Progress, TransferKey};
 use crate::error::{ApiError, ApiResult};
+use crate::store::DeletedBlob;
 
 /// Maximum number of attempts with one relay. Each continues where the previous one ended.
 const ATTEMPTS: usize = 3;
@@ -70,6 +71,15 @@ impl Blobs {
     ) {
         let transfers = &self.inner.transfers;
         let running = transfers.run(key, progress.clone());
+        // An earlier transfer may have ended since the reader looked into the storage.
+        if let Ok(Some(ChunkBody { len, .. })) = self.own_chunk(key.0.blob, key.0.chunk, &token, 0).await {
+            drop(running);
+            progress.send_modify(|progress| {
+                progress.len = Some(len);
+                progress.finish(End::Cached);
+            });
+            return;
+        }
         let mut permit = None;
         let arrived = tokio::select! {
             // A client may leave with the last byte. The chunk is complete then.
@@ -202,7 +212,8 @@ impl Blobs {
         let inner = &self.inner;
         let bytes = chunk.len() as u64;
         let writing = inner.reservations.total().saturating_add(bytes);
-        if !matches!(self.make_space(bytes, writing).await, Ok(true)) {
+        let admission = inner.admissions.begin(bytes);
+        if !matches!(self.make_space(Some(&admission), writing).await, Ok(true)) {
             return false;
         }
         let now = (inner.clock)();
@@ -210,10 +221,16 @@ impl Blobs {
             tracing::warn!(%error, "a chunk of another relay could not be cached");
             return false;
         }
+        drop(admission);
         inner.deletions.wait(&key.blob).await;
         let stored = inner.storage.put(key, chunk, inner.store.has_unsettled()).await;
         if let Err(error) = &stored {
             tracing::warn!(%error, "a chunk of another relay could not be cached");
+        }
+        // The blob may have been deleted or refused while the chunk was written.
+        let written = DeletedBlob { blob: key.blob, chunks: vec![key.chunk] };
+        if let Err(error) = self.delete_unless_known(&written).await {
+            tracing::warn!(%error, "a cached chunk could not be checked; the daily sweep does it");
         }
         stored.is_ok()
     }

@@ -13,10 +13,11 @@ use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{BlobAnnouncement, BlobStatus, MediaLimits};
 use posthouse_spec::{AccountId, BlobName, Domain, Millis};
-use tokio::sync::Semaphore;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::Instant;
 use url::Url;
 
+use super::admissions::Admissions;
 use super::deletion::{Deletion, Deletions};
 use super::reservations::Reservations;
 use super::settings::BlobSettings;
@@ -62,11 +63,12 @@ pub(super) struct Inner {
     pub(super) storage: ChunkStorage,
     pub(super) settings: BlobSettings,
     pub(super) clock: Clock,
+    pub(super) admissions: Admissions,
     pub(super) deletions: Deletions,
     pub(super) reservations: Reservations,
     pub(super) transfers: Transfers,
     pub(super) small_uploads: SmallUploads,
-    uploads: Semaphore,
+    uploads: Arc<Semaphore>,
     upload_shares: Arc<Shares<AccountId>>,
     announcements: SharedRateLimiter<AccountId>,
 }
@@ -105,11 +107,12 @@ impl Blobs {
             storage,
             settings,
             clock,
+            admissions: Admissions::default(),
             deletions: Deletions::default(),
             reservations: Reservations::default(),
             transfers: Transfers::new(sources),
             small_uploads: SmallUploads::default(),
-            uploads: Semaphore::new(MAX_UPLOADS),
+            uploads: Arc::new(Semaphore::new(MAX_UPLOADS)),
             upload_shares: Shares::new(MAX_UPLOADS_OF_ONE, MAX_WAITING_UPLOADS),
             announcements,
         };
@@ -140,7 +143,8 @@ impl Blobs {
         account: AccountId,
         announcement: &BlobAnnouncement,
     ) -> ApiResult<BlobStatus> {
-        let Inner { store, settings, clock, deletions, reservations, small_uploads, .. } = &*self.inner;
+        let Inner { store, settings, clock, admissions, deletions, reservations, small_uploads, .. } =
+            &*self.inner;
         if settings.total == 0 {
             return Err(ApiError::new(Refusal::Policy, "this relay stores no files; ask its operator"));
         }
@@ -155,7 +159,7 @@ impl Blobs {
         if small_uploads.get(&account, &new.blob, until).is_some_and(|upload| upload.is(&new)) {
             return self.finish_small(account, new).await;
         }
-        let mut reservation = None;
+        let mut space = None;
         let lease = store.blob_lease(&account, &new.blob).await.map_err(store_failed(LIST))?;
         let row = store.blob(&new.blob).await.map_err(store_failed(LIST))?;
         if row.is_none() {
@@ -171,8 +175,9 @@ impl Blobs {
                 .map_err(|wait| ApiError::rate_limited("new files", wait))?;
             if row.as_ref().is_none_or(|row| row.chunks.is_empty()) {
                 // Reserved first, so that two announcements cannot both get the last space.
-                reservation = Some(reservations.begin(new.blob, new.bytes));
-                if !self.make_space(new.bytes, reservations.total()).await? {
+                let (_, admission) =
+                    space.insert((reservations.begin(new.blob, new.bytes), admissions.begin(new.bytes)));
+                if !self.make_space(Some(admission), reservations.total()).await? {
                     tracing::warn!("a new file is refused: the space for files, or the disk, is full");
                     return Err(full());
                 }
@@ -186,7 +191,7 @@ impl Blobs {
                 kept(KeepOutcome::AccountFull(used))?;
             }
             if small_uploads.begin(account, &new, until) {
-                if let Some(reservation) = reservation {
+                if let Some((reservation, _admission)) = space {
                     reservation.keep();
                 }
                 return self.finish_small(account, new).await;
@@ -197,7 +202,7 @@ impl Blobs {
             let outcome = store.announce_blob(account, new, until, quota).await;
             kept(outcome.map_err(store_failed(LIST))?)?;
         }
-        if let Some(reservation) = reservation {
+        if let Some((reservation, _admission)) = space {
             reservation.keep();
         }
         // A deletion that has begun before the blob was stored again still deletes its chunks.
@@ -220,6 +225,7 @@ impl Blobs {
         let (chunks, until) = (BlobRow::from(&new).chunks, now.after(UNFINISHED_MS));
         // Prevents the deletion of the chunks until the store contains the blob.
         let _deletion = self.begin_deletion(blob).await;
+        self.end_if_refused(blob).await?;
         if small_uploads.get(&account, &blob, until).is_none() {
             // It was deleted since. The client finds out with its next chunk, and begins again.
             return Ok(BlobStatus {
@@ -305,25 +311,11 @@ impl Blobs {
         chunk: BlobName,
         body: impl Stream<Item = Result<Bytes, E>>,
     ) -> ApiResult<()> {
-        let Inner {
-            store,
-            storage,
-            clock,
-            deletions,
-            reservations,
-            uploads,
-            upload_shares,
-            small_uploads,
-            ..
-        } = &*self.inner;
+        let Inner { store, clock, uploads, upload_shares, small_uploads, .. } = &*self.inner;
         let share = upload_shares.take(account, 1);
         let _share = share.ok_or_else(|| ApiError::rate_limited("uploads at once", UPLOAD_WAIT_MS))?;
         // The semaphore is never closed, so a permit is always granted.
-        let _permit = uploads.acquire().await;
-        let not_announced = || {
-            let detail = "this account has not announced the file, or has given it up; announce it first";
-            ApiError::new(Refusal::NotFound, detail)
-        };
+        let permit = Arc::clone(uploads).acquire_owned().await.ok();
         let now = clock();
         let (row, lease) = match small_uploads.get(&account, &blob, now.after(UNFINISHED_MS)) {
             Some(row) => (row, None),
@@ -342,7 +334,7 @@ impl Blobs {
             let outcome = store.keep_blob(account, blob, row.token, until, self.quota(&account).await?).await;
             kept(outcome.map_err(store_failed(LIST))?)?;
         }
-        if !self.make_space(0, expected as u64).await? {
+        if !self.make_space(None, expected as u64).await? {
             tracing::warn!("a part of a file is refused: the disk is nearly full");
             return Err(full());
         }
@@ -352,11 +344,33 @@ impl Blobs {
         if name != chunk {
             return Err(ApiError::malformed("the chunk", "its SHA-256 is not its name; upload it again"));
         }
-        let key = ChunkKey { blob, chunk };
+        // In a task, because a client that cancels an upload also ends this request. The permit limits the tasks.
+        let stored = tokio::spawn(self.clone().store_chunk(account, ChunkKey { blob, chunk }, bytes, permit));
+        stored.await.map_err(|error| ApiError::internal("storing a chunk", &error))?
+    }
+
+    /// Stores a received chunk. Deletes it again if its blob was deleted while it arrived.
+    async fn store_chunk(
+        self,
+        account: AccountId,
+        key: ChunkKey,
+        bytes: Bytes,
+        _permit: Option<OwnedSemaphorePermit>,
+    ) -> ApiResult<()> {
+        let Inner { store, storage, clock, deletions, reservations, small_uploads, .. } = &*self.inner;
+        let (blob, len) = (key.blob, bytes.len());
         deletions.wait(&blob).await;
         storage.put(&key, bytes, store.has_unsettled()).await.map_err(|error| unavailable(&error))?;
-        reservations.arrived(&blob, expected as u64);
-        Traffic::Uploaded.count(expected);
+        // A deletion forgets the blob first. So either it finds this chunk, or this check fails.
+        let is_wanted = small_uploads.get(&account, &blob, clock().after(UNFINISHED_MS)).is_some()
+            || store.blob_lease(&account, &blob).await.map_err(store_failed(LIST))?.is_some();
+        if !is_wanted {
+            let written = DeletedBlob { blob, chunks: vec![key.chunk] };
+            self.delete_unless_known(&written).await.map_err(store_failed(LIST))?;
+            return Err(not_announced());
+        }
+        reservations.arrived(&blob, len as u64);
+        Traffic::Uploaded.count(len);
         Ok(())
     }
 
@@ -565,7 +579,15 @@ fn kept(outcome: KeepOutcome) -> ApiResult<Millis> {
             Err(ApiError::new(Refusal::Quota, detail))
         }
         KeepOutcome::RelayFull => Err(full()),
+        KeepOutcome::Refused => {
+            Err(ApiError::new(Refusal::Policy, "the operator of this relay has refused this file"))
+        }
     }
+}
+
+fn not_announced() -> ApiError {
+    let detail = "this account has not announced the file, or has given it up; announce it first";
+    ApiError::new(Refusal::NotFound, detail)
 }
 
 fn full() -> ApiError {
