@@ -100,7 +100,8 @@ impl Client {
                     return Ok(newest_first(found, order));
                 }
                 last = Some(message.local);
-                if terms.match_rest(message.text.as_deref()) {
+                let names = message.files.iter().map(|file| file.name.as_str());
+                if terms.match_rest(message.text.as_deref().into_iter().chain(names)) {
                     found.messages.push(message);
                 }
             }

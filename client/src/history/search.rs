@@ -101,12 +101,13 @@ impl Terms {
         self.short.is_empty()
     }
 
-    /// Returns true if a message from the index also contains the short terms.
-    pub(crate) fn match_rest(&self, text: Option<&str>) -> bool {
+    /// Returns true if a message from the index also contains the short terms, in its text or
+    /// in the names of its files.
+    pub(crate) fn match_rest<'a>(&self, parts: impl IntoIterator<Item = &'a str>) -> bool {
         if self.short.is_empty() {
             return true;
         }
-        let text = folded(text.unwrap_or_default());
+        let text = folded(&parts.into_iter().collect::<Vec<_>>().join(" "));
         self.short.iter().all(|term| text.contains(term.as_str()))
     }
 }

@@ -20,7 +20,7 @@ use crate::model::message::MessageState;
 use crate::model::message::Page;
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
-use crate::{Client, Search, Unlock};
+use crate::{Client, FileToSend, Search, Treatment, Unlock};
 
 /// Creates two people with a common room.
 async fn friends(world: &World) -> (Person, Person, Founded) {
@@ -160,7 +160,7 @@ async fn a_vault_from_before_the_index_is_indexed_when_it_is_opened() {
          ALTER TABLE messages DROP COLUMN rank; ALTER TABLE messages DROP COLUMN by_alias;
          ALTER TABLE owner DROP COLUMN restored;
          CREATE INDEX messages_room ON messages (room, local); CREATE INDEX messages_peer ON messages (peer, local);
-         DELETE FROM _sqlx_migrations WHERE version IN (4, 19);",
+         DELETE FROM _sqlx_migrations WHERE version IN (4, 19, 23);",
     )
     .await;
     let again = reopened(&bob).await;
@@ -177,7 +177,7 @@ const INDEX_OF_BEFORE: &str = "
     CREATE TRIGGER message_text_added AFTER INSERT ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_removed AFTER DELETE ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_changed AFTER UPDATE OF text ON messages BEGIN SELECT 1; END;
-    DELETE FROM _sqlx_migrations WHERE version = 19;";
+    DELETE FROM _sqlx_migrations WHERE version IN (19, 23);";
 
 const INTEGRITY: &str = "INSERT INTO message_text (message_text, rank) VALUES ('integrity-check', 1)";
 
@@ -245,6 +245,43 @@ async fn the_index_follows_what_is_changed_and_deleted() {
         "SELECT (SELECT count(*) FROM search_forms) + (SELECT count(*) FROM message_text_docsize)",
     );
     assert_eq!(left.fetch_one(reader.db().expect("db")).await.ok(), Some(0));
+}
+
+#[tokio::test]
+async fn a_file_is_found_by_its_name() {
+    let alice = World::new().person("alice").await;
+    let to = Conversation::With("bob@h.localhost".parse().expect("an alias"));
+    let mut locals = Vec::new();
+    for (name, caption) in [("roses-07.txt", ""), ("tulips.txt", "plain"), ("Müller.txt", "grün")] {
+        let path = file(&alice, name, name.as_bytes());
+        let file = FileToSend { path, name: None, treatment: Treatment::Standard, voice: false, once: false };
+        locals.push(alice.client.send_files(&to, vec![file], caption).await.expect("stored").local);
+    }
+    let hits = async |client: &Client, typed: &str| -> Vec<u64> {
+        let found = client.search(&text(typed)).await.expect("an answer");
+        found.messages.iter().map(|message| message.local).collect()
+    };
+    let all = async |client: &Client| {
+        for (typed, at) in [("ROSES", 0), ("07", 0), ("tulips plain", 1), ("muller grun", 2)] {
+            assert_eq!(hits(client, typed).await, [locals[at]], "{typed}");
+        }
+    };
+    all(&alice.client).await;
+    sql(&alice, INTEGRITY).await;
+    // The messages of an earlier vault are indexed, too.
+    sql(&alice, INDEX_OF_BEFORE).await;
+    let alice = alice.starts_again().await;
+    all(&alice.client).await;
+    sql(&alice, INTEGRITY).await;
+
+    alice.client.edit(locals[1], "yellow").await.expect("edited");
+    assert_eq!(hits(&alice.client, "tulips yellow").await, [locals[1]]);
+    alice.client.delete(locals[0]).await.expect("deleted");
+    sql(&alice, "UPDATE messages SET text = NULL, details = NULL WHERE text = 'grün'").await;
+    for typed in ["plain", "roses", "muller"] {
+        assert_eq!(hits(&alice.client, typed).await, [0; 0], "{typed}");
+    }
+    sql(&alice, INTEGRITY).await;
 }
 
 /// Returns the export as other programs would rewrite it.

@@ -37,6 +37,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (20, "foreign devices", include_str!("../../../migrations/0020_foreign_devices.sql")),
     (21, "message details", include_str!("../../../migrations/0021_message_details.sql")),
     (22, "files", include_str!("../../../migrations/0022_files.sql")),
+    (23, "file names", include_str!("../../../migrations/0023_file_names.sql")),
 ];
 
 /// SQLite result code for a malformed page.

@@ -1,5 +1,5 @@
-//! Table of normalised texts for the full-text search. They are created after the messages arrive,
-//! and before the next search.
+//! Table of normalised texts for the full-text search. It has the messages with files, whose names are
+//! added, and those whose text is not ASCII. The texts are created before the next search.
 
 use sqlx::sqlite::SqliteConnection;
 
