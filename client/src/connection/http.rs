@@ -218,6 +218,18 @@ impl Relay {
         build: impl Fn() -> RequestBuilder,
         moved: &AtomicU64,
     ) -> Result<Response, ClientError> {
+        self.with_session_accepting(None, owner, doing, build, moved).await
+    }
+
+    /// As [`Relay::with_session`], but also returns a response with the status `accepted`.
+    async fn with_session_accepting(
+        &self,
+        accepted: Option<StatusCode>,
+        owner: &Owner,
+        doing: &str,
+        build: impl Fn() -> RequestBuilder,
+        moved: &AtomicU64,
+    ) -> Result<Response, ClientError> {
         let mut retried = false;
         loop {
             let token = self.token(owner).await?;
@@ -231,6 +243,9 @@ impl Relay {
                     Err(_) => return Err(self.timed_out(doing, ANSWER_TIMEOUT)),
                 }
             };
+            if Some(response.status()) == accepted {
+                return Ok(response);
+            }
             match self.check_status(doing, response).await {
                 Err(ClientError::Refused { reason: Refusal::Unauthenticated, .. }) if !retried => {
                     retried = true;
@@ -295,20 +310,21 @@ impl Relay {
     ) -> Result<(), ClientError> {
         let doing = "download a file";
         let from = chunk.len();
-        let ask = async |redirect: &str| {
+        let ask = async |may_redirect: bool| {
+            let redirect = if may_redirect { "&redirect=true" } else { "" };
             let build = || {
                 let request = self.http.request(Method::GET, self.url.http(&format!("{path}{redirect}")));
                 let request = request.header(BLOB_TOKEN_HEADER, hex::encode(token.as_bytes()));
                 if from > 0 { request.header(RANGE, format!("bytes={from}-")) } else { request }
             };
-            self.with_session(owner, doing, build, &AtomicU64::new(0)).await
+            let accepted = may_redirect.then_some(StatusCode::TEMPORARY_REDIRECT);
+            self.with_session_accepting(accepted, owner, doing, build, &AtomicU64::new(0)).await
         };
-        let mut response =
-            ask(if may_redirect && self.storage.is_reachable() { "&redirect=true" } else { "" }).await?;
+        let mut response = ask(may_redirect && self.storage.is_reachable()).await?;
         if response.status() == StatusCode::TEMPORARY_REDIRECT {
             response = match self.storage.follow(&self.url, &response, from).await {
                 Some(found) => found,
-                None => ask("").await?,
+                None => ask(false).await?,
             };
         }
         if response.status() != StatusCode::PARTIAL_CONTENT {
@@ -411,7 +427,7 @@ impl Relay {
         response: Response,
     ) -> Result<Response, ClientError> {
         let status = response.status();
-        if status.is_success() || status == StatusCode::TEMPORARY_REDIRECT {
+        if status.is_success() {
             return Ok(response);
         }
         let body = self.body(doing, response).await?;

@@ -16,6 +16,7 @@ use crate::connection::{Relay, RelayUrl};
 use crate::context::clock;
 use crate::identity::verification;
 use crate::model::event::Until;
+use crate::model::file::tests::roses;
 use crate::{Category, Client, ClientError};
 
 /// Maximum size of a request that this relay reads, bytes.
@@ -126,6 +127,30 @@ async fn a_session_that_is_over_is_replaced_once() {
     let error = counts(&relay, &alice.client).await.expect_err("refused twice");
     assert_eq!((error.code(), error.category()), ("unauthenticated", Category::Auth));
     assert_eq!(script.asked().len(), 10);
+}
+
+#[tokio::test]
+async fn a_redirection_that_was_not_asked_for_is_an_error() {
+    let alice = World::new().person("alice").await;
+    let owner = &alice.context().owner;
+    let mut answers = vec![challenge(clock::now().0), session("t")];
+    answers.extend(vec![(307, "maintenance".to_owned()); 4]);
+    let script = Script::of(answers).await;
+    let relay = script.relay();
+    let mut errors = vec![relay.delete(owner, "delete", "/v1/blobs/1").await.expect_err("not deleted")];
+    let (token, mut chunk) = (roses().secret.0.read_token(), Vec::new());
+    for may_redirect in [false, true] {
+        let got =
+            relay.get_chunk(owner, "/v1/blobs/1/2?from=h", &token, may_redirect, &mut chunk, drop).await;
+        errors.push(got.expect_err("no chunk"));
+    }
+    for error in errors {
+        assert!(error.is_temporary() && error.to_string().contains("HTTP 307"), "{error}");
+    }
+    // A permitted redirection that leads nowhere is followed by a request without the permission.
+    let permitted: Vec<bool> =
+        script.asked()[3..].iter().map(|line| line.contains("redirect=true")).collect();
+    assert_eq!((permitted, chunk.len()), (vec![false, true, false], 0));
 }
 
 #[tokio::test]
