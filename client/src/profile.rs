@@ -81,6 +81,12 @@ impl Profile {
         self.dir.join("files")
     }
 
+    /// Returns the folder for temporary files that are not encrypted. They are deleted after a day, and with the vault.
+    #[must_use]
+    pub fn temporary(&self) -> PathBuf {
+        self.dir.join("opened")
+    }
+
     /// Returns the path of the lock file. The process that holds its lock owns the vault.
     #[must_use]
     pub fn lock(&self) -> PathBuf {

@@ -1,13 +1,10 @@
 //! `open`: opens files of a message with the programs of this machine.
 
-use std::fs::{self, DirBuilder};
-use std::io;
-use std::os::unix::fs::DirBuilderExt as _;
-use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::fs;
+use std::path::Path;
 
 use clap::Args;
-use posthouse_client::Profile;
+use posthouse_client::{Client, Profile};
 
 use super::programs::open_with_default;
 use crate::command::Request;
@@ -20,10 +17,6 @@ use crate::output::channel::OutputItem;
 use crate::output::line::Line;
 use crate::vault::access::VaultAccess;
 
-/// Environment variable with a folder in memory that is emptied when the person logs out.
-const RUNTIME_FOLDER: &str = "XDG_RUNTIME_DIR";
-/// Time after which the next `open` deletes a copy.
-const COPY_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 /// Ends of names of files that can run as programs, where the default program for them runs them.
 const PROGRAMS: &[&str] =
     &["desktop", "sh", "run", "appimage", "jar", "py", "exe", "msi", "bat", "cmd", "command", "app", "url"];
@@ -50,12 +43,12 @@ pub(crate) async fn run(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let folder = new_folder(profile).map_err(|error| {
+    let mut vault = VaultAccess::open(profile, global).await?;
+    let folder = Client::folder_for_copies(profile, args.message).map_err(|error| {
         Failure::new(Exit::Other, "cannot-save", format!("cannot make a folder for the copy: {error}"))
     })?;
     let save = MessageCommand::Save { message: args.message, file: args.file, to: Some(folder.clone()) };
     let mut saved = Vec::new();
-    let mut vault = VaultAccess::open(profile, global).await?;
     let collect = |item, output: &mut Output| match item {
         OutputItem::Line(line @ Line::Saved(_)) => {
             saved.push(line);
@@ -92,25 +85,4 @@ async fn open(path: &Path) -> Result<(), Failure> {
         "no program of this machine opens {shown}: open it yourself, or keep it with `posthouse save`"
     );
     Err(Failure::new(Exit::Other, "no-program", message))
-}
-
-/// Makes a folder that only this person can read, and deletes those of earlier days.
-fn new_folder(profile: &Profile) -> io::Result<PathBuf> {
-    let in_memory = std::env::var_os(RUNTIME_FOLDER).map(PathBuf::from).filter(|folder| folder.is_dir());
-    let all = match in_memory {
-        Some(folder) => folder.join("posthouse-opened"),
-        None => profile.dir().join("opened"),
-    };
-    let now = SystemTime::now();
-    DirBuilder::new().recursive(true).mode(0o700).create(&all)?;
-    for folder in fs::read_dir(&all)?.flatten() {
-        let made = folder.metadata().and_then(|about| about.modified()).unwrap_or(now);
-        if now.duration_since(made).is_ok_and(|age| age > COPY_LIFETIME) {
-            fs::remove_dir_all(folder.path())?;
-        }
-    }
-    let name = now.duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default().as_nanos().to_string();
-    let folder = all.join(name);
-    DirBuilder::new().mode(0o700).create(&folder)?;
-    Ok(folder)
 }

@@ -75,18 +75,23 @@ pub(crate) async fn run_files(
     run_one(request, global, profile, output).await
 }
 
-/// Standard input as a file, which another process can read. It is deleted when it is dropped.
+/// Standard input as a file, which another process can read. It is deleted when it is dropped; after a crash, with
+/// the other temporary files.
 struct StoredInput {
     path: PathBuf,
 }
 
 impl StoredInput {
     async fn read(profile: &Profile) -> Result<Self, Failure> {
-        let path = profile.dir().join(format!("input-{}", std::process::id()));
+        let path = profile.temporary().join(format!("input-{}", std::process::id()));
         let failed = |error: std::io::Error| {
             let message = format!("cannot store standard input in {}: {error}", path.display());
             Failure::new(Exit::Other, "input", message)
         };
+        match tokio::fs::DirBuilder::new().mode(0o700).create(profile.temporary()).await {
+            Err(error) if error.kind() != std::io::ErrorKind::AlreadyExists => return Err(failed(error)),
+            _ => {}
+        }
         let mut options = tokio::fs::OpenOptions::new();
         let mut file =
             options.write(true).create(true).truncate(true).mode(0o600).open(&path).await.map_err(failed)?;

@@ -26,10 +26,12 @@ use crate::files::transfer::Transfer;
 use crate::model::body::{Details, MessageBody};
 use crate::model::file::{FileSecret, StoredFile};
 use crate::model::message::{Conversation, Direction, Message};
+use crate::profile::Profile;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::undecrypted::ask_for_file;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::files::blobs::BlobRow;
+use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::{blobs, uploads};
 use crate::vault::messages::message;
 use crate::vault::rooms::members;
@@ -196,9 +198,22 @@ impl Client {
         let saved = tokio::task::spawn_blocking(move || save(&folder, &stored, &chunks, &to)).await;
         let saved =
             saved.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??;
+        if file.once {
+            self.0.vault.copies().mark_once(&saved)?;
+        }
         self.opened(&message, &file).await?;
         delete_unused(&self.0.vault).await?;
         Ok(saved)
+    }
+
+    /// Creates a private folder in which to save the files of a message for another program. It is in
+    /// `$XDG_RUNTIME_DIR` if that is set. While the vault is open, the folder is deleted with the message or after a
+    /// day; with a view-once file, after a minute. It is also deleted with the vault.
+    ///
+    /// # Errors
+    /// The folder cannot be created.
+    pub fn folder_for_copies(profile: &Profile, local: u64) -> Result<PathBuf, ClientError> {
+        Ok(CopyFolders::of(profile).create(local)?)
     }
 
     /// Returns a part of a file of a message: from `offset` on, at most one mebibyte. At the end of the file it

@@ -1,4 +1,4 @@
-//! Deletion of encrypted files that this device does not need any more.
+//! Deletion of encrypted files and decrypted copies that this device does not need any more.
 
 use posthouse_spec::Millis;
 
@@ -6,7 +6,7 @@ use super::download::blocking;
 use crate::context::clock;
 use crate::error::ClientError;
 use crate::vault::Vault;
-use crate::vault::files::blobs;
+use crate::vault::files::{blobs, copies};
 
 /// Bytes of encrypted files that are kept, so that they need not be downloaded again: 2 GiB.
 const KEPT_BYTES: u64 = 2 * 1024 * 1024 * 1024;
@@ -15,8 +15,9 @@ const KEPT_BYTES: u64 = 2 * 1024 * 1024 * 1024;
 const UNFINISHED_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// Deletes the encrypted files of deleted messages, and those that were not used for the longest time if
-/// there are too many.
+/// there are too many. Also calls [`delete_copies`].
 pub(crate) async fn delete_unused(vault: &Vault) -> Result<(), ClientError> {
+    delete_copies(vault).await?;
     let mut tx = vault.begin().await?;
     let recent = Millis(clock::now().0.saturating_sub(UNFINISHED_MS));
     let unused = blobs::take_unused(tx.db()?, KEPT_BYTES, recent).await?;
@@ -27,4 +28,20 @@ pub(crate) async fn delete_unused(vault: &Vault) -> Result<(), ClientError> {
     let folder = vault.files().clone();
     blocking(move || unused.iter().flat_map(|blob| &blob.chunks).try_for_each(|chunk| folder.delete(chunk)))
         .await
+}
+
+/// Deletes the decrypted copies that have expired, or whose message was deleted.
+pub(crate) async fn delete_copies(vault: &Vault) -> Result<(), ClientError> {
+    let folders = vault.copies().clone();
+    for entry in blocking(move || Ok(folders.entries())).await? {
+        let is_needed = match entry.message {
+            _ if entry.is_expired => false,
+            Some(local) => copies::has_files(vault.read().await?.db()?, local).await?,
+            None => true,
+        };
+        if !is_needed && let Err(error) = blocking(move || entry.delete()).await {
+            tracing::warn!(%error, "a decrypted copy cannot be deleted");
+        }
+    }
+    Ok(())
 }

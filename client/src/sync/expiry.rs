@@ -1,5 +1,5 @@
 //! Deletion of old messages during a sync: at its start and every hour, and disappearing messages
-//! when they expire.
+//! when they expire. Decrypted copies of their files are deleted with them.
 
 use std::time::Duration;
 
@@ -8,15 +8,19 @@ use tokio::time::Instant;
 use super::emitter::Emitter;
 use crate::context::{Context, clock};
 use crate::error::ClientError;
+use crate::files::kept::delete_copies;
 use crate::history::retention::{delete_expired, delete_old};
 use crate::model::event::Event;
 use crate::vault::messages::expiry;
 
 /// Interval between checks for messages that exceed their retention time.
 const AGAIN_AFTER: Duration = Duration::from_secs(60 * 60);
+/// Interval between checks for decrypted copies that are not needed any more.
+const COPIES_AFTER: Duration = Duration::from_secs(30);
 
 /// Deletes old and expired messages until an error occurs.
 pub(super) async fn watch(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+    let mut copies_due = Instant::now() + COPIES_AFTER;
     loop {
         delete_old(&context.vault).await?;
         let again = Instant::now() + AGAIN_AFTER;
@@ -30,6 +34,10 @@ pub(super) async fn watch(context: &Context, emitter: &Emitter) -> Result<(), Cl
                     if !locals.is_empty() {
                         emitter.emit(Event::Disappeared { locals }).await;
                     }
+                }
+                () = tokio::time::sleep_until(copies_due) => {
+                    delete_copies(&context.vault).await?;
+                    copies_due = Instant::now() + COPIES_AFTER;
                 }
                 () = context.signals.timers.notified() => {}
             }

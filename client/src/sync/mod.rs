@@ -48,6 +48,7 @@ use crate::context::{Context, clock};
 use crate::enrol::{account_chain, register};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
+use crate::files::kept::delete_copies;
 use crate::model::event::{Event, Notice, SyncReport, UnsentMessage, Until};
 use crate::vault::account::owner;
 use crate::vault::delivery::outbox;
@@ -85,6 +86,8 @@ pub(crate) async fn run(
         Err(ClientError::Refused { reason: Refusal::AccountDeleted, .. }) => DeviceFault::Deleted,
         _ => {
             ended?;
+            // Others may have deleted messages.
+            delete_copies(&context.vault).await?;
             return report(context, &emitter).await;
         }
     };

@@ -24,6 +24,7 @@ use tokio::sync::{Mutex, MutexGuard};
 
 use crate::error::{ClientError, VaultError};
 use crate::profile::{Profile, Unlock};
+use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::folder::ChunkFolder;
 
 /// An open vault. No other process can open it at the same time.
@@ -33,6 +34,8 @@ pub(crate) struct Vault {
     key: db::key::VaultKey,
     /// Encrypted chunks of files.
     files: ChunkFolder,
+    /// Decrypted copies of files.
+    copies: CopyFolders,
     /// Lock on the folder.
     _lock: VaultLock,
 }
@@ -100,12 +103,17 @@ impl Vault {
         };
         open.reload().await?;
         let files = ChunkFolder::new(profile.files());
-        Ok(Self { open: Mutex::new(open), key, files, _lock: lock })
+        Ok(Self { open: Mutex::new(open), key, files, copies: CopyFolders::of(profile), _lock: lock })
     }
 
     /// Returns the folder for the encrypted chunks of files.
     pub(crate) fn files(&self) -> &ChunkFolder {
         &self.files
+    }
+
+    /// Returns the folders for decrypted copies of files.
+    pub(crate) fn copies(&self) -> &CopyFolders {
+        &self.copies
     }
 
     pub(crate) fn key(&self) -> &[u8; 32] {
@@ -143,6 +151,7 @@ pub(crate) fn delete(profile: &Profile) -> Result<(), VaultError> {
         return Ok(());
     }
     let lock = take_lock(profile)?;
+    CopyFolders::of(profile).delete_all()?;
     let database = profile.database();
     let beside = |ending: &str| database.with_file_name(format!("vault.db{ending}"));
     // The header goes first, because nothing can be decrypted without it.

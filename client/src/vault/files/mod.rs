@@ -1,5 +1,6 @@
 //! Files of messages: their encrypted chunks, which are in a [`folder`] beside the database, and what is known of them.
 
 pub(crate) mod blobs;
+pub(crate) mod copies;
 pub(crate) mod folder;
 pub(crate) mod uploads;

@@ -7,8 +7,10 @@ mod storage;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
+use std::time::{Duration, SystemTime};
 
 use anyhow::{Context as _, Result, ensure};
+use posthouse_client::{Client, Profile};
 use posthouse_tests::{CliUser, FileSearch, Network};
 use rand::RngExt as _;
 use serde_json::Value;
@@ -266,8 +268,55 @@ async fn open_shows_a_private_copy_in_the_default_program() -> Result<()> {
             fs::remove_file(&shown)?;
         } else {
             ensure!(opened.error_code() == Some("is-program") && !shown.exists(), "{opened:?}");
+            bob.ok(&["delete", &local, "--here"]).await?;
+            ensure!(!copy.exists(), "the copy of a deleted message is still there");
         }
     }
+    copies_do_not_outlive_their_messages(&network, &alice, &bob).await
+}
+
+/// Sets the modification time of a file or folder to some hours ago.
+fn make_older(path: &Path, hours: u64) -> Result<()> {
+    Ok(fs::File::open(path)?.set_modified(SystemTime::now() - Duration::from_secs(hours * 60 * 60))?)
+}
+
+/// Continues the test of `open` on a machine without a folder in memory.
+async fn copies_do_not_outlive_their_messages(
+    network: &Network,
+    alice: &CliUser,
+    bob: &CliUser,
+) -> Result<()> {
+    bob.set_variable("XDG_RUNTIME_DIR", "");
+    let stray = bob.profile().join("opened/stray");
+    fs::create_dir(bob.profile().join("opened"))?;
+    fs::write(&stray, "left over")?;
+    make_older(&stray, 25)?;
+    let mut copies = Vec::new();
+    for (name, how) in [("kept.bin", None), ("once.bin", Some("--once")), ("deleted.bin", None)] {
+        let file = random_file(network, name, 100)?;
+        alice.ok(&[&["send", bob.alias(), "--file", text(&file)][..], how.as_slice()].concat()).await?;
+        let opened = bob.ok(&["open", &received(bob, alice, name).await?.to_string()]).await?;
+        let copy = opened.iter().find_map(|line| line["path"].as_str()).context("no copy")?;
+        ensure!(Path::new(copy).starts_with(bob.profile()), "{copy}");
+        ensure!(fs::read(network.folder().join("shown"))? == fs::read(&file)?, "{name} was not shown");
+        copies.push(PathBuf::from(copy));
+    }
+    let [kept, once, deleted] = &copies[..] else { anyhow::bail!("{copies:?}") };
+    // On a slow machine the view-once file is deleted already.
+    for copy in [kept, once].into_iter().filter(|copy| copy.exists()) {
+        make_older(copy.parent().context("no folder")?, 1)?;
+    }
+    let sent = alice.ok(&["history", bob.alias(), "--offline"]).await?.pop().context("no message")?;
+    alice.ok(&["delete", &sent["local"].to_string()]).await?;
+    for _ in 0..100 {
+        bob.ok(&["inbox"]).await?;
+        if !deleted.exists() {
+            break;
+        }
+    }
+    ensure!([&stray, once, deleted].iter().all(|path| !path.exists()) && kept.exists(), "{copies:?}");
+    Client::delete_vault(&Profile::locate(Some(bob.home()), "default")?)?;
+    ensure!(!bob.profile().exists(), "the vault's folder still has files");
     Ok(())
 }
 
