@@ -19,7 +19,9 @@ use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::download::Download;
 use crate::files::kept::delete_unused;
-use crate::files::prepare::{Prepared, Source, Treatment, picture_preview, prepare, thumbhash_to_png, voice};
+use crate::files::prepare::{
+    PrepareError, Prepared, Source, Treatment, picture_preview, prepare, thumbhash_to_png, voice,
+};
 use crate::files::save::{SaveTo, save};
 use crate::files::seal::{SealedFile, seal};
 use crate::files::transfer::Transfer;
@@ -32,6 +34,7 @@ use crate::rooms::undecrypted::ask_for_file;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::files::copies::CopyFolders;
+use crate::vault::files::folder::ChunkFolder;
 use crate::vault::files::{blobs, uploads};
 use crate::vault::messages::message;
 use crate::vault::rooms::members;
@@ -115,43 +118,11 @@ impl Client {
         Ok(StoredFiles { local, notes })
     }
 
-    /// Makes a file ready, and encrypts it into the vault's folder.
+    /// Runs [`encrypt`] in a thread of its own.
     async fn encrypt(&self, file: FileToSend, preview: usize) -> Result<(Prepared, SealedFile), ClientError> {
         let (folder, transfers) = (self.0.vault.files().clone(), Arc::clone(&self.0.transfers));
-        let work = tokio::task::spawn_blocking(move || {
-            let name = match (&file.name, file.path.file_name()) {
-                (Some(name), _) => name.clone(),
-                (None, Some(name)) => name.to_string_lossy().into_owned(),
-                (None, None) => file.path.display().to_string(),
-            };
-            let opened = open(&file.path, &name)?;
-            let unsuitable = |why: crate::files::prepare::PrepareError| FileFault::Prepare {
-                name: name.clone(),
-                why: why.to_string(),
-            };
-            let mut prepared = if file.voice {
-                voice(&opened).map_err(unsuitable)?
-            } else {
-                prepare(&opened, &name, file.treatment).map_err(unsuitable)?
-            };
-            // Several files share the space in the message.
-            if prepared.about.preview.as_ref().is_some_and(|bytes| bytes.len() > preview) {
-                let bytes = prepared.about.preview.take().unwrap_or_default();
-                prepared.about.preview = picture_preview(&bytes, PREVIEW_SIDE, preview).ok();
-            }
-            let source = std::mem::replace(&mut prepared.source, Source::Bytes(Vec::new()));
-            let report = |done, total| {
-                transfers.report(Transfer {
-                    local: 0,
-                    name: prepared.name.clone(),
-                    incoming: false,
-                    done,
-                    total,
-                });
-            };
-            let sealed = seal(&folder, source, opened, &name, report)?;
-            Ok::<_, ClientError>((prepared, sealed))
-        });
+        let report = move |transfer| transfers.report(transfer);
+        let work = tokio::task::spawn_blocking(move || encrypt(&folder, &file, preview, report));
         work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
     }
 
@@ -335,14 +306,101 @@ impl Client {
     }
 }
 
+/// Makes a file ready, and encrypts it into the vault's folder. `preview` is the maximum length of its preview. Blocks.
+fn encrypt(
+    folder: &ChunkFolder,
+    file: &FileToSend,
+    preview: usize,
+    report: impl Fn(Transfer),
+) -> Result<(Prepared, SealedFile), ClientError> {
+    let name = match (&file.name, file.path.file_name()) {
+        (Some(name), _) => name.clone(),
+        (None, Some(name)) => name.to_string_lossy().into_owned(),
+        (None, None) => file.path.display().to_string(),
+    };
+    let opened = open(&file.path, &name)?;
+    let version = || opened.metadata().ok().map(|about| (about.len(), about.modified().ok()));
+    let before = version();
+    let prepared = if file.voice { voice(&opened) } else { prepare(&opened, &name, file.treatment) };
+    let encrypted = prepared.map_err(|why| unsuitable(&name, &why)).and_then(|mut prepared| {
+        // Several files share the space in the message.
+        if prepared.about.preview.as_ref().is_some_and(|bytes| bytes.len() > preview) {
+            let bytes = prepared.about.preview.take().unwrap_or_default();
+            prepared.about.preview = picture_preview(&bytes, PREVIEW_SIDE, preview).ok();
+        }
+        let source = std::mem::replace(&mut prepared.source, Source::Bytes(Vec::new()));
+        let report = |done, total| {
+            report(Transfer { local: 0, name: prepared.name.clone(), incoming: false, done, total });
+        };
+        let sealed = seal(folder, source, &opened, &name, report)?;
+        Ok((prepared, sealed))
+    });
+    // A change also explains any error.
+    if version() != before {
+        return Err(FileFault::Changed { name }.into());
+    }
+    encrypted
+}
+
+fn unsuitable(name: &str, why: &PrepareError) -> ClientError {
+    FileFault::Prepare { name: name.to_owned(), why: why.to_string() }.into()
+}
+
 /// Opens a file to send.
 fn open(path: &Path, name: &str) -> Result<File, ClientError> {
     let unreadable =
         |why: std::io::Error| FileFault::Unreadable { name: name.to_owned(), why: why.to_string() };
-    // A pipe would block here until somebody writes to it.
     let metadata = std::fs::metadata(path).map_err(unreadable)?;
     if metadata.is_dir() {
         return Err(FileFault::Folder { name: name.to_owned() }.into());
     }
+    // Opening a pipe would block until somebody writes to it.
+    if !metadata.is_file() {
+        return Err(unsuitable(name, &PrepareError::NotAFile));
+    }
     Ok(File::open(path).map_err(unreadable)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write as _;
+    use std::time::SystemTime;
+
+    use posthouse_spec::limits::BLOB_CHUNK;
+
+    use super::*;
+
+    fn to_send(path: PathBuf) -> FileToSend {
+        FileToSend { path, name: None, treatment: Treatment::Standard, voice: false, once: false }
+    }
+
+    #[test]
+    fn a_file_that_changes_while_it_is_read_is_refused() {
+        let changes: [fn(&File); 3] = [
+            |mut file| file.write_all(b"overwritten").unwrap(),
+            |file| file.set_len(1).unwrap(),
+            |file| file.set_len(2 * BLOB_CHUNK as u64).unwrap(),
+        ];
+        for change in changes {
+            let home = tempfile::tempdir().unwrap();
+            let (path, chunks) = (home.path().join("log.bin"), home.path().join("files"));
+            let writer = File::create(&path).unwrap();
+            writer.set_len(BLOB_CHUNK as u64 + 1).unwrap();
+            writer.set_modified(SystemTime::UNIX_EPOCH).unwrap();
+            let folder = ChunkFolder::new(chunks.clone());
+            let error = encrypt(&folder, &to_send(path), 0, |_| change(&writer)).err().unwrap();
+            assert_eq!(error.code(), "file-changed");
+            let left =
+                std::fs::read_dir(chunks).unwrap().flat_map(|it| it.unwrap().path().read_dir().unwrap());
+            assert_eq!(left.count(), 0);
+        }
+    }
+
+    #[test]
+    fn a_pipe_is_refused_without_waiting_for_a_writer() {
+        let home = tempfile::tempdir().unwrap();
+        let path = home.path().join("pipe");
+        assert!(std::process::Command::new("mkfifo").arg(&path).status().unwrap().success());
+        assert_eq!(open(&path, "pipe").unwrap_err().code(), "file-unsuitable");
+    }
 }

@@ -58,7 +58,7 @@ pub(crate) struct SealedFile {
 pub(crate) fn seal(
     folder: &ChunkFolder,
     source: Source,
-    file: File,
+    file: &File,
     name: &str,
     report: impl Fn(u64, u64),
 ) -> Result<SealedFile, ClientError> {
