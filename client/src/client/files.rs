@@ -4,12 +4,16 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use posthouse_spec::cbor::Cbor as _;
-use posthouse_spec::client::http::Base64;
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::{Base64, WhoamiResponse};
 use posthouse_spec::limits::{MAX_FILES, MAX_PREVIEW};
 use posthouse_spec::{Domain, Millis};
+use reqwest::Method;
 use tokio::sync::broadcast;
+use tokio::time::timeout;
 use zeroize::Zeroizing;
 
 use super::Client;
@@ -45,6 +49,19 @@ const MAX_CONTENT: usize = 60 * 1024;
 const MAX_PREVIEWS: usize = 40 * 1024;
 /// Longest side of a preview, pixels.
 const PREVIEW_SIDE: u32 = 240;
+/// Size from which the relay is asked for its limit before a file is encrypted, bytes: 4 MiB.
+const LARGE_FILE: u64 = 4 * 1024 * 1024;
+/// Timeout of this question. Without an answer the file is stored, and the relay decides later.
+const LIMIT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Limits for one file of a message.
+#[derive(Debug, Clone, Copy)]
+struct Limits {
+    /// Maximum length of its preview, bytes.
+    preview: usize,
+    /// Maximum length of the file, bytes.
+    size: u64,
+}
 
 /// A file to send.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -76,7 +93,7 @@ impl Client {
     /// a sync uploads them and then sends the message.
     ///
     /// # Errors
-    /// A file cannot be read or is unsuitable, the text is too long, or as for [`Client::send`] and
+    /// A file cannot be read or is unsuitable or too large for the relay, the text is too long, or as for [`Client::send`] and
     /// [`Client::send_to_room`].
     pub async fn send_files(
         &self,
@@ -93,11 +110,12 @@ impl Client {
         };
         // Refused before a large file is read.
         drop(self.begin_message(&to, text).await?);
+        let max_size = self.max_size(&files).await?;
         let budget = (MAX_PREVIEWS / files.len().max(1)).min(MAX_PREVIEW);
         let (mut stored, mut sealed, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for file in files {
             let once = file.once;
-            let (prepared, file) = self.encrypt(file, budget).await?;
+            let (prepared, file) = self.encrypt(file, Limits { preview: budget, size: max_size }).await?;
             notes.extend(prepared.notes.iter().map(|note| format!("{}: {note}", prepared.name)));
             let mut about = self.stored(prepared, &file);
             if once {
@@ -118,11 +136,32 @@ impl Client {
         Ok(StoredFiles { local, notes })
     }
 
+    /// Returns the size of the largest file that the relay takes, bytes. It is `u64::MAX` if all files are small,
+    /// or the relay does not answer.
+    async fn max_size(&self, files: &[FileToSend]) -> Result<u64, ClientError> {
+        let is_large = |file: &FileToSend| file.path.metadata().is_ok_and(|about| about.len() >= LARGE_FILE);
+        if !files.iter().any(is_large) {
+            return Ok(u64::MAX);
+        }
+        let doing = "send a file";
+        let ask =
+            self.0.relay.ask::<WhoamiResponse>(&self.0.owner, doing, Method::GET, "/v1/account", None::<&()>);
+        match timeout(LIMIT_TIMEOUT, Box::pin(ask)).await {
+            Ok(Ok(WhoamiResponse { media: Some(media), .. })) => Ok(media.max_file),
+            Ok(Ok(_)) => Err(ClientError::Refused {
+                doing: doing.to_owned(),
+                reason: Refusal::Policy,
+                detail: "this relay stores no files; ask its operator".to_owned(),
+            }),
+            Ok(Err(_)) | Err(_) => Ok(u64::MAX),
+        }
+    }
+
     /// Runs [`encrypt`] in a thread of its own.
-    async fn encrypt(&self, file: FileToSend, preview: usize) -> Result<(Prepared, SealedFile), ClientError> {
+    async fn encrypt(&self, file: FileToSend, limits: Limits) -> Result<(Prepared, SealedFile), ClientError> {
         let (folder, transfers) = (self.0.vault.files().clone(), Arc::clone(&self.0.transfers));
         let report = move |transfer| transfers.report(transfer);
-        let work = tokio::task::spawn_blocking(move || encrypt(&folder, &file, preview, report));
+        let work = tokio::task::spawn_blocking(move || encrypt(&folder, &file, limits, report));
         work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
     }
 
@@ -306,11 +345,11 @@ impl Client {
     }
 }
 
-/// Makes a file ready, and encrypts it into the vault's folder. `preview` is the maximum length of its preview. Blocks.
+/// Makes a file ready, and encrypts it into the vault's folder. Blocks.
 fn encrypt(
     folder: &ChunkFolder,
     file: &FileToSend,
-    preview: usize,
+    Limits { preview, size }: Limits,
     report: impl Fn(Transfer),
 ) -> Result<(Prepared, SealedFile), ClientError> {
     let name = match (&file.name, file.path.file_name()) {
@@ -332,7 +371,7 @@ fn encrypt(
         let report = |done, total| {
             report(Transfer { local: 0, name: prepared.name.clone(), incoming: false, done, total });
         };
-        let sealed = seal(folder, source, &opened, &name, report)?;
+        let sealed = seal(folder, source, &opened, &name, size, report)?;
         Ok((prepared, sealed))
     });
     // A change also explains any error.
@@ -388,7 +427,10 @@ mod tests {
             writer.set_len(BLOB_CHUNK as u64 + 1).unwrap();
             writer.set_modified(SystemTime::UNIX_EPOCH).unwrap();
             let folder = ChunkFolder::new(chunks.clone());
-            let error = encrypt(&folder, &to_send(path), 0, |_| change(&writer)).err().unwrap();
+            let error =
+                encrypt(&folder, &to_send(path), Limits { preview: 0, size: u64::MAX }, |_| change(&writer))
+                    .err()
+                    .unwrap();
             assert_eq!(error.code(), "file-changed");
             let left =
                 std::fs::read_dir(chunks).unwrap().flat_map(|it| it.unwrap().path().read_dir().unwrap());

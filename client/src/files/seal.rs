@@ -6,6 +6,7 @@ use std::io::Read;
 use posthouse_crypto::{BlobSealer, BlobSecret};
 use posthouse_spec::BlobName;
 use posthouse_spec::blob::BlobShape;
+use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::BLOB_CHUNK;
 use sha2::{Digest as _, Sha256};
 use zeroize::Zeroizing;
@@ -54,12 +55,13 @@ pub(crate) struct SealedFile {
 }
 
 /// Encrypts a file, and stores its chunks durably. `report` gets the bytes that are done, and the total. Blocks. Memory does not
-/// depend on the size.
+/// depend on the size. `max_size` is the relay's limit, bytes.
 pub(crate) fn seal(
     folder: &ChunkFolder,
     source: Source,
     file: &File,
     name: &str,
+    max_size: u64,
     report: impl Fn(u64, u64),
 ) -> Result<SealedFile, ClientError> {
     let unreadable =
@@ -67,6 +69,14 @@ pub(crate) fn seal(
     let mut reader = source.reader(file).map_err(unreadable)?;
     let size = reader.total();
     let shape = BlobShape::of_file(size).ok_or_else(|| FileFault::TooLarge { name: name.to_owned() })?;
+    if size > max_size {
+        let mib = max_size / (1024 * 1024);
+        return Err(ClientError::Refused {
+            doing: format!("send {name}"),
+            reason: Refusal::TooLarge,
+            detail: format!("it is larger than the {mib} MiB that this relay permits: split it"),
+        });
+    }
     let secret = BlobSecret::generate(&mut rand::rng());
     let mut sealer = BlobSealer::new(secret.clone(), shape);
     let mut digest = Sha256::new();
