@@ -10,6 +10,7 @@ use crate::model::message::MessageState;
 use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
+use crate::vault::files::uploads;
 use crate::vault::messages::message;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, members, own_commits, own_key_packages, room};
@@ -57,6 +58,7 @@ pub(crate) async fn fail_waiting(
 ) -> Result<(), ClientError> {
     for local in outbox::intents_of_room(inbound.tx.db()?, room).await? {
         outbox::forget_intent(inbound.tx.db()?, local).await?;
+        uploads::stop(inbound.tx.db()?, local).await?;
         message::set_state(inbound.tx.db()?, local, MessageState::Failed, Some(reason)).await?;
         if outbox::is_shown(inbound.tx.db()?, local).await? {
             inbound.emit(Event::Failed { local, code: code.to_owned(), reason: reason.to_owned() });

@@ -17,6 +17,7 @@ use crate::rooms::direct_room::DirectRoomOutcome;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{decrypt, desync, direct_room};
 use crate::vault::delivery::outbox;
+use crate::vault::files::uploads;
 use crate::vault::messages::{deferred, message};
 use crate::vault::rooms::{rejoins, room};
 
@@ -181,6 +182,7 @@ async fn fail(
     let mut tx = context.vault.begin().await?;
     for local in outbox::intents_for(tx.db()?, alias).await? {
         outbox::forget_intent(tx.db()?, local).await?;
+        uploads::stop(tx.db()?, local).await?;
         message::set_state(tx.db()?, local, MessageState::Failed, Some(&reason)).await?;
         events.push(Event::Failed { local, code: error.code().to_owned(), reason: reason.clone() });
     }

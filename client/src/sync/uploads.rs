@@ -88,7 +88,9 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
                     tracing::info!(%error, "a file was not uploaded; trying again");
                     let mut tx = context.vault.begin().await?;
                     let reason = format!("a file waits to be uploaded: {error}");
-                    message::set_state(tx.db()?, file.local, MessageState::Queued, Some(&reason)).await?;
+                    if uploads::is_waiting(tx.db()?, file).await? {
+                        message::set_state(tx.db()?, file.local, MessageState::Queued, Some(&reason)).await?;
+                    }
                     tx.commit().await?;
                     failed = true;
                 }

@@ -153,6 +153,13 @@ pub(crate) async fn give_up(db: &mut SqliteConnection, local: u64) -> Result<(),
     Ok(())
 }
 
+/// Gives up the uploads of a message that has failed for another reason, if it has any.
+pub(crate) async fn stop(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
+    let waits = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM uploads WHERE local = ? AND due IS NULL)");
+    let waits: bool = waits.bind(int(local)).fetch_one(&mut *db).await?;
+    if waits { give_up(db, local).await } else { Ok(()) }
+}
+
 /// Stores that the relay can delete the files of an own message, unless another own message has them.
 /// Must be called before the message is deleted.
 pub(crate) async fn release(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
