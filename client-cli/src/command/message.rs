@@ -188,6 +188,14 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         #[arg(value_name = "ALIAS|ROOM|LIST")]
         to: String,
     },
+    /// Sends a failed message again, with its files.
+    #[command(after_help = "Examples:\n  posthouse retry 120")]
+    #[schema(title = "sent: [sent]")]
+    Retry {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+    },
     /// Pins a message for everybody.
     #[command(
         after_help = "Examples:\n  posthouse pin 120\n  posthouse pin 120 --off\n  posthouse history Garden --pinned"
@@ -346,6 +354,7 @@ impl MessageCommand {
             }
             Self::Reply { message, text } => (*message, OutgoingAction::Reply(*message, text)),
             Self::Edit { message, text } => (*message, OutgoingAction::Edit(*message, text)),
+            Self::Retry { message } => (*message, OutgoingAction::Retry(*message)),
             Self::Pin { message, off } => (*message, OutgoingAction::Pin(*message, !off)),
             Self::Vote { message, option } => (*message, OutgoingAction::Vote(*message, *option)),
             Self::React { message, reaction: Some(typed), take_back: true } => {

@@ -39,6 +39,8 @@ pub(crate) enum OutgoingAction<'a> {
     Delete(u64),
     /// Forwards a message.
     Forward(u64),
+    /// Sends a failed message again.
+    Retry(u64),
     /// Pins a message, or removes the pin.
     Pin(u64, bool),
     /// Votes in a poll.
@@ -77,6 +79,7 @@ impl OutgoingAction<'_> {
             Self::RemoveReaction(message, reaction) => client.take_back(message, reaction).await?,
             Self::Edit(message, text) => vec![client.edit(message, text).await?],
             Self::Delete(message) => client.delete(message).await?.into_iter().collect(),
+            Self::Retry(message) => vec![client.retry(message).await?],
             Self::Pin(message, is_pinned) => vec![client.pin(message, is_pinned).await?],
             Self::Vote(message, answer) => client.vote(message, answer).await?,
             Self::SetTimer(conversation, seconds) => vec![client.set_timer(conversation, seconds).await?],
@@ -340,7 +343,10 @@ impl Delivery<'_> {
         let reason = message.reason.or_else(|| obstacle.map(|obstacle| obstacle.reason.clone()));
         if state == SentState::Failed && self.failure.is_none() {
             let why = reason.clone().unwrap_or_else(|| "the relay did not take it".to_owned());
-            let what = if why.contains(&to) { why } else { format!("could not send to {to}: {why}") };
+            let mut what = if why.contains(&to) { why } else { format!("could not send to {to}: {why}") };
+            if !message.files.is_empty() {
+                what = format!("{what}. The files are kept: `posthouse retry {local}` sends them again");
+            }
             self.failure = Some(Failure::undelivered(code.as_deref().unwrap_or("refused"), what));
         }
         let (room, id) = (message.room, message.id);

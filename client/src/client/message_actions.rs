@@ -119,13 +119,7 @@ impl Client {
         if message.text.is_none() || message.kind != MessageKind::Text {
             return Err(MarkFault::NoText(local).into());
         }
-        let to = match message.peer_account {
-            // The account of a person is unknown until the first message to them was sent.
-            None if message.room.is_none() => {
-                To::Person(message.peer.clone().ok_or(ClientError::UnknownMessage(local))?)
-            }
-            _ => self.place_of(&message).await?,
-        };
+        let to = self.recipient_of(&message).await?;
         let mut inbound = self.begin_at(&to).await?;
         if let To::Room(room) = &to {
             check_writes(&mut inbound, room).await?;

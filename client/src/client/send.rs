@@ -18,6 +18,7 @@ use crate::model::message::Message;
 use crate::model::message::MessageState;
 use crate::model::message::Sent;
 use crate::model::message::SentToRoom;
+use crate::model::room::MessageKind;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::slots::rounded;
 use crate::text::mention::mentioned;
@@ -25,8 +26,8 @@ use crate::vault::account::records;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing, slot_state};
 use crate::vault::files::uploads;
-use crate::vault::messages::message;
 use crate::vault::messages::retention::ConversationId;
+use crate::vault::messages::{actions, message};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, deleted_accounts, profiles};
 use crate::vault::rooms::facts::Subject;
@@ -97,6 +98,41 @@ impl Client {
         Ok(new)
     }
 
+    /// Sends a failed message again, with its files. A new message replaces it. Returns the local number of the
+    /// new one.
+    ///
+    /// # Errors
+    /// There is no such message, it has not failed, or as for [`Client::send`] and [`Client::send_to_room`].
+    pub async fn retry(&self, local: u64) -> Result<u64, ClientError> {
+        let to = self.recipient_of(&self.message(local).await?).await?;
+        let mut inbound = self.begin_message(&to, "").await?;
+        // Read in the transaction, so that two calls send it once.
+        let failed = message::by_local(inbound.tx.db()?, local).await?;
+        let failed = failed.ok_or(ClientError::UnknownMessage(local))?;
+        if failed.state != MessageState::Failed {
+            return Err(MarkFault::NotFailed(local).into());
+        }
+        let text =
+            failed.text.filter(|_| failed.kind == MessageKind::Text).ok_or(MarkFault::NoText(local))?;
+        let details = message::details(inbound.tx.db()?, local).await?;
+        let blobs: Vec<_> = details.files.iter().map(|file| file.blob).collect();
+        let in_reply_to = failed.answers.map(|answered| answered.id);
+        let body = MessageBody { in_reply_to, details, ..MessageBody::of(&text) };
+        let new = store_or_hold(&mut inbound, &to, body).await?;
+        for blob in &blobs {
+            uploads::put(inbound.tx.db()?, new, blob).await?;
+        }
+        actions::hide(inbound.tx.db()?, local).await?;
+        if let Some(id) = failed.id {
+            let now = inbound.now;
+            records::set(inbound.tx.db()?, &format!("hidden/{id}"), Some("true".to_owned()), now).await?;
+        }
+        self.finish(inbound).await?;
+        self.share_changes();
+        self.0.signals.files.notify_waiters();
+        Ok(new)
+    }
+
     async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
         let mut inbound = self.begin_message(to, &body.text).await?;
         let local = store_or_hold(&mut inbound, to, body).await?;
@@ -114,6 +150,15 @@ impl Client {
             To::Room(room) => check_writes(&mut inbound, room).await?,
         }
         Ok(inbound)
+    }
+
+    /// Returns the recipient of an own message, also if it was not sent yet.
+    pub(super) async fn recipient_of(&self, message: &Message) -> Result<To, ClientError> {
+        // The account of a person is unknown until the first message to them was sent.
+        if message.peer_account.is_none() && message.room.is_none() {
+            return message.peer.clone().map(To::Person).ok_or(ClientError::UnknownMessage(message.local));
+        }
+        self.place_of(message).await
     }
 
     /// Where what is about a message goes.

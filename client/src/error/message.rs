@@ -12,6 +12,9 @@ pub enum MarkFault {
     /// The message has no text: it was deleted, or it is of another kind.
     #[error("message {0} has no text, or it was deleted: choose another one")]
     NoText(u64),
+    /// Only a failed message can be sent again.
+    #[error("message {0} has not failed: `history` shows which messages have")]
+    NotFailed(u64),
     /// The message has another author.
     #[error(
         "message {0} has another author, and only the author (or an admin of the room) can do \
@@ -39,6 +42,7 @@ impl MarkFault {
         match self {
             Self::NotSent(_) => "not-sent-yet",
             Self::NoText(_) => "no-text",
+            Self::NotFailed(_) => "not-failed",
             Self::NotYours(_) => "not-yours",
             Self::BadReaction => "bad-reaction",
             Self::NotTheirs(..) => "not-theirs",

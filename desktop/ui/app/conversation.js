@@ -3,7 +3,7 @@
 
 import {avatar} from './avatar.js';
 import {askPresence, chats, findChat, me, online, read, typingIn} from './chats.js';
-import {call, fileUrl, on, upload} from './connection.js';
+import {call, on} from './connection.js';
 import {ask, attempt, dialog, menu, note} from './dialog.js';
 import {announce, fill, h} from './dom.js';
 import {composer} from './composer.js';
@@ -164,13 +164,7 @@ export function conversation(chat, app) {
     jump: (local) => void list.jump(local),
     receipts: (message) => void showReceipts(message),
     retry: (message) => void attempt(async () => {
-      const files = message.files ?? [];
-      if (files.length > 0) {
-        // They are ready to be sent, and only need another upload.
-        const uploads = await Promise.all(files.map(async (file) => upload(await (await fetch(fileUrl(message.local, file.number))).blob(), file.name)));
-        await call('desktop.send_files', {to: chat.key, uploads, text: message.text ?? '', original: !files[0].voice, voice: files[0].voice ?? false, once: files[0].once ?? false});
-      } else await call('send', {to: chat.key, texts: [message.text], timeout_ms: 1});
-      await call('delete', {message: message.local, here: true});
+      await call('retry', {message: message.local, timeout_ms: 1});
       void list.latest();
       list.reload();
     }),

@@ -66,7 +66,7 @@ pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName
 }
 
 /// Deletes and returns the blobs of deleted messages, and others until the rest has at most `limit` bytes.
-/// Those that wait to be uploaded stay, and downloads that were used since `recent`.
+/// Those that wait to be uploaded stay, those of failed messages, and downloads that were used since `recent`.
 pub(crate) async fn take_unused(
     db: &mut SqliteConnection,
     limit: u64,
@@ -86,6 +86,7 @@ pub(crate) async fn take_unused(
         }
         let row = sqlx::query(
             "DELETE FROM blobs WHERE id = (SELECT id FROM blobs WHERE blob NOT IN (SELECT blob FROM uploads)
+                 AND blob NOT IN (SELECT blob FROM file_references JOIN messages m USING (local) WHERE m.state = 'failed')
                  AND (complete = 1 OR used < ?) ORDER BY used LIMIT 1) RETURNING *",
         )
         .bind(int(recent.0))

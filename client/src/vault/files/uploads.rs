@@ -31,6 +31,8 @@ pub(crate) async fn put(db: &mut SqliteConnection, local: u64, blob: &BlobName) 
         .bind(blob.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
+    // The relay would delete it after the upload.
+    forget_released(&mut *db, blob).await?;
     sqlx::query(
         "INSERT INTO shared_files (blob, messages) VALUES (?, 1)
          ON CONFLICT (blob) DO UPDATE SET messages = messages + 1",

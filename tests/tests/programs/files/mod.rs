@@ -114,6 +114,26 @@ async fn a_file_waits_for_its_relay_and_texts_overtake_it() -> Result<()> {
     let film = history.iter().find(|message| message["files"][0]["name"] == "film.bin").context("no film")?;
     ensure!(film["state"] == "failed", "{film}");
     ensure!(film["reason"].as_str().is_some_and(|reason| reason.contains("stores no files")), "{film}");
+
+    // A large file is refused before it is encrypted.
+    let large = random_file(&network, "large.bin", 5_000_000)?;
+    let refused_at_once = async |code: &str| -> Result<()> {
+        let refused = alice.run(&["send", bob.alias(), "--file", text(&large)]).await?;
+        let is_early = refused.of_type("transfer").is_empty() && refused.of_type("sent").is_empty();
+        ensure!(refused.error_code() == Some(code) && is_early, "{refused:?}");
+        Ok(())
+    };
+    refused_at_once("policy").await?;
+    relay.set_variable("POSTHOUSE_MEDIA_TOTAL_GB", "1");
+    relay.set_variable("POSTHOUSE_MEDIA_MAX_FILE_MB", "4");
+    relay.restart().await?;
+    refused_at_once("too-large").await?;
+
+    let sent = alice.ok(&["retry", &film["local"].to_string()]).await?.pop().context("no output")?;
+    ensure!(sent["state"] == "accepted", "{sent}");
+    save_and_compare(&bob, received(&bob, &alice, "film.bin").await?, &copy).await?;
+    let again = alice.run(&["retry", &sent["local"].to_string()]).await?;
+    ensure!(again.error_code() == Some("not-failed"), "{again:?}");
     Ok(())
 }
 
