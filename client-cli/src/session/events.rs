@@ -1,8 +1,10 @@
 //! Events of a live sync as output lines: for the `listen` that owns the vault, and for those that follow it.
 
-use posthouse_client::{Event, MessageState, Notice};
+use posthouse_client::{Event, MessageState, Notice, Transfer};
+use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 
+use super::transfers;
 use super::vault_session::{ConnectionState, VaultSession};
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
@@ -13,7 +15,7 @@ pub(crate) async fn follow(session: &VaultSession, output: &OutputSender) -> Res
     let live = session
         .live()
         .ok_or_else(|| Failure::new(Exit::Other, "not-live", "nothing is live here: run `listen` again"))?;
-    let mut events = live.events();
+    let (mut events, transfers) = (live.events(), session.client().transfers());
     output.line(Line::Listening { owner: false }).await?;
     let state = live.state().borrow().clone();
     if let ConnectionState::Up { relay_url, caught_up } = state {
@@ -23,16 +25,24 @@ pub(crate) async fn follow(session: &VaultSession, output: &OutputSender) -> Res
         }
     }
     tokio::select! {
-        reported = report(&mut events, output) => reported,
+        reported = report(&mut events, transfers, output) => reported,
         () = output.closed() => Ok(()),
     }
 }
 
-/// Reports every event until the live sync ends.
+/// Reports every event, and the progress of transfers, until the live sync ends.
 pub(crate) async fn report(
-    events: &mut tokio::sync::broadcast::Receiver<Event>,
+    events: &mut Receiver<Event>,
+    transfers: Receiver<Transfer>,
     output: &OutputSender,
 ) -> Result<(), Failure> {
+    tokio::select! {
+        reported = report_events(events, output) => reported,
+        closed = transfers::report(transfers, output) => Err(closed),
+    }
+}
+
+async fn report_events(events: &mut Receiver<Event>, output: &OutputSender) -> Result<(), Failure> {
     loop {
         match events.recv().await {
             Ok(event) => output.line(to_line(event)).await?,

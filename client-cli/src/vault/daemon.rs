@@ -68,7 +68,7 @@ impl Daemon {
             Failure::new(Exit::Other, "socket", message)
         })?;
         let live = LiveSync::new();
-        let mut received = live.events();
+        let (mut received, transfers) = (live.events(), client.transfers());
         let session = Arc::new(VaultSession::with_live_sync(client.clone(), live.clone()));
         let tasks = TaskTracker::new();
         tasks.spawn(serve(socket, session.clone(), stop.clone(), tasks.clone()));
@@ -77,7 +77,7 @@ impl Daemon {
             let stop = stop.clone();
             let report = async move {
                 sender.line(Line::Listening { owner: true }).await?;
-                events::report(&mut received, &sender).await
+                events::report(&mut received, transfers, &sender).await
             };
             // Fails only if the output is closed, which ends the output as well.
             async move { drop(stop.run_until_cancelled(report).await) }

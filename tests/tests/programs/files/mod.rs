@@ -13,7 +13,7 @@ use anyhow::{Context as _, Result, ensure};
 use posthouse_client::{Client, Profile};
 use posthouse_tests::{CliUser, FileSearch, Network};
 use rand::RngExt as _;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// Two people at two relays who are contacts.
 pub(super) async fn friends() -> Result<(Network, CliUser, CliUser)> {
@@ -357,4 +357,36 @@ async fn a_file_that_the_relay_has_lost_comes_back_from_a_device() -> Result<()>
     listener.next_of("caught-up").await?;
     save_and_compare(&bob, local, &film).await?;
     listener.terminate().await
+}
+
+#[tokio::test]
+async fn a_program_sees_the_progress_of_an_upload_and_cancels_it() -> Result<()> {
+    let (network, alice, bob) = friends().await?;
+    let film = random_file(&network, "film.bin", 9_000_000)?;
+    let mut rpc = alice.rpc()?;
+    rpc.event("caught-up").await?;
+    let proxy = network.relay("a.localhost").client_proxy();
+    proxy.delay(Duration::from_millis(200));
+    rpc.call("send", json!({ "to": bob.alias(), "files": [film], "timeout_ms": 1 })).await?;
+    let encrypting = rpc.event("transfer").await?;
+    ensure!(encrypting["local"] == 0 && encrypting["total"] == 9_000_000, "{encrypting}");
+    let uploading = loop {
+        let transfer = rpc.event("transfer").await?;
+        if transfer["local"] != 0 {
+            break transfer;
+        }
+    };
+    proxy.stall(true);
+    ensure!(uploading["name"] == "film.bin" && uploading["incoming"] == false, "{uploading}");
+    rpc.call("delete", json!({ "message": uploading["local"], "timeout_ms": 1 })).await?;
+    ensure!(count(&alice.profile().join("files"))? == 0, "the encrypted file is still there");
+    proxy.stall(false);
+
+    // The next file is not held up.
+    let note = random_file(&network, "note.bin", 100)?;
+    rpc.call("send", json!({ "to": bob.alias(), "files": [note] })).await?;
+    save_and_compare(&bob, received(&bob, &alice, "note.bin").await?, &note).await?;
+    let history = bob.ok(&["history", alice.alias(), "--offline"]).await?;
+    ensure!(history.iter().all(|message| message["files"][0]["name"] != "film.bin"), "{history:?}");
+    rpc.close().await.map(drop)
 }
