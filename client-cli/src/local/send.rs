@@ -64,12 +64,16 @@ pub(crate) async fn run_files(
     output: &mut Output,
 ) -> Result<(), Failure> {
     let mut input = None;
-    if let Request::Message(MessageCommand::Send { text, texts, files, caption, name, .. }) = &mut request {
+    if let Request::Message(MessageCommand::Send { text, texts, files, caption, name, names, .. }) =
+        &mut request
+    {
         texts.extend(text.take().or_else(|| caption.take()));
-        if let Some(file) = files.iter_mut().find(|file| file.as_os_str() == "-") {
-            let stored = input.insert(StoredInput::read(profile).await?);
-            file.clone_from(&stored.path);
-            name.get_or_insert_with(|| "file".to_owned());
+        if let Some(at) = files.iter().position(|file| file.as_os_str() == "-") {
+            // The other files keep their names.
+            let own_name = |file: &PathBuf| file.file_name().unwrap_or_default().display().to_string();
+            *names = files.iter().map(own_name).collect();
+            names[at] = name.take().unwrap_or_else(|| "file".to_owned());
+            files[at].clone_from(&input.insert(StoredInput::read(profile).await?).path);
         }
     }
     run_one(request, global, profile, output).await
