@@ -110,5 +110,9 @@ pub(super) async fn save(
         let path = path.display().to_string();
         output.line(Line::Saved(SavedLine { message: local, file: number, path })).await?;
     }
+    if message.files.iter().any(|file| file.once) && client.message(local).await.is_err() {
+        // The account's other devices delete the message, too.
+        send_pending(session, options, output).await?;
+    }
     Ok(())
 }

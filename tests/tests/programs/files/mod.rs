@@ -390,3 +390,49 @@ async fn a_program_sees_the_progress_of_an_upload_and_cancels_it() -> Result<()>
     ensure!(history.iter().all(|message| message["files"][0]["name"] != "film.bin"), "{history:?}");
     rpc.close().await.map(drop)
 }
+
+/// Returns a WAV file with a quarter of a second of a tone.
+fn recording() -> Vec<u8> {
+    let header =
+        b"RIFF\xf4\x07\0\0WAVEfmt \x10\0\0\0\x01\0\x01\0\x40\x1f\0\0\x40\x1f\0\0\x01\0\x08\0data\xd0\x07\0\0";
+    header.iter().copied().chain((0..2000).map(|at| if at % 20 < 10 { 64 } else { 192 })).collect()
+}
+
+#[tokio::test]
+async fn a_new_device_has_the_old_files_and_shares_view_once() -> Result<()> {
+    let (network, alice, bob) = friends().await?;
+    let memo = network.folder().join("memo.wav");
+    fs::write(&memo, recording())?;
+    let (empty, code) = (random_file(&network, "empty.txt", 0)?, random_file(&network, "code.bin", 100)?);
+    alice.ok(&["send", bob.alias(), "--voice", "--file", text(&memo)]).await?;
+    let piped =
+        alice.run_with_input(&["send", bob.alias(), "--file", text(&empty), "-"], "from a pipe").await?;
+    ensure!(piped.code == Some(0) && count(&alice.profile().join("opened"))? == 0, "{piped:?}");
+    alice.ok(&["send", bob.alias(), "--file", text(&code), "--once"]).await?;
+    received(&bob, &alice, "code.bin").await?;
+
+    let laptop = CliUser::with_home(&network, bob.alias(), "laptop")?;
+    bob.link_device(&laptop, "laptop").await?;
+    let album = received(&laptop, &alice, "empty.txt").await?.to_string();
+    let folder = laptop.home();
+    laptop.ok(&["save", &album, "--to", text(folder)]).await?;
+    ensure!(
+        fs::read(folder.join("empty.txt"))?.is_empty() && fs::read(folder.join("file"))? == b"from a pipe"
+    );
+    let voice = laptop.ok(&["search", "voice-message"]).await?.pop().context("no voice message")?;
+    let about = &voice["files"][0];
+    ensure!(
+        about["voice"] == true && about["duration_ms"] == 250 && about["waveform"].is_string(),
+        "{voice}"
+    );
+    laptop.ok(&["save", &voice["local"].to_string(), "--to", text(folder)]).await?;
+    ensure!(fs::read(folder.join("voice-message.ogg"))?.starts_with(b"OggS"));
+
+    // The laptop runs no other command afterwards.
+    save_and_compare(&laptop, received(&laptop, &alice, "code.bin").await?, &code).await?;
+    let is_gone = async || -> Result<bool> {
+        let history = bob.ok(&["history", alice.alias(), "--offline"]).await?;
+        Ok(history.iter().all(|message| message["files"][0]["name"] != "code.bin"))
+    };
+    bob.listen_until("the deletion of the view-once file", is_gone).await
+}
