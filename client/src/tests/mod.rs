@@ -6,6 +6,7 @@ mod connection_timeouts;
 mod consent;
 mod conversation_settings;
 mod device_records;
+mod files;
 mod first_contact;
 mod foreign_devices;
 mod group_helpers;

@@ -34,7 +34,7 @@ mod preview;
 mod profile_picture;
 mod resampler;
 #[cfg(test)]
-mod samples;
+pub(crate) mod samples;
 mod scale;
 mod scanner;
 mod source;

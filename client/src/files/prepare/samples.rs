@@ -11,12 +11,12 @@ use image::{DynamicImage, ImageEncoder, Rgb, RgbImage};
 use super::png::chunk;
 
 /// Latitude as EXIF stores it: 52° 31′ 12″.
-pub(super) const LATITUDE: [u8; 24] = *b"\0\0\0\x34\0\0\0\x01\0\0\0\x1f\0\0\0\x01\0\0\0\x0c\0\0\0\x01";
+pub(crate) const LATITUDE: [u8; 24] = *b"\0\0\0\x34\0\0\0\x01\0\0\0\x1f\0\0\0\x01\0\0\0\x0c\0\0\0\x01";
 /// Place as a phone stores it in a video.
 pub(super) const ISO_6709: &[u8] = b"+52.5200+013.4050/";
 
 /// Returns whether bytes contain others.
-pub(super) fn contains(bytes: &[u8], wanted: &[u8]) -> bool {
+pub(crate) fn contains(bytes: &[u8], wanted: &[u8]) -> bool {
     bytes.windows(wanted.len()).any(|part| part == wanted)
 }
 
@@ -45,7 +45,7 @@ pub(super) fn exif(orientation: u8) -> Vec<u8> {
 }
 
 /// Returns a picture with a red, a green, a blue and a white quarter, in reading order.
-pub(super) fn quarters(width: u32, height: u32) -> DynamicImage {
+pub(crate) fn quarters(width: u32, height: u32) -> DynamicImage {
     RgbImage::from_fn(width, height, |x, y| {
         Rgb(match (x < width / 2, y < height / 2) {
             (true, true) => [255, 0, 0],
@@ -69,7 +69,7 @@ pub(super) fn photo(width: u32, height: u32) -> DynamicImage {
 }
 
 /// Encodes a picture as JPEG, with EXIF metadata.
-pub(super) fn jpeg(picture: &DynamicImage, orientation: u8) -> Vec<u8> {
+pub(crate) fn jpeg(picture: &DynamicImage, orientation: u8) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut encoder = JpegEncoder::new_with_quality(&mut bytes, 80);
     encoder.set_exif_metadata(exif(orientation)).unwrap();

@@ -1,0 +1,136 @@
+//! Files in messages. The test carries the encrypted chunks from one vault to another.
+
+use std::fs;
+
+use posthouse_spec::Millis;
+
+use super::group_helpers::group;
+use super::hub::Hub;
+use super::world::{Person, World};
+use crate::files::prepare::samples::{LATITUDE, contains, jpeg, quarters};
+use crate::history::retention::delete_expired;
+use crate::vault::files::{blobs, uploads};
+use crate::{
+    Client, Conversation, FileToSend, Message, MessageState, Page, Profile, SaveTo, Search, Treatment, Unlock,
+};
+
+/// Stores a message with a file. Returns its local number.
+async fn sends(person: &Person, to: &Conversation, name: &str, content: &[u8]) -> u64 {
+    let path = person.key_file.with_file_name(name);
+    fs::write(&path, content).unwrap();
+    let file = FileToSend { path, name: None, treatment: Treatment::Standard, voice: false, once: false };
+    person.client.send_files(to, vec![file], "").await.unwrap().local
+}
+
+async fn sql(person: &Person, statement: &'static str) {
+    let mut tx = person.context().vault.begin().await.unwrap();
+    sqlx::query(statement).execute(tx.db().unwrap()).await.unwrap();
+    tx.commit().await.unwrap();
+}
+
+/// Returns the paths of a profile's chunks, relative to their folder.
+fn chunks(profile: &Profile) -> Vec<std::path::PathBuf> {
+    let folders = fs::read_dir(profile.files()).unwrap();
+    let files = folders.flat_map(|folder| folder.unwrap().path().read_dir().unwrap());
+    files.map(|file| file.unwrap().path().strip_prefix(profile.files()).unwrap().to_owned()).collect()
+}
+
+/// Saves the file of a message, with the chunks of its sender in place of a download.
+async fn saved(client: &Client, profile: &Profile, sender: &Person, local: u64) -> Vec<u8> {
+    for chunk in chunks(&sender.profile) {
+        let copy = profile.files().join(&chunk);
+        fs::create_dir_all(copy.parent().unwrap()).unwrap();
+        fs::copy(sender.profile.files().join(chunk), copy).unwrap();
+    }
+    let folder = tempfile::tempdir().unwrap();
+    fs::read(client.save_file(local, 1, &SaveTo::Folder(folder.path().to_owned())).await.unwrap()).unwrap()
+}
+
+async fn last(client: &Client, of: &Conversation) -> Message {
+    client.history(of, Page::default()).await.unwrap().pop().unwrap()
+}
+
+#[tokio::test]
+async fn a_photo_reaches_a_group_its_exports_and_backups_and_disappears() {
+    let hub = Hub::new(World::new()).await;
+    let (alice, bob, carol) =
+        (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);
+    let people = [&alice, &bob, &carol];
+    let room = Conversation::Room(group(&hub, &people).await);
+    alice.client.set_timer(&room, Some(3600)).await.unwrap();
+    // The camera was held upright: the picture is to be turned clockwise.
+    let photo = jpeg(&quarters(64, 32), 6);
+    assert!(contains(&photo, &LATITUDE));
+    sends(&alice, &room, "roses.jpg", &photo).await;
+    hub.settle(&people).await;
+    assert_eq!(last(&bob.client, &room).await.files, [], "it waits for its upload");
+    sql(&alice, "DELETE FROM uploads").await;
+    hub.settle(&people).await;
+
+    let mut sent = Vec::new();
+    for person in [&carol, &bob] {
+        let message = last(&person.client, &room).await;
+        let file = &message.files[0];
+        assert_eq!((file.width, file.height, file.preview), (Some(32), Some(64), true));
+        sent = saved(&person.client, &person.profile, &alice, message.local).await;
+        assert!(!contains(&sent, &LATITUDE) && !contains(&sent, b"Exif"));
+        let pixels = image::load_from_memory(&sent).unwrap().into_rgb8();
+        let colour = |x, y| pixels.get_pixel(x, y).0.map(|value| value > 128);
+        assert_eq!([colour(8, 16), colour(24, 16)], [[false, false, true], [true, false, false]]);
+    }
+
+    let page = async || {
+        let mut page = Vec::new();
+        bob.client.export_html(&mut page).await.unwrap();
+        String::from_utf8(page).unwrap()
+    };
+    for part in ["<img src=\"data:image/jpeg;base64,", "<figcaption>roses.jpg, ", "img-src data:"] {
+        assert!(page().await.contains(part), "{part}");
+    }
+
+    let other = tempfile::tempdir().unwrap();
+    let (backup, unlock) = (other.path().join("backup"), Unlock::KeyFile(other.path().join("key")));
+    let profile = Profile::locate(Some(other.path()), "new").unwrap();
+    let words = bob.context().owner.recovery.as_ref().unwrap();
+    bob.client.create_backup(&backup).await.unwrap();
+    Client::restore_backup(&profile, unlock.clone(), &backup, words).await.unwrap();
+    let restored = Client::open(&profile, unlock).await.unwrap();
+    let search = Search { text: "roses".to_owned(), ..Search::default() };
+    let local = restored.search(&search).await.unwrap().messages[0].local;
+    assert_eq!(saved(&restored, &profile, &alice, local).await, sent);
+
+    bob.client.mark_read(&[local]).await.unwrap();
+    sql(&bob, "UPDATE messages SET expires = 1 WHERE expires IS NOT NULL").await;
+    assert_eq!(delete_expired(&bob.context().vault).await.unwrap(), [local]);
+    assert_eq!(
+        (chunks(&bob.profile).len(), bob.client.search(&search).await.unwrap().messages.len()),
+        (0, 0)
+    );
+    assert!(!page().await.contains("<figure>"));
+}
+
+#[tokio::test]
+async fn a_failed_message_stops_its_upload_and_keeps_its_file_for_a_retry() {
+    let hub = Hub::new(World::new()).await;
+    let alice = hub.person("alice", 0).await;
+    let to = Conversation::With("bob@h.localhost".parse().unwrap());
+    let failed = sends(&alice, &to, "letter.txt", b"Dear Bob").await;
+    assert_eq!(alice.client.retry(failed).await.unwrap_err().code(), "not-failed");
+    // Bob has no account yet.
+    alice.works().await;
+    assert_eq!(alice.client.message(failed).await.unwrap().state, MessageState::Failed);
+    let vault = &alice.context().vault;
+    let mut tx = vault.begin().await.unwrap();
+    assert_eq!(uploads::all(tx.db().unwrap(), Millis(0)).await.unwrap(), []);
+    assert_eq!(blobs::take_unused(tx.db().unwrap(), 0, Millis(0)).await.unwrap(), [], "even without space");
+    tx.commit().await.unwrap();
+
+    let new = alice.client.retry(failed).await.unwrap();
+    assert_eq!(alice.client.retry(failed).await.unwrap_err().code(), "unknown-message");
+    let history = alice.client.history(&to, Page::default()).await.unwrap();
+    assert_eq!((history.len(), history[0].local, history[0].state), (1, new, MessageState::Queued));
+    assert_eq!(*alice.client.read_file(new, 1, 0).await.unwrap(), b"Dear Bob");
+    let mut reader = vault.read().await.unwrap();
+    assert_eq!(uploads::all(reader.db().unwrap(), Millis(0)).await.unwrap().len(), 1);
+    assert_eq!(uploads::released(reader.db().unwrap()).await.unwrap(), [], "the relay must keep it");
+}
