@@ -9,6 +9,8 @@ use posthouse_tests::postgres::{PostgresServer, with_schema};
 use posthouse_tests::{CliUser, Network, Programs, RelayProcess, Room};
 use serde_json::Value;
 
+use super::files::{random_file, received, save_and_compare};
+
 /// Keeps the old messages that wait at the relays, which would otherwise have expired.
 const KEEP: (&str, &str) = ("POSTHOUSE_LIMITS_RETENTION_DAYS", "3650");
 
@@ -95,6 +97,15 @@ async fn group_goes_on(server: Option<&PostgresServer>) -> Result<()> {
         garden.expect_all(who, &texts).await?;
     }
 
+    let found = bob.ok(&["search", "TULIP"]).await?;
+    ensure!(found.len() == 1 && found[0]["text"] == "the tulips are out", "{found:?}");
+    let plan = random_file(&network, "plan.bin", 5000)?;
+    alice.ok(&["send", carol.alias(), "--file", &plan.display().to_string()]).await?;
+    let local = received(&carol, &alice, "plan.bin").await?;
+    save_and_compare(&carol, local, &plan).await?;
+    let found = carol.ok(&["search", "plan.bin"]).await?;
+    ensure!(found.len() == 1 && found[0]["local"] == local, "{found:?}");
+
     let dora = CliUser::register(&network, "dora@b.localhost").await?;
     alice.befriend(&dora).await?;
     alice.ok(&["room", "add", garden.id(), dora.alias()]).await?;
@@ -121,6 +132,7 @@ async fn group_goes_on(server: Option<&PostgresServer>) -> Result<()> {
         );
     }
 
+    // This restores the backup into a temporary vault. `backup restore` would need the 24 words, which were not kept.
     let backup = released.join("alice.backup").display().to_string();
     let verified = alice.ok(&["backup", "verify", &backup]).await?;
     ensure!(verified.iter().any(|line| line["type"] == "backup"), "{verified:?}");
