@@ -68,6 +68,14 @@ await play(async (cast) => {
   // Meanwhile the message becomes a read one.
   await bob.page.waitForFunction(() => document.querySelector('.voice audio')?.played.length === 1 && document.querySelector('.voice audio').played.end(0) > 1.5);
 
+  console.log('report');
+  await bob.page.getByRole('button', {name: 'Details'}).click();
+  await bob.page.getByRole('button', {name: 'Report', exact: true}).click();
+  await bob.page.getByLabel('Reason').fill('sells fake roses');
+  await bob.page.getByRole('button', {name: 'Send the report'}).click();
+  await bob.page.getByText('The report was sent').waitFor();
+  await bob.page.locator('.panel').getByRole('button', {name: 'Close'}).click();
+
   console.log('group');
   await alice.page.getByRole('button', {name: 'New chat'}).click();
   await alice.page.getByRole('button', {name: 'New group'}).click();

@@ -100,6 +100,23 @@ async function verify(alias) {
   ]);
 }
 
+/** Sends a report about a person to the operator of the own relay, or copies it. @param {string} alias */
+function report(alias) {
+  const why = /** @type {HTMLInputElement} */ (h('input', {autofocus: true, autocomplete: 'off', dir: 'auto'}));
+  const buttons = [true, false].map((send) => /** @type {HTMLButtonElement} */ (h(`button.button${send ? '.main' : ''}`, {type: 'button', onclick: () => void finish(send)}, t(send ? 'report.send' : 'report.copy'))));
+  const finish = async (/** @type {boolean} */ send) => {
+    for (const button of buttons) button.disabled = true;
+    await attempt(async () => {
+      const written = await call('report', {alias, why: why.value.trim() || undefined, send});
+      if (!send) await navigator.clipboard.writeText(JSON.stringify(written, null, 2));
+      box.close();
+      note(t(send ? 'report.sent' : 'report.copied'));
+    });
+    for (const button of buttons) button.disabled = false;
+  };
+  const box = dialog(t('report'), h('p', {}, t('report.about')), h('label.field', {}, h('span', {}, t('report.why')), why), h('div.actions', {}, buttons.toReversed()));
+}
+
 /** @typedef {{again: () => void, close: () => void, open: (key: string, local?: number) => void}} Panel */
 
 /** @param {Chat} chat @param {Panel} panel */
@@ -125,12 +142,7 @@ async function person(chat, {again, close, open}) {
     await settings(chat, again),
     await marked(chat, 'pinned', open), await marked(chat, 'starred', open),
     files(chat),
-    row('warning', t('report'), async () => {
-      const why = await askText({title: t('report'), label: t('report.why'), text: t('report.about'), action: t('report.copy')});
-      if (why === null) return;
-      await navigator.clipboard.writeText(JSON.stringify(await call('report', {alias, why}), null, 2));
-      note(t('report.copied'));
-    }),
+    row('warning', t('report'), () => report(alias)),
     row('close', t('block'), async () => {
       if (!(await ask({title: t('block.question', {name: chat.title}), text: t('block.about'), action: t('block'), dangerous: true}))) return;
       await call('block', {alias});
