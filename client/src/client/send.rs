@@ -222,7 +222,8 @@ async fn finish_draft(
     let Some(draft) = draft.and_then(|json| serde_json::from_str::<String>(&json).ok()) else {
         return Ok(());
     };
-    if draft.starts_with(text) || text.starts_with(&draft) {
+    // Files without a caption have an empty text.
+    if !text.is_empty() && (draft.starts_with(text) || text.starts_with(&draft)) {
         records::clear(db, &name, now).await?;
     }
     Ok(())

@@ -61,7 +61,9 @@ async fn a_photo_reaches_a_group_its_exports_and_backups_and_disappears() {
     // The camera was held upright: the picture is to be turned clockwise.
     let photo = jpeg(&quarters(64, 32), 6);
     assert!(contains(&photo, &LATITUDE));
+    alice.client.set_draft(&room, "Dear all").await.unwrap();
     sends(&alice, &room, "roses.jpg", &photo).await;
+    assert_eq!(alice.client.draft(&room).await.unwrap().as_deref(), Some("Dear all"));
     hub.settle(&people).await;
     assert_eq!(last(&bob.client, &room).await.files, [], "it waits for its upload");
     sql(&alice, "DELETE FROM uploads").await;
