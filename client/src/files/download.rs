@@ -73,6 +73,8 @@ impl Download<'_> {
         let (number, skipped) = (offset / BLOB_CHUNK as u64, offset % BLOB_CHUNK as u64);
         let number = usize::try_from(number).map_err(|_| self.damaged())?;
         let name = chunks.get(number).ok_or_else(|| self.damaged())?;
+        // The progress is the position in the file. The chunks before this one follow the list.
+        done.fetch_add((1..=number).map(|at| shape.sealed_len(at) as u64).sum(), Ordering::Relaxed);
         let sealed = self.chunk(*name, shape, &done).await?;
         let mut content = opener.chunk(number, &sealed).ok_or_else(|| self.damaged())?;
         let skipped = content.len().min(skipped as usize);

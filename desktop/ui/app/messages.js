@@ -12,6 +12,8 @@ import {icon} from './icons.js';
 import {lead, messageElement} from './message.js';
 import {t} from './texts.js';
 
+/** Time without progress after which the bar of a transfer is hidden, milliseconds. */
+const TRANSFER_PAUSE = 5000;
 /** Messages that are loaded at once. */
 const PAGE = 60;
 /** Maximum number of messages in the document. */
@@ -316,6 +318,11 @@ export function messageList(chat, actions, seen) {
         bar.hidden = done >= total;
       });
       bar.value = done / total;
+      // A player may read only a part of a file.
+      const {value} = bar;
+      setTimeout(() => {
+        if (bar.isConnected && !bar.hidden && bar.value === value) settle(() => void (bar.hidden = true));
+      }, TRANSFER_PAUSE);
     }),
   ];
 

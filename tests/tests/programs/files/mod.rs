@@ -356,6 +356,13 @@ async fn a_file_that_the_relay_has_lost_comes_back_from_a_device() -> Result<()>
     let mut listener = alice.listen().await?;
     listener.next_of("caught-up").await?;
     save_and_compare(&bob, local, &film).await?;
+    // A program that reads a part learns its position as the progress.
+    fs::remove_dir_all(bob.profile().join("files"))?;
+    let mut rpc = bob.rpc()?;
+    rpc.event("caught-up").await?;
+    rpc.call("read_file", json!({ "message": local, "offset": 2_400_000 })).await?;
+    while rpc.event("transfer").await?["done"].as_u64() < Some(2_400_000) {}
+    rpc.close().await?;
     listener.terminate().await
 }
 
