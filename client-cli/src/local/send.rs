@@ -64,29 +64,38 @@ pub(crate) async fn run_files(
     output: &mut Output,
 ) -> Result<(), Failure> {
     let mut input = None;
-    if let Request::Message(MessageCommand::Send { text, texts, files, caption, name, .. }) = &mut request {
+    if let Request::Message(MessageCommand::Send { text, texts, files, caption, name, names, .. }) =
+        &mut request
+    {
         texts.extend(text.take().or_else(|| caption.take()));
-        if let Some(file) = files.iter_mut().find(|file| file.as_os_str() == "-") {
-            let stored = input.insert(StoredInput::read(profile).await?);
-            file.clone_from(&stored.path);
-            name.get_or_insert_with(|| "file".to_owned());
+        if let Some(at) = files.iter().position(|file| file.as_os_str() == "-") {
+            // The other files keep their names.
+            let own_name = |file: &PathBuf| file.file_name().unwrap_or_default().display().to_string();
+            *names = files.iter().map(own_name).collect();
+            names[at] = name.take().unwrap_or_else(|| "file".to_owned());
+            files[at].clone_from(&input.insert(StoredInput::read(profile).await?).path);
         }
     }
     run_one(request, global, profile, output).await
 }
 
-/// Standard input as a file, which another process can read. It is deleted when it is dropped.
+/// Standard input as a file, which another process can read. It is deleted when it is dropped; after a crash, with
+/// the other temporary files.
 struct StoredInput {
     path: PathBuf,
 }
 
 impl StoredInput {
     async fn read(profile: &Profile) -> Result<Self, Failure> {
-        let path = profile.dir().join(format!("input-{}", std::process::id()));
+        let path = profile.temporary().join(format!("input-{}", std::process::id()));
         let failed = |error: std::io::Error| {
             let message = format!("cannot store standard input in {}: {error}", path.display());
             Failure::new(Exit::Other, "input", message)
         };
+        match tokio::fs::DirBuilder::new().mode(0o700).create(profile.temporary()).await {
+            Err(error) if error.kind() != std::io::ErrorKind::AlreadyExists => return Err(failed(error)),
+            _ => {}
+        }
         let mut options = tokio::fs::OpenOptions::new();
         let mut file =
             options.write(true).create(true).truncate(true).mode(0o600).open(&path).await.map_err(failed)?;

@@ -4,12 +4,16 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use posthouse_spec::cbor::Cbor as _;
-use posthouse_spec::client::http::Base64;
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::{Base64, WhoamiResponse};
 use posthouse_spec::limits::{MAX_FILES, MAX_PREVIEW};
 use posthouse_spec::{Domain, Millis};
+use reqwest::Method;
 use tokio::sync::broadcast;
+use tokio::time::timeout;
 use zeroize::Zeroizing;
 
 use super::Client;
@@ -19,17 +23,22 @@ use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::download::Download;
 use crate::files::kept::delete_unused;
-use crate::files::prepare::{Prepared, Source, Treatment, picture_preview, prepare, thumbhash_to_png, voice};
+use crate::files::prepare::{
+    PrepareError, Prepared, Source, Treatment, picture_preview, prepare, thumbhash_to_png, voice,
+};
 use crate::files::save::{SaveTo, save};
 use crate::files::seal::{SealedFile, seal};
 use crate::files::transfer::Transfer;
 use crate::model::body::{Details, MessageBody};
 use crate::model::file::{FileSecret, StoredFile};
 use crate::model::message::{Conversation, Direction, Message};
+use crate::profile::Profile;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::undecrypted::ask_for_file;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::files::blobs::BlobRow;
+use crate::vault::files::copies::CopyFolders;
+use crate::vault::files::folder::ChunkFolder;
 use crate::vault::files::{blobs, uploads};
 use crate::vault::messages::message;
 use crate::vault::rooms::members;
@@ -40,6 +49,19 @@ const MAX_CONTENT: usize = 60 * 1024;
 const MAX_PREVIEWS: usize = 40 * 1024;
 /// Longest side of a preview, pixels.
 const PREVIEW_SIDE: u32 = 240;
+/// Size from which the relay is asked for its limit before a file is encrypted, bytes: 4 MiB.
+const LARGE_FILE: u64 = 4 * 1024 * 1024;
+/// Timeout of this question. Without an answer the file is stored, and the relay decides later.
+const LIMIT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Limits for one file of a message.
+#[derive(Debug, Clone, Copy)]
+struct Limits {
+    /// Maximum length of its preview, bytes.
+    preview: usize,
+    /// Maximum length of the file, bytes.
+    size: u64,
+}
 
 /// A file to send.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -71,7 +93,7 @@ impl Client {
     /// a sync uploads them and then sends the message.
     ///
     /// # Errors
-    /// A file cannot be read or is unsuitable, the text is too long, or as for [`Client::send`] and
+    /// A file cannot be read or is unsuitable or too large for the relay, the text is too long, or as for [`Client::send`] and
     /// [`Client::send_to_room`].
     pub async fn send_files(
         &self,
@@ -88,11 +110,12 @@ impl Client {
         };
         // Refused before a large file is read.
         drop(self.begin_message(&to, text).await?);
+        let max_size = self.max_size(&files).await?;
         let budget = (MAX_PREVIEWS / files.len().max(1)).min(MAX_PREVIEW);
         let (mut stored, mut sealed, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for file in files {
             let once = file.once;
-            let (prepared, file) = self.encrypt(file, budget).await?;
+            let (prepared, file) = self.encrypt(file, Limits { preview: budget, size: max_size }).await?;
             notes.extend(prepared.notes.iter().map(|note| format!("{}: {note}", prepared.name)));
             let mut about = self.stored(prepared, &file);
             if once {
@@ -113,43 +136,32 @@ impl Client {
         Ok(StoredFiles { local, notes })
     }
 
-    /// Makes a file ready, and encrypts it into the vault's folder.
-    async fn encrypt(&self, file: FileToSend, preview: usize) -> Result<(Prepared, SealedFile), ClientError> {
+    /// Returns the size of the largest file that the relay takes, bytes. It is `u64::MAX` if all files are small,
+    /// or the relay does not answer.
+    async fn max_size(&self, files: &[FileToSend]) -> Result<u64, ClientError> {
+        let is_large = |file: &FileToSend| file.path.metadata().is_ok_and(|about| about.len() >= LARGE_FILE);
+        if !files.iter().any(is_large) {
+            return Ok(u64::MAX);
+        }
+        let doing = "send a file";
+        let ask =
+            self.0.relay.ask::<WhoamiResponse>(&self.0.owner, doing, Method::GET, "/v1/account", None::<&()>);
+        match timeout(LIMIT_TIMEOUT, Box::pin(ask)).await {
+            Ok(Ok(WhoamiResponse { media: Some(media), .. })) => Ok(media.max_file),
+            Ok(Ok(_)) => Err(ClientError::Refused {
+                doing: doing.to_owned(),
+                reason: Refusal::Policy,
+                detail: "this relay stores no files; ask its operator".to_owned(),
+            }),
+            Ok(Err(_)) | Err(_) => Ok(u64::MAX),
+        }
+    }
+
+    /// Runs [`encrypt`] in a thread of its own.
+    async fn encrypt(&self, file: FileToSend, limits: Limits) -> Result<(Prepared, SealedFile), ClientError> {
         let (folder, transfers) = (self.0.vault.files().clone(), Arc::clone(&self.0.transfers));
-        let work = tokio::task::spawn_blocking(move || {
-            let name = match (&file.name, file.path.file_name()) {
-                (Some(name), _) => name.clone(),
-                (None, Some(name)) => name.to_string_lossy().into_owned(),
-                (None, None) => file.path.display().to_string(),
-            };
-            let opened = open(&file.path, &name)?;
-            let unsuitable = |why: crate::files::prepare::PrepareError| FileFault::Prepare {
-                name: name.clone(),
-                why: why.to_string(),
-            };
-            let mut prepared = if file.voice {
-                voice(&opened).map_err(unsuitable)?
-            } else {
-                prepare(&opened, &name, file.treatment).map_err(unsuitable)?
-            };
-            // Several files share the space in the message.
-            if prepared.about.preview.as_ref().is_some_and(|bytes| bytes.len() > preview) {
-                let bytes = prepared.about.preview.take().unwrap_or_default();
-                prepared.about.preview = picture_preview(&bytes, PREVIEW_SIDE, preview).ok();
-            }
-            let source = std::mem::replace(&mut prepared.source, Source::Bytes(Vec::new()));
-            let report = |done, total| {
-                transfers.report(Transfer {
-                    local: 0,
-                    name: prepared.name.clone(),
-                    incoming: false,
-                    done,
-                    total,
-                });
-            };
-            let sealed = seal(&folder, source, opened, &name, report)?;
-            Ok::<_, ClientError>((prepared, sealed))
-        });
+        let report = move |transfer| transfers.report(transfer);
+        let work = tokio::task::spawn_blocking(move || encrypt(&folder, &file, limits, report));
         work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
     }
 
@@ -196,9 +208,22 @@ impl Client {
         let saved = tokio::task::spawn_blocking(move || save(&folder, &stored, &chunks, &to)).await;
         let saved =
             saved.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??;
+        if file.once {
+            self.0.vault.copies().mark_once(&saved)?;
+        }
         self.opened(&message, &file).await?;
         delete_unused(&self.0.vault).await?;
         Ok(saved)
+    }
+
+    /// Creates a private folder in which to save the files of a message for another program. It is in
+    /// `$XDG_RUNTIME_DIR` if that is set. While the vault is open, the folder is deleted with the message or after a
+    /// day; with a view-once file, after a minute. It is also deleted with the vault.
+    ///
+    /// # Errors
+    /// The folder cannot be created.
+    pub fn folder_for_copies(profile: &Profile, local: u64) -> Result<PathBuf, ClientError> {
+        Ok(CopyFolders::of(profile).create(local)?)
     }
 
     /// Returns a part of a file of a message: from `offset` on, at most one mebibyte. At the end of the file it
@@ -320,14 +345,104 @@ impl Client {
     }
 }
 
+/// Makes a file ready, and encrypts it into the vault's folder. Blocks.
+fn encrypt(
+    folder: &ChunkFolder,
+    file: &FileToSend,
+    Limits { preview, size }: Limits,
+    report: impl Fn(Transfer),
+) -> Result<(Prepared, SealedFile), ClientError> {
+    let name = match (&file.name, file.path.file_name()) {
+        (Some(name), _) => name.clone(),
+        (None, Some(name)) => name.to_string_lossy().into_owned(),
+        (None, None) => file.path.display().to_string(),
+    };
+    let opened = open(&file.path, &name)?;
+    let version = || opened.metadata().ok().map(|about| (about.len(), about.modified().ok()));
+    let before = version();
+    let prepared = if file.voice { voice(&opened) } else { prepare(&opened, &name, file.treatment) };
+    let encrypted = prepared.map_err(|why| unsuitable(&name, &why)).and_then(|mut prepared| {
+        // Several files share the space in the message.
+        if prepared.about.preview.as_ref().is_some_and(|bytes| bytes.len() > preview) {
+            let bytes = prepared.about.preview.take().unwrap_or_default();
+            prepared.about.preview = picture_preview(&bytes, PREVIEW_SIDE, preview).ok();
+        }
+        let source = std::mem::replace(&mut prepared.source, Source::Bytes(Vec::new()));
+        let report = |done, total| {
+            report(Transfer { local: 0, name: prepared.name.clone(), incoming: false, done, total });
+        };
+        let sealed = seal(folder, source, &opened, &name, size, report)?;
+        Ok((prepared, sealed))
+    });
+    // A change also explains any error.
+    if version() != before {
+        return Err(FileFault::Changed { name }.into());
+    }
+    encrypted
+}
+
+fn unsuitable(name: &str, why: &PrepareError) -> ClientError {
+    FileFault::Prepare { name: name.to_owned(), why: why.to_string() }.into()
+}
+
 /// Opens a file to send.
 fn open(path: &Path, name: &str) -> Result<File, ClientError> {
     let unreadable =
         |why: std::io::Error| FileFault::Unreadable { name: name.to_owned(), why: why.to_string() };
-    // A pipe would block here until somebody writes to it.
     let metadata = std::fs::metadata(path).map_err(unreadable)?;
     if metadata.is_dir() {
         return Err(FileFault::Folder { name: name.to_owned() }.into());
     }
+    // Opening a pipe would block until somebody writes to it.
+    if !metadata.is_file() {
+        return Err(unsuitable(name, &PrepareError::NotAFile));
+    }
     Ok(File::open(path).map_err(unreadable)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write as _;
+    use std::time::SystemTime;
+
+    use posthouse_spec::limits::BLOB_CHUNK;
+
+    use super::*;
+
+    fn to_send(path: PathBuf) -> FileToSend {
+        FileToSend { path, name: None, treatment: Treatment::Standard, voice: false, once: false }
+    }
+
+    #[test]
+    fn a_file_that_changes_while_it_is_read_is_refused() {
+        let changes: [fn(&File); 3] = [
+            |mut file| file.write_all(b"overwritten").unwrap(),
+            |file| file.set_len(1).unwrap(),
+            |file| file.set_len(2 * BLOB_CHUNK as u64).unwrap(),
+        ];
+        for change in changes {
+            let home = tempfile::tempdir().unwrap();
+            let (path, chunks) = (home.path().join("log.bin"), home.path().join("files"));
+            let writer = File::create(&path).unwrap();
+            writer.set_len(BLOB_CHUNK as u64 + 1).unwrap();
+            writer.set_modified(SystemTime::UNIX_EPOCH).unwrap();
+            let folder = ChunkFolder::new(chunks.clone());
+            let error =
+                encrypt(&folder, &to_send(path), Limits { preview: 0, size: u64::MAX }, |_| change(&writer))
+                    .err()
+                    .unwrap();
+            assert_eq!(error.code(), "file-changed");
+            let left =
+                std::fs::read_dir(chunks).unwrap().flat_map(|it| it.unwrap().path().read_dir().unwrap());
+            assert_eq!(left.count(), 0);
+        }
+    }
+
+    #[test]
+    fn a_pipe_is_refused_without_waiting_for_a_writer() {
+        let home = tempfile::tempdir().unwrap();
+        let path = home.path().join("pipe");
+        assert!(std::process::Command::new("mkfifo").arg(&path).status().unwrap().success());
+        assert_eq!(open(&path, "pipe").unwrap_err().code(), "file-unsuitable");
+    }
 }

@@ -31,6 +31,8 @@ pub(crate) async fn put(db: &mut SqliteConnection, local: u64, blob: &BlobName) 
         .bind(blob.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
+    // The relay would delete it after the upload.
+    forget_released(&mut *db, blob).await?;
     sqlx::query(
         "INSERT INTO shared_files (blob, messages) VALUES (?, 1)
          ON CONFLICT (blob) DO UPDATE SET messages = messages + 1",
@@ -151,6 +153,13 @@ pub(crate) async fn give_up(db: &mut SqliteConnection, local: u64) -> Result<(),
         sqlx::query(AssertSqlSafe(delete)).bind(int(local)).execute(&mut *db).await?;
     }
     Ok(())
+}
+
+/// Gives up the uploads of a message that has failed for another reason, if it has any.
+pub(crate) async fn stop(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
+    let waits = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM uploads WHERE local = ? AND due IS NULL)");
+    let waits: bool = waits.bind(int(local)).fetch_one(&mut *db).await?;
+    if waits { give_up(db, local).await } else { Ok(()) }
 }
 
 /// Stores that the relay can delete the files of an own message, unless another own message has them.

@@ -7,11 +7,13 @@ mod storage;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
+use std::time::{Duration, SystemTime};
 
 use anyhow::{Context as _, Result, ensure};
+use posthouse_client::{Client, Profile};
 use posthouse_tests::{CliUser, FileSearch, Network};
 use rand::RngExt as _;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// Two people at two relays who are contacts.
 pub(super) async fn friends() -> Result<(Network, CliUser, CliUser)> {
@@ -112,6 +114,26 @@ async fn a_file_waits_for_its_relay_and_texts_overtake_it() -> Result<()> {
     let film = history.iter().find(|message| message["files"][0]["name"] == "film.bin").context("no film")?;
     ensure!(film["state"] == "failed", "{film}");
     ensure!(film["reason"].as_str().is_some_and(|reason| reason.contains("stores no files")), "{film}");
+
+    // A large file is refused before it is encrypted.
+    let large = random_file(&network, "large.bin", 5_000_000)?;
+    let refused_at_once = async |code: &str| -> Result<()> {
+        let refused = alice.run(&["send", bob.alias(), "--file", text(&large)]).await?;
+        let is_early = refused.of_type("transfer").is_empty() && refused.of_type("sent").is_empty();
+        ensure!(refused.error_code() == Some(code) && is_early, "{refused:?}");
+        Ok(())
+    };
+    refused_at_once("policy").await?;
+    relay.set_variable("POSTHOUSE_MEDIA_TOTAL_GB", "1");
+    relay.set_variable("POSTHOUSE_MEDIA_MAX_FILE_MB", "4");
+    relay.restart().await?;
+    refused_at_once("too-large").await?;
+
+    let sent = alice.ok(&["retry", &film["local"].to_string()]).await?.pop().context("no output")?;
+    ensure!(sent["state"] == "accepted", "{sent}");
+    save_and_compare(&bob, received(&bob, &alice, "film.bin").await?, &copy).await?;
+    let again = alice.run(&["retry", &sent["local"].to_string()]).await?;
+    ensure!(again.error_code() == Some("not-failed"), "{again:?}");
     Ok(())
 }
 
@@ -266,8 +288,55 @@ async fn open_shows_a_private_copy_in_the_default_program() -> Result<()> {
             fs::remove_file(&shown)?;
         } else {
             ensure!(opened.error_code() == Some("is-program") && !shown.exists(), "{opened:?}");
+            bob.ok(&["delete", &local, "--here"]).await?;
+            ensure!(!copy.exists(), "the copy of a deleted message is still there");
         }
     }
+    copies_do_not_outlive_their_messages(&network, &alice, &bob).await
+}
+
+/// Sets the modification time of a file or folder to some hours ago.
+fn make_older(path: &Path, hours: u64) -> Result<()> {
+    Ok(fs::File::open(path)?.set_modified(SystemTime::now() - Duration::from_secs(hours * 60 * 60))?)
+}
+
+/// Continues the test of `open` on a machine without a folder in memory.
+async fn copies_do_not_outlive_their_messages(
+    network: &Network,
+    alice: &CliUser,
+    bob: &CliUser,
+) -> Result<()> {
+    bob.set_variable("XDG_RUNTIME_DIR", "");
+    let stray = bob.profile().join("opened/stray");
+    fs::create_dir(bob.profile().join("opened"))?;
+    fs::write(&stray, "left over")?;
+    make_older(&stray, 25)?;
+    let mut copies = Vec::new();
+    for (name, how) in [("kept.bin", None), ("once.bin", Some("--once")), ("deleted.bin", None)] {
+        let file = random_file(network, name, 100)?;
+        alice.ok(&[&["send", bob.alias(), "--file", text(&file)][..], how.as_slice()].concat()).await?;
+        let opened = bob.ok(&["open", &received(bob, alice, name).await?.to_string()]).await?;
+        let copy = opened.iter().find_map(|line| line["path"].as_str()).context("no copy")?;
+        ensure!(Path::new(copy).starts_with(bob.profile()), "{copy}");
+        ensure!(fs::read(network.folder().join("shown"))? == fs::read(&file)?, "{name} was not shown");
+        copies.push(PathBuf::from(copy));
+    }
+    let [kept, once, deleted] = &copies[..] else { anyhow::bail!("{copies:?}") };
+    // On a slow machine the view-once file is deleted already.
+    for copy in [kept, once].into_iter().filter(|copy| copy.exists()) {
+        make_older(copy.parent().context("no folder")?, 1)?;
+    }
+    let sent = alice.ok(&["history", bob.alias(), "--offline"]).await?.pop().context("no message")?;
+    alice.ok(&["delete", &sent["local"].to_string()]).await?;
+    for _ in 0..100 {
+        bob.ok(&["inbox"]).await?;
+        if !deleted.exists() {
+            break;
+        }
+    }
+    ensure!([&stray, once, deleted].iter().all(|path| !path.exists()) && kept.exists(), "{copies:?}");
+    Client::delete_vault(&Profile::locate(Some(bob.home()), "default")?)?;
+    ensure!(!bob.profile().exists(), "the vault's folder still has files");
     Ok(())
 }
 
@@ -287,5 +356,90 @@ async fn a_file_that_the_relay_has_lost_comes_back_from_a_device() -> Result<()>
     let mut listener = alice.listen().await?;
     listener.next_of("caught-up").await?;
     save_and_compare(&bob, local, &film).await?;
+    // A program that reads a part learns its position as the progress.
+    fs::remove_dir_all(bob.profile().join("files"))?;
+    let mut rpc = bob.rpc()?;
+    rpc.event("caught-up").await?;
+    rpc.call("read_file", json!({ "message": local, "offset": 2_400_000 })).await?;
+    while rpc.event("transfer").await?["done"].as_u64() < Some(2_400_000) {}
+    rpc.close().await?;
     listener.terminate().await
+}
+
+#[tokio::test]
+async fn a_program_sees_the_progress_of_an_upload_and_cancels_it() -> Result<()> {
+    let (network, alice, bob) = friends().await?;
+    let film = random_file(&network, "film.bin", 9_000_000)?;
+    let mut rpc = alice.rpc()?;
+    rpc.event("caught-up").await?;
+    let proxy = network.relay("a.localhost").client_proxy();
+    proxy.delay(Duration::from_millis(200));
+    rpc.call("send", json!({ "to": bob.alias(), "files": [film], "timeout_ms": 1 })).await?;
+    let encrypting = rpc.event("transfer").await?;
+    ensure!(encrypting["local"] == 0 && encrypting["total"] == 9_000_000, "{encrypting}");
+    let uploading = loop {
+        let transfer = rpc.event("transfer").await?;
+        if transfer["local"] != 0 {
+            break transfer;
+        }
+    };
+    proxy.stall(true);
+    ensure!(uploading["name"] == "film.bin" && uploading["incoming"] == false, "{uploading}");
+    rpc.call("delete", json!({ "message": uploading["local"], "timeout_ms": 1 })).await?;
+    ensure!(count(&alice.profile().join("files"))? == 0, "the encrypted file is still there");
+    proxy.stall(false);
+
+    // The next file is not held up.
+    let note = random_file(&network, "note.bin", 100)?;
+    rpc.call("send", json!({ "to": bob.alias(), "files": [note] })).await?;
+    save_and_compare(&bob, received(&bob, &alice, "note.bin").await?, &note).await?;
+    let history = bob.ok(&["history", alice.alias(), "--offline"]).await?;
+    ensure!(history.iter().all(|message| message["files"][0]["name"] != "film.bin"), "{history:?}");
+    rpc.close().await.map(drop)
+}
+
+/// Returns a WAV file with a quarter of a second of a tone.
+fn recording() -> Vec<u8> {
+    let header =
+        b"RIFF\xf4\x07\0\0WAVEfmt \x10\0\0\0\x01\0\x01\0\x40\x1f\0\0\x40\x1f\0\0\x01\0\x08\0data\xd0\x07\0\0";
+    header.iter().copied().chain((0..2000).map(|at| if at % 20 < 10 { 64 } else { 192 })).collect()
+}
+
+#[tokio::test]
+async fn a_new_device_has_the_old_files_and_shares_view_once() -> Result<()> {
+    let (network, alice, bob) = friends().await?;
+    let memo = network.folder().join("memo.wav");
+    fs::write(&memo, recording())?;
+    let (empty, code) = (random_file(&network, "empty.txt", 0)?, random_file(&network, "code.bin", 100)?);
+    alice.ok(&["send", bob.alias(), "--voice", "--file", text(&memo)]).await?;
+    let piped =
+        alice.run_with_input(&["send", bob.alias(), "--file", text(&empty), "-"], "from a pipe").await?;
+    ensure!(piped.code == Some(0) && count(&alice.profile().join("opened"))? == 0, "{piped:?}");
+    alice.ok(&["send", bob.alias(), "--file", text(&code), "--once"]).await?;
+    received(&bob, &alice, "code.bin").await?;
+
+    let laptop = CliUser::with_home(&network, bob.alias(), "laptop")?;
+    bob.link_device(&laptop, "laptop").await?;
+    let album = received(&laptop, &alice, "empty.txt").await?.to_string();
+    let folder = laptop.home();
+    laptop.ok(&["save", &album, "--to", text(folder)]).await?;
+    ensure!(
+        fs::read(folder.join("empty.txt"))?.is_empty() && fs::read(folder.join("file"))? == b"from a pipe"
+    );
+    let voice = laptop.ok(&["search", "voice-message"]).await?.pop().context("no voice message")?;
+    let about = &voice["files"][0];
+    ensure!(
+        about["voice"] == true && about["duration_ms"] == 250 && about["waveform"].is_string(),
+        "{voice}"
+    );
+    laptop.ok(&["save", &voice["local"].to_string(), "--to", text(folder)]).await?;
+    ensure!(fs::read(folder.join("voice-message.ogg"))?.starts_with(b"OggS"));
+
+    // The laptop runs no other command afterwards.
+    save_and_compare(&laptop, received(&laptop, &alice, "code.bin").await?, &code).await?;
+    let is_gone = async || -> Result<bool> {
+        let history = bob.ok(&["history", alice.alias(), "--offline"]).await?;
+        Ok(history.iter().all(|message| message["files"][0]["name"] != "code.bin"))
+    };
+    bob.listen_until("the deletion of the view-once file", is_gone).await
 }
