@@ -5,24 +5,15 @@ use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse as _, Redirect, Response};
 use axum::routing::get;
-use tokio::net::TcpListener;
-use tokio_util::sync::CancellationToken;
 
 use super::challenges::Challenges;
 
-/// Serves until `stop` is cancelled.
-pub(crate) async fn serve(listener: std::net::TcpListener, challenges: Challenges, stop: CancellationToken) {
-    let router = Router::new()
+/// Returns the routes of the port.
+pub(crate) fn router(challenges: Challenges) -> Router {
+    Router::new()
         .route("/.well-known/acme-challenge/{token}", get(answer))
         .fallback(to_https)
-        .with_state(challenges);
-    let served = async {
-        let listener = TcpListener::from_std(listener)?;
-        axum::serve(listener, router).with_graceful_shutdown(stop.cancelled_owned()).await
-    };
-    if let Err(error) = served.await {
-        tracing::error!(%error, "plain HTTP for the certificate authority failed");
-    }
+        .with_state(challenges)
 }
 
 async fn answer(State(challenges): State<Challenges>, Path(token): Path<String>) -> Response {

@@ -7,31 +7,38 @@ use std::sync::Arc;
 use anyhow::Context as _;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use tokio::net::TcpListener;
 use tokio::signal::unix::{SignalKind, signal};
+use tokio_util::sync::CancellationToken;
 
 use super::terminal::{now, print_line};
 use crate::config::LogFormat;
 use crate::gateway::config::GatewayConfig;
 use crate::gateway::server::{Gateway, router};
-use crate::server::logging;
+use crate::rules::client_address::TrustedProxies;
+use crate::server::{PlainPort, logging};
+
+/// Where the proxy in front of a gateway may be. All relays arrive from its address.
+const PROXIES: [&str; 2] = ["loopback", "private"];
 
 /// Serves until SIGTERM or SIGINT.
 pub(super) async fn run(config: &Path) -> anyhow::Result<ExitCode> {
     logging::start(LogFormat::Text, "info");
     let config = GatewayConfig::read(config)?;
     let gateway = Arc::new(Gateway::open(&config, Arc::new(now))?);
-    let listener = TcpListener::bind(config.listen).await;
-    let listener = listener.with_context(|| format!("listening at {}", config.listen))?;
-    let key = URL_SAFE_NO_PAD.encode(gateway.key());
-    print_line(&format!("posthouse gateway ready http=http://{} key={key}", listener.local_addr()?))?;
+    let proxies =
+        TrustedProxies::read(PROXIES).map_err(|entry| anyhow::anyhow!("`{entry}` names no proxies"))?;
+    let port = PlainPort::bind("relays", "listen", config.listen)?;
     let mut terminate = signal(SignalKind::terminate()).context("waiting for SIGTERM")?;
-    let stop = async move {
-        tokio::select! {
-            _ = terminate.recv() => {}
-            _ = tokio::signal::ctrl_c() => {}
-        }
-    };
-    axum::serve(listener, router(gateway)).with_graceful_shutdown(stop).await?;
+    let key = URL_SAFE_NO_PAD.encode(gateway.key());
+    print_line(&format!("posthouse gateway ready http={} key={key}", port.url()))?;
+    let stop = CancellationToken::new();
+    let mut serving = Box::pin(port.serve(router(gateway), proxies, stop.clone())?);
+    tokio::select! {
+        () = &mut serving => return Ok(ExitCode::FAILURE),
+        _ = terminate.recv() => {}
+        _ = tokio::signal::ctrl_c() => {}
+    }
+    stop.cancel();
+    serving.await;
     Ok(ExitCode::SUCCESS)
 }

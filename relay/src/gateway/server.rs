@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use axum::extract::{DefaultBodyLimit, State};
+use axum::extract::{DefaultBodyLimit, FromRequest as _, Request, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::{get, post};
@@ -38,6 +38,8 @@ const PARALLEL: usize = 16;
 const UNKNOWN_AFTER: u64 = 3600;
 /// Maximum time for an answer of a push service.
 const TIMEOUT: Duration = Duration::from_secs(15);
+/// Maximum time for the body of a request.
+const BODY_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A gateway that is ready to serve.
 pub struct Gateway {
@@ -148,7 +150,13 @@ async fn key(State(gateway): State<Arc<Gateway>>) -> Json<GatewayKey> {
     Json(GatewayKey { key: Base64(gateway.key()) })
 }
 
-async fn wake(State(gateway): State<Arc<Gateway>>, Json(request): Json<GatewayRequest>) -> Response {
+async fn wake(State(gateway): State<Arc<Gateway>>, request: Request) -> Response {
+    let request =
+        match tokio::time::timeout(BODY_TIMEOUT, Json::<GatewayRequest>::from_request(request, &())).await {
+            Ok(Ok(Json(request))) => request,
+            Ok(Err(rejection)) => return rejection.into_response(),
+            Err(_) => return StatusCode::REQUEST_TIMEOUT.into_response(),
+        };
     if request.wakes.len() > MAX_WAKES {
         return (StatusCode::PAYLOAD_TOO_LARGE, "at most 100 wake-ups at once").into_response();
     }

@@ -35,6 +35,8 @@ const EXTRA_CONNECTIONS: usize = 1024;
 /// The part of an address's connections that may be without an answered request: one in this
 /// number.
 const UNANSWERED_ONE_IN: u32 = 4;
+/// Maximum number of connections from one address to a port that serves only short requests.
+const SHORT_PER_ADDRESS: u32 = 128;
 
 /// Accepts or closes new connections.
 #[derive(Debug, Clone)]
@@ -56,12 +58,25 @@ impl ConnectionLimit {
     /// Creates the limits from the settings.
     pub(super) fn new(settings: &HttpSettings, first_request_timeout: Duration) -> Self {
         let all = settings.max_connections as usize + EXTRA_CONNECTIONS;
-        let (each, part) = (settings.connections_per_address, UNANSWERED_ONE_IN);
+        Self::with(
+            all,
+            settings.connections_per_address,
+            settings.trusted_proxies.clone(),
+            first_request_timeout,
+        )
+    }
+
+    /// Creates the limits of a port that serves only short requests.
+    pub(super) fn for_short_requests(proxies: TrustedProxies, first_request_timeout: Duration) -> Self {
+        Self::with(EXTRA_CONNECTIONS, SHORT_PER_ADDRESS, proxies, first_request_timeout)
+    }
+
+    fn with(all: usize, each: u32, proxies: TrustedProxies, first_request_timeout: Duration) -> Self {
         Self(Arc::new(Limits {
             permits: Arc::new(Semaphore::new(all)),
-            proxies: settings.trusted_proxies.clone(),
+            proxies,
             by_address: Shares::new(each as usize, all),
-            unanswered: Shares::new(each.div_ceil(part) as usize, all),
+            unanswered: Shares::new(each.div_ceil(UNANSWERED_ONE_IN) as usize, all),
             first_request_timeout,
         }))
     }

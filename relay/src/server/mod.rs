@@ -24,6 +24,7 @@ use posthouse_federation::Clock;
 
 use self::certificates::Certificates;
 pub use self::error::StartError;
+pub(crate) use self::ports::PlainPort;
 use self::ports::{PortTls, Ports};
 use self::process::Process;
 use self::reload::ActiveConfig;

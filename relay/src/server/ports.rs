@@ -8,6 +8,7 @@ use axum::Router;
 use axum_server::Handle;
 use axum_server::tls_rustls::RustlsAcceptor;
 use futures::future::Either;
+use tokio_util::sync::CancellationToken;
 
 use super::certificates::Certificates;
 use super::connection_limit::ConnectionLimit;
@@ -19,6 +20,7 @@ use crate::acme::challenges::Challenges;
 use crate::acme::{certificate, renewal};
 use crate::operator::control::server::ControlSocket;
 use crate::operator::ready::Ready;
+use crate::rules::client_address::TrustedProxies;
 
 /// Maximum time for running requests to complete during shutdown.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -49,8 +51,10 @@ impl PortTls {
         }
         if let (Some(acme), Some(challenges)) = (settings.acme.clone(), self.challenges.clone()) {
             if let Some(address) = acme.http_listen {
-                let listener = listen::tcp("the certificate authority", "acme.http_listen", address)?;
-                tasks.spawn(acme::http::serve(listener, challenges.clone(), stop.clone()));
+                let port = PlainPort::bind("the certificate authority", "acme.http_listen", address)?;
+                let (router, proxies) =
+                    (acme::http::router(challenges.clone()), settings.http.trusted_proxies.clone());
+                tasks.spawn(port.serve(router, proxies, stop.clone())?);
             }
             tasks.spawn(renewal::run(acme, challenges, Arc::clone(clock), stop.clone()));
         }
@@ -112,6 +116,35 @@ impl Ports {
     }
 }
 
+/// A port for short requests by plain HTTP, with the timeouts of the other ports and fewer connections.
+pub(crate) struct PlainPort(WebPort);
+
+impl PlainPort {
+    /// Binds the port. `what` says who connects, and `key` is the key of `address` in the configuration.
+    pub(crate) fn bind(
+        what: &'static str,
+        key: &'static str,
+        address: SocketAddr,
+    ) -> Result<Self, StartError> {
+        WebPort::bind(what, key, address, None).map(Self)
+    }
+
+    pub(crate) fn url(&self) -> String {
+        self.0.url()
+    }
+
+    /// Returns a future that serves until `stop` is cancelled. The limits by address do not apply to `proxies`.
+    pub(crate) fn serve(
+        self,
+        router: Router,
+        proxies: TrustedProxies,
+        stop: CancellationToken,
+    ) -> Result<impl Future<Output = ()> + use<>, StartError> {
+        let limit = ConnectionLimit::for_short_requests(proxies, listen::CLIENT_TIMEOUTS.head);
+        self.0.serve_within(limit, router, stop)
+    }
+}
+
 /// A port for HTTP.
 struct WebPort {
     /// Who connects, and the key in the configuration.
@@ -144,12 +177,21 @@ impl WebPort {
         process: &Process,
         router: Router,
     ) -> Result<impl Future<Output = ()> + use<>, StartError> {
+        let limit = ConnectionLimit::new(&process.settings.http, listen::CLIENT_TIMEOUTS.head);
+        self.serve_within(limit, router, process.stop.clone())
+    }
+
+    fn serve_within(
+        self,
+        limit: ConnectionLimit,
+        router: Router,
+        stop: CancellationToken,
+    ) -> Result<impl Future<Output = ()> + use<>, StartError> {
         let Self { what, key, listener, address, tls } = self;
-        let (handle, stop) = (Handle::new(), process.stop.clone());
+        let handle = Handle::new();
         let server = axum_server::from_tcp(listener)
             .map_err(|error| listen::listen_error(what, key, address, error))?;
         let server = listen::with_timeouts(server.handle(handle.clone()), listen::CLIENT_TIMEOUTS);
-        let limit = ConnectionLimit::new(&process.settings.http, listen::CLIENT_TIMEOUTS.head);
         let service = router.into_make_service_with_connect_info::<SocketAddr>();
         let mut serving = Box::pin(match tls {
             Some(certificates) => Either::Left(

@@ -11,7 +11,8 @@ use posthouse_tests::{Network, ProcessGuard, RelayProcess, tools};
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
 use reqwest::{Certificate, Client};
 use serde_json::json;
-use tokio::net::UdpSocket;
+use tokio::io::AsyncReadExt as _;
+use tokio::net::{TcpStream, UdpSocket};
 use tokio::process::{Child, Command};
 use tokio::time::sleep;
 use tokio_util::task::AbortOnDropHandle;
@@ -203,10 +204,19 @@ async fn the_authority_may_ask_by_plain_http() -> Result<()> {
     let free = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
     let authority = Authority::start(&program, &network.folder().join("ca"), 1, free.port()).await?;
     network.relay("a.localhost").set_variable("POSTHOUSE_ACME_HTTP_LISTEN", &free.to_string());
+    network.relay("a.localhost").set_variable("POSTHOUSE_HTTP_TRUSTED_PROXIES", "[]");
     start_relay(&mut network, &authority).await?;
     served(&authority.trusting_client().await?, network.relay("a.localhost"), "a.localhost").await?;
     let client = Client::builder().redirect(reqwest::redirect::Policy::none()).build()?;
     let other = client.get(format!("http://{free}/x?y")).header("host", "a.localhost").send().await?;
     ensure!(other.headers()["location"] == "https://a.localhost/x?y", "{other:?}");
+
+    // One address gets 32 connections that ask for nothing, and the next one is closed.
+    let mut silent = Vec::new();
+    for _ in 0..32 {
+        silent.push(TcpStream::connect(free).await?);
+    }
+    let read = tokio::time::timeout(PATIENCE, TcpStream::connect(free).await?.read_u8()).await;
+    ensure!(read.context("silent connections are kept")?.is_err());
     Ok(())
 }
