@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use tokio::sync::Mutex;
 
 use super::config::ApnsConfig;
-use crate::wake::sender::{WakeOutcome, bounded_json, cause};
+use crate::wake::sender::{WakeOutcome, bounded_json, cause, retry_after};
 use crate::wake::web_push::sign_jwt;
 
 /// Time after which the identification is renewed, milliseconds: Apple wants 20 to 60 minutes.
@@ -80,18 +80,18 @@ impl Apns {
         if status == 200 {
             return Ok(WakeOutcome::Sent);
         }
-        let after =
-            answer.headers().get("retry-after").and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
+        let after_ms = retry_after(answer.headers(), now);
         let body: Value = bounded_json(answer).await.unwrap_or_default();
         let reason = body["reason"].as_str().unwrap_or_default().to_owned();
         // Not for `BadDeviceToken`, which Apple also says if the gateway has a wrong URL or topic.
-        if status == 410 {
+        // Nor for a 410 without Apple's reason, which comes from a proxy.
+        if status == 410 && matches!(reason.as_str(), "Unregistered" | "ExpiredToken") {
             return Ok(WakeOutcome::Gone);
         }
         if reason == "ExpiredProviderToken" {
             *self.token.lock().await = None;
         }
         let why = format!("Apple answers {status} {reason}");
-        Ok(WakeOutcome::Later { why, after_ms: after.map(|seconds| seconds.saturating_mul(1000)) })
+        Ok(WakeOutcome::Later { why, after_ms })
     }
 }

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use tokio::sync::Mutex;
 
 use super::config::FcmConfig;
-use crate::wake::sender::{WakeOutcome, bounded_json, cause};
+use crate::wake::sender::{WakeOutcome, bounded_json, cause, retry_after};
 
 /// What an access token permits.
 const SCOPE: &str = "https://www.googleapis.com/auth/firebase.messaging";
@@ -116,8 +116,7 @@ impl Fcm {
         let answer = self.http.post(&self.url).bearer_auth(access).json(&message).send().await;
         let answer = answer.map_err(|error| cause(&error))?;
         let status = answer.status().as_u16();
-        let after =
-            answer.headers().get("retry-after").and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
+        let after_ms = retry_after(answer.headers(), now);
         if status == 200 {
             return Ok(WakeOutcome::Sent);
         }
@@ -127,10 +126,11 @@ impl Fcm {
         let body: Value = bounded_json(answer).await.unwrap_or_default();
         let details = body["error"]["details"].as_array();
         let code = details.and_then(|details| details.iter().find_map(|detail| detail["errorCode"].as_str()));
-        if status == 404 || code == Some("UNREGISTERED") {
+        // Not for every 404, which a wrong URL or a proxy also causes.
+        if code == Some("UNREGISTERED") {
             return Ok(WakeOutcome::Gone);
         }
         let why = format!("Google answers {status} {}", code.unwrap_or_default());
-        Ok(WakeOutcome::Later { why, after_ms: after.map(|seconds| seconds.saturating_mul(1000)) })
+        Ok(WakeOutcome::Later { why, after_ms })
     }
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use jiff::fmt::rfc2822::DateTimeParser;
 use posthouse_spec::Millis;
 use posthouse_spec::address::is_public;
 use posthouse_spec::client::http::{GatewayRequest, GatewayResponse, WakeTarget};
@@ -123,7 +124,7 @@ impl WakeSender {
             }
             WakeTarget::Gateway { url, sealed } => {
                 let request = GatewayRequest { wakes: vec![sealed.clone()] };
-                self.gateway(url, &request).await
+                self.gateway(url, &request, now).await
             }
         };
         sent.unwrap_or_else(|why| WakeOutcome::Later { why, after_ms: None })
@@ -153,21 +154,28 @@ impl WakeSender {
             None => request.body(CONTENT),
         };
         let answer = request.send().await.map_err(|error| cause(&error))?;
-        Ok(outcome(answer.status().as_u16(), answer.headers()))
+        // RFC 8030.
+        Ok(match answer.status().as_u16() {
+            200..300 => WakeOutcome::Sent,
+            404 | 410 => WakeOutcome::Gone,
+            status => WakeOutcome::Later {
+                why: format!("the push service answers {status}"),
+                after_ms: retry_after(answer.headers(), now),
+            },
+        })
     }
 
-    async fn gateway(&self, url: &str, request: &GatewayRequest) -> Result<WakeOutcome, String> {
+    async fn gateway(&self, url: &str, request: &GatewayRequest, now: Millis) -> Result<WakeOutcome, String> {
         let mut url = self.check(url)?;
         url.set_path(&format!("{}/v1/wake", url.path().trim_end_matches('/')));
         let answer = self.http.post(url).json(request).send().await.map_err(|error| cause(&error))?;
         if !answer.status().is_success() {
-            return Ok(match outcome(answer.status().as_u16(), answer.headers()) {
+            let why = match answer.status().as_u16() {
                 // The gateway itself is gone, not the device.
-                WakeOutcome::Gone => {
-                    WakeOutcome::Later { why: "there is no gateway at this URL".into(), after_ms: None }
-                }
-                other => other,
-            });
+                404 | 410 => "there is no gateway at this URL".to_owned(),
+                status => format!("the gateway answers {status}"),
+            };
+            return Ok(WakeOutcome::Later { why, after_ms: retry_after(answer.headers(), now) });
         }
         let answers: GatewayResponse = bounded_json(answer).await?;
         let answer = answers.results.first().ok_or("the gateway gave no answer")?;
@@ -175,7 +183,7 @@ impl WakeSender {
             200 => WakeOutcome::Sent,
             410 => WakeOutcome::Gone,
             status => WakeOutcome::Later {
-                why: format!("the gateway answers {status}"),
+                why: format!("the gateway works, but the wake-up did not reach the push service ({status})"),
                 after_ms: answer.after.map(|seconds| seconds.saturating_mul(1000)),
             },
         })
@@ -197,17 +205,14 @@ pub(crate) async fn bounded_json<T: serde::de::DeserializeOwned>(mut answer: Res
     serde_json::from_slice(&body).map_err(|error| error.to_string())
 }
 
-/// Returns what a push service means by its answer (RFC 8030).
-fn outcome(status: u16, headers: &HeaderMap) -> WakeOutcome {
-    match status {
-        200..300 => WakeOutcome::Sent,
-        404 | 410 => WakeOutcome::Gone,
-        _ => {
-            let after = headers.get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
-            let after_ms = after.map(|seconds| seconds.saturating_mul(1000));
-            WakeOutcome::Later { why: format!("the push service answers {status}"), after_ms }
-        }
+/// Returns the delay that `Retry-After` asks for, milliseconds. The header has seconds or a date (RFC 9110, section 10.2.3).
+pub(crate) fn retry_after(headers: &HeaderMap, now: Millis) -> Option<u64> {
+    let text = headers.get(RETRY_AFTER)?.to_str().ok()?.trim();
+    if let Ok(seconds) = text.parse::<u64>() {
+        return Some(seconds.saturating_mul(1000));
     }
+    let date = DateTimeParser::new().parse_timestamp(text).ok()?;
+    Some(u64::try_from(date.as_millisecond()).ok()?.saturating_sub(now.0))
 }
 
 /// Returns the innermost reason of an error, without the URL, which is a secret of the device.
@@ -218,4 +223,47 @@ pub(crate) fn cause(error: &reqwest::Error) -> String {
     }
     let is_outermost = std::error::Error::source(error).is_none();
     if is_outermost { "the connection failed".to_owned() } else { cause.to_string() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// 2027-01-15 08:00:00 UTC.
+    const NOW: Millis = Millis(1_800_000_000_000);
+
+    #[test]
+    fn retry_after_has_seconds_or_a_date() {
+        for (text, delay) in [
+            ("120", Some(120_000)),
+            ("Fri, 15 Jan 2027 08:30:00 GMT", Some(1_800_000)),
+            ("Fri, 15 Jan 2027 07:00:00 GMT", Some(0)),
+            ("-1", None),
+            ("soon", None),
+        ] {
+            let headers = HeaderMap::from_iter([(RETRY_AFTER, text.parse().unwrap())]);
+            assert_eq!(retry_after(&headers, NOW), delay, "{text}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_public_relay_connects_to_no_private_address() {
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        listener.set_nonblocking(true).unwrap();
+        let port = listener.local_addr().unwrap().port();
+        let key = VapidKey::read(&VapidKey::generate().unwrap()).unwrap();
+        let sender = WakeSender::new(key, "https://a.example".into(), false).unwrap();
+
+        // Settings from a time when the relay served only this machine.
+        let endpoint = format!("https://127.0.0.1:{port}/up");
+        let outcome = sender.send(&WakeTarget::WebPush { endpoint, key: None, secret: None }, NOW).await;
+        assert!(
+            matches!(&outcome, WakeOutcome::Later { why, .. } if why.contains("public addresses")),
+            "{outcome:?}"
+        );
+        // A name that resolves to a private address.
+        let error = sender.http.post(format!("https://localhost:{port}/up")).send().await.unwrap_err();
+        assert_eq!(cause(&error), "localhost has no public address");
+        assert!(listener.accept().is_err(), "the relay has connected");
+    }
 }

@@ -1,7 +1,7 @@
 //! The devices that want to be woken, and when each of them is due.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
 use posthouse_federation::Clock;
@@ -28,7 +28,11 @@ use crate::sessions::Sessions;
 use crate::store::{Store, StoreError, WakeRow};
 
 /// Maximum number of wake-ups that are being sent at the same time.
-const PARALLEL: usize = 64;
+const PARALLEL: usize = 128;
+/// Maximum number of those that go to one host, so that a push service that does not answer delays no other.
+const PARALLEL_PER_HOST: usize = 16;
+/// Maximum number of mailboxes that are checked before wake-ups that are due get their turn.
+const CHECKS_PER_ROUND: usize = 32;
 /// Maximum time between two looks at the clock, so that a changed clock delays nothing for long.
 const MAX_SLEEP: Duration = Duration::from_secs(60);
 /// Minimum time between two looks.
@@ -70,6 +74,33 @@ struct Device {
     state: WakeState,
     /// `None` if nothing is to be sent. [`SENDING`] while a wake-up is on its way.
     due: Option<Millis>,
+    /// Number of the last attempt to wake it.
+    attempt: u64,
+}
+
+impl Device {
+    fn new(settings: WakeSettings, state: WakeState, due: Option<Millis>) -> Self {
+        Self { settings: Arc::new(settings), state, due, attempt: 0 }
+    }
+}
+
+/// The permits of each host to which wake-ups are being sent.
+#[derive(Default)]
+struct HostPermits(HashMap<String, Weak<Semaphore>>);
+
+impl HostPermits {
+    fn of(&mut self, target: &WakeTarget) -> Arc<Semaphore> {
+        let known = self.0.entry(host(target)).or_default();
+        known.upgrade().unwrap_or_else(|| {
+            let permits = Arc::new(Semaphore::new(PARALLEL_PER_HOST));
+            *known = Arc::downgrade(&permits);
+            permits
+        })
+    }
+
+    fn forget_idle(&mut self) {
+        self.0.retain(|_, permits| permits.strong_count() > 0);
+    }
 }
 
 /// The devices, and those of them that are due, sorted by time.
@@ -79,8 +110,10 @@ struct Devices {
     due: BTreeSet<(Millis, MailboxKey)>,
     /// Devices about which the store is outdated.
     outdated: HashSet<MailboxKey>,
-    /// Devices whose connection has ended, perhaps before something arrived there.
-    left: HashSet<MailboxKey>,
+    /// Devices for which something may wait without a wake-up, because their connection has ended or the relay has started.
+    unchecked: BTreeSet<MailboxKey>,
+    /// Number of attempts so far.
+    attempts: u64,
 }
 
 impl Devices {
@@ -111,11 +144,18 @@ impl Devices {
             self.due.iter().take_while(|(at, _)| *at <= now).map(|(_, who)| *who).collect();
         due.into_iter()
             .filter_map(|who| {
-                let device = self.all.get(&who)?.clone();
                 self.set_due(&who, Some(SENDING));
-                Some((who, device))
+                let device = self.all.get_mut(&who)?;
+                self.attempts += 1;
+                device.attempt = self.attempts;
+                Some((who, device.clone()))
             })
             .collect()
+    }
+
+    /// Returns the device of an attempt, unless it has connected or changed its settings since the attempt began.
+    fn in_attempt(&mut self, who: &MailboxKey, attempt: u64) -> Option<&mut Device> {
+        self.all.get_mut(who).filter(|device| device.due == Some(SENDING) && device.attempt == attempt)
     }
 }
 
@@ -142,12 +182,11 @@ impl Wakes {
             };
             let state = WakeState { sent: row.sent, last: row.last, tries: 0 };
             // A first wake-up may not have been sent before the last stop.
-            let due = match (row.sent, row.waits) {
-                (0, true) => wake::first(&settings, state, clock()),
-                (0, false) => None,
-                _ => Some(wake::reminder(&settings, state)),
-            };
-            devices.insert(row.who, Device { settings: Arc::new(settings), state, due });
+            if row.sent == 0 && row.waits {
+                devices.unchecked.insert(row.who);
+            }
+            let due = (row.sent > 0).then(|| wake::reminder(&settings, state));
+            devices.insert(row.who, Device::new(settings, state, due));
         }
         let limit = || SharedRateLimiter::new(Rate::per_hour(REQUESTS_PER_HOUR));
         let (devices, changed, changes, tests) = (Mutex::new(devices), Notify::new(), limit(), limit());
@@ -189,7 +228,7 @@ impl Wakes {
     pub fn left(&self, who: &MailboxKey) {
         let mut devices = self.devices();
         if devices.all.contains_key(who) {
-            devices.left.insert(*who);
+            devices.unchecked.insert(*who);
             self.0.changed.notify_one();
         }
     }
@@ -202,26 +241,25 @@ impl Wakes {
     /// Sends wake-ups until `stop` is cancelled.
     pub async fn run(self, stop: CancellationToken) {
         let (permits, mut sending) = (Arc::new(Semaphore::new(PARALLEL)), JoinSet::new());
+        let mut hosts = HostPermits::default();
         loop {
-            let (outdated, left) = {
-                let mut devices = self.devices();
-                (std::mem::take(&mut devices.outdated), std::mem::take(&mut devices.left))
-            };
+            let outdated = std::mem::take(&mut self.devices().outdated);
             self.update(outdated).await;
-            for who in left {
-                self.check(&who).await;
-            }
+            self.check_some().await;
             let now = (self.0.clock)();
-            for (who, device) in self.devices().take_due(now) {
-                let (wakes, permits) = (self.clone(), Arc::clone(&permits));
+            let due = self.devices().take_due(now);
+            for (who, device) in due {
+                let (wakes, all, host) =
+                    (self.clone(), Arc::clone(&permits), hosts.of(&device.settings.target));
                 sending.spawn(async move {
-                    // The semaphore is never closed.
-                    let _permit = permits.acquire_owned().await;
+                    // In this order, so that waiting for a host takes no permit from others. No semaphore is ever closed.
+                    let _permits = (host.acquire().await, all.acquire().await);
                     wakes.wake(who, device).await;
                     wakes.0.changed.notify_one();
                 });
             }
             while sending.try_join_next().is_some() {}
+            hosts.forget_idle();
             let next = self.devices().due.first().map(|(at, _)| *at);
             let wait = next.map_or(MAX_SLEEP, |next| Duration::from_millis(next.0.saturating_sub(now.0)));
             tokio::select! {
@@ -232,9 +270,26 @@ impl Wakes {
         }
     }
 
-    /// Wakes a device if something has arrived while its connection was ending.
+    /// Checks the next of the unchecked devices.
+    async fn check_some(&self) {
+        for _ in 0..CHECKS_PER_ROUND {
+            let Some(who) = self.devices().unchecked.pop_first() else { return };
+            self.check(&who).await;
+        }
+        self.0.changed.notify_one();
+    }
+
+    /// Returns whether something waits that wakes a device. If the store fails, a needless wake-up is better than none.
+    async fn has_waking_mail(&self, who: &MailboxKey, settings: &WakeSettings) -> bool {
+        let rooms = self.0.store.waking_rooms(who).await;
+        rooms.map_or(true, |rooms| rooms.iter().any(|room| !settings.never.contains(room)))
+    }
+
+    /// Wakes a device if something waits for it.
     async fn check(&self, who: &MailboxKey) {
-        if self.0.sessions.is_online(who) || !self.0.store.has_mail(who).await.unwrap_or(false) {
+        let settings = self.devices().all.get(who).map(|device| Arc::clone(&device.settings));
+        let Some(settings) = settings else { return };
+        if self.0.sessions.is_online(who) || !self.has_waking_mail(who, &settings).await {
             return;
         }
         let now = (self.0.clock)();
@@ -265,13 +320,20 @@ impl Wakes {
 
     async fn wake(&self, who: MailboxKey, mut device: Device) {
         let Inner { store, sessions, sender, clock, .. } = &*self.0;
-        let is_reminder = device.state.sent > 0;
-        // What waited may have expired, and a suspended account cannot connect.
-        let is_over = sessions.is_online(&who)
-            || (is_reminder && !store.has_mail(&who).await.unwrap_or(true))
-            || store.suspension(&who.account).await.is_ok_and(|suspension| suspension.is_some());
-        if is_over {
+        if self.devices().in_attempt(&who, device.attempt).is_none() {
+            return;
+        }
+        // A suspended account cannot connect.
+        if sessions.is_online(&who)
+            || store.suspension(&who.account).await.is_ok_and(|suspension| suspension.is_some())
+        {
             return self.connected(&who);
+        }
+        // What waited may have expired. Something new may arrive during this look, so another one follows.
+        let is_reminder = device.state.sent > 0;
+        if is_reminder && !self.has_waking_mail(&who, &device.settings).await {
+            self.connected(&who);
+            return self.left(&who);
         }
         let outcome = sender.send(&device.settings.target, clock()).await;
         let now = clock();
@@ -311,11 +373,7 @@ impl Wakes {
         }
         {
             let mut devices = self.devices();
-            // It may have connected meanwhile, or changed its settings.
-            let is_same = |current: &&mut Device| {
-                current.due == Some(SENDING) && Arc::ptr_eq(&current.settings, &device.settings)
-            };
-            let Some(current) = devices.all.get_mut(&who).filter(is_same) else { return };
+            let Some(current) = devices.in_attempt(&who, device.attempt) else { return };
             current.state = device.state;
             devices.set_due(&who, device.due);
         }
@@ -363,7 +421,7 @@ impl Wakes {
         if !quiet.iter().all(|quiet| is_time(quiet.from) && is_time(quiet.to) && quiet.from != quiet.to) {
             return Err(wrong("a quiet time goes from one minute of the week to another"));
         }
-        let device = Device { settings: Arc::new(settings), state: WakeState::default(), due: None };
+        let device = Device::new(settings, WakeState::default(), None);
         let text = serde_json::to_string(&*device.settings)
             .map_err(|error| ApiError::internal("storing settings", &error))?;
         let row = WakeRow { who, settings: text, sent: 0, last: Millis(0), waits: false };
@@ -394,12 +452,11 @@ impl Wakes {
             return Ok(WakeTestResponse { hops: vec![hop("relay", false, detail)] });
         };
         let relay = hop("relay", true, "it knows how to wake this device".into());
-        let (name, place) = match &settings.target {
-            WakeTarget::WebPush { endpoint, .. } => ("push-service", endpoint),
-            WakeTarget::Gateway { url, .. } => ("gateway", url),
+        let name = match &settings.target {
+            WakeTarget::WebPush { .. } => "push-service",
+            WakeTarget::Gateway { .. } => "gateway",
         };
-        let host =
-            url::Url::parse(place).ok().and_then(|url| url.host_str().map(str::to_owned)).unwrap_or_default();
+        let host = host(&settings.target);
         let service = match self.0.sender.send(&settings.target, (self.0.clock)()).await {
             WakeOutcome::Sent => {
                 hop(name, true, format!("{host} has taken the wake-up; it should arrive in some seconds"))
@@ -413,4 +470,10 @@ impl Wakes {
         };
         Ok(WakeTestResponse { hops: vec![relay, service] })
     }
+}
+
+/// Returns the host to which the wake-ups for a target are sent.
+fn host(target: &WakeTarget) -> String {
+    let (WakeTarget::WebPush { endpoint: url, .. } | WakeTarget::Gateway { url, .. }) = target;
+    url::Url::parse(url).ok().and_then(|url| url.host_str().map(str::to_owned)).unwrap_or_default()
 }

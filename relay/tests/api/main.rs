@@ -9,6 +9,7 @@ mod devices;
 mod enrolment;
 mod errors_and_openapi;
 mod files;
+mod gateway;
 mod limits;
 mod login;
 mod lookup;
@@ -16,6 +17,7 @@ mod operator;
 mod rooms;
 mod socket;
 mod test_relay;
+mod wake;
 
 /// Requests and sockets then take the way through a node, too.
 #[tokio::test]

@@ -21,10 +21,10 @@ use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
 use crate::test_relay::{NOW, TestAccount, TestRelay};
 
-struct DeviceSocket(WebSocketStream<MaybeTlsStream<TcpStream>>);
+pub(crate) struct DeviceSocket(WebSocketStream<MaybeTlsStream<TcpStream>>);
 
 impl DeviceSocket {
-    async fn open(relay: &TestRelay, user: &TestAccount) -> Self {
+    pub(crate) async fn open(relay: &TestRelay, user: &TestAccount) -> Self {
         Self::try_open(relay, &user.token).await.unwrap()
     }
 
@@ -49,7 +49,7 @@ impl DeviceSocket {
         }
     }
 
-    async fn greet(&mut self) -> Ready {
+    pub(crate) async fn greet(&mut self) -> Ready {
         self.send(hello(1)).await;
         match self.next().await {
             Some(Down::Ready(ready)) => ready,

@@ -4,7 +4,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use posthouse_tests::{CliUser, Network};
+use posthouse_tests::{CliUser, Network, until};
+use serde_json::Value;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 use tokio::time::{Instant, sleep};
@@ -115,9 +116,24 @@ async fn a_device_is_woken_once_and_the_push_service_learns_nothing_else() -> Re
         ensure!(!text.contains("bob") && !text.contains("alice"), "{text}");
     }
 
+    // A muted chat wakes neither at once nor after a restart.
+    bob.expect_from(&alice, &["one", "two", "three", "four"]).await?;
+    bob.ok(&["mute", alice.alias()]).await?;
+    bob.ok(&["wake", "set", &url, "--not-for-muted"]).await?;
+    alice.ok(&["send", bob.alias(), "muted"]).await?;
+    let relay = network.relay("b.localhost");
+    until("the message at its relay", async || {
+        let shown: Value = serde_json::from_str(&relay.admin(&["accounts", "show", "bob", "--json"]).await?)?;
+        Ok((shown["waiting"].as_u64() > Some(0)).then_some(()))
+    })
+    .await?;
+    relay.restart().await?;
+    service.expect(3).await?;
+
     // A push service that does not know the device any more is not asked again.
     service.answer("410 Gone");
-    bob.expect_from(&alice, &["one", "two", "three", "four"]).await?;
+    bob.expect_from(&alice, &["one", "two", "three", "four", "muted"]).await?;
+    bob.ok(&["wake", "set", &url]).await?;
     alice.ok(&["send", bob.alias(), "five"]).await?;
     service.expect(4).await?;
     let shown = bob.ok(&["wake", "show"]).await?;

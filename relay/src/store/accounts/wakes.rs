@@ -1,12 +1,17 @@
 //! How devices want to be woken.
 
-use posthouse_spec::{AccountId, DeviceId, Millis};
+use posthouse_spec::{AccountId, DeviceId, Millis, RoomId};
 
 use crate::rules::mailbox::MailboxKey;
 use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
 use crate::store::engine::query::Query;
 use crate::store::handle::Store;
+use crate::store::queues::items::ItemKind;
+
+/// The second byte of an encoded `Delivery` is the number of its variant. These are those of an invitation and a card.
+const WELCOME: &[u8] = &[3];
+const CARD: &[u8] = &[11];
 
 /// How a device wants to be woken, and what it got.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -143,20 +148,26 @@ impl Store {
         .await
     }
 
-    /// Checks whether anything waits for a device.
+    /// Returns the rooms from which something waits that wakes a device: messages of other accounts, invitations and cards.
     ///
     /// # Errors
     /// The database cannot be read or written.
-    pub async fn has_mail(&self, who: &MailboxKey) -> Result<bool, StoreError> {
-        let row = Query::new(
-            "SELECT EXISTS (SELECT 1 FROM mailbox m JOIN devices d ON d.id = m.device \
-             WHERE d.account = ? AND d.device = ?)",
+    pub async fn waking_rooms(&self, who: &MailboxKey) -> Result<Vec<RoomId>, StoreError> {
+        let rows = Query::new(
+            "SELECT DISTINCT i.room FROM mailbox m JOIN items i ON i.id = m.item \
+             WHERE m.device = (SELECT id FROM devices WHERE account = ?1 AND device = ?2 AND active = 1) \
+             AND ((i.kind = ?3 AND NOT EXISTS (SELECT 1 FROM devices s WHERE s.id = i.submitter AND s.account = ?1)) \
+             OR (i.kind = ?4 AND substr(i.body, 2, 1) IN (?5, ?6)))",
         )
         .bind(who.account.as_bytes().as_slice())
         .bind(who.device.as_bytes().as_slice())
-        .fetch_one(self.settled().await?)
+        .bind(ItemKind::Message as i64)
+        .bind(ItemKind::Delivery as i64)
+        .bind(WELCOME)
+        .bind(CARD)
+        .fetch_all(self.settled().await?)
         .await
         .map_err(StoreError::sql("look into a mailbox"))?;
-        Ok(row.number(0)? != 0)
+        rows.iter().map(|row| row.fixed(0, RoomId::from_slice)).collect()
     }
 }

@@ -18,3 +18,4 @@ mod postgres;
 mod slots;
 mod submits;
 mod support;
+mod wakes;

@@ -1,8 +1,8 @@
 //! A gateway between relays and the push services of phones. These answer here as their documentation says.
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::net::SocketAddr;
 use std::path::Path;
+use std::process::Stdio;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
@@ -23,12 +23,14 @@ use posthouse_relay::gateway::server::{Gateway, router};
 use posthouse_relay::gateway::token::{PushToken, seal};
 use posthouse_spec::{Millis, SealKey};
 use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::net::TcpListener;
+use tokio::process::Command;
 
 /// Requests that a push service got: path, headers and body.
-type Log = Arc<Mutex<Vec<(String, HeaderMap, Value)>>>;
+pub(crate) type Log = Arc<Mutex<Vec<(String, HeaderMap, Value)>>>;
 
-async fn serve(router: Router) -> SocketAddr {
+pub(crate) async fn serve(router: Router) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     tokio::spawn(async move { axum::serve(listener, router).await });
@@ -41,7 +43,7 @@ fn keep(log: &Log, path: &str, headers: HeaderMap, body: &Bytes) {
 }
 
 /// Google: access tokens, and messages. The push token says what becomes of it.
-async fn google(log: Log) -> SocketAddr {
+pub(crate) async fn google(log: Log) -> SocketAddr {
     async fn access(State(log): State<Log>, headers: HeaderMap, body: Bytes) -> Json<Value> {
         keep(&log, "/token", headers, &body);
         Json(json!({ "access_token": "ya29.x", "expires_in": 3600, "token_type": "Bearer" }))
@@ -55,6 +57,7 @@ async fn google(log: Log) -> SocketAddr {
         };
         match body["message"]["token"].as_str().unwrap() {
             "gone" => failed(StatusCode::NOT_FOUND, "NOT_FOUND", "UNREGISTERED").into_response(),
+            "proxy" => StatusCode::NOT_FOUND.into_response(),
             "busy" => {
                 let answer = failed(StatusCode::TOO_MANY_REQUESTS, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED");
                 ([("retry-after", "77")], answer).into_response()
@@ -78,6 +81,7 @@ async fn apple(log: Log) -> SocketAddr {
             "dead" => {
                 (StatusCode::GONE, Json(json!({ "reason": "Unregistered", "timestamp": 1 }))).into_response()
             }
+            "0410" => StatusCode::GONE.into_response(),
             "bad0" => (StatusCode::BAD_REQUEST, Json(json!({ "reason": "BadDeviceToken" }))).into_response(),
             "b5" => (StatusCode::SERVICE_UNAVAILABLE, Json(json!({ "reason": "ServiceUnavailable" })))
                 .into_response(),
@@ -94,11 +98,17 @@ fn pem(der: &[u8]) -> String {
     format!("-----BEGIN PRIVATE KEY-----\n{}\n-----END PRIVATE KEY-----\n", lines.join("\n"))
 }
 
-fn write_config(folder: &Path, google: SocketAddr, apple: SocketAddr) -> GatewayConfig {
+/// Writes `gateway.toml` with its keys. `access` gives out Google's access tokens.
+pub(crate) fn write_config(
+    folder: &Path,
+    access: SocketAddr,
+    google: SocketAddr,
+    apple: SocketAddr,
+) -> GatewayConfig {
     let rsa = KeyPair::generate(KeySize::Rsa2048).unwrap();
     let account = json!({
         "type": "service_account", "project_id": "chat-1", "client_email": "push@chat-1.example",
-        "private_key": pem(rsa.as_der().unwrap().as_ref()), "token_uri": format!("http://{google}/token"),
+        "private_key": pem(rsa.as_der().unwrap().as_ref()), "token_uri": format!("http://{access}/token"),
     });
     std::fs::write(folder.join("google.json"), account.to_string()).unwrap();
     let ecdsa = EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &SystemRandom::new()).unwrap();
@@ -117,8 +127,8 @@ fn write_config(folder: &Path, google: SocketAddr, apple: SocketAddr) -> Gateway
 async fn phones_are_woken_as_their_push_services_want_it() {
     let folder = tempfile::tempdir().unwrap();
     let (google_log, apple_log) = (Log::default(), Log::default());
-    let config =
-        write_config(folder.path(), google(google_log.clone()).await, apple(apple_log.clone()).await);
+    let (google, apple) = (google(google_log.clone()).await, apple(apple_log.clone()).await);
+    let config = write_config(folder.path(), google, google, apple);
     let clock = Arc::new(AtomicU64::new(1_800_000_000_000));
     let hands = Arc::clone(&clock);
     let open = || {
@@ -154,6 +164,8 @@ async fn phones_are_woken_as_their_push_services_want_it() {
         ("apns", "b5"),
         ("apns", "../../x"),
         ("sms", "phone"),
+        ("fcm", "proxy"),
+        ("apns", "0410"),
     ])
     .await;
     let expected = [
@@ -166,6 +178,8 @@ async fn phones_are_woken_as_their_push_services_want_it() {
         (503, None),
         (410, None),
         (503, Some(3600)),
+        (503, None),
+        (503, None),
     ];
     assert_eq!(answers, expected);
 
@@ -192,4 +206,25 @@ async fn phones_are_woken_as_their_push_services_want_it() {
     let garbage = json!({ "wakes": ["AAAA"] });
     let answer: Value = web.post(&url).json(&garbage).send().await.unwrap().json().await.unwrap();
     assert_eq!(answer["results"][0]["status"], 503);
+}
+
+#[tokio::test]
+async fn the_program_serves_within_the_limits_of_a_relay_until_it_is_terminated() {
+    let folder = tempfile::tempdir().unwrap();
+    let unused = serve(Router::new()).await;
+    write_config(folder.path(), unused, unused, unused);
+    let mut command = Command::new(env!("CARGO_BIN_EXE_posthouse-relay"));
+    command.args(["gateway", "--config", "gateway.toml"]).current_dir(folder.path());
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).kill_on_drop(true).spawn().unwrap();
+    let ready = BufReader::new(child.stdout.take().unwrap()).lines().next_line().await.unwrap().unwrap();
+    let (url, key) =
+        ready.strip_prefix("posthouse gateway ready http=").unwrap().split_once(" key=").unwrap();
+    let ask = || reqwest::Client::new().get(format!("{url}/v1/key"));
+    assert_eq!(ask().send().await.unwrap().json::<Value>().await.unwrap(), json!({ "key": key }));
+    let long = ask().header("filler", "x".repeat(200 * 1024)).send().await;
+    assert!(!long.is_ok_and(|answer| answer.status().is_success()), "headers are not limited");
+
+    let id = rustix::process::Pid::from_raw(child.id().unwrap().try_into().unwrap()).unwrap();
+    rustix::process::kill_process(id, rustix::process::Signal::TERM).unwrap();
+    assert!(child.wait().await.unwrap().success());
 }
