@@ -27,6 +27,8 @@ pub struct CodesConfig {
     pub from: Option<String>,
     /// Domains of e-mail addresses that get codes; none means all.
     pub email_domains: Vec<String>,
+    /// Codes to e-mail addresses a day.
+    pub email_per_day: u64,
     /// A URL that gets each code, to send it.
     pub webhook: Option<String>,
     /// A file with the key that signs requests to it.
@@ -47,6 +49,7 @@ impl Default for CodesConfig {
             smtp_password_file: None,
             from: None,
             email_domains: Vec::new(),
+            email_per_day: 1000,
             webhook: None,
             webhook_key_file: None,
             command: Vec::new(),
@@ -132,6 +135,8 @@ pub struct CodeSettings {
     pub gateway: Option<Gateway>,
     /// Domains of e-mail addresses that get codes; none means all.
     pub email_domains: Vec<String>,
+    /// Codes to e-mail addresses a day.
+    pub email_per_day: u64,
     /// Beginnings of phone numbers that get codes.
     pub phone_prefixes: Vec<String>,
     /// Codes to phone numbers a day.
@@ -171,6 +176,7 @@ impl CodesConfig {
             mail,
             gateway,
             email_domains: self.email_domains.iter().map(|domain| domain.to_ascii_lowercase()).collect(),
+            email_per_day: self.email_per_day,
             phone_prefixes: self.phone_prefixes.clone(),
             phone_per_day: self.phone_per_day,
         })

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use posthouse_spec::Domain;
 use serde::{Deserialize, Serialize};
 
 use super::codes::Secret;
@@ -21,6 +22,8 @@ pub struct SignInConfig {
     pub scope: String,
     /// The claim whose value is the only name that a person may take.
     pub name_claim: Option<String>,
+    /// Domains that may follow an `@` in that claim, beside the domain of the relay.
+    pub name_domains: Vec<String>,
 }
 
 impl Default for SignInConfig {
@@ -31,6 +34,7 @@ impl Default for SignInConfig {
             client_secret_file: None,
             scope: "openid profile".into(),
             name_claim: None,
+            name_domains: Vec::new(),
         }
     }
 }
@@ -48,6 +52,8 @@ pub struct SignInSettings {
     pub scope: String,
     /// The claim whose value is the only name that a person may take.
     pub name_claim: Option<String>,
+    /// Domains that may follow an `@` in that claim, beside the domain of the relay.
+    pub name_domains: Vec<Domain>,
 }
 
 impl SignInConfig {
@@ -61,6 +67,8 @@ impl SignInConfig {
         if !self.scope.split(' ').any(|scope| scope == "openid") {
             form.wrong("sign_in.scope", "it does not contain `openid`", "write \"openid profile\"");
         }
+        let domain = |text: &String| form.parsed("sign_in.name_domains", text, Domain::written);
+        let name_domains = self.name_domains.iter().filter_map(domain).collect();
         let secret = self.client_secret_file.as_ref();
         let client_secret = match secret {
             Some(path) => Some(Secret::read("sign_in.client_secret_file", path, form)?),
@@ -72,6 +80,7 @@ impl SignInConfig {
             client_secret,
             scope: self.scope.clone(),
             name_claim: self.name_claim.clone(),
+            name_domains,
         })
     }
 }

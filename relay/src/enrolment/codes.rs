@@ -11,7 +11,7 @@ use posthouse_spec::client::http::{CodeEntered, CodeRequest, CodeResponse};
 use posthouse_spec::{AccountId, Domain, Millis};
 
 use super::senders;
-use super::senders::CodeMessage;
+use super::senders::{CodeMessage, SendError};
 use crate::accounts::service::limit_by_address;
 use crate::accounts::store_failed;
 use crate::config::CodeSettings;
@@ -144,8 +144,12 @@ impl Codes {
             code: keyed(&key, &[b"code", account.as_bytes(), code.as_bytes()]),
             phone_per_day: settings.phone_per_day,
         };
-        let (expires, again) = match store.add_code(now, new).await.map_err(failed())? {
-            CodeOutcome::Added { expires, again } => (expires, again),
+        let added = match &target {
+            Target::Phone(_) => store.add_code(now, new).await,
+            Target::Email(_) => store.add_email_code(now, new, settings.email_per_day).await,
+        };
+        let (created, expires, again) = match added.map_err(failed())? {
+            CodeOutcome::Added { created, expires, again } => (created, expires, again),
             CodeOutcome::TooEarly { again } => {
                 return Err(ApiError::rate_limited("codes for this address", again.0.saturating_sub(now.0)));
             }
@@ -157,19 +161,26 @@ impl Codes {
                 let why = "no codes are sent to this phone number today; use an e-mail address, or ask the operator";
                 return Err(ApiError::new(Refusal::Policy, why));
             }
+            CodeOutcome::EmailClosed => {
+                tracing::warn!("a code was refused, because codes.email_per_day is used up");
+                let why =
+                    "this relay sends no more codes by e-mail today; try again tomorrow, or ask its operator";
+                return Err(ApiError::new(Refusal::Policy, why));
+            }
         };
         let text = format!(
             "{code} is your code for {domain}. It is valid for 10 minutes.\n\nIf you did not ask for it, ignore this message."
         );
         let message =
             CodeMessage { channel: target.channel(), address: target.text(), code: &code, text, domain };
-        self.deliver(account, &target, &message, now).await?;
+        self.deliver(account, created, &target, &message, now).await?;
         Ok(CodeResponse { expires, again })
     }
 
     async fn deliver(
         &self,
         account: AccountId,
+        created: Millis,
         target: &Target,
         message: &CodeMessage<'_>,
         now: Millis,
@@ -184,7 +195,9 @@ impl Codes {
         metrics::counter!(CODES, "channel" => message.channel, "outcome" => outcome).increment(1);
         let Err(error) = sent else { return Ok(()) };
         tracing::error!(%error, "a code could not be sent");
-        store.drop_code(account).await.map_err(store_failed("removing a code"))?;
+        if !matches!(error, SendError::Unconfirmed(..)) {
+            store.drop_code(account, created).await.map_err(store_failed("removing a code"))?;
+        }
         let why = "the code could not be sent; check the address, and tell the operator of the relay if it is right";
         Err(ApiError::new(Refusal::Busy, why))
     }

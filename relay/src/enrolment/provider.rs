@@ -35,6 +35,11 @@ pub enum ProviderError {
     /// Its answer cannot be used.
     #[error("the provider {0} gave an answer that cannot be used: {1}")]
     Unusable(String, String),
+    /// Its new ID token has expired, so one of the two clocks is wrong.
+    #[error(
+        "a new ID token of the provider {0} expired {1} seconds ago; set the clocks of both machines, best by NTP"
+    )]
+    Clock(String, u64),
     /// The person refused, or may not sign in.
     #[error("the sign-in was refused")]
     Refused,
@@ -157,11 +162,15 @@ impl Provider {
             id_token: String,
         }
         let tokens: Tokens = read(&body).map_err(|why| self.unusable(why))?;
-        self.person(&tokens.id_token, now).map_err(|why| self.unusable(why))
+        let (person, expires) = self.person(&tokens.id_token).map_err(|why| self.unusable(why))?;
+        match (now.0 / 1000).saturating_sub(expires) {
+            late if late > MAX_SKEW => Err(ProviderError::Clock(self.settings.issuer.clone(), late)),
+            _ => Ok(person),
+        }
     }
 
-    /// Reads an ID token, and checks that it is for this relay.
-    fn person(&self, token: &str, now: Millis) -> Result<SignInState, String> {
+    /// Reads an ID token, and checks that it is for this relay. Returns the person and the token's end, seconds since 1970.
+    fn person(&self, token: &str) -> Result<(SignInState, u64), String> {
         let payload = token.split('.').nth(1).ok_or("the ID token is not a JWT")?;
         let payload =
             URL_SAFE_NO_PAD.decode(payload.trim_end_matches('=')).map_err(|error| error.to_string())?;
@@ -177,10 +186,10 @@ impl Provider {
         if !is_for_us {
             return Err("the ID token is for another client".into());
         }
-        let expires = claims.get("exp").and_then(Value::as_f64).unwrap_or_default();
-        if expires < crate::metrics::gauge_value((now.0 / 1000).saturating_sub(MAX_SKEW)) {
-            return Err("the ID token has expired; compare the clocks of the two machines".into());
-        }
+        // The number may have a fraction.
+        let expires =
+            claims.get("exp").and_then(Value::as_f64).and_then(|exp| Duration::try_from_secs_f64(exp).ok());
+        let expires = expires.ok_or("the ID token has no `exp` claim")?.as_secs();
         let subject = text("sub").filter(|subject| !subject.is_empty());
         let subject = subject.ok_or("the ID token has no `sub` claim")?.to_owned();
         let name = match &self.settings.name_claim {
@@ -190,7 +199,7 @@ impl Provider {
             }
             None => None,
         };
-        Ok(SignInState::Done { subject, name })
+        Ok((SignInState::Done { subject, name }, expires))
     }
 
     async fn discovery(&self) -> Result<&Discovery, ProviderError> {
@@ -276,4 +285,25 @@ fn error_of(body: &[u8]) -> String {
         error: String,
     }
     read::<Failure>(body).map_or_else(|_| "an error without a reason".to_owned(), |failure| failure.error)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_provider_that_never_answers_is_given_up() {
+        let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let provider = Provider::new(SignInSettings {
+            issuer: format!("http://{}", silent.local_addr().unwrap()),
+            client_id: "posthouse".into(),
+            client_secret: None,
+            scope: "openid".into(),
+            name_claim: None,
+            name_domains: Vec::new(),
+        })
+        .unwrap();
+        let error = tokio::time::timeout(TIMEOUT * 10, provider.begin()).await.unwrap().unwrap_err();
+        assert!(matches!(error, ProviderError::Unreachable(..)), "{error}");
+    }
 }

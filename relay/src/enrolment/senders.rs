@@ -51,6 +51,9 @@ pub enum SendError {
     /// The program fails.
     #[error("the program for codes: {0}")]
     Command(String),
+    /// The sender may have got the code, and has not said what became of it. So it may have been sent.
+    #[error("{0} has not confirmed the code, which counts as sent: {1}")]
+    Unconfirmed(&'static str, String),
 }
 
 /// Sends a code through a gateway.
@@ -86,6 +89,19 @@ pub fn mail_server(
     Ok(builder.port(settings.port).hello_name(name).timeout(Some(TIMEOUT)).build())
 }
 
+/// Connects to the mail server, and sends nothing.
+///
+/// # Errors
+/// What is wrong, in words.
+pub async fn check_mail(settings: &MailSettings, domain: &Domain) -> Result<(), String> {
+    let server = mail_server(settings, domain).map_err(|error| error.to_string())?;
+    match tokio::time::timeout(TIMEOUT, server.test_connection()).await {
+        Ok(Ok(true)) => Ok(()),
+        Ok(Ok(false)) | Err(_) => Err("it does not answer".to_owned()),
+        Ok(Err(error)) => Err(error.to_string()),
+    }
+}
+
 /// Sends a code by mail.
 ///
 /// # Errors
@@ -105,7 +121,7 @@ pub async fn mail(settings: &MailSettings, message: &CodeMessage<'_>) -> Result<
     match tokio::time::timeout(TIMEOUT, server.send(mail)).await {
         Ok(Ok(_)) => Ok(()),
         Ok(Err(error)) => Err(failed(&error)),
-        Err(_) => Err(failed(&"it does not answer in time")),
+        Err(_) => Err(SendError::Unconfirmed("the mail server", "it does not answer in time".into())),
     }
 }
 
@@ -126,9 +142,13 @@ async fn webhook(url: &str, key: &Secret, message: &CodeMessage<'_>, now: Millis
         .header(TIME_HEADER, time)
         .header(SIGNATURE_HEADER, hex::encode(hmac.finalize().into_bytes()))
         .body(body);
-    let answer = request.send().await.map_err(|error| failed(&error.without_url()))?;
+    let unconfirmed = |why: &dyn std::fmt::Display| SendError::Unconfirmed("the webhook", why.to_string());
+    let answer = request.send().await.map_err(|error| {
+        if error.is_connect() { failed(&error.without_url()) } else { unconfirmed(&error.without_url()) }
+    })?;
     match answer.status() {
         status if status.is_success() => Ok(()),
+        status @ reqwest::StatusCode::GATEWAY_TIMEOUT => Err(unconfirmed(&status)),
         status => Err(failed(&format_args!("it answers {status}"))),
     }
 }
@@ -151,10 +171,33 @@ async fn command(words: &[String], message: &CodeMessage<'_>) -> Result<(), Send
         }
         running.wait().await
     };
+    let unconfirmed =
+        |why: &dyn std::fmt::Display| SendError::Unconfirmed("the program for codes", why.to_string());
     match tokio::time::timeout(COMMAND_TIMEOUT, finished).await {
         Ok(Ok(status)) if status.success() => Ok(()),
-        Ok(Ok(status)) => Err(failed(&status)),
-        Ok(Err(error)) => Err(failed(&error)),
-        Err(_) => Err(failed(&"it does not end in time")),
+        Ok(Ok(status)) if status.code().is_some() => Err(failed(&status)),
+        Ok(Ok(signal)) => Err(unconfirmed(&signal)),
+        Ok(Err(error)) => Err(unconfirmed(&error)),
+        Err(_) => Err(unconfirmed(&"it does not end in time")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_mail_server_that_never_answers_ends_the_check() {
+        let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let settings = MailSettings {
+            host: "127.0.0.1".into(),
+            port: silent.local_addr().unwrap().port(),
+            tls: MailTls::None,
+            login: None,
+            from: "posthouse@a.example".into(),
+        };
+        let domain = "a.example".parse().unwrap();
+        let checked = tokio::time::timeout(TIMEOUT * 10, check_mail(&settings, &domain)).await;
+        assert!(checked.unwrap().is_err());
     }
 }

@@ -8,7 +8,7 @@ use posthouse_federation::Clock;
 use posthouse_federation::rate_limit::Rate;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{SignInResponse, SignInStatus};
-use posthouse_spec::{AccountId, AliasName, Millis};
+use posthouse_spec::{AccountId, AliasName, Domain, Millis};
 
 use super::provider::{Provider, ProviderError, SignInState};
 use crate::accounts::service::limit_by_address;
@@ -32,6 +32,8 @@ struct Inner {
     store: Store,
     provider: Provider,
     issuer: String,
+    /// Domains that may follow an `@` in a name, the relay's own included.
+    name_domains: Vec<Domain>,
     clock: Clock,
     requests: SharedRateLimiter<AddressBlock>,
     pending: Mutex<HashMap<AccountId, Pending>>,
@@ -51,9 +53,18 @@ impl SignIn {
     /// # Errors
     /// The TLS library cannot be used.
     pub fn new(store: Store, settings: SignInSettings, clock: Clock) -> Result<Self, ProviderError> {
+        let name_domains = settings.name_domains.iter().chain([store.domain()]).cloned().collect();
         let (issuer, provider) = (settings.issuer.clone(), Provider::new(settings)?);
         let requests = SharedRateLimiter::new(Rate::per_hour(SIGN_INS_PER_HOUR));
-        Ok(Self(Arc::new(Inner { store, provider, issuer, clock, requests, pending: Mutex::default() })))
+        Ok(Self(Arc::new(Inner {
+            store,
+            provider,
+            issuer,
+            name_domains,
+            clock,
+            requests,
+            pending: Mutex::default(),
+        })))
     }
 
     /// Begins a sign-in for an account. Returns where the person signs in.
@@ -126,14 +137,15 @@ impl SignIn {
             }
             Ok(SignInState::Done { subject, name }) => (subject, name),
             Err(error) => {
-                if matches!(error, ProviderError::Refused | ProviderError::Expired) {
+                if matches!(error, ProviderError::Refused | ProviderError::Expired | ProviderError::Clock(..))
+                {
                     pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&account);
                 }
                 return Err(failed(&error));
             }
         };
         pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&account);
-        let name = name.map(|name| own_name(&name)).transpose()?;
+        let name = name.map(|name| own_name(&name, &self.0.name_domains)).transpose()?;
         let person = SignedIn { issuer: issuer.clone(), subject, name };
         let known = store.admit_person(now, account, person).await;
         match known.map_err(store_failed("storing a sign-in"))? {
@@ -150,10 +162,19 @@ impl SignIn {
 }
 
 /// Turns the name of a person at the provider into one of this relay.
-fn own_name(written: &str) -> ApiResult<AliasName> {
-    // Some providers have an e-mail address there.
-    let name = written.split('@').next().unwrap_or_default().to_lowercase();
-    name.parse().map_err(|_| {
+fn own_name(written: &str, domains: &[Domain]) -> ApiResult<AliasName> {
+    // Some providers have an e-mail address there. A guest must not get the name of a member.
+    let name = match written.split_once('@') {
+        Some((name, domain)) if Domain::written(domain).is_ok_and(|domain| domains.contains(&domain)) => name,
+        Some(_) => {
+            let why = format!(
+                "your name `{written}` belongs to another domain; ask the operator of the relay to add it to sign_in.name_domains"
+            );
+            return Err(ApiError::new(Refusal::Policy, why));
+        }
+        None => written,
+    };
+    name.to_ascii_lowercase().parse().map_err(|_| {
         let why = format!("your name `{written}` cannot be a name here; ask the operator of the relay");
         ApiError::new(Refusal::Policy, why)
     })
@@ -165,6 +186,11 @@ fn failed(error: &ProviderError) -> ApiError {
             ApiError::new(Refusal::Policy, "the sign-in was refused; begin again, or ask your organisation")
         }
         ProviderError::Expired => ApiError::new(Refusal::NotFound, "the sign-in has expired; begin again"),
+        ProviderError::Clock(..) => {
+            tracing::error!(%error, "single sign-on fails");
+            let why = "the clocks of the relay and of your organisation's sign-in differ; tell the operator of the relay";
+            ApiError::new(Refusal::Busy, why)
+        }
         error => {
             tracing::error!(%error, "single sign-on fails");
             ApiError::new(

@@ -1,21 +1,23 @@
 //! One-time codes for new people: by mail, through a webhook and with a program, and a provider for single
 //! sign-on that answers nonsense.
 
-use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
 use axum::body::Bytes;
 use axum::http::{HeaderMap, StatusCode};
 use axum::routing::{get, post};
 use axum::{Json, Router};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use posthouse_relay::config::Config;
 use serde_json::{Value, json};
 use sha2::Sha256;
-use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
-use tokio::net::TcpListener;
+use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::net::{TcpListener, TcpSocket};
 
-use crate::test_relay::{ApiResponse, TestAccount, TestRelay};
+use crate::gateway::serve;
+use crate::test_relay::{ApiResponse, NOW, TestAccount, TestRelay};
 
 /// A minute, milliseconds.
 const MINUTE_MS: u64 = 60 * 1000;
@@ -109,13 +111,6 @@ async fn a_code_ends_after_five_tries_and_ten_minutes() {
     relay.close().await;
 }
 
-async fn serve(router: Router) -> SocketAddr {
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let address = listener.local_addr().unwrap();
-    tokio::spawn(async move { axum::serve(listener, router).await });
-    address
-}
-
 #[tokio::test]
 async fn a_webhook_gets_signed_codes_and_may_fail() {
     let folder = tempfile::tempdir().unwrap();
@@ -150,6 +145,59 @@ async fn a_webhook_gets_signed_codes_and_may_fail() {
     hmac.verify_slice(&hex::decode(headers["posthouse-signature"].as_bytes()).unwrap()).unwrap();
     let message: Value = serde_json::from_slice(&body).unwrap();
     relay.enter_code(&alice, message["code"].as_str().unwrap()).await.ok();
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn a_code_that_a_webhook_takes_without_an_answer_counts() {
+    let folder = tempfile::tempdir().unwrap();
+    let key = folder.path().join("key");
+    std::fs::write(&key, "a long random text").unwrap();
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap();
+    tokio::spawn(async move {
+        while let Ok((mut stream, _)) = listener.accept().await {
+            stream.read_u8().await.unwrap();
+        }
+    });
+    let relay = TestRelay::start_with(|config| {
+        config.registration = "code".into();
+        (config.codes.webhook, config.codes.webhook_key_file) =
+            (Some(format!("http://{address}/send")), Some(key));
+        (config.codes.phone_prefixes, config.codes.phone_per_day) = (vec!["+4915".into()], 1);
+    })
+    .await;
+    let alice = TestAccount::new("alice", &relay.domain());
+    relay.ask_code(&alice, "+49 151 2345 0001").await.assert_error(503, "busy");
+    relay.ask_code(&alice, "+49 151 2345 0002").await.assert_error(403, "policy");
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn mails_have_a_daily_budget_that_a_missing_mail_server_does_not_use_up() {
+    // Bound, and not listening yet.
+    let socket = TcpSocket::new_v4().unwrap();
+    socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    let relay = TestRelay::start_with(|config| {
+        config.registration = "code".into();
+        config.codes.smtp = Some(format!("smtp://{}", socket.local_addr().unwrap()));
+        config.codes.email_per_day = 2;
+    })
+    .await;
+    let ask = async |name: &str| {
+        relay.ask_code(&TestAccount::new(name, &relay.domain()), &format!("{name}@a.example")).await
+    };
+    ask("alice").await.assert_error(503, "busy");
+
+    let mails = Arc::new(Mutex::new(Vec::new()));
+    tokio::spawn(take_mails(socket.listen(8).unwrap(), Arc::clone(&mails)));
+    ask("alice").await.ok();
+    ask("bob").await.ok();
+    ask("carol").await.assert_error(403, "policy");
+    // The tests begin at 08:00 UTC.
+    relay.advance_clock(16 * 60 * MINUTE_MS);
+    ask("carol").await.ok();
+    assert_eq!(mails.lock().unwrap().len(), 3);
     relay.close().await;
 }
 
@@ -234,6 +282,78 @@ async fn a_provider_that_answers_nonsense_is_not_the_persons_fault() {
     let refused = relay.post("/v1/accounts", None, alice.registration(None)).await;
     assert_eq!(refused.body["exact"], "proof-required", "{}", refused.body);
     relay.ask_code(&alice, "alice@a.example").await.assert_error(403, "registration-closed");
+    relay.close().await;
+}
+
+/// Starts a provider at which everybody has signed in at once, with an ID token that has these claims. Returns its URL.
+async fn provider(claims: Arc<Mutex<Value>>) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let endpoints = json!({
+        "issuer": url, "token_endpoint": format!("{url}/token"), "device_authorization_endpoint": format!("{url}/device"),
+    });
+    let begun = json!({ "device_code": "d", "user_code": "u", "verification_uri": url, "expires_in": 600 });
+    let token = move |_: Bytes| async move {
+        let payload = URL_SAFE_NO_PAD.encode(claims.lock().unwrap().to_string());
+        Json(json!({ "id_token": format!("e30.{payload}.AA") }))
+    };
+    let router = Router::new()
+        .route("/.well-known/openid-configuration", get(Json(endpoints)))
+        .route("/device", post(move |_: Bytes| async move { Json(begun) }))
+        .route("/token", post(token));
+    tokio::spawn(async move { axum::serve(listener, router).await });
+    url
+}
+
+#[tokio::test]
+async fn an_id_token_admits_only_if_it_is_for_this_relay_and_names_a_member() {
+    let claims = Arc::new(Mutex::new(Value::Null));
+    let issuer = provider(Arc::clone(&claims)).await;
+    let relay = TestRelay::start_with(|config| {
+        config.registration = "sign-in".into();
+        (config.sign_in.issuer, config.sign_in.name_claim) = (Some(issuer.clone()), Some("upn".into()));
+        config.sign_in.name_domains = vec!["Staff.Example".into()];
+    })
+    .await;
+    let now = NOW.0 / 1000;
+    let sign_in = async |name: &str, claim: &str, value: Value| {
+        let mut token =
+            json!({ "iss": issuer, "aud": "posthouse", "exp": now + 60, "sub": name, "upn": name });
+        token[claim] = value;
+        *claims.lock().unwrap() = token;
+        let user = TestAccount::new(name, &relay.domain());
+        let path = format!("/v1/sign-ins/{}", user.account.id());
+        relay.put(&path, None, json!({})).await.ok();
+        let status = relay.get(&path, None).await;
+        (status, relay.post("/v1/accounts", None, user.registration(None)).await.status)
+    };
+    for (claim, value, words) in [
+        ("iss", json!("https://other.example"), "does not work"),
+        ("aud", json!("other"), "does not work"),
+        ("aud", json!(["other"]), "does not work"),
+        ("exp", Value::Null, "does not work"),
+        ("exp", json!(now - 301), "clocks"),
+        ("sub", json!(""), "does not work"),
+        ("upn", json!("ceo@other.example"), "sign_in.name_domains"),
+        ("upn", json!("ceo@other.example@staff.example"), "sign_in.name_domains"),
+    ] {
+        let (status, registered) = sign_in("ceo", claim, value).await;
+        assert!(
+            status.body["detail"].as_str().is_some_and(|detail| detail.contains(words)),
+            "{claim}: {}",
+            status.body
+        );
+        assert_eq!(registered, 403, "{claim}");
+    }
+    for (name, claim, value) in [
+        ("anna", "aud", json!(["other", "posthouse"])),
+        ("bert", "exp", json!(now - 300)),
+        ("carl", "upn", json!("Carl@A.localhost")),
+        ("dora", "upn", json!("dora@staff.example")),
+    ] {
+        let (status, registered) = sign_in(name, claim, value).await;
+        assert_eq!((status.ok(), registered), (json!({ "signed_in": true }), 200), "{name}");
+    }
     relay.close().await;
 }
 

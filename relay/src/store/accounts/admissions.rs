@@ -44,6 +44,8 @@ pub struct NewCode {
 pub enum CodeOutcome {
     /// The code may be sent.
     Added {
+        /// Identifies the code among those of its account.
+        created: Millis,
         /// End of its validity.
         expires: Millis,
         /// Time from which another one can be asked for.
@@ -58,6 +60,8 @@ pub enum CodeOutcome {
     TooMany,
     /// The codes for phone numbers of this day are used up, or nobody enters those of this prefix.
     PhoneClosed,
+    /// The codes for e-mail addresses of this day are used up.
+    EmailClosed,
 }
 
 /// Result of entering a code.
@@ -139,34 +143,54 @@ impl Store {
         self.write(move |tx| Box::pin(async move { tx.add_code(now, new).await })).await
     }
 
-    /// Removes the newest code of an account, because it could not be sent.
+    /// Adds a code for an e-mail address as [`Store::add_code`] does, unless there were `per_day` of them on this day.
     ///
     /// # Errors
     /// The database cannot be written.
-    pub async fn drop_code(&self, account: AccountId) -> Result<(), StoreError> {
+    pub async fn add_email_code(
+        &self,
+        now: Millis,
+        new: NewCode,
+        per_day: u64,
+    ) -> Result<CodeOutcome, StoreError> {
+        self.write(move |tx| {
+            Box::pin(async move {
+                let row = Query::new("SELECT count(*) FROM codes WHERE prefix IS NULL AND created >= ?")
+                    .bind(sql(now.0 / DAY_MS * DAY_MS))
+                    .fetch_one(tx.conn.tx().await?)
+                    .await
+                    .map_err(StoreError::sql("count the codes"))?;
+                if row.number(0)? >= per_day {
+                    return Ok(CodeOutcome::EmailClosed);
+                }
+                tx.add_code(now, new).await
+            })
+        })
+        .await
+    }
+
+    /// Removes a code that was not sent, so that it does not count. One that somebody has tried to guess still counts.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn drop_code(&self, account: AccountId, created: Millis) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
                 let doing = "remove a code";
-                let row = Query::new(
-                    "SELECT created, prefix FROM codes WHERE account = ? ORDER BY created DESC LIMIT 1",
+                let rows = Query::new(
+                    "DELETE FROM codes WHERE account = ? AND created = ? AND tries = 0 RETURNING prefix",
                 )
                 .bind(account.as_bytes().as_slice())
-                .fetch_optional(tx.conn.tx().await?)
+                .bind(sql(created.0))
+                .fetch_all(tx.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql(doing))?;
-                let Some(row) = row else { return Ok(()) };
-                let created = row.number(0)?;
-                Query::new("DELETE FROM codes WHERE account = ? AND created = ?")
-                    .bind(account.as_bytes().as_slice())
-                    .bind(sql(created))
-                    .execute(tx.conn.tx().await?)
-                    .await
-                    .map_err(StoreError::sql(doing))?;
+                let Some(row) = rows.first() else { return Ok(()) };
                 Query::new(
                     "UPDATE code_prefixes SET sent = sent - 1 WHERE sent > 0 AND day = ? AND prefix = ?",
                 )
-                .bind(sql(created / DAY_MS))
-                .bind(row.text_or_null(1)?)
+                .bind(sql(created.0 / DAY_MS))
+                .bind(row.text_or_null(0)?)
                 .execute(tx.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql(doing))?;
@@ -274,7 +298,7 @@ impl Store {
 
 impl Tx {
     async fn add_code(&mut self, now: Millis, new: NewCode) -> Result<CodeOutcome, StoreError> {
-        let (day, doing) = (now.0 / DAY_MS, "store a code");
+        let doing = "store a code";
         self.sweep_enrolment(now).await?;
         let row = Query::new("SELECT count(*), coalesce(max(created), 0) FROM codes WHERE address = ?")
             .bind(new.address.to_vec())
@@ -292,8 +316,15 @@ impl Tx {
                 return Ok(CodeOutcome::TooEarly { again });
             }
         }
+        // Two codes of an account in one millisecond are two rows, so that both count.
+        let row = Query::new("SELECT coalesce(max(created), 0) FROM codes WHERE account = ?")
+            .bind(new.account.as_bytes().as_slice())
+            .fetch_one(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        let created = now.max(Millis(row.number(0)?).after(1));
         if let Some(prefix) = &new.prefix
-            && !self.count_phone_code(day, prefix, new.phone_per_day).await?
+            && !self.count_phone_code(created.0 / DAY_MS, prefix, new.phone_per_day).await?
         {
             return Ok(CodeOutcome::PhoneClosed);
         }
@@ -302,19 +333,20 @@ impl Tx {
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
-        Query::new(
-            "INSERT INTO codes (account, created, address, prefix, code, tries) VALUES (?,?,?,?,?,0) \
-             ON CONFLICT (account, created) DO UPDATE SET code = excluded.code, tries = 0",
-        )
-        .bind(new.account.as_bytes().as_slice())
-        .bind(sql(now.0))
-        .bind(new.address.to_vec())
-        .bind(new.prefix)
-        .bind(new.code.to_vec())
-        .execute(self.conn.tx().await?)
-        .await
-        .map_err(StoreError::sql(doing))?;
-        Ok(CodeOutcome::Added { expires: now.after(CODE_LIFETIME_MS), again: now.after(pause * 1000) })
+        Query::new("INSERT INTO codes (account, created, address, prefix, code, tries) VALUES (?,?,?,?,?,0)")
+            .bind(new.account.as_bytes().as_slice())
+            .bind(sql(created.0))
+            .bind(new.address.to_vec())
+            .bind(new.prefix)
+            .bind(new.code.to_vec())
+            .execute(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        Ok(CodeOutcome::Added {
+            created,
+            expires: now.after(CODE_LIFETIME_MS),
+            again: now.after(pause * 1000),
+        })
     }
 
     async fn sweep_enrolment(&mut self, now: Millis) -> Result<(), StoreError> {

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod cards;
+mod codes;
 mod commits;
 mod deletions;
 mod delivery_notices;
