@@ -22,12 +22,7 @@ struct StoredAccount {
 /// Returns the account at the configured authority. Creates it if there is none, which accepts the authority's terms.
 pub(super) async fn open(settings: &AcmeSettings) -> Result<Account, AcmeError> {
     let path = settings.folder.join(FILE);
-    let stored = match std::fs::read(&path) {
-        Ok(bytes) => serde_json::from_slice::<StoredAccount>(&Zeroizing::new(bytes)).ok(),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => None,
-        Err(error) => return Err(AcmeError::file(path)(error)),
-    };
-    if let Some(stored) = stored.filter(|stored| stored.directory == settings.directory) {
+    if let Some(stored) = stored(settings)?.filter(|stored| stored.directory == settings.directory) {
         return Ok(builder(settings)?.from_credentials(stored.credentials).await?);
     }
     let contact = settings.contact.as_ref().map(|address| format!("mailto:{address}"));
@@ -39,6 +34,20 @@ pub(super) async fn open(settings: &AcmeSettings) -> Result<Account, AcmeError> 
     let stored = Zeroizing::new(stored.map_err(|error| AcmeError::file(&path)(error.into()))?);
     durable::replace(&path, &stored, durable::PRIVATE).map_err(AcmeError::file(&path))?;
     Ok(account)
+}
+
+/// Returns the directory of the authority at which the stored account is.
+pub(super) fn directory(settings: &AcmeSettings) -> Result<Option<String>, AcmeError> {
+    Ok(stored(settings)?.map(|stored| stored.directory))
+}
+
+fn stored(settings: &AcmeSettings) -> Result<Option<StoredAccount>, AcmeError> {
+    let path = settings.folder.join(FILE);
+    match std::fs::read(&path) {
+        Ok(bytes) => Ok(serde_json::from_slice(&Zeroizing::new(bytes)).ok()),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(AcmeError::file(path)(error)),
+    }
 }
 
 fn builder(settings: &AcmeSettings) -> Result<AccountBuilder, AcmeError> {

@@ -29,6 +29,11 @@ pub(super) struct CurrentCertificate {
 }
 
 impl CurrentCertificate {
+    /// Returns the time at which two thirds of its life have passed, seconds since 1970.
+    pub(super) fn two_thirds(&self) -> i64 {
+        self.begin + (self.end - self.begin) / 3 * 2
+    }
+
     /// Reads the certificate.
     pub(super) fn read(path: &Path) -> Result<Self, AcmeError> {
         let wrong = |error: &dyn std::fmt::Display| AcmeError::Certificate(format!("read: {error}"));

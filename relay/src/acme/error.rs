@@ -8,6 +8,9 @@ pub enum AcmeError {
     /// The authority cannot be reached, or refuses a request.
     #[error("the certificate authority: {0}")]
     Authority(#[from] instant_acme::Error),
+    /// The authority takes too long.
+    #[error("the certificate authority has not answered for {0} minutes; run `posthouse-relay check`")]
+    Timeout(u64),
     /// The authority could not confirm a name.
     #[error(
         "the certificate authority could not confirm {name}: {why}; let port {port} of {name} lead to this relay"

@@ -31,9 +31,7 @@ pub(super) async fn renew(
         },
         None => account.new_order(&NewOrder::new(&names)).await?,
     };
-    let confirmed = confirm(&mut order, settings, challenges).await;
-    challenges.clear();
-    confirmed?;
+    confirm(&mut order, settings, challenges).await?;
     let retries = RetryPolicy::new().timeout(PATIENCE);
     let key = zeroize::Zeroizing::new(order.finalize().await?);
     let chain = order.poll_certificate(&retries).await?;
@@ -78,7 +76,7 @@ async fn confirm(
             return Err(AcmeError::Unconfirmed {
                 name: state.identifier().to_string(),
                 why: problem.to_string(),
-                port: if settings.http_listen.is_some() { 80 } else { 443 },
+                port: settings.challenge_port(),
             });
         }
     }

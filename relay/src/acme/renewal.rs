@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use super::certificate::CurrentCertificate;
 use super::challenges::Challenges;
 use super::error::AcmeError;
-use super::{account, order};
+use super::{account, issuer, order};
 use crate::config::AcmeSettings;
 use crate::metrics::CERTIFICATE_RENEWALS;
 
@@ -21,6 +21,8 @@ const MAX_WAIT: u64 = 12 * 60 * 60;
 const FIRST_RETRY: u64 = 5 * 60;
 /// Maximum delay after a failure, seconds.
 const MAX_RETRY: u64 = 6 * 60 * 60;
+/// Maximum time for one look with its renewal, minutes. The ACME library has no timeouts for its requests.
+const LOOK_MINUTES: u64 = 10;
 
 /// Keeps the certificate valid until `stop` is cancelled.
 pub(crate) async fn run(
@@ -32,7 +34,13 @@ pub(crate) async fn run(
     let mut failures = 0;
     loop {
         let now = i64::try_from(clock().0 / 1000).unwrap_or(i64::MAX);
-        let wait = match look(&settings, &challenges, now).await {
+        let limited = tokio::time::timeout(
+            Duration::from_secs(LOOK_MINUTES * 60),
+            Box::pin(look(&settings, &challenges, now)),
+        );
+        let Some(looked) = stop.run_until_cancelled(limited).await else { return };
+        challenges.clear();
+        let wait = match looked.unwrap_or(Err(AcmeError::Timeout(LOOK_MINUTES))) {
             Ok(wait) => {
                 failures = 0;
                 wait
@@ -54,25 +62,37 @@ pub(crate) async fn run(
 }
 
 /// Renews the certificate if it is time. Returns the seconds until the next look.
-async fn look(settings: &AcmeSettings, challenges: &Challenges, now: i64) -> Result<u64, AcmeError> {
+pub(super) async fn look(
+    settings: &AcmeSettings,
+    challenges: &Challenges,
+    now: i64,
+) -> Result<u64, AcmeError> {
     let path = settings.files().certificate;
     let current = CurrentCertificate::read(&path)?;
+    let is_of_authority = issuer::is_configured(settings)?;
     let account = account::open(settings).await?;
-    let has_names = settings.names.iter().all(|name| current.names.contains(name));
-    let due = if has_names && current.id.is_some() { due(&account, &current).await } else { now };
+    let fits = is_of_authority && settings.names.iter().all(|name| current.names.contains(name));
+    let due = if fits && current.id.is_some() { due(&account, &current).await } else { now };
     if now < due {
-        return Ok(u64::try_from(due - now).unwrap_or(MAX_WAIT).min(MAX_WAIT));
+        return Ok(wait_until(due, now));
     }
     tracing::info!(names = settings.names.join(", "), "asking the certificate authority for a certificate");
-    order::renew(&account, settings, challenges, current.id.filter(|_| has_names)).await?;
+    order::renew(&account, settings, challenges, current.id.filter(|_| fits)).await?;
+    issuer::record(settings, &settings.directory)?;
     metrics::counter!(CERTIFICATE_RENEWALS, "result" => "done").increment(1);
-    Ok(MAX_WAIT)
+    // A private authority may issue certificates that live for some hours only.
+    Ok(wait_until(CurrentCertificate::read(&path)?.two_thirds(), now).max(FIRST_RETRY))
+}
+
+/// Returns the seconds until the next look, for a renewal at `due`.
+fn wait_until(due: i64, now: i64) -> u64 {
+    u64::try_from(due.saturating_sub(now)).unwrap_or_default().min(MAX_WAIT)
 }
 
 /// Returns the time at which a certificate is to be renewed, seconds since 1970: within the window that the authority suggests, or
 /// else after two thirds of its life.
 async fn due(account: &Account, current: &CurrentCertificate) -> i64 {
-    let two_thirds = current.begin + (current.end - current.begin) / 3 * 2;
+    let two_thirds = current.two_thirds();
     let Some(id) = &current.id else { return two_thirds };
     match account.renewal_info(id).await {
         Ok((info, _)) => {

@@ -49,6 +49,12 @@ pub struct AcmeSettings {
 }
 
 impl AcmeSettings {
+    /// Returns the port at which the authority checks the names.
+    #[must_use]
+    pub fn challenge_port(&self) -> u16 {
+        if self.http_listen.is_some() { 80 } else { 443 }
+    }
+
     /// Returns the files of the certificate. One file has the chain and the key, so that they always belong together.
     #[must_use]
     pub fn files(&self) -> TlsFiles {

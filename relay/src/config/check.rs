@@ -14,7 +14,7 @@ use super::reach::unreachable;
 use super::settings::Settings;
 use super::sources::{Loaded, in_utf8};
 use super::tls::PemPair;
-use crate::acme::authority;
+use crate::acme::{authority, probe};
 use crate::blobs::storage::{ChunkStorage, StorageConfig};
 use crate::enrolment::provider::Provider;
 use crate::enrolment::senders;
@@ -67,6 +67,10 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
     if !running {
         ports(&settings, &mut problems);
     }
+    let reached = match &settings.acme {
+        Some(acme) => challenge_port(&settings, acme.challenge_port(), running, &mut notes).await,
+        None => String::new(),
+    };
     let store = match &settings.postgres {
         Some(database) => {
             Box::pin(cluster_check::check(&settings, database, &mut problems, &mut notes)).await
@@ -74,10 +78,43 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
         None => String::new(),
     };
     if problems.is_empty() {
-        Ok(summary(&settings, running, &notes) + &store)
+        Ok(summary(&settings, running, &notes) + &reached + &store)
     } else {
         Err(Problems(problems))
     }
+}
+
+/// Tries the port at which the authority asks, under each name. Returns lines for the summary. A failure is only a note,
+/// because others may reach what this machine does not.
+async fn challenge_port(settings: &Settings, port: u16, running: bool, notes: &mut Vec<Problem>) -> String {
+    let Some(acme) = &settings.acme else { return String::new() };
+    let (key, listen) =
+        acme.http_listen.map_or(("http.listen", settings.http.listen), |at| ("acme.http_listen", at));
+    let own = if running { None } else { tokio::net::TcpListener::bind(listen).await.ok() };
+    if !running && own.is_none() {
+        // `ports` reports this.
+        return String::new();
+    }
+    let mut lines = Vec::new();
+    // An authority that confirms names of this machine is one for tests, and has its own ports.
+    for name in acme.names.iter().filter(|name| !Domain::written(name).is_ok_and(|name| name.is_loopback())) {
+        match probe::reach(name, port, own.as_ref()).await {
+            Ok(addresses) => {
+                let addresses: Vec<String> = addresses.iter().map(|address| address.ip().to_string()).collect();
+                let found = if running { "accepts connections" } else { "leads here" };
+                lines.push(format!(
+                    "\n  certificate   port {port} of {name} ({}) {found}, as seen from this machine",
+                    addresses.join(", ")
+                ));
+            }
+            Err(why) => notes.push(Problem::new(
+                key,
+                format!("the certificate authority asks at port {port} of {name}, which does not lead here from this machine ({why})"),
+                format!("point the name's A and AAAA records at this machine, and let that port lead to {listen}"),
+            )),
+        }
+    }
+    lines.concat()
 }
 
 /// What keeps nothing from working, and is hardly meant.
@@ -265,20 +302,11 @@ async fn data(settings: &Settings, now: Millis, problems: &mut Vec<Problem>) -> 
 
 /// Tries the mail server and the provider for new people.
 async fn enrolment(settings: &Settings, problems: &mut Vec<Problem>) {
-    if let Some(mail) = settings.codes.as_ref().and_then(|codes| codes.mail.as_ref()) {
-        let found = match senders::mail_server(mail, &settings.domain) {
-            Ok(server) => server.test_connection().await.map_err(|error| error.to_string()),
-            Err(error) => Err(error.to_string()),
-        };
-        let why = match found {
-            Ok(true) => None,
-            Ok(false) => Some("it does not answer".to_owned()),
-            Err(error) => Some(error),
-        };
-        if let Some(why) = why {
-            let what = format!("the mail server {} cannot be used ({why})", mail.host);
-            problems.push(Problem::new("codes.smtp", what, "correct its address, the user or the password"));
-        }
+    if let Some(mail) = settings.codes.as_ref().and_then(|codes| codes.mail.as_ref())
+        && let Err(why) = senders::check_mail(mail, &settings.domain).await
+    {
+        let what = format!("the mail server {} cannot be used ({why})", mail.host);
+        problems.push(Problem::new("codes.smtp", what, "correct its address, the user or the password"));
     }
     if let Some(sign_in) = &settings.sign_in {
         let found = match Provider::new(sign_in.clone()) {
@@ -343,6 +371,7 @@ fn ports(settings: &Settings, problems: &mut Vec<Problem>) {
     let clients = [
         ("http.listen", Some(settings.http.listen)),
         ("admin.listen", settings.admin_listen),
+        ("acme.http_listen", settings.acme.as_ref().and_then(|acme| acme.http_listen)),
         ("cluster.listen", settings.cluster.as_ref().map(|cluster| cluster.listen)),
     ];
     for (key, address) in clients.into_iter().filter_map(|(key, address)| Some((key, address?))) {
@@ -391,4 +420,33 @@ fn summary(settings: &Settings, running: bool, notes: &[Problem]) -> String {
         peers.join(" and "),
         federation(&settings.peers.policy),
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::Config;
+
+    #[tokio::test]
+    async fn the_port_for_the_authority_is_tried() {
+        let other = TcpListener::bind("127.0.0.1:0").unwrap();
+        let taken = other.local_addr().unwrap();
+        let mut config = Config { domain: "a.localhost".into(), ..Config::default() };
+        (config.http.listen, config.peers.listen) = ("127.0.0.1:0".into(), "127.0.0.1:0".into());
+        config.acme.authority = Some(format!("https://{taken}/dir"));
+        config.acme.http_listen = Some(taken.to_string());
+        let (mut settings, mut found) = (config.settings().unwrap(), Vec::new());
+        ports(&settings, &mut found);
+        assert_eq!(found.iter().map(|problem| &problem.about).collect::<Vec<_>>(), ["acme.http_listen"]);
+
+        settings.acme.as_mut().unwrap().names = vec!["127.0.0.1".into()];
+        let mut notes = Vec::new();
+        let line = challenge_port(&settings, taken.port(), true, &mut notes).await;
+        assert!(line.contains("accepts connections") && notes.is_empty(), "{line} {notes:?}");
+
+        let closed = tokio::net::TcpSocket::new_v4().unwrap();
+        closed.bind(([127, 0, 0, 1], 0).into()).unwrap();
+        let line = challenge_port(&settings, closed.local_addr().unwrap().port(), true, &mut notes).await;
+        assert!(line.is_empty() && notes[0].what.contains("does not lead here"), "{line} {notes:?}");
+    }
 }

@@ -71,7 +71,7 @@ pub async fn send(gateway: &Gateway, message: &CodeMessage<'_>, now: Millis) -> 
 ///
 /// # Errors
 /// The name of the server is invalid.
-pub fn mail_server(
+fn mail_server(
     settings: &MailSettings,
     domain: &Domain,
 ) -> Result<AsyncSmtpTransport<Tokio1Executor>, SendError> {
