@@ -2,6 +2,7 @@
 
 mod accounts;
 mod cards;
+mod codes;
 mod commits;
 mod deletions;
 mod delivery_notices;
@@ -18,3 +19,4 @@ mod postgres;
 mod slots;
 mod submits;
 mod support;
+mod wakes;
