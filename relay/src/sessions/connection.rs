@@ -151,6 +151,7 @@ async fn handshake(
         acked: AtomicU64::new(acked.0),
         was_heard: AtomicBool::new(true),
         slots_seen,
+        has_unseen_slots: hello.slots < slots,
         ends: Instant::now() + Duration::from_millis(left),
     })
 }

@@ -48,6 +48,8 @@ pub(super) struct SharedState {
     pub(super) was_heard: AtomicBool,
     /// The last change of a slot that the device has seen.
     pub(super) slots_seen: SlotChange,
+    /// Whether there were later changes at the handshake.
+    pub(super) has_unseen_slots: bool,
     /// Time at which the session expires.
     pub(super) ends: Instant,
 }

@@ -23,7 +23,7 @@ pub(super) struct SlotOutput<'a> {
     /// `None` if the device does not support them.
     side_queue: Option<&'a SideQueue>,
     seen: SlotChange,
-    /// Whether the last batch was full, so that there may be more.
+    /// Whether there may be slots to send of which no notification tells.
     more: bool,
     not_before: Instant,
 }
@@ -34,7 +34,7 @@ impl<'a> SlotOutput<'a> {
         Self {
             side_queue: shared.connected.side_queue(),
             seen: shared.slots_seen,
-            more: true,
+            more: shared.has_unseen_slots,
             not_before: Instant::now(),
         }
     }

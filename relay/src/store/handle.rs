@@ -6,16 +6,18 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use posthouse_spec::Domain;
+use posthouse_spec::{AccountId, Domain, Millis, SlotChange};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::accounts::checked_chains::CheckedChains;
+use super::engine::cache::Needs;
 use super::engine::conn::Conn;
 use super::engine::data_folder::FolderLock;
 use super::engine::error::StoreError;
 use super::engine::fair_queue::FairQueue;
+use super::engine::lookup::Lookup;
 use super::engine::open;
 use super::engine::query::Readers;
 use super::engine::readiness::Readiness;
@@ -25,7 +27,8 @@ use super::postgres::database::Postgres;
 use super::postgres::lease::Lease;
 use super::postgres::takeover;
 use super::queues::lane_sync::{LaneSync, SlotLanes};
-use super::types::StoreCallbacks;
+use super::types::{Session, StoreCallbacks};
+use crate::rules::mailbox::MailboxKey;
 use crate::rules::quota::Quotas;
 
 /// The relay's store. Clones share one database, one journal and one writer.
@@ -40,9 +43,20 @@ enum Ownership {
     Lease(Box<Lease>),
 }
 
+/// The reads that each new connection needs.
+#[derive(Default)]
+pub(crate) struct Lookups {
+    /// By the hash of the token.
+    pub(crate) sessions: Lookup<[u8; 32], Session>,
+    /// Start and reason of each suspension.
+    pub(crate) suspensions: Lookup<AccountId, (Millis, Option<String>)>,
+    pub(crate) last_slots: Lookup<MailboxKey, SlotChange>,
+}
+
 struct Inner {
     commands: mpsc::Sender<Command>,
     readers: Readers,
+    lookups: Lookups,
     own: Domain,
     ownership: Ownership,
     writer: Mutex<Option<JoinHandle<()>>>,
@@ -165,6 +179,7 @@ impl Store {
         let inner = Inner {
             commands,
             readers: opened.readers,
+            lookups: Lookups::default(),
             own: domain.clone(),
             ownership,
             writer,
@@ -267,6 +282,10 @@ impl Store {
         &self.inner.slot_lanes
     }
 
+    pub(crate) fn lookups(&self) -> &Lookups {
+        &self.inner.lookups
+    }
+
     /// Returns the read-only connections. To read a queue table, use [`Store::settled`] instead.
     pub(crate) fn readers(&self) -> &Readers {
         &self.inner.readers
@@ -323,7 +342,7 @@ impl Store {
         &self,
         run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
     ) -> Result<T, StoreError> {
-        let (job, answer) = job(1, true, run);
+        let (job, answer) = job(1, Needs::default(), true, run);
         self.inner.commands.send(Command::Job(job)).await.map_err(|_| StoreError::Closed)?;
         answer.await.map_err(|_| StoreError::Closed)?
     }
@@ -334,7 +353,16 @@ impl Store {
         &self,
         run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
     ) -> impl Future<Output = Result<T, StoreError>> + Send + 'static {
-        let (job, answer) = job(1, false, run);
+        self.queue_needing(Needs::default(), run)
+    }
+
+    /// Like [`Store::queue`], for a job that names what it reads.
+    pub(crate) fn queue_needing<T: Send + 'static>(
+        &self,
+        needs: Needs,
+        run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
+    ) -> impl Future<Output = Result<T, StoreError>> + Send + 'static {
+        let (job, answer) = job(1, needs, false, run);
         let late = match self.inner.commands.try_send(Command::Job(job)) {
             Err(mpsc::error::TrySendError::Full(command)) => Some((self.inner.commands.clone(), command)),
             Ok(()) | Err(mpsc::error::TrySendError::Closed(_)) => None,
@@ -353,9 +381,10 @@ impl Store {
     pub(crate) async fn queue_weighted<T: Send + 'static>(
         &self,
         weight: usize,
+        needs: Needs,
         run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
     ) -> impl Future<Output = Result<T, StoreError>> + Send + 'static {
-        let (job, answer) = job(weight, false, run);
+        let (job, answer) = job(weight, needs, false, run);
         self.send_command(Command::Job(job), answer).await
     }
 
@@ -366,7 +395,7 @@ impl Store {
         origin: Domain,
         run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
     ) -> impl Future<Output = Result<T, StoreError>> + Send + 'static {
-        let (job, answer) = job(1, false, run);
+        let (job, answer) = job(1, Needs::default(), false, run);
         self.send_command(Command::PeerJob(origin, job), answer).await
     }
 

@@ -74,12 +74,14 @@ impl Tx {
     }
 
     /// Reads those of the devices into the cache that it lacks, with few round trips.
-    async fn load_devices(&mut self, all: &[MailboxKey]) -> Result<(), StoreError> {
-        let missing: Vec<_> =
+    pub(crate) async fn load_devices(&mut self, all: &[MailboxKey]) -> Result<(), StoreError> {
+        let mut missing: Vec<_> =
             all.iter().filter(|who| !self.caches.devices.contains_key(*who)).copied().collect();
         if missing.is_empty() {
             return Ok(());
         }
+        missing.sort_unstable();
+        missing.dedup();
         let bind = |query: Query, who: &MailboxKey| {
             query.bind(who.account.as_bytes().as_slice()).bind(who.device.as_bytes().as_slice())
         };

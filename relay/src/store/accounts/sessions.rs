@@ -6,10 +6,29 @@ use posthouse_spec::{AccountId, DeviceId, Millis};
 use crate::rules::mailbox::MailboxKey;
 use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::lookup::LookupStatement;
 use crate::store::engine::query::Query;
+use crate::store::engine::rows::Batch;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 use crate::store::types::{Session, SessionOutcome};
+
+const SESSIONS: LookupStatement<[u8; 32], Session> = LookupStatement {
+    batch: Batch {
+        head: "SELECT token_hash, account, device, expires FROM sessions WHERE token_hash IN (",
+        row: "?",
+        tail: ")",
+        doing: "find a session",
+    },
+    bind: |query, token_hash| query.bind(token_hash.as_slice()),
+    read: |row| {
+        let who = MailboxKey {
+            account: row.fixed(1, AccountId::from_slice)?,
+            device: row.fixed(2, DeviceId::from_slice)?,
+        };
+        Ok((row.fixed(0, |hash| hash.try_into().ok())?, Session { who, expires: Millis(row.number(3)?) }))
+    },
+};
 
 impl Store {
     /// Opens a session, if the device is active and its account not suspended within this transaction. So
@@ -31,19 +50,8 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn session(&self, token_hash: [u8; 32], now: Millis) -> Result<Option<Session>, StoreError> {
-        let row =
-            Query::new("SELECT account, device, expires FROM sessions WHERE token_hash = ? AND expires > ?")
-                .bind(token_hash.to_vec())
-                .bind(sql(now.0))
-                .fetch_optional(self.readers())
-                .await
-                .map_err(StoreError::sql("find a session"))?;
-        let Some(row) = row else { return Ok(None) };
-        let who = MailboxKey {
-            account: row.fixed(0, AccountId::from_slice)?,
-            device: row.fixed(1, DeviceId::from_slice)?,
-        };
-        Ok(Some(Session { who, expires: Millis(row.number(2)?) }))
+        let session = self.lookups().sessions.find(self.readers(), &SESSIONS, token_hash).await?;
+        Ok(session.filter(|session| session.expires > now))
     }
 
     /// Ends all sessions of a device.

@@ -4,8 +4,21 @@ use posthouse_spec::{AccountId, Millis};
 
 use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
+use crate::store::engine::lookup::LookupStatement;
 use crate::store::engine::query::Query;
+use crate::store::engine::rows::Batch;
 use crate::store::handle::Store;
+
+const SUSPENSIONS: LookupStatement<AccountId, (Millis, Option<String>)> = LookupStatement {
+    batch: Batch {
+        head: "SELECT account, since, reason FROM suspensions WHERE account IN (",
+        row: "?",
+        tail: ")",
+        doing: "check whether an account is suspended",
+    },
+    bind: |query, account| query.bind(account.as_bytes().as_slice()),
+    read: |row| Ok((row.fixed(0, AccountId::from_slice)?, (Millis(row.number(1)?), row.text_or_null(2)?))),
+};
 
 /// A suspension: the devices of the account may not log in.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -76,13 +89,8 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn suspension(&self, account: &AccountId) -> Result<Option<Suspension>, StoreError> {
-        let row = Query::new("SELECT since, reason FROM suspensions WHERE account = ?")
-            .bind(account.as_bytes().as_slice())
-            .fetch_optional(self.readers())
-            .await
-            .map_err(StoreError::sql("check whether an account is suspended"))?;
-        row.map(|row| Ok(Suspension { since: Millis(row.number(0)?), reason: row.text_or_null(1)? }))
-            .transpose()
+        let found = self.lookups().suspensions.find(self.readers(), &SUSPENSIONS, *account).await?;
+        Ok(found.map(|(since, reason)| Suspension { since, reason }))
     }
 
     /// Sets how many bytes of files an account may keep. `None` is the value of the configuration.

@@ -113,11 +113,10 @@ impl RoomEntry {
         context: RoomContext,
         active: bool,
         roster: Roster,
-        muted: HashSet<AccountId>,
         excluded: HashSet<MailboxKey>,
     ) -> Self {
         let roster = Arc::new(roster);
-        Self { hub, epoch, context, active, roster, muted, excluded, past: HashMap::new() }
+        Self { hub, epoch, context, active, roster, muted: HashSet::new(), excluded, past: HashMap::new() }
     }
 
     /// Checks whether a local device receives the messages of the room.
@@ -138,6 +137,35 @@ impl RoomEntry {
     }
 }
 
+/// What a job reads from the caches. The writer loads it for all jobs of a transaction together,
+/// because a round trip for each would add up. A job may still read other entries.
+#[derive(Debug, Default)]
+pub(crate) struct Needs {
+    device: Option<MailboxKey>,
+    rooms: Vec<RoomId>,
+}
+
+impl Needs {
+    pub(crate) fn device(who: MailboxKey) -> Self {
+        Self { device: Some(who), rooms: Vec::new() }
+    }
+
+    /// Adds a room.
+    pub(crate) fn room(mut self, room: RoomId) -> Self {
+        if self.rooms.last() != Some(&room) {
+            self.rooms.push(room);
+        }
+        self
+    }
+}
+
+/// Entries that the caches lack.
+#[derive(Debug, Default)]
+pub(crate) struct Missing {
+    pub(crate) devices: Vec<MailboxKey>,
+    pub(crate) rooms: Vec<RoomId>,
+}
+
 /// All caches of the writer.
 #[derive(Debug, Default)]
 pub(crate) struct Caches {
@@ -156,6 +184,16 @@ pub(crate) struct Caches {
 }
 
 impl Caches {
+    /// Returns what jobs need and the caches lack.
+    pub(crate) fn missing<'a>(&self, all: impl IntoIterator<Item = &'a Needs>) -> Missing {
+        let mut missing = Missing::default();
+        for Needs { device, rooms } in all {
+            missing.devices.extend(device.filter(|who| !self.devices.contains_key(who)));
+            missing.rooms.extend(rooms.iter().filter(|room| !self.rooms.contains_key(*room)));
+        }
+        missing
+    }
+
     /// Checks whether a cache has exceeded its limit.
     pub(crate) fn are_full(&self) -> bool {
         let Self { devices, lanes, rooms, cursors, deferred, deferred_by_origin, .. } = self;

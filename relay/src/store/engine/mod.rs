@@ -6,7 +6,7 @@
 //! connection, `record` the changes of a transaction to the queues, `journal` their log.
 //! `cache`, `pending` and `unsettled` are the state that the writer keeps in memory. `tx`
 //! is a transaction on top of them, and `writer` the task. `recent_queue` lets readers follow a
-//! queue without reading the database.
+//! queue without reading the database, and `lookup` combines their concurrent reads.
 
 pub(crate) mod cache;
 pub(crate) mod columns;
@@ -19,6 +19,7 @@ pub(crate) mod fair_queue;
 pub(crate) mod inspect;
 pub(crate) mod journal;
 pub(crate) mod journal_file;
+pub(crate) mod lookup;
 pub(crate) mod open;
 pub(crate) mod pending;
 pub(crate) mod query;

@@ -140,6 +140,13 @@ impl Query {
         self
     }
 
+    /// Makes the statement part of another one. `outer` gets its text and the number of the next
+    /// placeholder. It must add only constants, and no placeholder before the text.
+    pub(crate) fn wrap(self, outer: impl FnOnce(&str, usize) -> String) -> Self {
+        let text = AssertSqlSafe(outer(self.text.as_str(), self.values.len() + 1)).into_sql_str();
+        Self { text, values: self.values }
+    }
+
     pub(crate) fn execute(self, conn: &mut Connection) -> BoxFuture<'_, sqlx::Result<Executed>> {
         match conn {
             Connection::Sqlite(conn) => {

@@ -3,12 +3,11 @@
 
 use futures::TryStreamExt as _;
 use futures::future::BoxFuture;
-use futures::stream::BoxStream;
-use sqlx::AssertSqlSafe;
+use sqlx::{AssertSqlSafe, Row as _};
 
-use super::columns::Row;
+use super::columns::{Row, sql};
 use super::error::StoreError;
-use super::query::{Connection, Query};
+use super::query::{Connection, Query, Readers};
 
 /// Row counts of the prepared batches. A batch of any size needs few of them, so each is prepared
 /// once and reused.
@@ -22,15 +21,20 @@ pub(crate) fn limit(wanted: usize) -> usize {
 }
 
 /// Reads at most `max_items` of at most `max_bytes` together, but at least one if there is any.
-/// `read` converts a row and returns its size. Also returns whether there may be more rows.
+/// `query` selects position, kind and body first, and is ordered by position. `read` converts a row
+/// and returns its size. Also returns whether there may be more rows.
 pub(crate) fn read_batch<'r, T: Send + 'r>(
-    mut rows: BoxStream<'r, Result<Row, sqlx::Error>>,
+    query: Query,
+    readers: &'r Readers,
     doing: &'static str,
     (max_items, max_bytes): (usize, usize),
     read: impl Fn(&Row) -> Result<(T, usize), StoreError> + Send + 'r,
 ) -> BoxFuture<'r, Result<(Vec<T>, bool), StoreError>> {
+    // SQLite reads a row when it is asked for. PostgreSQL sends all of them.
+    let query = if matches!(readers, Readers::Postgres(..)) { within_bytes(query, max_bytes) } else { query };
+    let mut rows = query.fetch(readers);
     Box::pin(async move {
-        let (mut items, mut bytes) = (Vec::new(), 0);
+        let (mut items, mut bytes, mut is_cut) = (Vec::new(), 0, false);
         while let Some(row) = rows.try_next().await.map_err(StoreError::sql(doing))? {
             let (item, size) = read(&row)?;
             bytes += size;
@@ -38,17 +42,35 @@ pub(crate) fn read_batch<'r, T: Send + 'r>(
                 return Ok((items, true));
             }
             items.push(item);
+            if let Row::Postgres(row) = &row {
+                is_cut = row.try_get("is_cut").map_err(StoreError::sql(doing))?;
+            }
             if items.len() >= max_items {
                 return Ok((items, true));
             }
         }
-        Ok((items, false))
+        Ok((items, is_cut))
     })
 }
 
-/// A statement with many rows of `VALUES`.
+/// Leaves out the rows behind `max_bytes` of bodies, but never the first. The column `is_cut` says
+/// whether any were left out. PostgreSQL knows the length of a body without reading it.
+fn within_bytes(query: Query, max_bytes: usize) -> Query {
+    let limited = query.wrap(|text, max| {
+        format!(
+            "WITH queue (seq, kind, body) AS ({text}) \
+             SELECT * FROM (SELECT *, row_number() OVER up AS place, sum(length(body)) OVER up AS bytes, \
+             sum(length(body)) OVER whole > ?{max} AND count(*) OVER whole > 1 AS is_cut \
+             FROM queue WINDOW up AS (ORDER BY seq), whole AS ()) AS counted \
+             WHERE bytes <= ?{max} OR place = 1 ORDER BY seq"
+        )
+    });
+    limited.bind(sql(max_bytes as u64))
+}
+
+/// A statement with many rows of `VALUES`, or with a list after `IN`.
 pub(crate) struct Batch {
-    /// Text up to and including `VALUES`.
+    /// Text up to and including `VALUES` or `IN (`.
     pub(crate) head: &'static str,
     /// Placeholders of one row, such as `(?,?)`.
     pub(crate) row: &'static str,
@@ -76,11 +98,21 @@ impl Batch {
         rows: &[T],
         bind: impl Fn(Query, &T) -> Query,
     ) -> Result<Vec<Row>, StoreError> {
+        self.fetch_with(conn, |query| query, rows, bind).await
+    }
+
+    /// Like [`Batch::fetch`], for a statement whose head has placeholders. `bind_head` sets them.
+    pub(crate) async fn fetch_with<T>(
+        &self,
+        conn: &mut Connection,
+        bind_head: impl Fn(Query) -> Query,
+        rows: &[T],
+        bind: impl Fn(Query, &T) -> Query,
+    ) -> Result<Vec<Row>, StoreError> {
         let (mut rest, mut results) = (rows, Vec::new());
         for chunk in CHUNKS {
             while let Some((now, later)) = rest.split_at_checked(chunk) {
-                // The text consists of constants of this program only.
-                let query = now.iter().fold(Query::new(AssertSqlSafe(self.text(chunk))), &bind);
+                let query = now.iter().fold(bind_head(self.query(chunk)), &bind);
                 results.extend(query.fetch_all(&mut *conn).await.map_err(StoreError::sql(self.doing))?);
                 rest = later;
             }
@@ -88,7 +120,8 @@ impl Batch {
         Ok(results)
     }
 
-    fn text(&self, rows: usize) -> String {
+    /// Returns the statement for a number of rows, without values.
+    pub(crate) fn query(&self, rows: usize) -> Query {
         let mut text = String::from(self.head);
         for i in 0..rows {
             text.push_str(if i == 0 { " " } else { "," });
@@ -96,6 +129,7 @@ impl Batch {
         }
         text.push(' ');
         text.push_str(self.tail);
-        text
+        // The text consists of constants of this program only.
+        Query::new(AssertSqlSafe(text))
     }
 }

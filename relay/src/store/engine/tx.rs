@@ -12,7 +12,7 @@ use foldhash::HashMap;
 use posthouse_crypto::mark::MarkKey;
 use posthouse_spec::{Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, Millis, RoomId};
 
-use super::cache::Caches;
+use super::cache::{Caches, Missing};
 use super::conn::Conn;
 use super::error::StoreError;
 use super::journal::Journal;
@@ -101,8 +101,22 @@ impl Tx {
         }
         let acked = self.shared.acks.take();
         self.mailbox_acks.extend(&acked);
+        let devices = acked.keys().filter(|who| !self.caches.devices.contains_key(*who)).copied().collect();
+        self.load(Missing { devices, rooms: Vec::new() }).await?;
         for (who, through) in acked {
             self.acknowledge(&who, through).await?;
+        }
+        Ok(())
+    }
+
+    /// Reads entries into the caches, and with a room also its local devices.
+    pub(crate) async fn load(&mut self, Missing { mut devices, rooms }: Missing) -> Result<(), StoreError> {
+        // Boxed, because most transactions need neither.
+        if !rooms.is_empty() {
+            devices.extend(Box::pin(self.load_rooms(rooms)).await?);
+        }
+        if !devices.is_empty() {
+            Box::pin(self.load_devices(&devices)).await?;
         }
         Ok(())
     }

@@ -10,6 +10,7 @@ use posthouse_spec::Domain;
 use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
 
+use super::cache::Needs;
 use super::error::StoreError;
 use super::fair_queue::FairQueue;
 use super::pending::Notifications;
@@ -41,6 +42,8 @@ pub(crate) trait Job: Send {
     fn run<'t>(&'t mut self, tx: &'t mut Tx) -> BoxFuture<'t, Result<(), StoreError>>;
     /// Number of operations of the job.
     fn weight(&self) -> usize;
+    /// What to load before the job runs.
+    fn needs(&self) -> &Needs;
     /// Whether the job runs in a savepoint, so that it can fail alone. Frequent jobs avoid this
     /// cost.
     fn isolated(&self) -> bool;
@@ -50,6 +53,7 @@ pub(crate) trait Job: Send {
 
 struct ClosureJob<T> {
     weight: usize,
+    needs: Needs,
     run: Option<Run<T>>,
     isolated: bool,
     result: Option<Result<T, StoreError>>,
@@ -71,6 +75,10 @@ impl<T: Send> Job for ClosureJob<T> {
         self.weight
     }
 
+    fn needs(&self) -> &Needs {
+        &self.needs
+    }
+
     fn isolated(&self) -> bool {
         self.isolated
     }
@@ -89,11 +97,12 @@ impl<T: Send> Job for ClosureJob<T> {
 /// Creates a job from a closure, and the receiver of its result.
 pub(crate) fn job<T: Send + 'static>(
     weight: usize,
+    needs: Needs,
     isolated: bool,
     run: impl for<'t> FnOnce(&'t mut Tx) -> BoxFuture<'t, Result<T, StoreError>> + Send + 'static,
 ) -> (Box<dyn Job>, oneshot::Receiver<Result<T, StoreError>>) {
     let (caller, answer) = oneshot::channel();
-    let job = ClosureJob { weight, run: Some(Box::new(run)), isolated, result: None, caller };
+    let job = ClosureJob { weight, needs, run: Some(Box::new(run)), isolated, result: None, caller };
     (Box::new(job), answer)
 }
 
@@ -291,6 +300,8 @@ impl Writer {
         settles: bool,
     ) -> Result<bool, StoreError> {
         self.tx.prepare().await?;
+        let missing = self.tx.caches.missing(own.iter().map(|job| job.needs()));
+        self.tx.load(missing).await?;
         for job in own {
             self.tx.run_job(&mut **job).await?;
         }

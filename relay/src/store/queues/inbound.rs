@@ -12,6 +12,7 @@ use crate::rules::lane::{Arrival, check_positions};
 use crate::rules::mailbox::MailboxKey;
 use crate::rules::room::{Placement, place_end, place_message};
 use crate::store::accounts::deletions::ACCOUNT_DELETED;
+use crate::store::engine::cache::Needs;
 use crate::store::engine::error::StoreError;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
@@ -66,6 +67,15 @@ impl InboundItem {
             Ok(Item::Card(item)) => Some(Self::Card(item)),
             Ok(_) => None,
             Err(malformed) => Some(Self::Malformed(malformed.to_string())),
+        }
+    }
+
+    /// Returns the room to whose devices the item goes.
+    fn room(&self) -> Option<RoomId> {
+        match self {
+            Self::Message(item, _) => Some(item.room),
+            Self::EpochEnd(item, _) => Some(item.room),
+            Self::Undelivered(_) | Self::Card(_) | Self::Malformed(_) => None,
         }
     }
 }
@@ -128,6 +138,10 @@ impl Tx {
         let mut refused = if first < seen { self.refusals(lane, first, seen).await? } else { Vec::new() };
         let (mut seq, repeated, deferred) = (expected, refused.len(), self.pending.deferred.len());
         let new = items.len().saturating_sub(passed);
+        let needs =
+            items.iter().skip(passed).filter_map(InboundItem::room).fold(Needs::default(), Needs::room);
+        let missing = self.caches.missing([&needs]);
+        self.load(missing).await?;
         for item in items.into_iter().skip(passed) {
             if let PlaceOutcome::Refused(reason, detail) = self.place(now, &lane.origin, item).await? {
                 refused.push(RefusedItem { seq, reason, detail: Text::clipped(&detail) });

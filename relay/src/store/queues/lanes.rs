@@ -139,13 +139,12 @@ impl Store {
             limit(max_items)
         );
         let read = || {
-            let rows = Query::new(AssertSqlSafe(text.as_str()))
+            let query = Query::new(AssertSqlSafe(text.as_str()))
                 .bind(sql(from.0))
                 .bind(lane.peer.as_str())
                 .bind(sql(lane.class.code()))
-                .bind(incarnation.as_bytes().as_slice())
-                .fetch(self.readers());
-            read_batch(rows, "read the outbox", (max_items, max_bytes), |row| {
+                .bind(incarnation.as_bytes().as_slice());
+            read_batch(query, self.readers(), "read the outbox", (max_items, max_bytes), |row| {
                 let item = LaneItem { seq: LaneSeq(row.number(0)?), bytes: lane_item(row)? };
                 let bytes = item.bytes.len();
                 Ok((item, bytes))

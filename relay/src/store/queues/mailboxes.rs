@@ -6,6 +6,7 @@ use sqlx::AssertSqlSafe;
 
 use super::items::{DELIVERY_COLUMNS, delivery};
 use crate::rules::mailbox::{MailboxKey, Resume, resume};
+use crate::store::engine::cache::Needs;
 use crate::store::engine::columns::sql;
 use crate::store::engine::error::StoreError;
 use crate::store::engine::query::Query;
@@ -26,7 +27,11 @@ impl Store {
         // Most devices have already received everything, and then need no database read.
         // [`Store::leave`] ends the watch.
         let watch = mailboxes.watch(who);
-        let outcome = self.queue(move |tx| Box::pin(async move { tx.hello(&who, &hello).await })).await?;
+        let outcome = self
+            .queue_needing(Needs::device(who), move |tx| {
+                Box::pin(async move { tx.hello(&who, &hello).await })
+            })
+            .await?;
         if let HelloOutcome::Ready { acked, head, .. } = outcome
             && acked == head
         {
@@ -71,12 +76,11 @@ impl Store {
             limit(max_items)
         );
         let read = || {
-            let rows = Query::new(AssertSqlSafe(text.as_str()))
+            let query = Query::new(AssertSqlSafe(text.as_str()))
                 .bind(who.account.as_bytes().as_slice())
                 .bind(who.device.as_bytes().as_slice())
-                .bind(sql(after.0))
-                .fetch(self.readers());
-            read_batch(rows, "read a mailbox", (max_items, max_bytes), |row| {
+                .bind(sql(after.0));
+            read_batch(query, self.readers(), "read a mailbox", (max_items, max_bytes), |row| {
                 let item = MailboxItem { seq: MailboxSeq(row.number(0)?), delivery: delivery(row)? };
                 let bytes = item.delivery.len();
                 Ok((item, bytes))

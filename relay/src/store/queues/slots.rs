@@ -4,20 +4,23 @@
 //! devices this relay knows only the number: it accepts as many slots as that relay has devices on
 //! the roster. Another tag then replaces the slot that was unchanged for the longest time.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use posthouse_spec::client::socket::SlotPush;
 use posthouse_spec::envelope::{LaneClass, SlotItem};
 use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::slot::SlotKind;
-use posthouse_spec::{Domain, Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
+use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
 use sqlx::AssertSqlSafe;
 
 use super::items::octets;
 use crate::rules::mailbox::MailboxKey;
 use crate::rules::room::{Roster, RosterEntry};
+use crate::store::engine::cache::Needs;
 use crate::store::engine::columns::{Row, sql};
 use crate::store::engine::error::StoreError;
+use crate::store::engine::lookup::LookupStatement;
 use crate::store::engine::query::Query;
 use crate::store::engine::rows::{Batch, limit};
 use crate::store::engine::tx::Tx;
@@ -26,10 +29,48 @@ use crate::store::types::LaneId;
 
 /// Query for the slots that a device may read: those of its current rooms, written since it joined.
 /// `CROSS JOIN` prevents SQLite from scanning all slots first.
-pub(crate) const VISIBLE: &str = "FROM devices d CROSS JOIN members m CROSS JOIN slots s \
-     WHERE d.account = ?1 AND d.device = ?2 AND d.active = 1 \
-     AND m.device = d.device AND m.to_epoch IS NULL AND m.account = d.account \
-     AND s.room = m.room AND s.change > ?3 AND s.epoch >= m.from_epoch";
+macro_rules! visible {
+    ($account:literal, $device:literal, $after:literal) => {
+        concat!(
+            "FROM devices d CROSS JOIN members m CROSS JOIN slots s WHERE d.account = ",
+            $account,
+            " AND d.device = ",
+            $device,
+            " AND d.active = 1 AND m.device = d.device AND m.to_epoch IS NULL AND m.account = d.account \
+             AND s.room = m.room AND s.epoch >= m.from_epoch AND s.change > ",
+            $after
+        )
+    };
+}
+pub(crate) const VISIBLE: &str = visible!("?1", "?2", "?3");
+
+const LAST_SLOTS: LookupStatement<MailboxKey, SlotChange> = LookupStatement {
+    batch: Batch {
+        head: concat!(
+            "SELECT column1, column2, (SELECT coalesce(max(s.change), 0) ",
+            visible!("wanted.column1", "wanted.column2", "0"),
+            ") FROM (VALUES"
+        ),
+        row: "(?,?)",
+        tail: ") AS wanted",
+        doing: "find the last slot of a device",
+    },
+    bind: |query, who| query.bind(who.account.as_bytes().as_slice()).bind(who.device.as_bytes().as_slice()),
+    read: |row| {
+        let who = MailboxKey {
+            account: row.fixed(0, AccountId::from_slice)?,
+            device: row.fixed(1, DeviceId::from_slice)?,
+        };
+        Ok((who, SlotChange(row.number(2)?)))
+    },
+};
+
+const SLOTS_OF_DEVICES: Batch = Batch {
+    head: "DELETE FROM slots WHERE room = ? AND device IN (SELECT d.id FROM (VALUES",
+    row: "(?,?)",
+    tail: ") AS gone CROSS JOIN devices d WHERE d.account = gone.column1 AND d.device = gone.column2)",
+    doing: "delete the slots of removed devices",
+};
 
 const SLOT_OUTBOX: Batch = Batch {
     head: "INSERT INTO slot_outbox (peer, slot, change) VALUES",
@@ -71,7 +112,8 @@ impl Store {
         who: MailboxKey,
         slot: SlotItem,
     ) -> impl Future<Output = Result<bool, StoreError>> + Send + 'static {
-        self.queue(move |tx| Box::pin(async move { tx.put_slot(now, &who, slot).await }))
+        let needs = Needs::device(who).room(slot.room);
+        self.queue_needing(needs, move |tx| Box::pin(async move { tx.put_slot(now, &who, slot).await }))
     }
 
     /// Receives slots of another relay's devices.
@@ -84,7 +126,8 @@ impl Store {
         origin: Domain,
         slots: Vec<SlotItem>,
     ) -> impl Future<Output = Result<(), StoreError>> + Send + 'static {
-        self.queue(move |tx| {
+        let needs = slots.iter().map(|slot| slot.room).fold(Needs::default(), Needs::room);
+        self.queue_needing(needs, move |tx| {
             Box::pin(async move {
                 for slot in slots {
                     tx.receive_slot(now, &origin, slot).await?;
@@ -126,15 +169,7 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn last_slot(&self, who: MailboxKey) -> Result<SlotChange, StoreError> {
-        let text = format!("SELECT coalesce(max(s.change), 0) {VISIBLE}");
-        let row = Query::new(AssertSqlSafe(text))
-            .bind(who.account.as_bytes().as_slice())
-            .bind(who.device.as_bytes().as_slice())
-            .bind(0_i64)
-            .fetch_one(self.readers())
-            .await
-            .map_err(StoreError::sql("find the last slot of a device"))?;
-        Ok(SlotChange(row.number(0)?))
+        Ok(self.lookups().last_slots.find(self.readers(), &LAST_SLOTS, who).await?.unwrap_or_default())
     }
 }
 
@@ -319,7 +354,7 @@ impl Tx {
         left: &[RosterEntry],
         stays: bool,
     ) -> Result<(), StoreError> {
-        let doing = "delete the slots of removed devices";
+        let doing = SLOTS_OF_DEVICES.doing;
         if !stays {
             Query::new("DELETE FROM slots WHERE room = ?")
                 .bind(room.as_bytes().as_slice())
@@ -328,24 +363,25 @@ impl Tx {
                 .map_err(StoreError::sql(doing))?;
             return Ok(());
         }
-        for gone in left {
-            // For another relay it is unknown which slots belong to the device. Delete the ones
-            // that were unchanged for the longest time.
-            let text = if gone.home == self.own {
-                "DELETE FROM slots WHERE room = ?1 AND device = (SELECT id FROM devices \
-                 WHERE account = ?3 AND device = ?4)"
-            } else {
-                "DELETE FROM slots WHERE id IN (SELECT id FROM (SELECT id, row_number() OVER \
+        let (local, remote): (Vec<&RosterEntry>, Vec<_>) =
+            left.iter().partition(|gone| gone.home == self.own);
+        let bind_room = |query: Query| query.bind(room.as_bytes().as_slice());
+        SLOTS_OF_DEVICES
+            .fetch_with(self.conn.tx().await?, bind_room, &local, |query, gone| {
+                query.bind(gone.account.as_bytes().as_slice()).bind(gone.device.as_bytes().as_slice())
+            })
+            .await?;
+        let relays: BTreeSet<&Domain> = remote.iter().map(|gone| &gone.home).collect();
+        for relay in relays {
+            // For another relay it is unknown which slots belong to a device. Delete the ones that
+            // were unchanged for the longest time.
+            let text = "DELETE FROM slots WHERE id IN (SELECT id FROM (SELECT id, row_number() OVER \
                  (PARTITION BY kind ORDER BY change DESC) AS place FROM slots \
                  WHERE room = ?1 AND origin = ?2) AS ranked \
                  WHERE place > (SELECT count(*) FROM members \
-                 WHERE room = ?1 AND home = ?2 AND to_epoch IS NULL))"
-            };
-            Query::new(text)
-                .bind(room.as_bytes().as_slice())
-                .bind(gone.home.as_str())
-                .bind(gone.account.as_bytes().as_slice())
-                .bind(gone.device.as_bytes().as_slice())
+                 WHERE room = ?1 AND home = ?2 AND to_epoch IS NULL))";
+            bind_room(Query::new(text))
+                .bind(relay.as_str())
                 .execute(self.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql(doing))?;

@@ -10,7 +10,7 @@ use super::items::{ItemKind, NewItem, Submitter};
 use crate::rules::mailbox::{BodyHash, MailboxKey, NumberCheck, body_hash};
 use crate::rules::room::FanOut;
 use crate::store::accounts::deletions::ACCOUNT_DELETED;
-use crate::store::engine::cache::RoomEntry;
+use crate::store::engine::cache::{Needs, RoomEntry};
 use crate::store::engine::error::StoreError;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
@@ -32,8 +32,8 @@ impl Store {
         who: MailboxKey,
         submit: Submit,
     ) -> impl Future<Output = Result<SubmitOutcome, StoreError>> + Send + 'static {
-        let hash = body_hash(&submit);
-        self.queue(move |tx| Box::pin(async move { tx.submit(now, who, submit, hash).await }))
+        let (hash, needs) = (body_hash(&submit), Needs::device(who).room(submit.room));
+        self.queue_needing(needs, move |tx| Box::pin(async move { tx.submit(now, who, submit, hash).await }))
     }
 
     /// Accepts several messages of one device. Successive calls take effect in their order: each
@@ -47,8 +47,9 @@ impl Store {
         who: MailboxKey,
         submits: Vec<Submit>,
     ) -> impl Future<Output = Result<Vec<SubmitOutcome>, StoreError>> + Send + 'static {
+        let needs = submits.iter().map(|submit| submit.room).fold(Needs::device(who), Needs::room);
         let submits: Vec<_> = submits.into_iter().map(|submit| (body_hash(&submit), submit)).collect();
-        self.queue_weighted(submits.len(), move |tx| {
+        self.queue_weighted(submits.len(), needs, move |tx| {
             Box::pin(async move {
                 let mut outcomes = Vec::with_capacity(submits.len());
                 for (hash, submit) in submits {

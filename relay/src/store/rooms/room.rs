@@ -1,6 +1,6 @@
 //! Rooms: their state, their rosters, and their transitions between epochs.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -114,6 +114,42 @@ pub(crate) enum CreateRoomOutcome {
 const FIND_ROOM: &str = "SELECT hub, epoch, suite, context, founded, active FROM rooms WHERE room = ?";
 const FIND_ROSTER: &str = "SELECT account, device, home FROM members \
      WHERE room = ?1 AND from_epoch <= ?2 AND (to_epoch IS NULL OR to_epoch > ?2)";
+
+const ROOMS: Batch = Batch {
+    head: "SELECT hub, epoch, suite, context, founded, active, room FROM rooms WHERE room IN (",
+    row: "?",
+    tail: ")",
+    doing: "find rooms",
+};
+const ROSTERS: Batch = Batch {
+    head: "SELECT m.account, m.device, m.home, m.room FROM rooms r CROSS JOIN members m WHERE r.room IN (",
+    row: "?",
+    tail: ") AND m.room = r.room AND m.from_epoch <= r.epoch AND (m.to_epoch IS NULL OR m.to_epoch > r.epoch)",
+    doing: "read rosters",
+};
+const EXCLUDED: Batch = Batch {
+    head: "SELECT d.account, d.device, w.room FROM withheld w CROSS JOIN devices d WHERE w.room IN (",
+    row: "?",
+    tail: ") AND d.id = w.device",
+    doing: "find the devices that are excluded from rooms",
+};
+const BLOCKS: Batch = Batch {
+    head: "SELECT b.by_account, b.account FROM (VALUES",
+    row: "(?,?)",
+    tail: ") AS wanted CROSS JOIN blocks b WHERE b.by_account = wanted.column1 AND b.account = wanted.column2",
+    doing: "look for blocks",
+};
+
+/// Returns the blocks that would mute a room: of a local account against the other member of a
+/// direct chat. In groups a block has no effect on messages.
+fn possible_blocks(entry: &RoomEntry, own: &Domain) -> BTreeSet<(AccountId, AccountId)> {
+    if entry.context.kind != RoomKind::Direct {
+        return BTreeSet::new();
+    }
+    let local = entry.roster.entries().filter(|by| by.home == *own);
+    let pairs = local.flat_map(|by| entry.roster.entries().map(move |other| (by.account, other.account)));
+    pairs.filter(|(by, other)| by != other).collect()
+}
 
 fn room_row(row: &Row) -> Result<RoomRow, StoreError> {
     let suite = row.number(2)?;
@@ -254,8 +290,8 @@ impl Tx {
     /// Returns a room from the cache or the database.
     pub(crate) async fn room(&mut self, room: RoomId) -> Result<Option<&mut RoomEntry>, StoreError> {
         if !self.caches.rooms.contains_key(&room) {
-            let Some(entry) = self.load_room(room).await? else { return Ok(None) };
-            self.caches.rooms.insert(room, entry);
+            // Boxed, because the size of this future would count for each job.
+            Box::pin(self.load_rooms(vec![room])).await?;
         }
         Ok(self.caches.rooms.get_mut(&room))
     }
@@ -270,36 +306,57 @@ impl Tx {
         row.as_ref().map(room_row).transpose()
     }
 
-    async fn load_room(&mut self, room: RoomId) -> Result<Option<RoomEntry>, StoreError> {
-        let Some(row) = self.room_row(room).await? else { return Ok(None) };
-        let roster = load_roster(self.conn.tx().await?, room, row.epoch).await?;
-        let muted = self.muted(&row.context, &roster).await?;
-        let excluded = self.excluded_devices(room).await?;
-        Ok(Some(RoomEntry::new(row.hub, row.epoch, row.context, row.active, roster, muted, excluded)))
+    /// Reads rooms that the cache lacks, with few round trips. Returns their local devices.
+    pub(crate) async fn load_rooms(&mut self, mut rooms: Vec<RoomId>) -> Result<Vec<MailboxKey>, StoreError> {
+        rooms.sort_unstable();
+        rooms.dedup();
+        let conn = self.conn.tx().await?;
+        let bind = |query: Query, room: &RoomId| query.bind(room.as_bytes().as_slice());
+        let mut found = HashMap::new();
+        for row in ROOMS.fetch(conn, &rooms, bind).await? {
+            found.insert(row.fixed(6, RoomId::from_slice)?, room_row(&row)?);
+        }
+        rooms.retain(|room| found.contains_key(room));
+        let mut rosters = HashMap::<_, Vec<_>>::new();
+        for row in ROSTERS.fetch(conn, &rooms, bind).await? {
+            rosters.entry(row.fixed(3, RoomId::from_slice)?).or_default().push(roster_entry(&row)?);
+        }
+        let mut excluded = HashMap::<_, HashSet<_>>::new();
+        for row in EXCLUDED.fetch(conn, &rooms, bind).await? {
+            let account = row.fixed(0, AccountId::from_slice)?;
+            let who = MailboxKey { account, device: row.fixed(1, DeviceId::from_slice)? };
+            excluded.entry(row.fixed(2, RoomId::from_slice)?).or_default().insert(who);
+        }
+        let (mut entries, mut pairs, mut devices) = (Vec::new(), Vec::new(), Vec::new());
+        for (room, RoomRow { hub, epoch, context, active, .. }) in found {
+            let roster = rosters.remove(&room).into_iter().flatten().collect();
+            let excluded = excluded.remove(&room).unwrap_or_default();
+            let entry = RoomEntry::new(hub, epoch, context, active, roster, excluded);
+            pairs.extend(possible_blocks(&entry, &self.own));
+            entries.push((room, entry));
+        }
+        let blocks = self.existing_blocks(&pairs).await?;
+        for (room, mut entry) in entries {
+            entry.muted =
+                possible_blocks(&entry, &self.own).intersection(&blocks).map(|(by, _)| *by).collect();
+            devices.extend(entry.roster.mailboxes(&self.own));
+            self.caches.rooms.insert(room, entry);
+        }
+        Ok(devices)
     }
 
-    /// Returns the local accounts that have blocked the other member of a direct chat. In groups a
-    /// block has no effect on messages.
-    async fn muted(
+    /// Returns those of the pairs in which the first account has blocked the second.
+    async fn existing_blocks(
         &mut self,
-        context: &RoomContext,
-        roster: &Roster,
-    ) -> Result<HashSet<AccountId>, StoreError> {
-        if context.kind != RoomKind::Direct {
-            return Ok(HashSet::new());
-        }
-        let own = self.own.clone();
-        let local: HashSet<AccountId> = roster.mailboxes(&own).iter().map(|who| who.account).collect();
-        let all: HashSet<AccountId> = roster.entries().map(|entry| entry.account).collect();
-        let mut muted = HashSet::new();
-        for by in local {
-            for account in all.iter().filter(|account| **account != by) {
-                if self.has_blocked(&by, account).await? {
-                    muted.insert(by);
-                }
-            }
-        }
-        Ok(muted)
+        pairs: &[(AccountId, AccountId)],
+    ) -> Result<BTreeSet<(AccountId, AccountId)>, StoreError> {
+        let bind = |query: Query, (by, account): &(AccountId, AccountId)| {
+            query.bind(by.as_bytes().as_slice()).bind(account.as_bytes().as_slice())
+        };
+        let rows = BLOCKS.fetch(self.conn.tx().await?, pairs, bind).await?;
+        let pair =
+            |row: &Row| Ok((row.fixed(0, AccountId::from_slice)?, row.fixed(1, AccountId::from_slice)?));
+        rows.iter().map(pair).collect()
     }
 
     /// Returns the roster of a past or current epoch. It is empty for an epoch in which this relay
@@ -593,15 +650,18 @@ impl Tx {
         epoch: Epoch,
         left: Vec<&RosterEntry>,
     ) -> Result<(), StoreError> {
-        for entry in left {
-            Query::new("UPDATE members SET to_epoch = ? WHERE room = ? AND device = ? AND to_epoch IS NULL")
-                .bind(sql(epoch.0))
-                .bind(room.as_bytes().as_slice())
-                .bind(entry.device.as_bytes().as_slice())
-                .execute(self.conn.tx().await?)
-                .await
-                .map_err(StoreError::sql("store the removed members of a room"))?;
-        }
-        Ok(())
+        const LEAVE: Batch = Batch {
+            head: "UPDATE members SET to_epoch = ? WHERE room = ? AND to_epoch IS NULL AND device IN (",
+            row: "?",
+            tail: ")",
+            doing: "store the removed members of a room",
+        };
+        let bind_head = |query: Query| query.bind(sql(epoch.0)).bind(room.as_bytes().as_slice());
+        LEAVE
+            .fetch_with(self.conn.tx().await?, bind_head, &left, |query, entry| {
+                query.bind(entry.device.as_bytes().as_slice())
+            })
+            .await
+            .map(drop)
     }
 }
