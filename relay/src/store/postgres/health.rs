@@ -52,6 +52,18 @@ const FINDINGS: &[Finding] = &[
         fix: "start a standby",
     },
     Finding {
+        // Only a member of pg_read_all_stats sees `sync_state`. Everybody sees the names.
+        condition: r#"(SELECT names <> '' AND count(pid) > 0 AND count(pid) FILTER (WHERE coalesce(sync_state <> 'async',
+                        EXISTS (SELECT 1 FROM regexp_matches(lower(names), '"([^"]*)"|([^\s,()"]+)', 'g') AS name
+                            WHERE coalesce(name[1], name[2]) IN ('*', lower(application_name)))))
+                        < coalesce(substring(names FROM '(\d+)\s*\(')::integer, 1)
+                    FROM current_setting('synchronous_standby_names') AS names
+                    LEFT JOIN pg_stat_replication ON TRUE GROUP BY names)"#,
+        is_urgent: true,
+        what: "too few of the connected standbys match synchronous_standby_names, so no message can be accepted",
+        fix: "start the standbys that it names, or correct it or their application_name",
+    },
+    Finding {
         condition: "current_setting('synchronous_standby_names') <> '' AND (SELECT count(*) FROM pg_stat_replication) = 1",
         is_urgent: false,
         what: "only one standby is connected to PostgreSQL, and without it no message can be accepted",
@@ -75,7 +87,7 @@ const FINDINGS: &[Finding] = &[
                     AND NOT (SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid())",
         is_urgent: false,
         what: "the connection to PostgreSQL is not encrypted, and shows who writes to which room",
-        fix: "add sslmode=verify-full to the URL",
+        fix: "add sslmode=verify-full to the URL, and sslrootcert=/path/of/ca.pem unless a public authority has signed the certificate",
     },
 ];
 
