@@ -1,11 +1,12 @@
 //! Moves the store of a stopped relay to PostgreSQL, or back.
 //!
 //! Two relays of one domain would sign contradictions. So the old place is closed before the new one opens. A move
-//! that was interrupted is completed by repeating it.
+//! that fails leaves the store where it was. One that was interrupted is completed by repeating it.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
+use posthouse_spec::Domain;
 use serde::Serialize;
 
 use super::key_files::{self, failed};
@@ -78,14 +79,37 @@ pub async fn to_sqlite(settings: &Settings, database: &Postgres) -> Result<Moved
     }
     let id = fs::read_to_string(&id_file).map_err(failed(&id_file))?;
     database.retire(domain, &id, |files| key_files::load(data, files)).await?;
+    let rows = match Box::pin(export(database, domain, data)).await {
+        Ok(rows) => rows,
+        Err(error) => {
+            // Frees the disk. The next attempt removes what remains.
+            let _ = fs::remove_dir_all(&arriving);
+            let next = match database.reinstate(domain, &id).await {
+                Ok(()) => {
+                    "the store stays in PostgreSQL: start the nodes again, or solve this and repeat the command"
+                }
+                Err(_) => {
+                    "no node can start until the move is complete: solve this, and repeat the command here"
+                }
+            };
+            return Err(StoreError::Unusable(format!("{error}; {next}")));
+        }
+    };
+    sync_folder(&file).map_err(failed(&file))?;
+    fs::remove_dir_all(&arriving).and_then(|()| fs::remove_file(id_file)).map_err(failed(data))?;
+    remove_postgres_mark(data)?;
+    Ok(Moved { rows, file })
+}
+
+/// Copies the store into a data folder. Returns the number of rows. After an error the folder has no store.
+async fn export(database: &Postgres, domain: &Domain, data: &Path) -> Result<u64, StoreError> {
+    let (arriving, file) = (data.join(ARRIVING), data.join(STORE_FILE));
     make_folder(&arriving).map_err(failed(&arriving))?;
     let (rows, _) = database.export(domain, &arriving).await?;
     // The log of an earlier database would damage this one.
     for leftover in STORE_FILES.map(|name| data.join(name)).iter().filter(|path| path.exists()) {
         fs::remove_file(leftover).map_err(failed(leftover))?;
     }
-    fs::rename(arriving.join(STORE_FILE), &file).and_then(|()| sync_folder(&file)).map_err(failed(&file))?;
-    fs::remove_dir_all(&arriving).and_then(|()| fs::remove_file(id_file)).map_err(failed(data))?;
-    remove_postgres_mark(data)?;
-    Ok(Moved { rows, file })
+    fs::rename(arriving.join(STORE_FILE), &file).map_err(failed(&file))?;
+    Ok(rows)
 }

@@ -64,7 +64,8 @@ pub enum StoreError {
     Fenced,
     /// The connection to PostgreSQL has failed.
     #[error(
-        "PostgreSQL cannot be reached ({why}, tried to {doing}): check that its primary and a standby run, and `store.url`"
+        "PostgreSQL cannot be reached ({why}, tried to {doing}): check that its primary and a standby run, \
+         and `store.url`, with TLS also its `sslrootcert`"
     )]
     Unreachable {
         /// The failed operation.
@@ -77,8 +78,8 @@ pub enum StoreError {
     Unusable(String),
     /// The data folder has no store, because that is in PostgreSQL.
     #[error(
-        "the store of {} is in PostgreSQL: set `store.url`, or bring it back with `posthouse-relay migrate --to \
-         sqlite`",
+        "the store of {} is in PostgreSQL: set `store.url`; to bring the store back, or to complete an interrupted \
+         move, then run `posthouse-relay migrate --to sqlite`",
         .0.display()
     )]
     InPostgres(PathBuf),

@@ -87,6 +87,14 @@ impl Postgres {
         commit(&mut conn).await
     }
 
+    /// Undoes [`Self::retire`] of the same move. Must not be called after its copy has become usable.
+    pub(crate) async fn reinstate(&self, domain: &Domain, move_id: &str) -> Result<(), StoreError> {
+        let mut conn = self.existing(domain).await?;
+        let undo =
+            Query::new("UPDATE lease SET state = 'active', node = '' WHERE state = 'left' AND node = ?");
+        confirmed("undo the move", undo.bind(move_id).execute(&mut conn)).await.map(drop)
+    }
+
     /// Writes the store as it is at one moment to a new SQLite database in a folder. Nodes may run. Returns the number of
     /// rows, and the keys and manifests.
     pub(crate) async fn export(&self, domain: &Domain, folder: &Path) -> Result<(u64, KeyFiles), StoreError> {
