@@ -11,7 +11,7 @@ use super::peers::when::utc;
 use super::terminal::now;
 use crate::identity::keys::{KeyReplacement, KeyRole, KeysReport};
 use crate::operator::control::{ControlClient, KeyRotation};
-use crate::operator::key_rotation::stopped;
+use crate::operator::key_rotation::{MailbagKeyReplacement, stopped};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum KeysCommand {
@@ -45,6 +45,12 @@ pub(super) enum RotateCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
+    /// Replace the key to which other relays encrypt mailbags. The seven keys before it still
+    /// decrypt.
+    Mailbag {
+        #[command(flatten)]
+        common: OutputOptions,
+    },
 }
 
 #[derive(Debug, Args)]
@@ -70,6 +76,7 @@ pub(super) async fn run(command: KeysCommand) -> anyhow::Result<ExitCode> {
         KeysCommand::Rotate(RotateCommand::Root { common }) => {
             rotate(&common, KeyRotation { which: KeyRole::Root, now: false }).await
         }
+        KeysCommand::Rotate(RotateCommand::Mailbag { common }) => rotate_mailbag(&common).await,
     }
 }
 
@@ -89,6 +96,24 @@ async fn rotate(common: &OutputOptions, rotation: KeyRotation) -> anyhow::Result
         None => stopped::rotate(&settings, rotation.which, rotation.overlap(), now())?,
     };
     common.print(&replaced, format_text)
+}
+
+async fn rotate_mailbag(common: &OutputOptions) -> anyhow::Result<ExitCode> {
+    let settings = common.settings()?;
+    let replaced: MailbagKeyReplacement = match ControlClient::if_any(&settings.data).await? {
+        Some(relay) => relay.call(Method::POST, "/keys/mailbag/rotate", &()).await?,
+        None => stopped::rotate_mailbag(&settings)?,
+    };
+    common.print(&replaced, |MailbagKeyReplacement { before, after, manifest }| {
+        let next = match manifest {
+            Some(seq) => format!("manifest {seq} names the new key, and other relays learn it automatically"),
+            None => "the relay publishes the new key at its next start".to_owned(),
+        };
+        format!(
+            "replaced the mailbag key\nold {before}\nnew {after}\nthe old key still decrypts what holders have\n\
+             {next}\nmake a new backup, because earlier ones lack the new key"
+        )
+    })
 }
 
 fn table(report: &KeysReport) -> String {

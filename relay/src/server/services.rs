@@ -191,6 +191,7 @@ impl Services {
         rooms.connect(Arc::new(self.network.clone()));
         self.network.connect(node.federation());
         let bags_host = Arc::clone(&host) as Arc<dyn Host>;
+        let mailbag_keys = mailbags.keys();
         mailbags.spawn(&self.network, bags_host, &self.tasks, &self.stop);
         tasks::exchange_digests(&self.tasks, &self.stop, &digests, settings.peers.gossip_interval());
         let app = self.app(accounts, rooms, blobs, wakes);
@@ -204,6 +205,7 @@ impl Services {
             clock: Arc::clone(clock),
             network: self.network.clone(),
             ordering,
+            mailbag_keys,
             host,
             tasks: self.tasks.clone(),
             failed: self.failed.clone(),

@@ -3,11 +3,11 @@
 //!
 //! Each line contains one X25519 private key as 64 hexadecimal digits. The manifest publishes the
 //! first one. The others decrypt what was encrypted before the key was replaced. The relay creates
-//! the file when holders are configured for the first time. To replace the key, the operator adds a
-//! new first line.
+//! the file when holders are configured for the first time. A new key becomes the first line.
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
 use std::{fs, io};
 
 use posthouse_crypto::{OpenMailbagError, SealError, SealSecret, open_mailbag};
@@ -17,12 +17,14 @@ use posthouse_spec::{SealKey, Signed};
 use rand::CryptoRng;
 use zeroize::Zeroizing;
 
-use crate::durable::write_new;
+use crate::durable::{PRIVATE, replace, write_new};
 
 /// Name of the key file in the data folder.
 pub const KEY_FILE: &str = "mailbag.key";
 /// Maximum number of keys in the file.
 const MAX_KEYS: usize = 8;
+/// Length of a line of the file, bytes.
+const LINE: usize = 65;
 
 /// Why the keys cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -39,8 +41,8 @@ pub enum MailbagKeyError {
     },
     /// Other users can read the file.
     #[error(
-        "{0} can be read by other users; run `chmod 600 {0}`, and if another user may have read it, add a \
-         new key as its first line"
+        "{0} can be read by other users; run `chmod 600 {0}`, and if another user may have read it, run \
+         `posthouse-relay keys rotate mailbag`"
     )]
     Open(PathBuf),
     /// A line of the file is not a key.
@@ -77,11 +79,31 @@ pub enum MailbagKeyError {
     },
 }
 
-/// The keys that decrypt mailbags, newest first.
+/// The keys that decrypt mailbags. Clones share them.
+#[derive(Debug, Clone)]
+pub struct MailbagKeys(Arc<RwLock<Secrets>>);
+
 #[derive(Debug)]
-pub struct MailbagKeys {
+struct Secrets {
     newest: SealSecret,
     older: Vec<SealSecret>,
+}
+
+impl Secrets {
+    /// Returns the keys, newest first.
+    fn all(&self) -> impl Iterator<Item = &SealSecret> {
+        std::iter::once(&self.newest).chain(&self.older)
+    }
+
+    /// Returns the content of the key file.
+    fn text(&self) -> Zeroizing<Vec<u8>> {
+        let mut text = Zeroizing::new(vec![b'\n'; LINE * self.all().count()]);
+        for (key, line) in self.all().zip(text.chunks_mut(LINE)) {
+            hex::encode_to_slice(key.to_bytes().as_slice(), &mut line[..LINE - 1])
+                .expect("32 bytes are 64 digits");
+        }
+        text
+    }
 }
 
 impl MailbagKeys {
@@ -95,23 +117,41 @@ impl MailbagKeys {
         named: Option<SealKey>,
         rng: &mut impl CryptoRng,
     ) -> Result<Self, MailbagKeyError> {
-        let found = Self::read(data)?;
-        if let Some(named) = named
-            && !found.as_ref().is_some_and(|keys| keys.holds(&named))
-        {
-            return Err(MailbagKeyError::Missing { path: data.join(KEY_FILE), named });
+        let secrets = match named {
+            Some(named) => Some(Self::read_with(data, named)?),
+            None => Self::read_secrets(data)?,
+        };
+        if let Some(secrets) = secrets {
+            return Ok(Self::new(secrets));
         }
-        if let Some(keys) = found {
-            return Ok(keys);
-        }
-        let newest = SealSecret::generate(rng);
+        let secrets = Secrets { newest: SealSecret::generate(rng), older: Vec::new() };
         let path = data.join(KEY_FILE);
-        let mut line = Zeroizing::new([b'\n'; 65]);
-        hex::encode_to_slice(newest.to_bytes().as_slice(), &mut line[..64]).expect("32 bytes are 64 digits");
         let unwritable = |error| MailbagKeyError::Io { doing: "writing", path: path.clone(), error };
-        write_new(&path, line.as_slice()).map_err(unwritable)?;
+        write_new(&path, &secrets.text()).map_err(unwritable)?;
         tracing::warn!(path = %path.display(), "created a new key for mailbags");
-        Ok(Self { newest, older: Vec::new() })
+        Ok(Self::new(secrets))
+    }
+
+    fn new(secrets: Secrets) -> Self {
+        Self(Arc::new(RwLock::new(secrets)))
+    }
+
+    /// Adds a new first key, to the file and then to memory. Above the maximum number, the oldest key
+    /// is deleted.
+    ///
+    /// # Errors
+    /// The file cannot be read or written, or lacks the current key.
+    pub fn rotate(&self, data: &Path, rng: &mut impl CryptoRng) -> Result<(), MailbagKeyError> {
+        let Secrets { newest, older } = Self::read_with(data, self.public())?;
+        let older = std::iter::once(newest).chain(older).take(MAX_KEYS - 1).collect();
+        let (secrets, path) = (Secrets { newest: SealSecret::generate(rng), older }, data.join(KEY_FILE));
+        replace(&path, &secrets.text(), PRIVATE).map_err(|error| MailbagKeyError::Io {
+            doing: "writing",
+            path,
+            error,
+        })?;
+        *self.0.write().unwrap_or_else(PoisonError::into_inner) = secrets;
+        Ok(())
     }
 
     /// Reads the keys from a data folder, if there are any.
@@ -119,6 +159,16 @@ impl MailbagKeys {
     /// # Errors
     /// The file cannot be read, is damaged, or is readable by other users.
     pub fn read(data: &Path) -> Result<Option<Self>, MailbagKeyError> {
+        Ok(Self::read_secrets(data)?.map(Self::new))
+    }
+
+    /// Reads a file that must contain the key `named`.
+    fn read_with(data: &Path, named: SealKey) -> Result<Secrets, MailbagKeyError> {
+        let found = Self::read_secrets(data)?.filter(|found| found.all().any(|key| key.public() == named));
+        found.ok_or_else(|| MailbagKeyError::Missing { path: data.join(KEY_FILE), named })
+    }
+
+    fn read_secrets(data: &Path) -> Result<Option<Secrets>, MailbagKeyError> {
         let path = data.join(KEY_FILE);
         let unreadable = |error| MailbagKeyError::Io { doing: "reading", path: path.clone(), error };
         let text = match fs::read_to_string(&path) {
@@ -140,19 +190,20 @@ impl MailbagKeys {
         let found = keys.len();
         let mut keys = keys.into_iter();
         match keys.next() {
-            Some(newest) if found <= MAX_KEYS => Ok(Some(Self { newest, older: keys.collect() })),
+            Some(newest) if found <= MAX_KEYS => Ok(Some(Secrets { newest, older: keys.collect() })),
             _ => Err(MailbagKeyError::Number { path, found }),
         }
     }
 
-    fn holds(&self, key: &SealKey) -> bool {
-        std::iter::once(&self.newest).chain(&self.older).any(|secret| secret.public() == *key)
+    fn secrets(&self) -> RwLockReadGuard<'_, Secrets> {
+        // The only change is one assignment, so the keys are consistent even after a panic.
+        self.0.read().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the key that the manifest publishes.
     #[must_use]
     pub fn public(&self) -> SealKey {
-        self.newest.public()
+        self.secrets().newest.public()
     }
 
     /// Decrypts a mailbag with the matching key.
@@ -161,7 +212,7 @@ impl MailbagKeys {
     /// No key matches, or the label does not match the contents.
     pub fn open_bag(&self, bag: &Mailbag) -> Result<Signed<Envelope>, OpenMailbagError> {
         let mut fault = OpenMailbagError::Seal(SealError::DoesNotOpen);
-        for key in std::iter::once(&self.newest).chain(&self.older) {
+        for key in self.secrets().all() {
             match open_mailbag(key, bag) {
                 Err(OpenMailbagError::Seal(why)) => fault = OpenMailbagError::Seal(why),
                 opened => return opened,
@@ -195,7 +246,21 @@ mod tests {
         fs::write(&path, text).unwrap();
         let keys = MailbagKeys::read(folder.path()).unwrap().unwrap();
         assert_eq!(keys.public(), SealSecret::from_bytes([0x5e; 32]).public());
-        assert_eq!(keys.older[0].public(), old.public());
+        assert_eq!(keys.secrets().older[0].public(), old.public());
+    }
+
+    #[test]
+    fn a_rotation_reaches_the_file_and_all_clones_and_keeps_the_newest_keys() {
+        let folder = tempfile::tempdir().unwrap();
+        let keys = MailbagKeys::open(folder.path(), None, &mut rand::rng()).unwrap();
+        let (clone, mut published) = (keys.clone(), Vec::new());
+        for _ in 0..MAX_KEYS {
+            keys.rotate(folder.path(), &mut rand::rng()).unwrap();
+            published.insert(0, keys.public());
+        }
+        for keys in [clone, MailbagKeys::read(folder.path()).unwrap().unwrap()] {
+            assert_eq!(keys.secrets().all().map(SealSecret::public).collect::<Vec<_>>(), published);
+        }
     }
 
     #[test]

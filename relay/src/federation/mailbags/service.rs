@@ -68,6 +68,12 @@ impl MailbagService {
         Some(MailbagOffer { key, holders: List::new(self.settings.holders.clone()).unwrap_or_default() })
     }
 
+    /// Returns the keys, if the relay has holders.
+    #[must_use]
+    pub fn keys(&self) -> Option<MailbagKeys> {
+        self.keys.clone()
+    }
+
     /// Returns the side that answers other relays.
     #[must_use]
     pub fn holder(&self) -> Arc<Holder> {

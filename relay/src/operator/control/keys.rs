@@ -1,4 +1,4 @@
-//! `GET /keys` and `POST /keys/rotate`: lists and replaces the relay's own keys.
+//! `GET /keys`, `POST /keys/rotate` and `POST /keys/mailbag/rotate`: lists and replaces the relay's own keys.
 
 use axum::Json;
 use axum::extract::State;
@@ -9,6 +9,7 @@ use utoipa_axum::routes;
 
 use super::state::ControlState;
 use crate::identity::keys::{KeyReplacement, KeyRole, KeysReport, Overlap};
+use crate::operator::key_rotation::MailbagKeyReplacement;
 use crate::operator::reply::{ControlFailure, Reply};
 
 /// The request to replace a key.
@@ -30,7 +31,7 @@ impl KeyRotation {
 }
 
 pub(super) fn routes() -> OpenApiRouter<ControlState> {
-    OpenApiRouter::default().routes(routes!(list)).routes(routes!(rotate))
+    OpenApiRouter::default().routes(routes!(list)).routes(routes!(rotate)).routes(routes!(rotate_mailbag))
 }
 
 /// Lists the relay's own keys.
@@ -46,4 +47,10 @@ async fn rotate(
     Json(rotation): Json<KeyRotation>,
 ) -> Reply<KeyReplacement> {
     relay.keyring.rotate(rotation.which, rotation.overlap()).await.map(Json).map_err(ControlFailure::failed)
+}
+
+/// Replaces the key to which mailbags for this relay are encrypted.
+#[utoipa::path(post, path = "/keys/mailbag/rotate", operation_id = "rotateMailbagKey", responses((status = 200, description = "The key is replaced.", body = MailbagKeyReplacement)))]
+async fn rotate_mailbag(State(relay): State<ControlState>) -> Reply<MailbagKeyReplacement> {
+    relay.keyring.rotate_mailbag().await.map(Json).map_err(ControlFailure::failed)
 }

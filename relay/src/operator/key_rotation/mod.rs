@@ -11,22 +11,25 @@
 mod node;
 pub mod stopped;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
 use posthouse_crypto::Verified;
 use posthouse_federation::{BindError, Clock, Host, Listening, Node, Outbox as _};
 use posthouse_spec::manifest::Manifest;
+use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
+use utoipa::ToSchema;
 
 use super::key_files;
 pub(crate) use super::key_rotation::node::{config as node_config, multiaddresses};
 use super::peers::rules::PeerRules;
 use crate::config::Settings;
 use crate::federation::host::RelayHost;
+use crate::federation::mailbags::{MailbagKeyError, MailbagKeys};
 use crate::federation::network::Network;
 use crate::identity::keys::{
     KEYS_FILE, KeyReplacement, KeyRole, Keys, KeysError, KeysReport, OrderingKey, Overlap,
@@ -49,6 +52,12 @@ pub enum KeyringError {
     /// The manifest cannot be read or written.
     #[error(transparent)]
     Manifest(#[from] ManifestError),
+    /// The mailbag keys cannot be read or written.
+    #[error(transparent)]
+    MailbagKeys(#[from] MailbagKeyError),
+    /// There is no mailbag key to replace.
+    #[error("this relay uses no mailbag key; it creates one when it starts with `holders` under [mailbags]")]
+    NoMailbagKey,
     /// The data folder contains no keys.
     #[error(
         "there is no {}: start the relay once to create its keys, or restore them from a backup",
@@ -74,6 +83,24 @@ pub enum KeyringError {
     Ending,
 }
 
+/// The result of replacing the mailbag key.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct MailbagKeyReplacement {
+    /// The old public key.
+    pub before: String,
+    /// The new public key.
+    pub after: String,
+    /// The position of the manifest that names the new key. `None` if the next start of the relay signs it.
+    pub manifest: Option<u64>,
+}
+
+/// Replaces the mailbag key in a data folder.
+fn rotate_mailbag_key(data: &Path, keys: &MailbagKeys) -> Result<MailbagKeyReplacement, KeyringError> {
+    let before = hex::encode(keys.public().as_bytes());
+    keys.rotate(data, &mut rand::rng())?;
+    Ok(MailbagKeyReplacement { before, after: hex::encode(keys.public().as_bytes()), manifest: None })
+}
+
 /// The keys of the running relay. Clones share them.
 #[derive(Clone)]
 pub struct Keyring(Arc<Inner>);
@@ -85,6 +112,7 @@ struct Inner {
     clock: Clock,
     network: Network,
     ordering: OrderingKey,
+    mailbag_keys: Option<MailbagKeys>,
     host: Arc<RelayHost>,
     tasks: TaskTracker,
     failed: CancellationToken,
@@ -115,6 +143,8 @@ pub struct KeyringParts {
     pub network: Network,
     /// The ordering key.
     pub ordering: OrderingKey,
+    /// The mailbag keys, if the relay has holders.
+    pub mailbag_keys: Option<MailbagKeys>,
     /// The interface of the relay for the node.
     pub host: Arc<RelayHost>,
     /// Tracks running replacements, so that shutdown waits for them.
@@ -140,6 +170,7 @@ impl Keyring {
             clock,
             network,
             ordering,
+            mailbag_keys,
             host,
             tasks,
             failed,
@@ -149,7 +180,19 @@ impl Keyring {
         } = parts;
         let listening = node::same_ports(&settings.peers.listen, &node.addresses());
         let state = Mutex::new(State { announcement, manifest, listening, node: Some(node) });
-        Self(Arc::new(Inner { settings, store, rules, clock, network, ordering, host, tasks, failed, state }))
+        Self(Arc::new(Inner {
+            settings,
+            store,
+            rules,
+            clock,
+            network,
+            ordering,
+            mailbag_keys,
+            host,
+            tasks,
+            failed,
+            state,
+        }))
     }
 
     /// Returns the report about the keys.
@@ -169,6 +212,16 @@ impl Keyring {
         let inner = Arc::clone(&self.0);
         // Runs in its own task, so that it completes even if the client disconnects.
         let rotating = self.0.tasks.spawn(async move { Box::pin(inner.rotate(which, overlap)).await });
+        rotating.await.unwrap_or(Err(KeyringError::Ending))
+    }
+
+    /// Replaces the mailbag key and publishes the new one. Older ones still decrypt.
+    ///
+    /// # Errors
+    /// The key was not replaced, or not published yet.
+    pub async fn rotate_mailbag(&self) -> Result<MailbagKeyReplacement, KeyringError> {
+        let inner = Arc::clone(&self.0);
+        let rotating = self.0.tasks.spawn(async move { Box::pin(inner.rotate_mailbag()).await });
         rotating.await.unwrap_or(Err(KeyringError::Ending))
     }
 
@@ -202,6 +255,22 @@ impl Inner {
         let replaced = KeyReplacement::new(which, overlap, before, &keys, Some(state.manifest.seq));
         tracing::info!(key = %which, seq = %state.manifest.seq, "a key was replaced");
         Ok(replaced)
+    }
+
+    async fn rotate_mailbag(&self) -> Result<MailbagKeyReplacement, KeyringError> {
+        let mailbag_keys = self.mailbag_keys.as_ref().ok_or(KeyringError::NoMailbagKey)?;
+        let mut state = self.state.lock().await;
+        if state.node.is_none() {
+            return Err(KeyringError::Ending);
+        }
+        let keys = self.read()?;
+        let replaced = rotate_mailbag_key(&self.settings.data, mailbag_keys)?;
+        if let Some(offer) = &mut state.announcement.mailbags {
+            offer.key = mailbag_keys.public();
+        }
+        Box::pin(self.apply(&mut state, &keys)).await?;
+        tracing::info!(key = "mailbag", seq = %state.manifest.seq, "a key was replaced");
+        Ok(MailbagKeyReplacement { manifest: Some(state.manifest.seq.0), ..replaced })
     }
 
     /// Publishes the keys in the key file and starts to use them.

@@ -3,8 +3,9 @@
 
 use posthouse_spec::Millis;
 
-use super::KeyringError;
+use super::{KeyringError, MailbagKeyReplacement, rotate_mailbag_key};
 use crate::config::Settings;
+use crate::federation::mailbags::MailbagKeys;
 use crate::identity::keys::{KEYS_FILE, KeyReplacement, KeyRole, Keys, KeysReport, Overlap};
 use crate::identity::manifest;
 use crate::store::{Store, StoreError};
@@ -41,6 +42,17 @@ pub fn rotate(
     let manifest = manifest::update_stopped(&settings.data, &settings.domain, &keys, now)?;
     let seq = manifest.map(|manifest| manifest.seq);
     Ok(KeyReplacement { running: false, ..KeyReplacement::new(which, overlap, before, &keys, seq) })
+}
+
+/// Replaces the mailbag key. The relay publishes the new one at its next start.
+///
+/// # Errors
+/// The key was not replaced, for example because the relay is running.
+pub fn rotate_mailbag(settings: &Settings) -> Result<MailbagKeyReplacement, KeyringError> {
+    read(settings)?;
+    let _held = Store::hold(&settings.data)?;
+    let keys = MailbagKeys::read(&settings.data)?.ok_or(KeyringError::NoMailbagKey)?;
+    rotate_mailbag_key(&settings.data, &keys)
 }
 
 fn read(settings: &Settings) -> Result<Keys, KeyringError> {
@@ -87,6 +99,12 @@ mod tests {
         assert_eq!(report.manifest, Some(5));
         let roles: Vec<&str> = report.keys.iter().map(|key| key.role.as_str()).collect();
         assert_eq!(roles, ["root", "next root", "ordering", "node", "old node"]);
+        assert!(matches!(rotate_mailbag(&settings), Err(KeyringError::NoMailbagKey)));
+        let first = MailbagKeys::open(&settings.data, None, &mut rand::rng()).unwrap().public();
+        let replaced = rotate_mailbag(&settings).unwrap();
+        let second = MailbagKeys::open(&settings.data, Some(first), &mut rand::rng()).unwrap().public();
+        assert_eq!([replaced.before, replaced.after], [first, second].map(|key| hex::encode(key.as_bytes())));
+        assert_ne!(first, second);
         let held = Store::hold(&settings.data).unwrap();
         let refused = rotate(&settings, KeyRole::Node, Overlap::None, NOW).unwrap_err();
         assert!(matches!(refused, KeyringError::Store(StoreError::Locked(_))), "{refused}");
