@@ -12,7 +12,10 @@ use zeroize::Zeroizing;
 use crate::durable::{PRIVATE, make_folder, replace};
 use crate::federation::mailbags::KEY_FILE;
 use crate::identity::keys::{KEYS_FILE, MANIFESTS};
-use crate::store::{KeyFiles, POSTGRES_MARK, Store, StoreError};
+use crate::store::{Candidate, KeyFiles, POSTGRES_MARK, Store, StoreError};
+
+/// Name of a file with mailbag keys that the database does not have.
+const UNUSED_KEY_FILE: &str = "mailbag.key.unused";
 
 pub(super) fn failed(path: &Path) -> impl FnOnce(io::Error) -> StoreError {
     move |error| StoreError::Io { doing: "use", path: path.to_owned(), why: error.to_string() }
@@ -94,7 +97,8 @@ pub(crate) fn check(data: &Path, stored: &KeyFiles) -> Result<bool, StoreError> 
     }
     if manifests(&present).take(published).zip(manifests(stored)).any(|(own, stored)| own != stored) {
         return refuse(
-            "has other manifests than the database: correct `store.url`, or give this node an empty data folder",
+            "has other manifests than the database: correct `store.url`; if the database was restored, stop all nodes, \
+             restore it again, and start this node first; otherwise give this node an empty data folder",
         );
     }
     Ok(stored.is_empty() || published > manifests(stored).count())
@@ -104,6 +108,7 @@ pub(crate) fn check(data: &Path, stored: &KeyFiles) -> Result<bool, StoreError> 
 /// which others know already. They stay.
 pub(crate) fn load(data: &Path, stored: &KeyFiles) -> Result<(), StoreError> {
     if !check(data, stored)? {
+        keep_unused_mailbag_keys(data, stored)?;
         write(data, stored)?;
     } else if !stored.is_empty() {
         tracing::warn!(
@@ -112,6 +117,42 @@ pub(crate) fn load(data: &Path, stored: &KeyFiles) -> Result<(), StoreError> {
         return Ok(());
     }
     mark(data, stored)
+}
+
+/// Keeps a copy of mailbag keys that only the folder has, and says so. The operator may have added one by hand.
+fn keep_unused_mailbag_keys(data: &Path, stored: &KeyFiles) -> Result<(), StoreError> {
+    fn lines(file: &[u8]) -> impl Iterator<Item = &[u8]> {
+        file.split(u8::is_ascii_whitespace).filter(|line| !line.is_empty())
+    }
+    let path = data.join(KEY_FILE);
+    let Some(own) = optional(fs::read(&path), &path)?.map(Zeroizing::new) else { return Ok(()) };
+    let valid = stored.get(KEY_FILE).map_or(&[][..], |file| file.as_slice());
+    // Only the first key counts, because a rotation drops the oldest one.
+    if lines(&own).next().is_none_or(|first| lines(valid).any(|line| line == first)) {
+        return Ok(());
+    }
+    let copy = data.join(UNUSED_KEY_FILE);
+    replace(&copy, &own, PRIVATE).map_err(failed(&copy))?;
+    tracing::error!(
+        copy = %copy.display(),
+        "the new key in {KEY_FILE} is NOT used, because the database has the valid keys; to replace the key, run \
+         `posthouse-relay keys rotate mailbag`"
+    );
+    Ok(())
+}
+
+/// Updates the working copy of a node that is not the owner. If its keys are newer, the database gets them at once,
+/// before an owner signs another manifest of their position.
+pub(crate) async fn exchange(
+    data: &Path,
+    stored: &KeyFiles,
+    candidate: &mut Candidate,
+) -> Result<(), StoreError> {
+    load(data, stored)?;
+    if stored.is_empty() || !check(data, stored)? {
+        return Ok(());
+    }
+    candidate.put_back_key_files(&read(data)?, |stored| check(data, stored)).await
 }
 
 /// Saves the working copy. Does nothing on SQLite.
@@ -128,7 +169,10 @@ pub(crate) async fn save(store: &Store) -> Result<(), StoreError> {
 
 #[cfg(test)]
 mod tests {
+    use posthouse_tests::postgres::{PostgresServer, SECRET};
+
     use super::*;
+    use crate::store::{Postgres, StoreCallbacks};
 
     /// Returns a manifest for each letter, and keys that belong to them.
     fn files(chain: &str) -> KeyFiles {
@@ -151,5 +195,48 @@ mod tests {
         assert!(loaded(files("ac")).unwrap_err().contains("other manifests"));
         assert!(loaded(KeyFiles::new()).unwrap_err().contains("database is empty"));
         assert_eq!(read(data).unwrap(), files("ab"));
+    }
+
+    #[test]
+    fn a_mailbag_key_that_was_added_by_hand_is_kept_in_a_copy() {
+        let folder = tempfile::tempdir().unwrap();
+        let (data, mut stored) = (folder.path(), files("a"));
+        for keys in ["2\n1\n", "3\n2\n"] {
+            stored.insert(KEY_FILE.into(), keys.as_bytes().to_vec().into());
+            load(data, &stored).unwrap();
+        }
+        assert!(!data.join(UNUSED_KEY_FILE).exists(), "a rotation");
+        fs::write(data.join(KEY_FILE), "4\n3\n2\n").unwrap();
+        load(data, &stored).unwrap();
+        assert_eq!(read(data).unwrap(), stored);
+        assert_eq!(fs::read_to_string(data.join(UNUSED_KEY_FILE)).unwrap(), "4\n3\n2\n");
+    }
+
+    #[tokio::test]
+    async fn a_node_with_newer_keys_puts_them_back_and_fences_the_owner() {
+        let Some(server) = PostgresServer::start().await.unwrap() else { return };
+        let (database, domain) =
+            (Postgres::new(&server.url(), None, SECRET).unwrap(), "a.example".parse().unwrap());
+        let connect = async |node| Candidate::connect(&database, &domain, node).await.unwrap();
+        let folder = tempfile::tempdir().unwrap();
+        let own = async |node| {
+            let lease = connect(node).await.acquire().await.unwrap().unwrap();
+            let (callbacks, quotas) = (StoreCallbacks::none(), Default::default());
+            Store::take_over(lease, folder.path(), &domain, callbacks, quotas).await.unwrap()
+        };
+        let older = own("older").await;
+        older.put_key_files(files("a")).await.unwrap();
+        let mut newer = connect("newer").await;
+        load(folder.path(), &files("ab")).unwrap();
+        exchange(folder.path(), &files("a"), &mut newer).await.unwrap();
+        assert!(older.put_key_files(files("ax")).await.unwrap_err().is_lost());
+
+        let next = own("next").await;
+        assert_eq!(next.key_files().await.unwrap(), Some(files("ab")));
+        // What a node has read may be outdated when it writes.
+        next.put_key_files(files("abc")).await.unwrap();
+        exchange(folder.path(), &files("a"), &mut newer).await.unwrap();
+        assert_eq!(next.key_files().await.unwrap(), Some(files("abc")));
+        next.put_key_files(files("abcd")).await.unwrap();
     }
 }

@@ -34,6 +34,9 @@ const YIELD: Duration = Duration::from_secs(1);
 const REPORT: Duration = Duration::from_secs(1);
 /// Maximum time that the start waits for an owner. After it the node runs, but is not ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
+/// Time for which a new node leaves a database alone that may be a restored copy. Meanwhile other nodes can put back
+/// newer keys.
+const RESTORE_WAIT: Duration = Duration::from_secs(10);
 /// Name of a node that has no address for others.
 const ALONE: &str = "main";
 
@@ -65,7 +68,7 @@ pub(super) async fn start(
     let owner = Owner::default();
     let name = listen_for_nodes(process, &tls, &owner)?;
     // What is wrong from the start ends the program. Later the node waits until it is mended.
-    Candidate::connect(database, &settings.domain, &name).await?.holder().await?;
+    let not_before = first_takeover(Candidate::connect(database, &settings.domain, &name).await?).await?;
     let node = Arc::new(ClusterNode {
         process: Arc::clone(process),
         database: database.clone(),
@@ -85,11 +88,24 @@ pub(super) async fn start(
     });
     let (failure, failed) = oneshot::channel();
     tasks.spawn(Arc::clone(&node).report());
-    tasks.spawn(Arc::clone(&node).run(failure));
+    tasks.spawn(Arc::clone(&node).run(not_before, failure));
     tokio::select! {
         Ok(error) = failed => Err(error),
         _ = node.owner.route(Instant::now() + START_TIMEOUT) => Ok(node.ready.borrow().clone()),
     }
+}
+
+/// Returns the earliest time at which a new node takes over.
+async fn first_takeover(mut candidate: Candidate) -> Result<Instant, StoreError> {
+    candidate.holder().await?;
+    if !candidate.may_be_restored().await? {
+        return Ok(Instant::now());
+    }
+    tracing::warn!(
+        wait = ?RESTORE_WAIT,
+        "all nodes have failed, or the database was restored; this node first waits for nodes with newer keys"
+    );
+    Ok(Instant::now() + RESTORE_WAIT)
 }
 
 /// Opens the port for other nodes, if there is one. Returns the name of this node.
@@ -130,10 +146,9 @@ impl ClusterNode {
     }
 
     /// Follows and owns in turns. `failure` gets the first error that is not one of a passing state of the database.
-    async fn run(self: Arc<Self>, failure: oneshot::Sender<StartError>) {
+    async fn run(self: Arc<Self>, mut not_before: Instant, failure: oneshot::Sender<StartError>) {
         let (stop, mut failure) = (&self.process.stop, Some(failure));
         let _failed = self.process.failed.clone().drop_guard();
-        let mut not_before = Instant::now();
         metrics::gauge!(OWNER).set(0);
         while let Some(lease) = stop.run_until_cancelled(Box::pin(self.follow(not_before))).await {
             if let Err(error) = Box::pin(self.own(lease)).await {
@@ -149,7 +164,7 @@ impl ClusterNode {
     }
 
     /// Keeps a link to whichever node has the lease, until this one has it.
-    async fn follow(&self, not_before: Instant) -> Lease {
+    async fn follow(&self, mut not_before: Instant) -> Lease {
         let (holder, mut seen) = watch::channel(None::<LeaseHolder>);
         let links = async {
             loop {
@@ -165,7 +180,7 @@ impl ClusterNode {
         let lease = async {
             let mut last = String::new();
             loop {
-                match self.watch_lease(&holder, not_before).await.map_err(|error| error.to_string()) {
+                match self.watch_lease(&holder, &mut not_before).await.map_err(|error| error.to_string()) {
                     Ok(Some(lease)) => return lease,
                     Ok(None) => {}
                     Err(error) => {
@@ -188,23 +203,28 @@ impl ClusterNode {
     async fn watch_lease(
         &self,
         holder: &watch::Sender<Option<LeaseHolder>>,
-        not_before: Instant,
+        not_before: &mut Instant,
     ) -> Result<Option<Lease>, StoreError> {
         let mut candidate = self.connect().await?;
         let (mut files, mut files_due) = (0, Instant::now());
         loop {
             let now = candidate.holder().await?;
             holder.send_if_modified(|before| std::mem::replace(before, now.clone()) != now);
-            if now.is_none() && Instant::now() >= not_before {
-                return candidate.acquire().await;
-            }
             // So every node has the newest keys if the database is restored from a copy.
             if Instant::now() >= files_due {
                 files_due = Instant::now() + REPORT;
                 if let Some(stored) = candidate.new_key_files(files).await? {
-                    key_files::load(&self.process.settings.data, &stored)?;
+                    Box::pin(key_files::exchange(&self.process.settings.data, &stored, &mut candidate))
+                        .await?;
                     files = stored.len();
                 }
+            }
+            if now.as_ref().is_some_and(|holder| holder.node != self.name) {
+                // Another node has come first, so there is no reason to wait when its lease ends.
+                *not_before = Instant::now();
+            }
+            if now.is_none() && Instant::now() >= *not_before {
+                return candidate.acquire().await;
             }
             sleep(POLL).await;
         }

@@ -15,6 +15,7 @@ use super::database::Postgres;
 use super::key_files::{self, KeyFiles};
 use super::schema;
 use crate::store::engine::columns::{Row, sql};
+use crate::store::engine::commit::commit;
 use crate::store::engine::error::StoreError;
 use crate::store::engine::query::{Connection, Query};
 
@@ -24,8 +25,8 @@ const LEASE_SECONDS: u32 = 5;
 const RENEWAL: Duration = Duration::from_secs(1);
 /// Time without a renewal after which the owner gives up, before another node may take over.
 const PATIENCE: Duration = Duration::from_secs(LEASE_SECONDS as u64 - 1);
-/// Maximum time to create the tables.
-const CREATE_TIMEOUT: Duration = Duration::from_secs(60);
+/// Maximum time to create the tables, or to put back keys.
+const LONG_TIMEOUT: Duration = Duration::from_secs(60);
 /// Condition for the rows of nodes that run.
 pub(super) const RUNNING: &str = "seen > now() - interval '5 seconds'";
 
@@ -63,7 +64,7 @@ impl Candidate {
     /// There is no primary, or the database belongs to another domain.
     pub async fn connect(database: &Postgres, domain: &Domain, node: &str) -> Result<Self, StoreError> {
         let (mut conn, server) = database.primary().await?;
-        let created = timeout(CREATE_TIMEOUT, schema::create(&mut conn, database, domain)).await;
+        let created = timeout(LONG_TIMEOUT, schema::create(&mut conn, database, domain)).await;
         created.map_err(|_| StoreError::silent("create the tables"))??;
         let mut candidate = Self {
             conn,
@@ -154,6 +155,41 @@ impl Candidate {
         files.map_err(|_| StoreError::silent(doing))?.map(Some)
     }
 
+    /// Stores keys and manifests that the database has lost, if `are_newer` confirms that against the stored ones. An
+    /// owner with the older keys is fenced in the same transaction, so it can publish nothing more.
+    pub(crate) async fn put_back_key_files(
+        &mut self,
+        files: &KeyFiles,
+        are_newer: impl FnOnce(&KeyFiles) -> Result<bool, StoreError>,
+    ) -> Result<(), StoreError> {
+        let doing = "put back the relay's keys";
+        let Self { conn, database, .. } = self;
+        let put_back = async {
+            let fence = "BEGIN; UPDATE lease SET term = greatest(term, (SELECT fence FROM owner)) + 1, \
+                         until = least(until, now()); UPDATE owner SET fence = (SELECT term FROM lease); \
+                         SELECT 1 FROM lease WHERE state = 'active'";
+            let is_active = !conn.script(fence).await.map_err(StoreError::sql(doing))?.is_empty();
+            let stored = key_files::read((&mut *conn).into(), database).await?;
+            if !is_active || !are_newer(&stored)? {
+                return conn.script("ROLLBACK").await.map(drop).map_err(StoreError::sql(doing));
+            }
+            let mut changed = files.clone();
+            changed.retain(|name, content| stored.get(name) != Some(content));
+            key_files::write(conn, database, &changed).await?;
+            commit(conn).await
+        };
+        timeout(LONG_TIMEOUT, put_back).await.map_err(|_| StoreError::silent(doing))?
+    }
+
+    /// Checks whether the database may be a restored copy: other nodes ran at the end of the last lease, and yet none has
+    /// taken over.
+    pub(crate) async fn may_be_restored(&mut self) -> Result<bool, StoreError> {
+        let text = "SELECT 1 FROM lease l, nodes n WHERE l.until < now() - ?1 * interval '1 second' \
+                    AND n.node <> ?2 AND n.seen > l.until - 2 * ?1 * interval '1 second' LIMIT 1";
+        let query = Query::new(text).bind(LEASE_SECONDS).bind(&self.node);
+        Ok(self.ask("read the lease", query).await?.is_some())
+    }
+
     /// Records for the operator that this node runs, or that it does no more.
     ///
     /// # Errors
@@ -177,7 +213,8 @@ pub(super) fn check_active(state: &str) -> Result<(), StoreError> {
             "the move to this database was interrupted: repeat `posthouse-relay migrate --to postgres`"
         }
         _ => {
-            "the store was moved from this database to SQLite: remove `store.url` on that machine, and start no other node"
+            "the store was moved from this database to SQLite: on that machine, repeat `posthouse-relay migrate --to sqlite` \
+             if it has not succeeded, and then remove `store.url`; start no other node"
         }
     };
     Err(StoreError::Unusable(why.into()))
