@@ -10,19 +10,19 @@ x-environment: &environment
   POSTHOUSE_HTTP_KEY: /etc/posthouse/tls.key
   POSTHOUSE_HTTP_TRUSTED_PROXIES: private # only the balancer reaches the nodes
   POSTHOUSE_PEERS_LISTEN: "[::]:6481"
-  POSTHOUSE_PEERS_ANNOUNCE: /dns/a.example/tcp/6481
-  POSTHOUSE_STORE_URL: postgres://posthouse@db1.internal,db2.internal,db3.internal/posthouse?sslmode=verify-full
+  # Other relays try the port of each node. Only the owner answers.
+  POSTHOUSE_PEERS_ANNOUNCE: /dns/a.example/tcp/6491,/dns/a.example/tcp/6492,/dns/a.example/tcp/6493
+  POSTHOUSE_STORE_URL: postgres://posthouse@db1.internal,db2.internal,db3.internal/posthouse?sslmode=verify-full&sslrootcert=/etc/posthouse/postgres-ca.pem
   POSTHOUSE_STORE_PASSWORD_FILE: /etc/posthouse/postgres.password
   POSTHOUSE_STORE_SECRET_FILE: /etc/posthouse/store.secret
   POSTHOUSE_MEDIA_STORE: s3://posthouse/files
+  POSTHOUSE_MEDIA_REGION: eu-central-1 # or POSTHOUSE_MEDIA_ENDPOINT, for another service than Amazon's
   POSTHOUSE_MEDIA_ACCESS_KEY_FILE: /etc/posthouse/s3.key
   POSTHOUSE_CLUSTER_LISTEN: "[::]:6483"
 
 x-service: &service
   image: posthouse-relay:0.1.0
   user: "10001:10001"
-  volumes:
-    - ./secrets:/etc/posthouse:ro
   restart: unless-stopped
   stop_grace_period: 60s
   read_only: true
@@ -37,16 +37,31 @@ services:
     environment:
       <<: *environment
       POSTHOUSE_CLUSTER_ANNOUNCE: node1:6483
+    volumes:
+      - ./secrets:/etc/posthouse:ro
+      - node1:/var/lib/posthouse
+    ports:
+      - "6491:6481"
   node2:
     <<: *service
     environment:
       <<: *environment
       POSTHOUSE_CLUSTER_ANNOUNCE: node2:6483
+    volumes:
+      - ./secrets:/etc/posthouse:ro
+      - node2:/var/lib/posthouse
+    ports:
+      - "6492:6481"
   node3:
     <<: *service
     environment:
       <<: *environment
       POSTHOUSE_CLUSTER_ANNOUNCE: node3:6483
+    volumes:
+      - ./secrets:/etc/posthouse:ro
+      - node3:/var/lib/posthouse
+    ports:
+      - "6493:6481"
   balancer:
     <<: *service
     image: haproxy:lts
@@ -55,4 +70,9 @@ services:
       - ./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
     ports:
       - "443:8443"
-      - "6481:6481"
+
+# Each node keeps a copy of the keys. After a restore of the database they are the only current ones.
+volumes:
+  node1:
+  node2:
+  node3:

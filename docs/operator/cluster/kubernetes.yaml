@@ -1,6 +1,7 @@
 # Three nodes in Kubernetes. PostgreSQL and the bucket are your own. See ../cluster.md. Set your domain and the image, then:
 #   kubectl create secret tls posthouse-tls --cert fullchain.pem --key privkey.pem      (or let cert-manager keep it)
-#   kubectl create secret generic posthouse-relay --from-file store.secret --from-file postgres.password --from-file s3.key
+#   kubectl create secret generic posthouse-relay --from-file store.secret --from-file postgres.password --from-file s3.key \
+#     --from-file postgres-ca.pem
 #   kubectl apply --filename kubernetes.yaml
 # Let a.example lead to the service posthouse-relay, and n0, n1 and n2.a.example to the three services for other relays.
 apiVersion: v1
@@ -25,12 +26,13 @@ data:
     announce = ["/dns/n0.a.example/tcp/6481", "/dns/n1.a.example/tcp/6481", "/dns/n2.a.example/tcp/6481"]
 
     [store]
-    url = "postgres://posthouse@postgres-primary/posthouse?sslmode=require"
+    url = "postgres://posthouse@postgres-primary/posthouse?sslmode=verify-full&sslrootcert=/etc/posthouse/postgres-ca.pem"
     password_file = "postgres.password"
     secret_file = "store.secret"
 
     [media]
     store = "s3://posthouse/files"
+    region = "eu-central-1"    # or `endpoint`, for another service than Amazon's
     access_key_file = "s3.key"
 
     [cluster]
@@ -64,6 +66,8 @@ spec:
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        # Otherwise each start would make the key files readable for the group.
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: relay
@@ -101,9 +105,14 @@ spec:
               - configMap: { name: posthouse-relay }
               - secret: { name: posthouse-relay }
               - secret: { name: posthouse-tls }
-        # Only a copy of the keys.
-        - name: data
-          emptyDir: { medium: Memory }
+  # Each node keeps a copy of the keys. After a restore of the database they are the only current ones.
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 1Gi }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

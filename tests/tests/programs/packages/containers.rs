@@ -7,6 +7,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use anyhow::{Context as _, Result, ensure};
+use posthouse_relay::config::{self, Settings};
 use posthouse_tests::{CleanSystem, Programs, tools};
 use serde_json::Value;
 use yaml_rust2::{Yaml, YamlLoader};
@@ -232,4 +233,106 @@ fn the_file_for_docker_runs_a_relay() -> Result<()> {
 #[ignore = "makes packages and starts whole systems: `.ci/run --long` runs it"]
 fn the_file_for_kubernetes_runs_a_relay() -> Result<()> {
     runs(&kubernetes()?)
+}
+
+/// Folder with the configuration and the secrets in the examples for a cluster.
+const SECRETS: &str = "/etc/posthouse";
+
+/// Loads the configuration of a node, with the files that the examples name in a temporary folder.
+fn node_settings(file: &str, environment: Vec<(String, String)>) -> Result<Settings> {
+    let folder = tempfile::tempdir()?;
+    let here = |text: &str| text.replace(SECRETS, &folder.path().display().to_string());
+    let secret = "a-secret-that-is-long-enough-for-all-files";
+    for name in ["tls.crt", "tls.key", "postgres.password", "store.secret"] {
+        fs::write(folder.path().join(name), secret)?;
+    }
+    fs::write(folder.path().join("s3.key"), format!("key-id\n{secret}\n"))?;
+    let path = folder.path().join("relay.toml");
+    fs::write(&path, here(file))?;
+    let environment = environment.into_iter().map(|(name, value)| (name, here(&value)));
+    let config = config::load(Some(&path), environment, Vec::new())?.config;
+    let url = config.store.url.clone().unwrap_or_default();
+    // The driver knows only public authorities, and those do not sign internal names.
+    ensure!(url.contains(&here("sslmode=verify-full&sslrootcert=/etc/posthouse/")), "{url}");
+    let settings = config.settings()?;
+    ensure!(settings.cluster.as_ref().is_some_and(|cluster| cluster.announce.is_some()), "it is no node");
+    Ok(settings)
+}
+
+/// Returns the entries of a mapping with those that `<<` merges into it.
+fn merged(mapping: &Yaml) -> Result<Vec<(String, String)>> {
+    let mut entries = Vec::new();
+    for (name, value) in mapping.as_hash().context("no mapping")? {
+        match text(name)?.as_str() {
+            "<<" => entries.extend(merged(value)?),
+            name => entries.push((name.to_owned(), text(value)?)),
+        }
+    }
+    Ok(entries)
+}
+
+#[test]
+fn the_cluster_for_docker_has_three_nodes_that_relays_reach_without_the_balancer() -> Result<()> {
+    let file = read("cluster/compose.yaml")?;
+    let balancer = fs::read_to_string(Programs::workspace().join("docs/operator/cluster/haproxy.cfg"))?;
+    let servers: Vec<_> = balancer.lines().filter_map(|line| line.trim().strip_prefix("server ")).collect();
+    ensure!(servers.len() == 3 && !balancer.contains("mode tcp"), "it would hide the addresses of relays");
+    for (at, server) in servers.into_iter().enumerate() {
+        let (name, _) = server.split_once(' ').context("no address")?;
+        let node = &file[0]["services"][name];
+        let settings = node_settings("", merged(&node["environment"])?).with_context(|| name.to_owned())?;
+        ensure!(server == format!("{name} {name}:{}", settings.http.listen.port()), "{server}");
+        let cluster = settings.cluster.context("it is no node")?;
+        ensure!(cluster.announce == Some(format!("{name}:{}", cluster.listen.port())), "{cluster:?}");
+        let (_, port) = settings.peers.announce[at].rsplit_once("/tcp/").context("no port")?;
+        ensure!(
+            text(&node["ports"][0])? == format!("{port}:{}", settings.peers.listen[0].port()),
+            "{node:?}"
+        );
+        let volumes = items(&node["volumes"]).map(text).collect::<Result<Vec<_>>>()?;
+        let wanted = [format!("./secrets:{SECRETS}:ro"), format!("{name}:{}", compose()?.data)];
+        ensure!(volumes == wanted && !file[0]["volumes"][name].is_badvalue(), "{volumes:?}");
+    }
+    let port = text(&file[0]["services"]["balancer"]["ports"][0])?;
+    let port = port.strip_prefix(&format!("{HTTPS}:")).context("port 443 is not published")?;
+    ensure!(balancer.contains(&format!("bind :{port} ")), "port 443 leads nowhere");
+    Ok(())
+}
+
+#[test]
+fn the_cluster_for_kubernetes_keeps_its_keys_and_announces_each_node() -> Result<()> {
+    let file = read("cluster/kubernetes.yaml")?;
+    let objects =
+        |kind: &'static str| file.iter().filter(move |object| object["kind"].as_str() == Some(kind));
+    let set = &objects("StatefulSet").next().context("no StatefulSet")?["spec"];
+    let relay = &set["template"]["spec"]["containers"][0];
+    let mut environment = Vec::new();
+    for variable in items(&relay["env"]).filter(|variable| !variable["value"].is_badvalue()) {
+        environment
+            .push((text(&variable["name"])?, text(&variable["value"])?.replace("$(POD_IP)", "10.0.0.1")));
+    }
+    let configuration = &objects("ConfigMap").next().context("no ConfigMap")?["data"]["relay.toml"];
+    let settings = node_settings(&text(configuration)?, environment)?;
+
+    let lasting = &set["volumeClaimTemplates"][0]["metadata"]["name"];
+    let mount = items(&relay["volumeMounts"]).find(|mount| mount["name"] == *lasting);
+    ensure!(settings.data.starts_with(text(&mount.context("no volume lasts")?["mountPath"])?));
+    ensure!(items(&set["template"]["spec"]["volumes"]).all(|volume| volume["name"] != *lasting));
+
+    let mut for_relays = 0;
+    for service in objects("Service").map(|service| &service["spec"]) {
+        ensure!(service["externalTrafficPolicy"].as_str() == Some("Local"), "it would hide addresses");
+        let (outer, target) = (&service["ports"][0]["port"], &service["ports"][0]["targetPort"]);
+        let port = items(&relay["ports"]).find(|port| port["name"] == *target).context("no such port")?;
+        let listen = if outer.as_i64() == Some(HTTPS) {
+            settings.http.listen
+        } else {
+            ensure!(settings.peers.announce[for_relays].ends_with(&format!("/tcp/{}", text(outer)?)));
+            for_relays += 1;
+            settings.peers.listen[0]
+        };
+        ensure!(port["containerPort"].as_i64() == Some(listen.port().into()), "{port:?}");
+    }
+    ensure!(for_relays == settings.peers.announce.len() && text(&set["replicas"])? == for_relays.to_string());
+    Ok(())
 }
