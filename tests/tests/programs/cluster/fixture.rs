@@ -5,6 +5,7 @@ use futures::future::try_join_all;
 use posthouse_tests::postgres::{self, PostgresServer};
 use posthouse_tests::{Network, Proxy, RelayProcess, tail, until};
 
+use super::link::{Link, Stall};
 use crate::files::s3_server::S3Server;
 
 pub(super) const DOMAIN: &str = "a.localhost";
@@ -13,7 +14,7 @@ pub(super) const NODES: usize = 3;
 pub(super) struct Node {
     pub(super) process: RelayProcess,
     /// The way of the other nodes to this one.
-    pub(super) link: Proxy,
+    pub(super) link: Link,
     /// Its ways to the servers of the database.
     pub(super) databases: [Proxy; 3],
 }
@@ -73,7 +74,7 @@ impl Cluster {
         let bucket = S3Server::start("chat", "key-id", "secret-key").await?;
         network.add(DOMAIN).await?;
         for number in 0..NODES {
-            let (process, link) = (network.node(DOMAIN, number).await?, Proxy::tcp().await?);
+            let (process, link) = (network.node(DOMAIN, number).await?, Link::new().await?);
             let databases = [Proxy::tcp().await?, Proxy::tcp().await?, Proxy::tcp().await?];
             process.use_postgres(&postgres::url(&databases.each_ref().map(Proxy::address)))?;
             process.set_variable("POSTHOUSE_CLUSTER_LISTEN", "127.0.0.1:0");
@@ -105,6 +106,50 @@ impl Cluster {
         let next = &self.nodes[(node + 1) % NODES].process;
         self.network.relay(DOMAIN).client_proxy().set_target(Some(next.client_proxy().address()));
         next
+    }
+
+    /// Holds back all data between a node and the database, or lets it pass again.
+    pub(super) fn cut_from_database(&self, node: usize, is_cut: bool) {
+        self.nodes[node].databases.iter().for_each(|proxy| proxy.stall(is_cut));
+    }
+
+    /// Holds back all data between a node and the others, whichever has opened the connection, or lets it pass again.
+    pub(super) fn cut_from_nodes(&self, node: usize, is_cut: bool) {
+        let outbound = Stall::Process(self.nodes[node].process.pid());
+        for (at, Node { link, .. }) in self.nodes.iter().enumerate() {
+            link.stall(match (is_cut, at == node) {
+                (false, _) => Stall::Nobody,
+                (true, true) => Stall::Everybody,
+                (true, false) => outbound,
+            });
+        }
+    }
+
+    /// Kills the primary, and replaces it as a fail-over tool does: the standby that has more is promoted, and the other
+    /// one follows it. Returns the index of the dead server.
+    pub(super) async fn fail_over(&mut self) -> Result<usize> {
+        self.servers[0].kill().await?;
+        let mut positions = Vec::new();
+        for standby in &self.servers[1..] {
+            let text = "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0' \
+                        WHERE NOT EXISTS (SELECT 1 FROM pg_stat_wal_receiver)";
+            positions.push(
+                until("the end of replication", async || Ok(standby.sql(text).await?.parse::<u64>().ok()))
+                    .await?,
+            );
+        }
+        let (ahead, behind) = if positions[0] >= positions[1] { (1, 2) } else { (2, 1) };
+        self.servers.swap(0, ahead);
+        self.servers[0].sql("SELECT pg_promote()").await?;
+        let primary = self.servers[0].address();
+        self.servers[behind].restart(Some(primary)).await?;
+        self.point_to_servers();
+        Ok(ahead)
+    }
+
+    /// Returns the number that grows with each takeover.
+    pub(super) async fn term(&self) -> Result<String> {
+        self.servers[0].sql("SELECT term FROM lease").await
     }
 
     /// Waits until a node has the lease and the store.

@@ -3,6 +3,7 @@
 //! Each message has its number, and a reader fails unless it gets exactly the next one. At the end everything that was sent
 //! must have arrived.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
@@ -62,12 +63,14 @@ pub(super) struct Load {
     /// Each writer is followed by its reader.
     devices: Vec<Shared>,
     tasks: JoinSet<anyhow::Error>,
+    /// The longest pause after each failure, by its kind.
+    pauses: BTreeMap<String, Vec<Duration>>,
 }
 
 impl Load {
     /// Starts a writer at each node, with its reader at the next one.
     pub(super) async fn start(cluster: &Cluster, per_second: u64) -> Result<Self> {
-        let mut load = Self { devices: Vec::new(), tasks: JoinSet::new() };
+        let mut load = Self { devices: Vec::new(), tasks: JoinSet::new(), pauses: BTreeMap::new() };
         let urls: Vec<_> = cluster.nodes.iter().map(|node| node.process.http_url()).collect();
         let burst = per_second * u64::from(TICK.subsec_millis()) / 1000 / NODES as u64;
         for at in 0..NODES {
@@ -95,7 +98,10 @@ impl Load {
 
     /// Returns what the devices have seen, and measures pauses from now on.
     pub(super) fn mark(&self) -> Vec<Seen> {
-        self.devices.iter().for_each(|device| device.seen().pause = Duration::ZERO);
+        for device in &self.devices {
+            let mut seen = device.seen();
+            (seen.pause, seen.last) = (Duration::ZERO, Some(Instant::now()));
+        }
         self.seen()
     }
 
@@ -116,10 +122,18 @@ impl Load {
         .await
     }
 
-    /// Waits for new messages, and checks that only the devices at one node have lost their sockets since `before`. Returns
-    /// the longest pause.
-    pub(super) async fn survives(&mut self, before: &[Seen], except_at: usize) -> Result<Duration> {
+    /// Waits for new messages, and records the longest pause since [`Load::mark`] under the name of the failure.
+    pub(super) async fn recovers(&mut self, failure: &str) -> Result<()> {
         self.until_flowing().await?;
+        let pause = self.seen().iter().map(|seen| seen.pause).max().unwrap_or_default();
+        println!("pause after {failure}: {pause:.2?}");
+        self.pauses.entry(failure.to_owned()).or_default().push(pause);
+        Ok(())
+    }
+
+    /// Like [`Load::recovers`], and checks that only the devices at one node have lost their sockets since `before`.
+    pub(super) async fn survives(&mut self, failure: &str, before: &[Seen], except_at: usize) -> Result<()> {
+        self.recovers(failure).await?;
         let now = self.seen();
         for (before, now) in before.iter().zip(&now).filter(|(before, _)| before.node != except_at) {
             ensure!(
@@ -127,7 +141,7 @@ impl Load {
                 "a device at another node than {except_at} has lost its socket: {before:?}, {now:?}"
             );
         }
-        Ok(now.iter().map(|seen| seen.pause).max().unwrap_or_default())
+        Ok(())
     }
 
     pub(super) async fn finish(mut self) -> Result<()> {
@@ -141,6 +155,13 @@ impl Load {
             "{} messages arrived once and in order",
             self.seen().iter().map(|seen| seen.sent).sum::<u64>()
         );
+        for (failure, mut pauses) in self.pauses {
+            pauses.sort_unstable();
+            let (count, median, maximum) = (pauses.len(), pauses[pauses.len() / 2], pauses[pauses.len() - 1]);
+            println!(
+                "summary of pauses after {failure}: count {count}, median {median:.2?}, maximum {maximum:.2?}"
+            );
+        }
         Ok(())
     }
 }
@@ -180,6 +201,10 @@ impl Client {
                 }
                 Ok(Ok(_)) => return Ok(()),
                 Ok(Err(error)) if error.to_string().contains("RolledBack") => return Err(error),
+                Ok(Err(error)) if error.to_string().contains("503 Service Unavailable") => {
+                    self.shared.seen().was_told = true;
+                    sleep(TICK).await;
+                }
                 _ => sleep(TICK).await,
             }
         }

@@ -3,8 +3,10 @@
 
 mod failures;
 mod fixture;
+mod link;
 mod load;
 mod operation;
+mod signatures;
 
 #[tokio::test]
 #[ignore = "repeats many tests: `.ci/run --long` runs it"]

@@ -5,8 +5,9 @@ use std::fs;
 use anyhow::{Context as _, Result, ensure};
 use posthouse_tests::postgres::{PostgresServer, with_schema};
 use posthouse_tests::{CliUser, Network, RelayProcess, until};
+use serde_json::Value;
 
-use super::fixture::{Cluster, DOMAIN};
+use super::fixture::{Cluster, DOMAIN, Node};
 use crate::files::{random_file, received, save_and_compare};
 
 #[tokio::test]
@@ -57,6 +58,24 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
             Ok((keys(other) == keys(&cluster.nodes[owner].process)).then_some(()))
         })
         .await?;
+        // As if the database had been restored from a copy: a follower puts the newest manifest back.
+        let text = "SELECT max(name) FROM key_files WHERE name LIKE 'manifests/%'";
+        let (newest, term) = (cluster.servers[0].sql(text).await?, cluster.term().await?);
+        let has_it = |node: &Node| fs::read(node.process.data().join(&newest)).ok();
+        until("the manifest at all nodes", async || {
+            Ok(cluster.nodes.iter().all(|node| has_it(node).is_some()).then_some(()))
+        })
+        .await?;
+        let manifest = has_it(&cluster.nodes[owner]);
+        cluster.servers[0].sql(&format!("DELETE FROM key_files WHERE name = '{newest}'")).await?;
+        until("a fenced owner", async || Ok((cluster.term().await? != term).then_some(()))).await?;
+        cluster.nodes[owner].process.until_logged(0, &["no longer the owner"]).await?;
+        let owner = cluster.owner().await?;
+        let other = cluster.balance_away_from(owner);
+        for node in &cluster.nodes {
+            node.until_ready(true).await?;
+            ensure!(has_it(node) == manifest, "{newest} was signed again");
+        }
         let said = other.admin(&["doctor"]).await?;
         ensure!(
             said.matches("\n  node ").count() == 3
@@ -132,8 +151,22 @@ async fn mistakes_are_named_and_a_backup_restores() -> Result<()> {
     );
 
     // A new machine needs nothing but the configuration.
+    relay.set_variable("POSTHOUSE_MAILBAGS_HOLDERS", "b.localhost");
+    relay.start().await?;
+    let replaced: Value =
+        serde_json::from_str(&relay.admin(&["keys", "rotate", "mailbag", "--json"]).await?)?;
+    let url_of_manifest =
+        format!("{}/.well-known/posthouse/manifests/{}", relay.direct_url(), replaced["manifest"]);
+    let manifest = hex::encode(reqwest::get(url_of_manifest).await?.error_for_status()?.bytes().await?);
+    ensure!(replaced["after"].as_str().is_some_and(|key| manifest.contains(key)), "{replaced}");
+    let mailbag_keys = fs::read_to_string(relay.data().join("mailbag.key"))?;
+    relay.terminate().await?;
     fs::remove_dir_all(relay.data())?;
     relay.start().await?;
+    ensure!(
+        mailbag_keys.lines().count() == 2
+            && mailbag_keys == fs::read_to_string(relay.data().join("mailbag.key"))?
+    );
     let bob = CliUser::register(&network, "bob@a.localhost").await?;
     bob.befriend(&alice).await?;
     bob.send(&alice, "before the backup").await?;
@@ -149,8 +182,16 @@ async fn mistakes_are_named_and_a_backup_restores() -> Result<()> {
     relay.start().await?;
     alice.expect(&["before the backup"]).await?;
 
-    // Only one folder gets the store back.
+    // A move that fails leaves the store in PostgreSQL.
     relay.terminate().await?;
+    let obstacle = relay.data().join("relay.db-wal");
+    fs::create_dir(&obstacle)?;
+    let failed = format!("{:?}", relay.admin(&["migrate", "--to", "sqlite"]).await);
+    ensure!(failed.contains("relay.db-wal") && failed.contains("stays in PostgreSQL"), "{failed}");
+    ensure!(relay.admin(&["accounts", "list"]).await?.contains("alice"));
+    fs::remove_dir(obstacle)?;
+
+    // Only one folder gets the store back.
     relay.admin(&["migrate", "--to", "sqlite"]).await?;
     let second = relay.admin(&["migrate", "--to", "sqlite", "--data", "second"]).await;
     ensure!(format!("{second:?}").contains("was moved from this database"), "{second:?}");
