@@ -174,7 +174,7 @@ impl ConversationCommand {
             Self::Typing { with, stop } => {
                 let conversation = resolve::conversation(session, &with, local, output).await?;
                 if !client.typing(&conversation, !stop).await? {
-                    let why = "not sent: typing notifications are off for this chat (see `privacy`), or the chat is empty";
+                    let why = "not sent: typing notifications are switched off for this chat (see `privacy`), or the chat is empty";
                     return output.warn("not-told", why).await;
                 }
                 if session.live().is_none() {
