@@ -16,7 +16,7 @@ use crate::app::App;
 use crate::federation::digests::DigestExchange;
 use crate::metrics::{EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value};
 use crate::operator::backup::last_backup;
-use crate::store::{ExpiredCounts, Store};
+use crate::store::{ExpiredCounts, Store, expire_former_copy};
 
 /// Interval between two deletions of expired items.
 const SWEEP: Duration = Duration::from_secs(60 * 60);
@@ -38,6 +38,9 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
     tasks.spawn(every(SWEEP, stop.clone(), move || {
         let (store, now) = (store.clone(), clock());
         async move {
+            if let Err(error) = expire_former_copy(store.folder(), now) {
+                tracing::warn!(%error, "cannot delete the copy from before the last upgrade; retrying in an hour");
+            }
             match store.sweep(now, retention_ms).await {
                 Ok(swept) => count_expired(swept),
                 Err(error) => {

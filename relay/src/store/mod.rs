@@ -5,6 +5,7 @@
 //! | file in the data folder | content |
 //! | --- | --- |
 //! | `relay.db` | SQLite database with all tables (`relay/migrations`) |
+//! | `relay.db.former` | copy of the database from before the last upgrade, for a limited time |
 //! | `relay.journal` | the latest changes to the queues, as one record for each transaction |
 //! | `relay.lock` | lock that keeps a second relay out |
 //!
@@ -78,6 +79,7 @@ pub use self::administration::{AdminToken, AuditEntry};
 pub use self::blobs::{BlobQuota, BlobRow, BlobTotals, DeletedBlob, KeepOutcome, NewBlob};
 pub(crate) use self::engine::data_folder::{POSTGRES_MARK, remove_postgres_mark};
 pub use self::engine::error::StoreError;
+pub(crate) use self::engine::former_copy::{FORMER as FORMER_STORE, KEEP_FORMER_DAYS, expire_former_copy};
 pub use self::engine::inspect::FolderGuard;
 pub(crate) use self::engine::open::{FILE as STORE_FILE, FILES as STORE_FILES};
 pub use self::handle::Store;

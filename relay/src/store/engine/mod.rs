@@ -16,6 +16,7 @@ pub(crate) mod copy;
 pub(crate) mod data_folder;
 pub(crate) mod error;
 pub(crate) mod fair_queue;
+pub(crate) mod former_copy;
 pub(crate) mod inspect;
 pub(crate) mod journal;
 pub(crate) mod journal_file;

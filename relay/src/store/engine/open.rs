@@ -10,20 +10,19 @@ use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, S
 use sqlx::{ConnectOptions as _, SqlSafeStr as _};
 
 use super::conn::BUSY_TIMEOUT;
-use super::data_folder::{FolderLock, io_error, make_folder, open_private_file, remove_postgres_mark};
+use super::data_folder::{FolderLock, make_folder, open_private_file, remove_postgres_mark};
 use super::error::StoreError;
+use super::former_copy;
 use super::journal;
 use super::journal::Journal;
 use super::journal_file::{self, JournalFile};
 use super::query::{Connection, Query, Readers};
-use super::vacuum::vacuum_into;
 
 /// Name of the database file in the data folder.
 pub(crate) const FILE: &str = "relay.db";
-/// Name of the copy from before the last migration.
-pub(crate) const FORMER: &str = "relay.db.former";
 /// All files of a store.
-pub(crate) const FILES: [&str; 4] = [FILE, "relay.db-wal", "relay.db-shm", journal_file::FILE];
+pub(crate) const FILES: [&str; 5] =
+    [FILE, "relay.db-wal", "relay.db-shm", "relay.db-journal", journal_file::FILE];
 /// Number of read-only connections.
 const READERS: u32 = 4;
 /// Maximum prepared statements that a connection caches.
@@ -147,20 +146,10 @@ async fn migrate(conn: &mut Connection, folder: &Path) -> Result<(), StoreError>
         return Err(StoreError::Newer { folder: folder.to_owned(), found, known });
     }
     if (1..known).contains(&found) {
-        keep_former(conn, folder, found).await?;
+        former_copy::begin_upgrade(conn, folder, found).await?;
     }
-    migrate_through(conn, known).await
-}
-
-/// Copies the database before a migration, so that the former program can be used again. Replaces the copy of an earlier migration.
-async fn keep_former(conn: &mut Connection, folder: &Path, version: i64) -> Result<(), StoreError> {
-    let path = folder.join(FORMER);
-    if path.exists() {
-        std::fs::remove_file(&path).map_err(io_error("remove", &path))?;
-    }
-    vacuum_into(conn, &path).await?;
-    tracing::info!(version, copy = %path.display(), "the database is converted for this version of the program");
-    Ok(())
+    migrate_through(conn, known).await?;
+    former_copy::finish_upgrade(conn, folder).await
 }
 
 /// Applies the migrations up to a version.

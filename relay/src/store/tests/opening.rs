@@ -1,14 +1,18 @@
-use posthouse_spec::{Epoch, MailboxSeq};
+use std::fs;
+use std::path::Path;
+use std::time::{Duration, SystemTime};
+
+use posthouse_spec::{Epoch, MailboxSeq, Millis};
 use sqlx::ConnectOptions as _;
 use sqlx::sqlite::SqliteConnectOptions;
 
 use super::support::*;
-use crate::store::engine::open::connect_with;
+use crate::store::engine::open::{connect_with, latest_migration, migrate_through};
 use crate::store::engine::query::Query;
 use crate::store::types::{StoreCallbacks, SubmitOutcome};
-use crate::store::{Store, StoreError};
+use crate::store::{FORMER_STORE, KEEP_FORMER_DAYS, STORE_FILES, Store, StoreError, expire_former_copy};
 
-async fn raw(folder: &std::path::Path, text: &'static str) {
+async fn raw(folder: &Path, text: &'static str) {
     let options = SqliteConnectOptions::new().filename(folder.join("relay.db"));
     let mut conn = options.connect().await.unwrap();
     sqlx::query(text).execute(&mut conn).await.unwrap();
@@ -69,7 +73,7 @@ async fn a_node_that_lost_the_store_writes_nothing_more() {
 async fn whoever_deletes_the_lock_gives_the_store_away() {
     let world = World::with_room().await;
     assert_eq!(world.submit(&world.alice, 1, b"one").await, SubmitOutcome::Accepted);
-    std::fs::remove_file(world.folder.path().join("relay.lock")).unwrap();
+    fs::remove_file(world.folder.path().join("relay.lock")).unwrap();
     assert_eq!(
         world.submit(&world.alice, 2, b"two").await,
         SubmitOutcome::Accepted,
@@ -87,7 +91,7 @@ async fn whoever_deletes_the_lock_gives_the_store_away() {
         assert_eq!(outcome, SubmitOutcome::Accepted);
     }
     world.store.close().await;
-    let file = std::fs::read(world.folder.path().join("relay.journal")).unwrap();
+    let file = fs::read(world.folder.path().join("relay.journal")).unwrap();
     assert!(!file.is_empty());
     second.close().await;
 }
@@ -107,9 +111,9 @@ async fn nobody_else_may_read_the_folder() {
     use std::os::unix::fs::PermissionsExt as _;
     let folder = tempfile::tempdir().unwrap();
     let store = open(folder.path()).await;
-    let mode = |path: &std::path::Path| std::fs::metadata(path).unwrap().permissions().mode() & 0o777;
+    let mode = |path: &Path| fs::metadata(path).unwrap().permissions().mode() & 0o777;
     assert_eq!(mode(folder.path()), 0o700);
-    for entry in std::fs::read_dir(folder.path()).unwrap() {
+    for entry in fs::read_dir(folder.path()).unwrap() {
         let path = entry.unwrap().path();
         assert_eq!(mode(&path), 0o600, "{}", path.display());
     }
@@ -174,4 +178,67 @@ async fn a_checkpoint_fails_while_a_reader_uses_the_log() {
     assert!(matches!(conn.checkpoint().await, Err(StoreError::InUse(_))));
     sqlx::query("ROLLBACK").execute(&mut reader).await.unwrap();
     conn.checkpoint().await.unwrap();
+}
+
+/// Creates or opens a database as the program of a version does. Returns the version that it has then.
+async fn run_version(file: &Path, version: i64) -> i64 {
+    let options = SqliteConnectOptions::new().filename(file).create_if_missing(true).foreign_keys(false);
+    let mut conn = connect_with(options).await.unwrap();
+    migrate_through(&mut conn, version).await.unwrap();
+    let found = latest_migration(&mut conn).await.unwrap();
+    conn.close().await.unwrap();
+    found
+}
+
+/// Lets an upgrade from version 19 stop after migration 21, because the next one cannot create its table.
+async fn interrupt_upgrade(folder: &Path) {
+    raw(folder, "CREATE TABLE notices (obstacle INTEGER)").await;
+    assert!(Store::open(folder, &own(), "test", StoreCallbacks::none()).await.is_err());
+    assert_eq!(run_version(&folder.join("relay.db"), 21).await, 21);
+    raw(folder, "DROP TABLE notices").await;
+}
+
+#[tokio::test]
+async fn an_interrupted_upgrade_keeps_the_copy_for_the_former_program() {
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    let (database, former) = (folder.join("relay.db"), folder.join(FORMER_STORE));
+    run_version(&database, 19).await;
+    fs::write(&former, "the copy of an earlier upgrade").unwrap();
+    fs::write(folder.join("relay.db.former.unfinished"), "half of a copy").unwrap();
+    interrupt_upgrade(folder).await;
+    open(folder).await.close().await;
+    assert!(!folder.join("relay.db.former.unfinished").exists());
+
+    // The operator returns to the former program, which stores something.
+    for name in STORE_FILES {
+        let _ = fs::remove_file(folder.join(name));
+    }
+    fs::copy(&former, &database).unwrap();
+    assert_eq!(run_version(&database, 19).await, 19);
+    raw(folder, "DROP TABLE notices; INSERT INTO digest_shards VALUES (4711)").await;
+
+    // The next upgrade makes a new copy.
+    open(folder).await.close().await;
+    let mut copy = connect_with(SqliteConnectOptions::new().filename(&former)).await.unwrap();
+    assert_eq!(latest_migration(&mut copy).await.unwrap(), 19);
+    let stored = Query::new("SELECT count(*) FROM digest_shards WHERE shard = 4711");
+    assert_eq!(stored.fetch_one(&mut copy).await.unwrap().number(0).unwrap(), 1);
+    copy.close().await.unwrap();
+}
+
+#[tokio::test]
+async fn the_copy_expires_some_days_after_the_end_of_the_upgrade() {
+    let folder = tempfile::tempdir().unwrap();
+    let (folder, day) = (folder.path(), Duration::from_secs(24 * 60 * 60));
+    let former = folder.join(FORMER_STORE);
+    run_version(&folder.join("relay.db"), 19).await;
+    interrupt_upgrade(folder).await;
+    fs::File::open(&former).unwrap().set_modified(SystemTime::now() - 100 * day).unwrap();
+    open(folder).await.close().await;
+    let now = Millis(SystemTime::UNIX_EPOCH.elapsed().unwrap().as_millis().try_into().unwrap());
+    for (days, exists) in [(KEEP_FORMER_DAYS - 1, true), (KEEP_FORMER_DAYS + 1, false), (100, false)] {
+        expire_former_copy(folder, now.after(days * day.as_secs() * 1000)).unwrap();
+        assert_eq!(former.exists(), exists, "after {days} days");
+    }
 }
