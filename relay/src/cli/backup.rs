@@ -43,7 +43,7 @@ pub(super) enum BackupCommand {
         /// The folder of the backup.
         #[arg(value_name = "FOLDER")]
         folder: PathBuf,
-        /// Replace the store that is there. Its files are kept in a folder beside it.
+        /// Replace the store that is there, and keys that do not belong to the backup. They are kept in a folder.
         #[arg(long)]
         replace: bool,
         #[command(flatten)]
@@ -70,7 +70,11 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
             common.print(&restored, |restored| {
                 let kept = restored.kept.as_ref();
                 let kept = kept.map_or_else(String::new, |kept| {
-                    format!("\nthe former store is in {}; delete it when the relay runs well", kept.display())
+                    let what = if restored.replaced_keys { "data, with other keys," } else { "store" };
+                    format!(
+                        "\nthe former {what} is in {}; delete it when the relay runs well",
+                        kept.display()
+                    )
                 });
                 let next = match settings.postgres {
                     Some(_) => "move it to an empty database with `posthouse-relay migrate --to postgres`",

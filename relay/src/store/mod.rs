@@ -77,7 +77,7 @@ pub use self::accounts::suspensions::Suspension;
 pub use self::accounts::wakes::WakeRow;
 pub use self::administration::{AdminToken, AuditEntry};
 pub use self::blobs::{BlobQuota, BlobRow, BlobTotals, DeletedBlob, KeepOutcome, NewBlob};
-pub(crate) use self::engine::data_folder::{POSTGRES_MARK, remove_postgres_mark};
+pub(crate) use self::engine::data_folder::{LOCK_FILE, POSTGRES_MARK, remove_postgres_mark};
 pub use self::engine::error::StoreError;
 pub(crate) use self::engine::former_copy::{FORMER as FORMER_STORE, KEEP_FORMER_DAYS, expire_former_copy};
 pub use self::engine::inspect::FolderGuard;

@@ -20,6 +20,11 @@ async fn backup(relay: &RelayProcess, what: &str, folder: &Path) -> Result<Value
     Ok(serde_json::from_str(&relay.admin(&["backup", what, folder, "--json"]).await?)?)
 }
 
+/// Returns the id of a person's device. A device that is told to be rolled back replaces itself by a new one.
+async fn device(person: &CliUser) -> Result<String> {
+    Ok(person.ok(&["whoami"]).await?[0]["device"].as_str().context("no device")?.to_owned())
+}
+
 #[tokio::test]
 async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     let (network, alice, bob) = friends().await?;
@@ -43,10 +48,19 @@ async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     sent?;
     ensure!(made?["domain"] == "a.localhost");
 
+    let (keys, first_device) = (fs::read(a.data().join("keys.toml"))?, device(&alice).await?);
     a.kill().await?;
     fs::remove_dir_all(a.data())?;
-    let restored = backup(a, "restore", &folder).await?;
-    ensure!(restored["media"].as_u64() >= Some(4), "{restored}");
+    // The installation on the other machine starts a relay with new keys.
+    let other = network.folder().join("other-machine");
+    a.set_variable("POSTHOUSE_DATA", other.to_str().context("a plain name")?);
+    a.start().await?;
+    a.terminate().await?;
+    ensure!(fs::read(other.join("keys.toml"))? != keys);
+    let args = ["backup", "restore", folder.to_str().context("a plain name")?, "--replace", "--json"];
+    let restored: Value = serde_json::from_str(&a.admin(&args).await?)?;
+    ensure!(restored["media"].as_u64() >= Some(4) && restored["replaced_keys"] == true, "{restored}");
+    ensure!(fs::read(other.join("keys.toml"))? == keys, "the accounts are served with other keys");
     a.start().await?;
     b.start().await?;
     let arrived = async || -> Result<Vec<String>> {
@@ -56,6 +70,12 @@ async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     };
     bob.listen_until("what was accepted before", async || Ok(arrived().await?.len() >= WAITING)).await?;
     ensure!(arrived().await? == before, "{:?}", arrived().await?);
+    alice.send(&bob, "after").await?;
+    bob.listen_until("the message after the restore", async || {
+        Ok(bob.history(&alice, "in").await?.iter().any(|text| text == "after"))
+    })
+    .await?;
+    ensure!(device(&alice).await? == first_device, "the device was told that it was rolled back");
     // The relay has the file, which Bob's device has lost.
     let _ = fs::remove_dir_all(bob.profile().join("files"));
     save_and_compare(&bob, local, &film).await
@@ -122,12 +142,12 @@ async fn whoever_writes_during_a_backup_goes_on_after_the_restore_and_nothing_fr
     let sent = 2 * WAITING + by_alice? + by_bob?;
     bob.send(&carol, "too late").await?;
     has_waiting(other + sent + 1).await?;
+    let devices = [device(&alice).await?, device(&carol).await?];
     a.kill().await?;
     fs::remove_dir_all(a.data())?;
     backup(a, "restore", &folder).await?;
     a.start().await?;
 
-    // A device that was told to be rolled back could neither send nor receive.
     for from in [&alice, &bob, &dave] {
         from.send(&carol, "after").await?;
         let has_all = async || Ok(carol.received(from.alias(), 1).await? == ["after"]);
@@ -140,6 +160,10 @@ async fn whoever_writes_during_a_backup_goes_on_after_the_restore_and_nothing_fr
         arrived.retain(|text| text.starts_with("before"));
         ensure!(arrived == before, "{}: {arrived:?}", from.alias());
     }
+    ensure!(
+        [device(&alice).await?, device(&carol).await?] == devices,
+        "a device was told that it was rolled back"
+    );
     // Only the operator whose relay had sent something since the backup is told.
     for (relay, is_told) in [("b.localhost", true), ("c.localhost", false)] {
         let metrics = network.relay(relay).admin(&["metrics"]).await?;

@@ -1,25 +1,25 @@
 //! `backup create`.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use posthouse_spec::Millis;
 
-use super::description::{BackupDescription, DESCRIPTION, LAST_BACKUP, LastBackup};
+use super::description::{BackupDescription, DESCRIPTION, record_backup};
 use super::{BackupError, files};
 use crate::blobs::storage::{INCOMING, StorageConfig};
 use crate::config::Settings;
 use crate::durable::{PRIVATE, make_folder, replace, sync_folder};
 use crate::federation::mailbags::KEY_FILE;
-use crate::identity::keys::KEYS_FILE;
+use crate::identity::keys::{KEYS_FILE, MANIFESTS};
 use crate::operator::key_files;
-use crate::store::{STORE_FILE, Store};
+use crate::store::{FolderGuard, LOCK_FILE, STORE_FILE, Store, StoreError};
 
 /// The folders and files that are copied as they are. The store comes before them, so that the keys are never older than it.
-const AS_THEY_ARE: [&str; 4] = [KEYS_FILE, KEY_FILE, "manifests", ACME];
+const AS_THEY_ARE: [&str; 4] = [KEYS_FILE, KEY_FILE, MANIFESTS, ACME];
 /// The folder for the certificate and the account at its authority.
-const ACME: &str = "acme";
+pub(super) const ACME: &str = "acme";
 /// The folder for the files of clients.
 pub(super) const MEDIA: &str = "media";
 
@@ -36,43 +36,62 @@ pub struct Created {
 /// Makes a backup in a new folder. The store must be settled, and may be in use.
 ///
 /// # Errors
-/// The folder exists, or something cannot be read or written. Nothing is left over then.
+/// The folder exists, another command makes it, or something cannot be read or written. Nothing is left over then.
 pub async fn create(
     settings: &Settings,
     folder: &Path,
     with_media: bool,
     now: Millis,
 ) -> Result<Created, BackupError> {
+    // Removes a slash at the end.
+    let folder: PathBuf = folder.components().collect();
     if folder.exists() {
-        return Err(BackupError::Exists(folder.to_owned()));
+        return Err(BackupError::Exists(folder));
     }
-    let mut unfinished = folder.as_os_str().to_owned();
-    unfinished.push(".unfinished");
-    let unfinished = PathBuf::from(unfinished);
-    // A backup that was interrupted is worth nothing.
-    if unfinished.exists() {
-        fs::remove_dir_all(&unfinished).map_err(BackupError::file(&unfinished))?;
-    }
-    let filled = fill(settings, &unfinished, with_media, now).await;
-    let finished = filled.and_then(|description| {
-        fs::rename(&unfinished, folder).map_err(BackupError::file(folder))?;
-        sync_folder(folder).map_err(BackupError::file(folder))?;
-        Ok(description)
-    });
-    let description = match finished {
-        Ok(description) => description,
-        Err(error) => {
-            // The reason is told. What cannot be deleted either is removed by the next backup.
-            let _ = fs::remove_dir_all(&unfinished);
-            return Err(error);
+    let unfinished = files::unfinished(&folder);
+    let lock = lock(&folder, &unfinished)?;
+    let finished = async {
+        // Another command may have finished just before.
+        if folder.exists() {
+            return Err(BackupError::Exists(folder.clone()));
         }
+        clear(&unfinished).map_err(BackupError::file(&unfinished))?;
+        let description = fill(settings, &unfinished, with_media, now).await?;
+        fs::rename(&unfinished, &folder).map_err(BackupError::file(&folder))?;
+        Ok(description)
     };
-    let last = serde_json::to_vec(&LastBackup { created: now.0 }).unwrap_or_default();
-    let path = settings.data.join(LAST_BACKUP);
-    make_folder(&settings.data)
-        .and_then(|()| replace(&path, &last, PRIVATE))
-        .map_err(BackupError::file(&path))?;
-    Ok(Created { folder: folder.to_owned(), description })
+    let description = finished.await.inspect_err(|_| {
+        // What cannot be deleted is removed by the next backup.
+        let _ = fs::remove_dir_all(&unfinished);
+    })?;
+    drop(lock);
+    fs::remove_file(folder.join(LOCK_FILE))
+        .and_then(|()| sync_folder(&folder))
+        .map_err(BackupError::file(&folder))?;
+    record_backup(&settings.data, now)?;
+    Ok(Created { folder, description })
+}
+
+/// Creates the temporary folder of a backup, and keeps other commands out of it.
+fn lock(folder: &Path, unfinished: &Path) -> Result<FolderGuard, BackupError> {
+    make_folder(unfinished).map_err(BackupError::file(unfinished))?;
+    Store::hold(unfinished).map_err(|error| match error {
+        StoreError::Locked(_) => BackupError::InProgress(folder.to_owned()),
+        error => error.into(),
+    })
+}
+
+/// Deletes what an interrupted backup has left in the locked folder.
+fn clear(unfinished: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(unfinished)? {
+        let entry = entry?;
+        if entry.file_type()?.is_dir() {
+            fs::remove_dir_all(entry.path())?;
+        } else if entry.file_name() != LOCK_FILE {
+            fs::remove_file(entry.path())?;
+        }
+    }
+    Ok(())
 }
 
 async fn fill(
@@ -81,7 +100,6 @@ async fn fill(
     with_media: bool,
     now: Millis,
 ) -> Result<BackupDescription, BackupError> {
-    make_folder(folder).map_err(BackupError::file(folder))?;
     match &settings.postgres {
         Some(database) => {
             key_files::write(folder, &Box::pin(database.export(&settings.domain, folder)).await?.1)?
@@ -103,11 +121,7 @@ fn copy_files(
     for name in AS_THEY_ARE {
         // Keys and manifests from PostgreSQL are in the backup already.
         let from = if settings.postgres.is_some() && name != ACME { folder } else { &settings.data };
-        let found = match from.join(name).is_file() {
-            true => vec![PathBuf::from(name)],
-            false => files::below(from, name)?,
-        };
-        for file in found {
+        for file in files::named(from, name)? {
             if from != folder {
                 files::copy(&from.join(&file), &folder.join(&file))?;
             }

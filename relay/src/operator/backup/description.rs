@@ -7,6 +7,7 @@ use posthouse_spec::Millis;
 use serde::{Deserialize, Serialize};
 
 use super::BackupError;
+use crate::durable::{PRIVATE, make_folder, replace};
 
 /// The file that describes a backup.
 pub(super) const DESCRIPTION: &str = "backup.json";
@@ -49,4 +50,11 @@ pub struct LastBackup {
 pub fn last_backup(data: &Path) -> Option<Millis> {
     let text = std::fs::read(data.join(LAST_BACKUP)).ok()?;
     serde_json::from_slice::<LastBackup>(&text).ok().map(|last| Millis(last.created))
+}
+
+/// Records the time of the last backup in the data folder.
+pub(super) fn record_backup(data: &Path, created: Millis) -> Result<(), BackupError> {
+    let text = serde_json::to_vec(&LastBackup { created: created.0 }).unwrap_or_default();
+    let path = data.join(LAST_BACKUP);
+    make_folder(data).and_then(|()| replace(&path, &text, PRIVATE)).map_err(BackupError::file(&path))
 }

@@ -1,5 +1,6 @@
 //! Copies of files.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read as _};
 use std::os::unix::fs::OpenOptionsExt as _;
@@ -12,16 +13,37 @@ use crate::durable::{PRIVATE, make_folder, sync_folder};
 
 /// Length of the parts in which a file is read, bytes.
 const PART: usize = 1024 * 1024;
+/// Extension of a file or a backup until it is complete.
+const UNFINISHED: &str = "unfinished";
 
-/// Copies a file durably, readable by its owner only. Nothing is overwritten.
+/// Returns the temporary name for a path that does not end with a slash.
+pub(super) fn unfinished(path: &Path) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(format!(".{UNFINISHED}"));
+    name.into()
+}
+
+/// Copies a file durably, readable by its owner only. It gets its name when it is complete.
 pub(super) fn copy(from: &Path, to: &Path) -> Result<(), BackupError> {
     if let Some(folder) = to.parent() {
         make_folder(folder).map_err(BackupError::file(folder))?;
     }
-    let mut source = File::open(from).map_err(BackupError::file(from))?;
-    let target = OpenOptions::new().write(true).create_new(true).mode(PRIVATE).open(to);
-    let mut target = target.map_err(BackupError::file(to))?;
-    io::copy(&mut source, &mut target).and_then(|_| target.sync_all()).map_err(BackupError::file(to))
+    let source = File::open(from).map_err(BackupError::file(from))?;
+    write(source, to).and_then(|()| sync_folder(to)).map_err(BackupError::file(to))
+}
+
+/// Writes a file under a temporary name, and renames it.
+fn write(mut source: File, to: &Path) -> io::Result<()> {
+    let temporary = unfinished(to);
+    let mut target =
+        OpenOptions::new().write(true).create(true).truncate(true).mode(PRIVATE).open(&temporary)?;
+    let written = io::copy(&mut source, &mut target).and_then(|_| target.sync_all());
+    let renamed = written.and_then(|()| fs::rename(&temporary, to));
+    if renamed.is_err() {
+        // Frees the space on a full disk. If this fails, the next copy overwrites the file.
+        let _ = fs::remove_file(&temporary);
+    }
+    renamed
 }
 
 /// Returns the SHA-256 of a file, in hexadecimal digits.
@@ -36,7 +58,12 @@ pub(super) fn hash(path: &Path) -> Result<String, BackupError> {
     }
 }
 
-/// Returns the paths of all files below a folder, relative to `root`. A missing folder has none.
+/// Returns the paths of the complete files with this name or below it, relative to `root`.
+pub(super) fn named(root: &Path, name: &str) -> Result<Vec<PathBuf>, BackupError> {
+    if root.join(name).is_file() { Ok(vec![name.into()]) } else { below(root, name) }
+}
+
+/// Returns the paths of the complete files below a folder, relative to `root`. A missing folder has none.
 pub(super) fn below(root: &Path, folder: &str) -> Result<Vec<PathBuf>, BackupError> {
     let (mut found, mut waiting) = (Vec::new(), vec![PathBuf::from(folder)]);
     while let Some(folder) = waiting.pop() {
@@ -51,7 +78,7 @@ pub(super) fn below(root: &Path, folder: &str) -> Result<Vec<PathBuf>, BackupErr
             let relative = folder.join(entry.file_name());
             if kind.is_dir() {
                 waiting.push(relative);
-            } else if kind.is_file() {
+            } else if kind.is_file() && relative.extension().is_none_or(|end| end != UNFINISHED) {
                 found.push(relative);
             }
         }
@@ -62,26 +89,33 @@ pub(super) fn below(root: &Path, folder: &str) -> Result<Vec<PathBuf>, BackupErr
 
 /// Puts the files of clients that `to` lacks there, from `from`. On the same disk both share them. Returns how many there are.
 pub(super) fn share_media(from: &Path, to: &Path, incoming: &str) -> Result<u64, BackupError> {
-    let mut count = 0;
-    for file in below(from, "")? {
-        if file.starts_with(incoming) {
-            continue;
-        }
-        let (source, target) = (from.join(&file), to.join(&file));
-        if let Some(folder) = target.parent() {
+    let (mut count, mut folders) = (0, BTreeSet::new());
+    for file in below(from, "")?.iter().filter(|file| !file.starts_with(incoming)) {
+        let target = to.join(file);
+        if let Some(folder) = target.parent()
+            && folders.insert(folder.to_owned())
+        {
             make_folder(folder).map_err(BackupError::file(folder))?;
         }
-        count += 1;
-        match fs::hard_link(&source, &target) {
-            Ok(()) => {}
-            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
+        let source = from.join(file);
+        match share(&source, &target) {
+            Ok(()) => count += 1,
             // It was deleted since the folder was read.
-            Err(error) if error.kind() == io::ErrorKind::NotFound => count -= 1,
-            Err(_) => copy(&source, &target)?,
+            Err(error) if error.kind() == io::ErrorKind::NotFound && !source.exists() => {}
+            Err(error) => return Err(BackupError::file(&target)(error)),
         }
     }
-    if to.exists() {
-        sync_folder(&to.join("x")).map_err(BackupError::file(to))?;
+    for folder in folders {
+        File::open(&folder).and_then(|folder| folder.sync_all()).map_err(BackupError::file(&folder))?;
     }
     Ok(count)
+}
+
+/// Links a chunk, or copies it to another disk. An existing one is replaced if it has the wrong length.
+fn share(source: &Path, target: &Path) -> io::Result<()> {
+    match fs::hard_link(source, target) {
+        Ok(()) => Ok(()),
+        Err(_) if target.exists() && target.metadata()?.len() == source.metadata()?.len() => Ok(()),
+        Err(_) => write(File::open(source)?, target),
+    }
 }

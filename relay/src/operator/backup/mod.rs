@@ -7,6 +7,8 @@ mod create;
 mod description;
 mod files;
 mod restore;
+#[cfg(test)]
+mod tests;
 mod verify;
 
 pub use self::create::{Created, create};
@@ -20,6 +22,9 @@ pub enum BackupError {
     /// The folder for the backup exists.
     #[error("{} exists, and nothing is overwritten: name another folder", .0.display())]
     Exists(std::path::PathBuf),
+    /// Another command makes a backup of this name.
+    #[error("another command makes the backup {} now: wait for it, or name another folder", .0.display())]
+    InProgress(std::path::PathBuf),
     /// The folder is no backup.
     #[error("{} is no backup of a relay: name a folder that `backup create` has made", .0.display())]
     NoBackup(std::path::PathBuf),
@@ -41,6 +46,13 @@ pub enum BackupError {
         .0.display()
     )]
     HasData(std::path::PathBuf),
+    /// The data folder has keys that do not continue those of the backup.
+    #[error(
+        "{} has keys or manifests that do not belong to this backup, for example those of a new installation. Repeat \
+         this with --replace, which keeps the old files beside the new ones",
+        .0.display()
+    )]
+    OtherKeys(std::path::PathBuf),
     /// A file cannot be read or written.
     #[error("{}: {error}", .path.display())]
     File {

@@ -1,18 +1,27 @@
 //! `backup restore`.
+//!
+//! Each file gets its name when it is complete, and the database comes last. So an interrupted restore can be repeated.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use posthouse_spec::Millis;
 
-use super::create::MEDIA;
-use super::description::BackupDescription;
+use super::create::{ACME, MEDIA};
+use super::description::{BackupDescription, last_backup, record_backup};
 use super::{BackupError, files, verify};
 use crate::blobs::storage::{INCOMING, StorageConfig};
 use crate::config::Settings;
-use crate::durable::make_folder;
+use crate::durable::{make_folder, sync_folder};
+use crate::federation::mailbags::KEY_FILE;
+use crate::identity::keys::{KEYS_FILE, MANIFESTS};
 use crate::operator::key_files;
-use crate::store::{POSTGRES_MARK, STORE_FILE, STORE_FILES, Store, remove_postgres_mark};
+use crate::store::{FORMER_STORE, POSTGRES_MARK, STORE_FILE, STORE_FILES, Store, remove_postgres_mark};
+
+/// Beginning of the name of a folder with replaced files.
+pub(crate) const REPLACED: &str = "replaced-";
+/// The identity of a relay. The manifests are moved first, so that keys never seem to belong to another chain.
+const IDENTITY: [&str; 3] = [MANIFESTS, KEYS_FILE, KEY_FILE];
 
 /// A backup that was restored.
 #[derive(Debug, serde::Serialize)]
@@ -20,13 +29,15 @@ pub struct Restored {
     /// What the backup was.
     #[serde(flatten)]
     pub description: BackupDescription,
-    /// Where the replaced store is now.
+    /// Where the replaced files are now.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kept: Option<PathBuf>,
+    /// Whether keys and manifests are among the replaced files.
+    pub replaced_keys: bool,
 }
 
-/// Puts a backup into the data folder of a stopped relay. Keys and manifests that are still there stay, because they are newer. With
-/// `replaces` a store that is there is moved aside.
+/// Puts a backup into the data folder of a stopped relay. Keys and manifests that continue those of the backup stay, because
+/// they are newer. With `replaces`, other ones and a store are moved aside.
 ///
 /// # Errors
 /// The backup is damaged or of another relay, a relay runs, there is data, or a file cannot be written.
@@ -43,48 +54,98 @@ pub async fn restore(
     }
     make_folder(&settings.data).map_err(BackupError::file(&settings.data))?;
     let _lock = Store::hold(&settings.data)?;
-    let has_data = Store::must_exist(&settings.data).is_ok();
-    if has_data && !replaces {
+    if Store::must_exist(&settings.data).is_ok() && !replaces {
         return Err(BackupError::HasData(settings.data.clone()));
     }
     let (settings, backup) = (settings.clone(), backup.to_owned());
     let work = tokio::task::spawn_blocking(move || {
-        let kept = has_data.then(|| move_aside(&settings.data, now)).transpose()?;
+        let data = &settings.data;
+        let replaced_keys = has_other_identity(data, &description)?;
+        if replaced_keys && !replaces {
+            return Err(BackupError::OtherKeys(data.clone()));
+        }
+        // Also without a database: its log or journal would be applied to the restored one.
+        let mut replaced = [&STORE_FILES[..], &[FORMER_STORE]].concat();
+        if replaced_keys {
+            replaced.push(POSTGRES_MARK);
+            replaced.extend(IDENTITY);
+        }
+        let kept = move_aside(data, &replaced, now)?;
         put_back(&settings, &backup, &description)?;
-        Ok(Restored { description, kept })
+        Ok(Restored { description, kept, replaced_keys })
     });
     work.await.map_err(|error| BackupError::Damaged(error.to_string()))?
 }
 
-/// Moves the files of the store into a folder beside them.
-fn move_aside(data: &Path, now: Millis) -> Result<PathBuf, BackupError> {
-    let folder = data.join(format!("replaced-{}", now.0));
-    make_folder(&folder).map_err(BackupError::file(&folder))?;
-    for name in STORE_FILES {
-        let path = data.join(name);
-        if path.exists() {
-            fs::rename(&path, folder.join(name)).map_err(BackupError::file(&path))?;
+/// Checks whether a folder has keys or manifests that are neither those of the backup nor their successors.
+fn has_other_identity(data: &Path, backup: &BackupDescription) -> Result<bool, BackupError> {
+    let mut chain = backup.hashes.keys().filter(|file| Path::new(file).starts_with(MANIFESTS));
+    let is_same = |file: &String| is_in_backup(data, Path::new(file), backup);
+    // The working copy of a node may be outdated, or end with manifests that were never published.
+    if data.join(POSTGRES_MARK).exists() {
+        return Ok(chain.next().is_some_and(|first| data.join(first).exists() && !is_same(first)));
+    }
+    Ok(!chain.all(is_same) && !is_part_of_backup(data, &IDENTITY, backup)?)
+}
+
+/// Checks whether the backup has a file of the data folder, with the same content.
+fn is_in_backup(data: &Path, file: &Path, backup: &BackupDescription) -> bool {
+    let wanted = file.to_str().and_then(|file| backup.hashes.get(file));
+    wanted.is_some_and(|wanted| files::hash(&data.join(file)).is_ok_and(|found| found == *wanted))
+}
+
+/// Checks whether the backup has all files with these names or below them, as after an interrupted restore.
+fn is_part_of_backup(data: &Path, names: &[&str], backup: &BackupDescription) -> Result<bool, BackupError> {
+    for name in names {
+        if !files::named(data, name)?.iter().all(|file| is_in_backup(data, file, backup)) {
+            return Ok(false);
         }
     }
-    Ok(folder)
+    Ok(true)
+}
+
+/// Moves those of the files that exist into a new folder beside them. Returns that folder.
+fn move_aside(data: &Path, names: &[&str], now: Millis) -> Result<Option<PathBuf>, BackupError> {
+    let present: Vec<_> = names.iter().filter(|name| data.join(name).exists()).collect();
+    if present.is_empty() {
+        return Ok(None);
+    }
+    let folder = data.join(format!("{REPLACED}{}", now.0));
+    if folder.exists() {
+        return Err(BackupError::Exists(folder));
+    }
+    make_folder(&folder).map_err(BackupError::file(&folder))?;
+    for name in present {
+        let (from, to) = (data.join(name), folder.join(name));
+        fs::rename(&from, &to)
+            .and_then(|()| sync_folder(&to))
+            .and_then(|()| sync_folder(&from))
+            .map_err(BackupError::file(&from))?;
+    }
+    Ok(Some(folder))
 }
 
 fn put_back(settings: &Settings, backup: &Path, description: &BackupDescription) -> Result<(), BackupError> {
+    let data = &settings.data;
     // The working copy of a node may be older than the backup.
-    if settings.data.join(POSTGRES_MARK).exists() {
-        key_files::load(&settings.data, &key_files::read(backup)?)?;
+    if data.join(POSTGRES_MARK).exists() {
+        key_files::load(data, &key_files::read(backup)?)?;
     }
-    // A backup has either all files of a folder that is still there, or older ones.
-    let is_there = |file: &str| settings.data.join(file.split('/').next().unwrap_or(file)).exists();
-    let missing: Vec<&String> =
-        description.hashes.keys().filter(|file| *file != STORE_FILE && !is_there(file)).collect();
-    for file in missing {
-        files::copy(&backup.join(file), &settings.data.join(file))?;
+    // Another certificate is for the same domain, and must not be mixed with the files of the backup.
+    let keeps_certificate = !is_part_of_backup(data, &[ACME], description)?;
+    for file in description.hashes.keys().filter(|file| *file != STORE_FILE) {
+        let stays = data.join(file).exists() || (keeps_certificate && Path::new(file).starts_with(ACME));
+        if !stays {
+            files::copy(&backup.join(file), &data.join(file))?;
+        }
     }
     if let (Some(_), StorageConfig::Folder(media)) = (description.media, &settings.media.storage) {
         files::share_media(&backup.join(MEDIA), media, INCOMING)?;
     }
+    if last_backup(data).is_none() {
+        record_backup(data, Millis(description.created))?;
+    }
     // Last, because a relay starts as soon as it is there.
-    files::copy(&backup.join(STORE_FILE), &settings.data.join(STORE_FILE))?;
-    Ok(remove_postgres_mark(&settings.data)?)
+    files::copy(&backup.join(STORE_FILE), &data.join(STORE_FILE))?;
+    Ok(remove_postgres_mark(data)?)
 }

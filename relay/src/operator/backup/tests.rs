@@ -1,0 +1,185 @@
+//! Backups and restores with real files.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use posthouse_crypto::chunk_name;
+use posthouse_spec::Millis;
+use tempfile::TempDir;
+
+use super::{BackupError, Restored, create, last_backup, restore, verify};
+use crate::config::{Config, Settings};
+use crate::identity::keys::Keys;
+use crate::identity::manifest::{self, Announcement};
+use crate::operator::key_files;
+use crate::store::{AdminToken, KeyFiles, STORE_FILES, Store, StoreCallbacks};
+
+const NOW: Millis = Millis(1_800_000_000_000);
+const CHUNK: &[u8] = b"an encrypted part of a file";
+
+/// The data folder of a stopped relay.
+struct Machine {
+    settings: Settings,
+    folder: TempDir,
+}
+
+impl Machine {
+    fn empty() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let config =
+            Config { domain: "a.localhost".into(), data: folder.path().join("data"), ..Config::default() };
+        Self { settings: config.settings().unwrap(), folder }
+    }
+
+    /// Creates keys, two manifests, a store and a chunk.
+    async fn used() -> Self {
+        let machine = Self::empty();
+        machine.open().await.close().await;
+        machine.announce(1);
+        machine.announce(2);
+        fs::create_dir_all(machine.chunk().parent().unwrap()).unwrap();
+        fs::write(machine.chunk(), CHUNK).unwrap();
+        machine
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.settings.data.join(name)
+    }
+
+    fn chunk(&self) -> PathBuf {
+        let name = chunk_name(CHUNK).to_string();
+        self.path(&format!("media/{}/{name}.{name}", &name[..2]))
+    }
+
+    fn identity(&self) -> KeyFiles {
+        key_files::read(&self.settings.data).unwrap()
+    }
+
+    async fn open(&self) -> Store {
+        Store::open(&self.settings.data, &self.settings.domain, "test", StoreCallbacks::none()).await.unwrap()
+    }
+
+    /// Appends a manifest with another port.
+    fn announce(&self, port: u16) {
+        let keys = Keys::open(&self.settings.data, NOW, &mut rand::rng()).unwrap();
+        let announcement = Announcement {
+            domain: self.settings.domain.clone(),
+            addresses: vec![format!("/ip4/127.0.0.1/tcp/{port}")],
+            circuits: Vec::new(),
+            mailbags: None,
+            client_url: "http://127.0.0.1:6480".into(),
+        };
+        manifest::current(&self.settings.data, &keys, &announcement, NOW).unwrap();
+    }
+
+    async fn back_up(&self) -> PathBuf {
+        create(&self.settings, &self.folder.path().join("backup"), true, NOW).await.unwrap().folder
+    }
+
+    async fn restore(&self, backup: &Path, replaces: bool) -> Result<Restored, BackupError> {
+        restore(&self.settings, backup, replaces, NOW).await
+    }
+}
+
+#[tokio::test]
+async fn the_keys_of_a_new_installation_are_replaced_only_on_request() {
+    let (old, new) = (Machine::used().await, Machine::used().await);
+    let backup = old.back_up().await;
+    fs::write(new.path("mailbag.key"), "00").unwrap();
+    let fresh = new.identity();
+    fs::remove_file(new.path("relay.db")).unwrap();
+    assert!(matches!(new.restore(&backup, false).await, Err(BackupError::OtherKeys(_))));
+    assert!(new.identity() == fresh);
+
+    let restored = new.restore(&backup, true).await.unwrap();
+    assert!(restored.replaced_keys && new.identity() == old.identity());
+    assert!(key_files::read(&restored.kept.unwrap()).unwrap() == fresh);
+    assert_eq!(last_backup(&new.settings.data), Some(NOW));
+}
+
+#[tokio::test]
+async fn keys_that_continue_the_chain_of_the_backup_stay() {
+    let machine = Machine::used().await;
+    let backup = machine.back_up().await;
+    let data = &machine.settings.data;
+    let mut keys = Keys::read(data).unwrap().unwrap();
+    keys.rotate_root(NOW, &mut rand::rng());
+    keys.replace(data).unwrap();
+    machine.announce(3);
+    let newer = machine.identity();
+    assert!(!machine.restore(&backup, true).await.unwrap().replaced_keys);
+    assert!(machine.identity() == newer);
+}
+
+#[tokio::test]
+async fn what_remains_of_a_lost_database_does_not_reach_the_restored_one() {
+    let old = Machine::used().await;
+    let backup = old.back_up().await;
+    let store = old.open().await;
+    let token = AdminToken { name: "later".into(), may_write: true, created: NOW, expires: None };
+    store.add_admin_token([1; 32], token).await.unwrap();
+    for has_empty_database in [false, true] {
+        let new = Machine::empty();
+        fs::create_dir(&new.settings.data).unwrap();
+        for name in ["relay.db-wal", "relay.journal"] {
+            fs::copy(old.path(name), new.path(name)).unwrap();
+        }
+        if has_empty_database {
+            fs::write(new.path("relay.db"), "").unwrap();
+        }
+        let kept = new.restore(&backup, false).await.unwrap().kept.unwrap();
+        assert!(kept.join("relay.db-wal").exists() && kept.join("relay.journal").exists());
+        assert_eq!(STORE_FILES.iter().filter(|name| new.path(name).exists()).count(), 1);
+        let restored = new.open().await;
+        assert_eq!(restored.admin_tokens().await.unwrap(), []);
+        restored.close().await;
+    }
+    store.close().await;
+}
+
+#[tokio::test]
+async fn an_interrupted_restore_can_be_repeated() {
+    let (old, new) = (Machine::used().await, Machine::empty());
+    let backup = old.back_up().await;
+    // The second manifest cannot be written.
+    let obstacle = new.path("manifests/00000002.cose.unfinished");
+    fs::create_dir_all(&obstacle).unwrap();
+    assert!(new.restore(&backup, false).await.is_err());
+    assert!(new.path("manifests/00000001.cose").exists() && !new.path("relay.db").exists());
+
+    fs::remove_dir(&obstacle).unwrap();
+    fs::write(&obstacle, [0; 100_000]).unwrap();
+    fs::create_dir_all(new.chunk().parent().unwrap()).unwrap();
+    fs::write(new.chunk(), &CHUNK[..5]).unwrap();
+    new.restore(&backup, false).await.unwrap();
+    assert!(new.identity() == old.identity() && !obstacle.exists());
+    assert_eq!(fs::read(new.chunk()).unwrap(), CHUNK);
+}
+
+#[tokio::test]
+async fn a_backup_leaves_the_work_of_another_command_alone() {
+    let machine = Machine::used().await;
+    let (folder, unfinished) = (machine.folder.path().join("b/"), machine.folder.path().join("b.unfinished"));
+    let other = Store::create_and_hold(&unfinished).unwrap();
+    fs::write(unfinished.join("relay.db"), "half").unwrap();
+    let second = create(&machine.settings, &folder, true, NOW).await;
+    assert!(matches!(second, Err(BackupError::InProgress(_))), "{second:?}");
+    assert!(unfinished.join("relay.db").exists());
+
+    // The other command is killed. The name ends with a slash, as a shell completes it.
+    drop(other);
+    create(&machine.settings, &folder, true, NOW).await.unwrap();
+    assert_eq!(verify(&folder).await.unwrap().media, Some(1));
+    assert!(!unfinished.exists() && !folder.join("relay.lock").exists());
+}
+
+#[tokio::test]
+async fn a_backup_without_files_restores_all_else() {
+    let (old, new) = (Machine::used().await, Machine::empty());
+    let backup = old.folder.path().join("backup");
+    create(&old.settings, &backup, false, NOW).await.unwrap();
+    assert!(!backup.join("media").exists());
+    assert_eq!(new.restore(&backup, false).await.unwrap().description.media, None);
+    assert!(new.identity() == old.identity() && !new.chunk().exists());
+    new.open().await.close().await;
+}
