@@ -12,8 +12,10 @@ use super::options::OutputOptions;
 use super::peers::when::{date, utc};
 use super::terminal;
 use crate::operator::administration::accounts::{
-    AccountDetail, AccountExport, AccountSummary, DeletionInfo, QuotaRequest, SuspensionRequest,
+    AccountDetail, AccountExport, AccountSummary, DeletionInfo, DeletionResult, QuotaRequest,
+    SuspensionRequest,
 };
+use crate::store::{FORMER_STORE, KEEP_FORMER_DAYS};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum AccountsCommand {
@@ -164,25 +166,25 @@ async fn change(
 }
 
 async fn delete(name: &str, yes: bool, common: &OutputOptions) -> anyhow::Result<ExitCode> {
-    let (entry, running) = with_relay(&common.settings()?, async |relay| {
+    let (result, running) = with_relay(&common.settings()?, async |relay| {
         let found: AccountDetail = relay.get(&account(name)).await?;
         if found.entry.deleted.is_none() && !yes {
             confirm(&found.entry)?;
         }
         // Exactly the confirmed account: no other can get its alias.
-        let deleted: AccountSummary = relay.call(Method::DELETE, &account(&found.entry.alias), &()).await?;
+        let deleted: DeletionResult = relay.call(Method::DELETE, &account(&found.entry.alias), &()).await?;
         Ok((deleted, relay.is_running()))
     })
     .await?;
-    common.print(&entry, |entry| deletion_text(entry, running))
+    common.print(&result, |result| deletion_text(result, running))
 }
 
 /// Asks the operator to type the alias of the account.
 fn confirm(entry: &AccountSummary) -> anyhow::Result<()> {
     let AccountSummary { alias, devices, waiting, .. } = entry;
     let what = format!(
-        "{alias} has {devices} devices, for which {waiting} items wait. All of this is deleted permanently, and no other \
-         account can get the name."
+        "{alias} has {devices} devices, for which {waiting} items wait. All of this is deleted permanently, with its files \
+         and the reports about it, and no other account can get the name."
     );
     terminal::confirm(&what, alias)
 }
@@ -252,18 +254,29 @@ fn format_text(detail: &AccountDetail) -> String {
 }
 
 /// Formats the result of a deletion.
-fn deletion_text(entry: &AccountSummary, running: bool) -> String {
+fn deletion_text(DeletionResult { entry, copies }: &DeletionResult, running: bool) -> String {
     let how = entry.deleted.as_ref().map(by).unwrap_or_default();
     let told = if running {
         "everybody who shares a room with it is notified"
     } else {
-        "everybody who shares a room with it is notified when the relay runs again"
+        "everybody who shares a room with it is notified, and its files are deleted, when the relay runs again"
     };
-    format!(
+    let mut text = format!(
         "{} was {how}; {told}.\nThe name remains taken. Your backups still contain its data, and other \
          people keep their history.",
         entry.alias
-    )
+    );
+    for copy in copies {
+        let until = match copy.as_str() {
+            FORMER_STORE => {
+                format!("the relay deletes it {KEEP_FORMER_DAYS} days after the last upgrade, or you can now")
+            }
+            _ => "delete it if you do not need it".to_owned(),
+        };
+        // Writing to a `String` cannot fail.
+        let _ = write!(text, "\n{copy} in the data folder may still contain its data: {until}.");
+    }
+    text
 }
 
 #[cfg(test)]

@@ -166,13 +166,11 @@ pub(super) async fn append(
 )]
 pub(super) async fn delete(
     State(accounts): State<Accounts>,
-    State(sockets): State<Arc<SessionContext>>,
     RemoteAddress(from): RemoteAddress,
     PathParam(account): PathParam<AccountId>,
     AnonymousBody(request): AnonymousBody<DeletionRequest, MAX_REGISTRATION_BODY>,
 ) -> ApiResult<Json<DeletionResponse>> {
     let deleted = accounts.delete(&account, &request, from.block()).await?;
-    sockets.sessions.end_account(&account);
     Ok(Json(DeletionResponse { deleted }))
 }
 

@@ -41,6 +41,10 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
             if let Err(error) = expire_former_copy(store.folder(), now) {
                 tracing::warn!(%error, "cannot delete the copy from before the last upgrade; retrying in an hour");
             }
+            // Before the sweep, which removes deleted data from the write-ahead log.
+            if let Err(error) = store.expire_reports(now).await {
+                tracing::warn!(%error, "cannot delete closed reports; retrying in an hour");
+            }
             match store.sweep(now, retention_ms).await {
                 Ok(swept) => count_expired(swept),
                 Err(error) => {

@@ -13,9 +13,10 @@ use tokio::time::{Instant, timeout};
 
 use super::answers::Answers;
 use super::frames::{Disconnect, Incoming, decode, encode};
-use super::live::ConnectionPermit;
+use super::live::{CloseReason, ConnectionPermit};
 use super::shared::{SessionContext, SharedState, Sink, Stream};
 use super::{reader, writer};
+use crate::rules::mailbox::MailboxKey;
 use crate::store::{HelloOutcome, Session, StoreError};
 
 /// Maximum time until the client sends `Hello`.
@@ -81,11 +82,24 @@ pub(crate) async fn say_goodbye(sink: &mut Sink, end: &Disconnect) {
 
 /// Runs both loops. Returns why the connection ended.
 async fn run_loops(shared: &SharedState, sink: &mut Sink, stream: &mut Stream) -> Disconnect {
-    tokio::select! {
+    let reason = tokio::select! {
         // Checked here, because both loops may be blocked by a client that does not read.
-        ended = shared.connected.wait_for_close() => Disconnect::from(ended),
-        end = reader::run(shared, stream) => end,
-        end = writer::run(shared, sink) => end,
+        reason = shared.connected.wait_for_close() => reason,
+        end = reader::run(shared, stream) => return end,
+        end = writer::run(shared, sink) => return end,
+    };
+    match reason {
+        CloseReason::Revoked => without_mailbox(&shared.context, &shared.who).await,
+        reason => Disconnect::from(reason),
+    }
+}
+
+/// Returns why a device has no mailbox: it was revoked, or its account was deleted.
+async fn without_mailbox(context: &SessionContext, who: &MailboxKey) -> Disconnect {
+    match context.store.deletion(&who.account).await {
+        Ok(Some(_)) => Disconnect::deleted(),
+        Ok(None) => Disconnect::revoked(),
+        Err(error) => Disconnect::store_failed("looking up an account", &error),
     }
 }
 
@@ -129,10 +143,7 @@ async fn handshake(
             Ready { domain, accepted, submit_window, acked, now, head, slots }
         }
         HelloOutcome::RolledBack(why) => return Err(Disconnect::Refused(Refusal::RolledBack, why)),
-        HelloOutcome::UnknownDevice => {
-            let deletion = context.store.deletion(&who.account).await.map_err(|error| failed(&error))?;
-            return Err(if deletion.is_some() { Disconnect::deleted() } else { Disconnect::revoked() });
-        }
+        HelloOutcome::UnknownDevice => return Err(without_mailbox(context, &who).await),
     };
     let acked = ready.acked;
     // The device may have seen later changes than the store has, if the store was restored from a

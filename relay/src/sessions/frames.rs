@@ -99,7 +99,6 @@ impl From<CloseReason> for Disconnect {
         match reason {
             CloseReason::ShuttingDown => Self::shutting_down(),
             CloseReason::Revoked => Self::revoked(),
-            CloseReason::Deleted => Self::deleted(),
             CloseReason::Suspended => Self::suspended(),
             CloseReason::Superseded => Self::superseded(),
         }

@@ -82,10 +82,8 @@ pub struct ConnectedDevice {
 pub(super) enum CloseReason {
     /// The relay shuts down.
     ShuttingDown,
-    /// The device was revoked.
+    /// The device was revoked, or its account was deleted.
     Revoked,
-    /// The account was deleted.
-    Deleted,
     /// The account was suspended.
     Suspended,
     /// The device has a newer connection.
@@ -200,13 +198,6 @@ impl Sessions {
     pub fn revoke(&self, who: &MailboxKey) {
         if let Some(live) = self.live().get(who) {
             live.signals.end(CloseReason::Revoked);
-        }
-    }
-
-    /// Closes the connections of all devices of a deleted account.
-    pub fn end_account(&self, account: &AccountId) {
-        for (_, live) in self.live().iter().filter(|(who, _)| who.account == *account) {
-            live.signals.end(CloseReason::Deleted);
         }
     }
 
@@ -343,12 +334,6 @@ mod tests {
         assert_eq!(second.wait_for_close().now_or_never(), Some(CloseReason::Revoked));
         drop(second);
         assert!(!sessions.is_online(&who));
-        let deleted = sessions.register(who, true, false).unwrap();
-        sessions.end_account(&AccountId::new([9; 32]));
-        assert_eq!(deleted.wait_for_close().now_or_never(), None);
-        sessions.end_account(&who.account);
-        assert_eq!(deleted.wait_for_close().now_or_never(), Some(CloseReason::Deleted));
-        drop(deleted);
         let third = sessions.register(who, true, false).unwrap();
         sessions.0.stop.cancel();
         assert_eq!(third.wait_for_close().now_or_never(), Some(CloseReason::ShuttingDown));

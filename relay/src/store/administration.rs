@@ -1,14 +1,17 @@
 //! Administration over the network: its tokens, and the log of what operators have changed.
 
-use posthouse_spec::Millis;
+use posthouse_spec::{AccountId, Millis};
 
 use super::engine::columns::{Row, sql};
 use super::engine::error::StoreError;
 use super::engine::query::Query;
+use super::engine::tx::Tx;
 use super::handle::Store;
 
 /// Maximum entries of the log. Older ones are deleted.
 const MAX_ENTRIES: u64 = 100_000;
+/// What replaces the name of a deleted account in the log.
+const DELETED: &str = "(deleted)";
 
 /// A token for administration over the network. Only the hash of the token itself is stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -169,4 +172,46 @@ impl Store {
         };
         rows.iter().map(entry).collect()
     }
+}
+
+impl Tx {
+    /// Removes the name and the id of an account from the paths in the log. Requests to delete it keep them, as the
+    /// record of who has deleted it.
+    pub(crate) async fn remove_from_audit_log(&mut self, account: &AccountId) -> Result<(), StoreError> {
+        let doing = "remove an account from the log of administration";
+        let mut names = vec![account.to_string()];
+        let alias = Query::new("SELECT name FROM aliases WHERE account = ?")
+            .bind(account.as_bytes().as_slice())
+            .fetch_optional(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        if let Some(row) = alias {
+            let name = row.text(0)?;
+            names.extend([name.to_owned(), format!("{name}@{}", self.own)]);
+        }
+        let entries = Query::new("SELECT id, method, path FROM audit WHERE path LIKE '/accounts/%'")
+            .fetch_all(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        for row in entries {
+            let Some(path) = without_name(row.text(1)?, row.text(2)?, &names) else { continue };
+            Query::new("UPDATE audit SET path = ? WHERE id = ?")
+                .bind(path)
+                .bind(row.row_id(0)?)
+                .execute(self.conn.tx().await?)
+                .await
+                .map_err(StoreError::sql(doing))?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the path without the account, if it contains one of `names` and the request is not its deletion.
+fn without_name(method: &str, path: &str, names: &[String]) -> Option<String> {
+    let path = path.strip_prefix("/accounts/")?;
+    let (name, rest) = path.split_at(path.find('/').unwrap_or(path.len()));
+    let (name, _) = url::form_urlencoded::parse(name.as_bytes()).next()?;
+    let is_deletion = method == "DELETE" && rest.is_empty();
+    (!is_deletion && names.contains(&name.trim().to_lowercase()))
+        .then(|| format!("/accounts/{DELETED}{rest}"))
 }

@@ -39,7 +39,7 @@ pub struct StoreCallbacks {
     pub slots: Arc<dyn Fn(MailboxKey) + Send + Sync>,
     /// A lane has a new item.
     pub lane: Arc<dyn Fn(LaneId) + Send + Sync>,
-    /// A device was revoked, so its connections must be closed.
+    /// A device was revoked or its account was deleted, so its connections and wake-ups must end.
     pub revoked: Arc<dyn Fn(MailboxKey) + Send + Sync>,
 }
 

@@ -14,6 +14,7 @@ mod connection;
 mod conversations;
 mod direct_chats;
 mod doctor;
+mod erasure;
 mod faults;
 mod files;
 mod history;

@@ -12,8 +12,11 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::state::Administration;
+use crate::operator::backup::REPLACED;
 use crate::operator::reply::{ControlFailure, Reply};
-use crate::store::{AccountCount, AccountFilter, DeleteOutcome, Deletion, StoreError, Suspension};
+use crate::store::{
+    AccountCount, AccountFilter, DeleteOutcome, Deletion, STORE_FILE, StoreError, Suspension,
+};
 
 /// Maximum length of the reason of a suspension, bytes.
 const MAX_REASON: usize = 500;
@@ -67,6 +70,17 @@ pub struct DeletionInfo {
     pub at: u64,
     /// `owner` or `operator`.
     pub by: String,
+}
+
+/// The result of a deletion.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DeletionResult {
+    /// The account.
+    #[serde(flatten)]
+    pub entry: AccountSummary,
+    /// Earlier copies of the store in the data folder, which may still contain the account.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub copies: Vec<String>,
 }
 
 /// An account with its devices.
@@ -315,13 +329,14 @@ async fn show(State(admin): State<Administration>, Path(name): Path<String>) -> 
 
 /// Deletes an account and everything that the relay stores for it. This cannot be undone.
 ///
-/// Nobody else can get the name. An account that was already deleted does not change.
+/// Nobody else can get the name. For an account that its owner has deleted, this deletes the remaining files and
+/// reports.
 #[utoipa::path(
     delete, path = "/accounts/{name}", operation_id = "deleteAccount",
     params(("name" = String, Path, description = "the name, the alias or the id")),
-    responses((status = 200, description = "The account is deleted.", body = AccountSummary))
+    responses((status = 200, description = "The account is deleted.", body = DeletionResult))
 )]
-async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountSummary> {
+async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<DeletionResult> {
     let (account, _) = admin.account(&name).await?;
     let now = (admin.clock)();
     let outcome = admin.store.delete_account(now, &account, Deletion::default()).await;
@@ -330,10 +345,22 @@ async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -
     {
         tracing::info!(?account, "an account was deleted by the operator");
     }
-    if let Some(sessions) = &admin.sessions {
-        sessions.end_account(&account);
+    // A stopped relay deletes them when it starts.
+    if let Some(blobs) = &admin.blobs {
+        blobs.delete_files_of(account).await.map_err(ControlFailure::failed)?;
+        admin.store.checkpoint().await;
     }
-    admin.changed(account).await
+    let Json(entry) = admin.changed(account).await?;
+    Ok(Json(DeletionResult { entry, copies: copies_of_store(admin.store.folder()) }))
+}
+
+/// Returns the names of what upgrades, restores and moves have left of earlier stores in a data folder.
+fn copies_of_store(data: &std::path::Path) -> Vec<String> {
+    let entries = std::fs::read_dir(data).into_iter().flatten().flatten();
+    let mut names: Vec<String> = entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    names.retain(|name| name.starts_with(&format!("{STORE_FILE}.")) || name.starts_with(REPLACED));
+    names.sort();
+    names
 }
 
 /// Suspends an account: its devices cannot log in, and messages wait for them.

@@ -13,6 +13,7 @@ mod verify;
 
 pub use self::create::{Created, create};
 pub use self::description::{BackupDescription, LAST_BACKUP, LastBackup, last_backup};
+pub(crate) use self::restore::REPLACED;
 pub use self::restore::{Restored, restore};
 pub use self::verify::verify;
 

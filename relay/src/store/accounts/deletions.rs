@@ -2,9 +2,11 @@
 //! deletion, or belongs to rooms with other accounts.
 //!
 //! These parts stay: the alias with its binding; the chain; the row ids of the devices, because
-//! notices about their last messages refer to them; its files until they expire, because its last
-//! messages refer to them; and the rosters of rooms with other accounts,
+//! notices about their last messages refer to them; and the rosters of rooms with other accounts,
 //! until a member's client has removed the devices.
+//!
+//! After a deletion by the owner, more stays until the operator deletes the account too: its files until they
+//! expire, because its last messages refer to them, and open reports about it, so that nobody escapes a report.
 
 use posthouse_crypto::{Account, sha256};
 use posthouse_spec::account::{AccountDeletion, Event, KeyClaim};
@@ -41,7 +43,7 @@ pub(crate) const ROWS_OF_ACCOUNT: &[(&str, &str)] = &[
     ("notices", "account = ?1"),
     ("notices_read", "account = ?1"),
     ("wakes", "account = ?1"),
-    ("reports", "by_account = ?1"),
+    ("reports", "by_account = ?1 OR (about_account = ?1 AND closed IS NOT NULL)"),
     ("blocks", "by_account = ?1 OR account = ?1"),
     ("tickets", "account = ?1 OR claimant = ?1"),
     ("key_packages", concat!("device ", devices_of_account!())),
@@ -49,6 +51,11 @@ pub(crate) const ROWS_OF_ACCOUNT: &[(&str, &str)] = &[
     ("device_state", concat!("device ", devices_of_account!())),
     ("withheld", concat!("device ", devices_of_account!())),
 ];
+
+/// What only a deletion by the operator removes. The files expire, so that they are deleted even if the relay does not
+/// run now, or stops before it has deleted them.
+const BY_OPERATOR: [&str; 2] =
+    ["DELETE FROM reports WHERE about_account = ?1", "UPDATE blob_leases SET expires = 0 WHERE account = ?1"];
 
 /// Tables whose rows are deleted with a room that no other account is in. A table comes before
 /// those that it references.
@@ -119,7 +126,7 @@ impl Store {
     }
 
     /// Deletes an account and its data, and notifies all who share a room with it. Repeating it
-    /// changes nothing.
+    /// changes nothing, except that the operator removes what a deletion by the owner has left.
     ///
     /// # Errors
     /// The stored chain is invalid, or the database cannot be written.
@@ -131,7 +138,9 @@ impl Store {
     ) -> Result<DeleteOutcome, StoreError> {
         let Some(known) = self.account(account).await? else { return Ok(DeleteOutcome::UnknownAccount) };
         let mut known = Account::clone(&known);
-        if let Some(before) = self.deletion(account).await? {
+        if deletion.wish.is_some()
+            && let Some(before) = self.deletion(account).await?
+        {
             return Ok(DeleteOutcome::Deleted(before));
         }
         let before = known.head();
@@ -197,6 +206,12 @@ impl Tx {
         wish: Option<Signed<AccountDeletion>>,
     ) -> Result<DeletedAccount, StoreError> {
         let (id, doing) = (account.id(), "delete an account");
+        if wish.is_none() {
+            for text in BY_OPERATOR {
+                self.run_with_id(text.to_owned(), id.as_bytes(), doing).await?;
+            }
+        }
+        self.remove_from_audit_log(&id).await?;
         let row = Query::new(FIND_DELETION)
             .bind(id.as_bytes().as_slice())
             .fetch_optional(self.conn.tx().await?)
@@ -206,8 +221,6 @@ impl Tx {
             return deleted_account(&row);
         }
         self.close_mailboxes(&id, |_| true).await?;
-        // The caller closes their connections with another reason: the account was deleted.
-        self.notifications.revoked.retain(|who| who.account != id);
         self.forget_claims(&id).await?;
         for (table, which) in ROWS_OF_ACCOUNT {
             self.run_with_id(format!("DELETE FROM {table} WHERE {which}"), id.as_bytes(), doing).await?;

@@ -215,11 +215,6 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 let doing = "store a report";
-                Query::new("DELETE FROM reports WHERE closed <= ?")
-                    .bind(sql(new.created.0.saturating_sub(KEEP_CLOSED_MS)))
-                    .execute(tx.conn.tx().await?)
-                    .await
-                    .map_err(StoreError::sql(doing))?;
                 let open = Query::new(
                     "SELECT count(*), count(*) FILTER (WHERE by_account = ?) FROM reports WHERE closed IS NULL",
                 )
@@ -244,6 +239,27 @@ impl Store {
                 .await
                 .map_err(StoreError::sql(doing))?;
                 Ok(true)
+            })
+        })
+        .await
+    }
+
+    /// Deletes the reports that were closed long ago, and closed ones about deleted accounts.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn expire_reports(&self, now: Millis) -> Result<(), StoreError> {
+        self.write(move |tx| {
+            Box::pin(async move {
+                Query::new(
+                    "DELETE FROM reports WHERE closed <= ? \
+                     OR (closed IS NOT NULL AND about_account IN (SELECT account FROM deletions))",
+                )
+                .bind(sql(now.0.saturating_sub(KEEP_CLOSED_MS)))
+                .execute(tx.conn.tx().await?)
+                .await
+                .map_err(StoreError::sql("delete closed reports"))?;
+                Ok(())
             })
         })
         .await

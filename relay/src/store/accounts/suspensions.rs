@@ -32,7 +32,8 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 Query::new(
-                    "INSERT INTO suspensions (account, since, reason) VALUES (?,?,?) \
+                    "INSERT INTO suspensions (account, since, reason) \
+                     SELECT ?1, ?2, ?3 WHERE NOT EXISTS (SELECT 1 FROM deletions WHERE account = ?1) \
                      ON CONFLICT (account) DO UPDATE SET reason = excluded.reason",
                 )
                 .bind(account.clone())
@@ -93,7 +94,8 @@ impl Store {
         let account = account.as_bytes().to_vec();
         let text = match bytes {
             Some(_) => {
-                "INSERT INTO media_quotas (account, bytes) VALUES (?1, ?2) \
+                "INSERT INTO media_quotas (account, bytes) \
+                 SELECT ?1, ?2 WHERE NOT EXISTS (SELECT 1 FROM deletions WHERE account = ?1) \
                  ON CONFLICT (account) DO UPDATE SET bytes = excluded.bytes"
             }
             None => "DELETE FROM media_quotas WHERE account = ?1 AND ?2 = 0",

@@ -1,6 +1,7 @@
 //! Deleted accounts: their data is removed, and others are notified.
 
 use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
 
 use bytes::Bytes;
 use posthouse_crypto::identity::{account_deletion, revoke_device};
@@ -19,6 +20,7 @@ use sqlx::AssertSqlSafe;
 use super::invitations;
 use super::invitations::{claim, invitation, invited};
 use super::support::*;
+use crate::rules::quota::Quotas;
 use crate::store::accounts::deletions::{ROWS_OF_ACCOUNT, TABLES_OF_ROOM};
 use crate::store::engine::query::Query;
 use crate::store::queues::inbound::{InboundItem, InboundOutcome};
@@ -27,13 +29,14 @@ use crate::store::rooms::tickets::Invitation;
 use crate::store::types::{ClaimOutcome, StockedKeyPackage, SubmitOutcome};
 use crate::store::{
     AppendOutcome, DeleteOutcome, DeletedAccount, Deletion, NewCode, NoticeRow, RegisterOutcome, ReportRow,
-    SignedIn, StoreError, WakeRow,
+    SignedIn, StoreCallbacks, StoreError, WakeRow,
 };
 
 /// Tables in which data of a deleted account remains, and the reason.
 const TABLES_THAT_STAY: &[(&str, &str)] = &[
     ("accounts", "the chain needs it"),
     ("aliases", "it holds the name"),
+    ("audit", "a request to delete it may contain its id"),
     ("blob_leases", "its last messages refer to its files, which expire by themselves"),
     ("blob_usage", "the same"),
     ("deletions", "the account is deleted"),
@@ -50,7 +53,6 @@ const DELETED_INDIRECTLY: &[&str] = &["claims", "mailbox", "slot_outbox"];
 /// listed in `deletions.rs`.
 const NOT_OF_ACCOUNTS: &[&str] = &[
     "admin_tokens",
-    "audit",
     "blob_totals",
     "blobs",
     "code_key",
@@ -398,4 +400,66 @@ async fn senders_to_a_deleted_account_are_notified() {
     assert!(
         matches!(&mailbox[told..], [(_, Delivery::Notice(notice))] if notice.failure == Failure::Refused)
     );
+}
+
+#[tokio::test]
+async fn the_devices_of_a_deleted_account_are_reported_so_that_wake_ups_end() {
+    let (folder, reported) = (tempfile::tempdir().unwrap(), Arc::new(Mutex::new(Vec::new())));
+    let list = Arc::clone(&reported);
+    let callbacks = StoreCallbacks {
+        revoked: Arc::new(move |who| list.lock().unwrap().push(who)),
+        ..StoreCallbacks::none()
+    };
+    let store = open_with(folder.path(), callbacks, Quotas::default()).await;
+    let world = World::on(folder, store, Quotas::default()).await;
+    world.delete(&world.anna, wish(&world.anna)).await;
+    world.delete(&world.alice, Deletion::default()).await;
+    world.store.close().await;
+    assert_eq!(*reported.lock().unwrap(), [world.anna.who, world.alice.who]);
+}
+
+#[tokio::test]
+async fn open_reports_about_an_account_stay_until_the_operator_closes_them_or_deletes_it() {
+    const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+    let world = World::new().await;
+    let (store, anna) = (&world.store, &world.anna);
+    let mut ids = Vec::new();
+    for about in [anna, anna, anna, &world.bob] {
+        let report = ReportRow {
+            id: 0,
+            created: NOW,
+            by: world.alice.who.account,
+            about: None,
+            about_account: about.who.account,
+            why: None,
+            messages: "[]".into(),
+            closed: None,
+        };
+        store.add_report(report).await.unwrap();
+        ids.push(store.reports(true).await.unwrap()[0].id);
+    }
+    let left = async || store.reports(true).await.unwrap().iter().rev().map(|row| row.id).collect::<Vec<_>>();
+    store.close_report(NOW, ids[0]).await.unwrap();
+    world.delete(anna, wish(anna)).await;
+    assert_eq!(left().await, ids[1..]);
+
+    for id in [ids[1], ids[3]] {
+        store.close_report(NOW, id).await.unwrap();
+    }
+    store.expire_reports(NOW.after(89 * DAY_MS)).await.unwrap();
+    assert_eq!(left().await, ids[2..]);
+    world.delete(anna, Deletion::default()).await;
+    assert_eq!(left().await, ids[3..]);
+    store.expire_reports(NOW.after(90 * DAY_MS)).await.unwrap();
+    assert!(left().await.is_empty());
+}
+
+#[tokio::test]
+async fn a_change_that_comes_just_after_the_deletion_stores_nothing() {
+    let world = World::new().await;
+    let anna = world.anna.who.account;
+    world.delete(&world.anna, Deletion::default()).await;
+    world.store.suspend_account(NOW, &anna, Some("a reason".into())).await.unwrap();
+    world.store.set_media_quota(&anna, Some(5)).await.unwrap();
+    assert_eq!((world.count("suspensions").await, world.count("media_quotas").await), (0, 0));
 }
