@@ -5,6 +5,7 @@ use std::time::Duration;
 use sd_notify::{NotifyState, notify, watchdog_enabled};
 
 use crate::server::Server;
+use crate::store::StoreError;
 
 /// Tells that all sockets listen.
 pub(super) fn ready() {
@@ -16,7 +17,7 @@ pub(super) fn stopping() {
     tell(NotifyState::Stopping);
 }
 
-/// Tells at half of the watchdog's interval that the relay can store messages. Never returns.
+/// Tells at half of the watchdog's interval that the relay does not need a restart. Never returns.
 pub(super) async fn keep_alive(server: &Server) {
     let Some(interval) = watchdog_enabled().filter(|interval| *interval > Duration::ZERO) else {
         return std::future::pending().await;
@@ -24,6 +25,11 @@ pub(super) async fn keep_alive(server: &Server) {
     loop {
         match server.is_ready().await {
             Ok(()) => tell(NotifyState::Watchdog),
+            // A restart frees no space, and would stop the delivery of what is stored.
+            Err(error @ StoreError::Full) => {
+                tracing::warn!(%error, "the relay cannot store new messages");
+                tell(NotifyState::Watchdog);
+            }
             Err(error) => tracing::error!(%error, "the service manager is not told that the relay works"),
         }
         tokio::time::sleep(interval / 2).await;

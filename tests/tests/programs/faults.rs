@@ -296,11 +296,11 @@ async fn a_text_that_is_too_long_is_refused_before_it_is_stored() -> Result<()> 
 }
 
 /// A small file system for a test.
-struct SmallDisk(PathBuf);
+pub(super) struct SmallDisk(PathBuf);
 
 impl SmallDisk {
     /// Mounts a small file system. Returns `None` if this machine does not permit it.
-    fn mount(at: &Path, mib: u32) -> Result<Option<Self>> {
+    pub(super) fn mount(at: &Path, mib: u32) -> Result<Option<Self>> {
         fs::create_dir_all(at)?;
         let size = format!("size={mib}m,mode=700");
         let mounted = Command::new("mount").args(["-t", "tmpfs", "-o", &size, "tmpfs"]).arg(at).output();
@@ -312,7 +312,7 @@ impl SmallDisk {
     }
 
     /// Fills the disk. Returns the file that takes the space.
-    fn fill(&self) -> Result<PathBuf> {
+    pub(super) fn fill(&self) -> Result<PathBuf> {
         let path = self.0.join("somebody-elses-file");
         let mut file = fs::File::create(&path)?;
         while file.write_all(&[0; 4096]).is_ok() {}
