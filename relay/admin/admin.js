@@ -8,7 +8,7 @@
 /** @typedef {{id: string, note?: string, uses_left: number, created: number, expires: number}} Invite */
 /** @typedef {{what: string, fix: string}} Alarm */
 /** @typedef {{domain: string, state: {is: string}, rule?: {rule: string}, backlog: {items: number, oldest_ms?: number}[], last_error?: string}} Peer */
-/** @typedef {{at: number, who: string, request: string, done: boolean}} LogEntry */
+/** @typedef {{at: number, who: string, request: string, done: boolean, unfinished: boolean}} LogEntry */
 /** @typedef {Node | string | number | null | undefined | false} Child */
 /** What a page shows. @typedef {Promise<(Child | Child[])[]>} Content */
 
@@ -244,7 +244,7 @@ async function relays() {
 async function log() {
   /** @type {LogEntry[]} */
   const found = await call('GET', '/log');
-  const rows = found.map(({at, who, request, done}) => [time(at), who, request, done ? 'done' : 'refused']);
+  const rows = found.map(({at, who, request, done, unfinished}) => [time(at), who, request, done ? 'done' : unfinished ? 'result unknown' : 'refused']);
   return [rows.length === 0 ? h('p', {}, 'Nothing was changed yet.') : table(['time', 'who', 'request', ''], rows)];
 }
 

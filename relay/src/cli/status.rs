@@ -76,7 +76,11 @@ pub(super) async fn log(common: &OutputOptions, limit: u32) -> anyhow::Result<Ex
         with_relay(&common.settings()?, async |relay| Ok(relay.get(&path).await?)).await?;
     common.print(&found, |found| {
         let line = |entry: &LogEntry| {
-            let outcome = if entry.done { "" } else { "  (refused)" };
+            let outcome = match (entry.done, entry.unfinished) {
+                (true, _) => "",
+                (false, true) => "  (result unknown)",
+                (false, false) => "  (refused)",
+            };
             format!("{}  {:12}  {}{outcome}", utc(entry.at), entry.who, entry.request)
         };
         match found.as_slice() {

@@ -10,6 +10,8 @@ use super::handle::Store;
 
 /// Maximum entries of the log. Older ones are deleted.
 const MAX_ENTRIES: u64 = 100_000;
+/// The stored status of a request without an answer.
+const NO_STATUS: u16 = 0;
 /// What replaces the name of a deleted account in the log.
 const DELETED: &str = "(deleted)";
 
@@ -26,7 +28,7 @@ pub struct AdminToken {
     pub expires: Option<Millis>,
 }
 
-/// A request of an operator that was to change something.
+/// A request of an operator that changes something, or exports an account.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuditEntry {
     /// Time of the request.
@@ -37,8 +39,8 @@ pub struct AuditEntry {
     pub method: String,
     /// The path.
     pub path: String,
-    /// The HTTP status of the answer.
-    pub status: u16,
+    /// The HTTP status of the answer. `None` while the request runs, and if it was interrupted.
+    pub status: Option<u16>,
 }
 
 fn token(row: &Row) -> Result<AdminToken, StoreError> {
@@ -121,11 +123,11 @@ impl Store {
         .await
     }
 
-    /// Adds an entry to the log of administration.
+    /// Adds an entry to the log of administration. Returns its id.
     ///
     /// # Errors
     /// The database cannot be written.
-    pub async fn add_audit_entry(&self, entry: AuditEntry) -> Result<(), StoreError> {
+    pub async fn add_audit_entry(&self, entry: AuditEntry) -> Result<i64, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
                 let added = Query::new(
@@ -135,7 +137,7 @@ impl Store {
                 .bind(entry.who)
                 .bind(entry.method)
                 .bind(entry.path)
-                .bind(i64::from(entry.status))
+                .bind(entry.status.unwrap_or(NO_STATUS))
                 .fetch_one(tx.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql("write the log of administration"))?;
@@ -144,6 +146,25 @@ impl Store {
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql("clean the log of administration"))?;
+                added.row_id(0)
+            })
+        })
+        .await
+    }
+
+    /// Adds the HTTP status of the answer to an entry of the log of administration.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn finish_audit_entry(&self, id: i64, status: u16) -> Result<(), StoreError> {
+        self.write(move |tx| {
+            Box::pin(async move {
+                Query::new("UPDATE audit SET status = ? WHERE id = ?")
+                    .bind(status)
+                    .bind(id)
+                    .execute(tx.conn.tx().await?)
+                    .await
+                    .map_err(StoreError::sql("write the log of administration"))?;
                 Ok(())
             })
         })
@@ -167,7 +188,7 @@ impl Store {
                 who: text(1)?,
                 method: text(2)?,
                 path: text(3)?,
-                status: u16::try_from(row.number(4)?).unwrap_or_default(),
+                status: u16::try_from(row.number(4)?).ok().filter(|status| *status != NO_STATUS),
             })
         };
         rows.iter().map(entry).collect()

@@ -6,7 +6,7 @@ use posthouse_relay::config::Config;
 use posthouse_relay::operator::administration::client::AdminClient;
 use posthouse_relay::operator::control::ControlClient;
 use posthouse_spec::Millis;
-use posthouse_spec::client::http::Base64;
+use posthouse_spec::client::http::{Base64, WakeSettings, WakeTarget};
 use posthouse_spec::registration_link::RegistrationLink;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -75,6 +75,57 @@ async fn a_token_permits_what_it_says_until_it_ends() {
         None => std::fs::read(relay.database()).unwrap(),
     };
     assert!(!String::from_utf8_lossy(&stored).contains(&write), "a token is stored in plain");
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn an_export_needs_the_scope_write_is_logged_and_has_no_secret() {
+    let relay = TestRelay::administrated().await;
+    let alice = relay.register("alice").await;
+    let key = "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
+    let secret = "BTBZMqHH6r4Tts7J_aSIgg";
+    let bytes = |text| Some(serde_json::from_value::<Base64>(json!(text)).unwrap());
+    let endpoint = format!("{}/push", relay.url);
+    let target = WakeTarget::WebPush { endpoint: endpoint.clone(), key: bytes(key), secret: bytes(secret) };
+    let settings = WakeSettings { target, every_minutes: 0, quiet: Vec::new(), never: Vec::new() };
+    relay.put("/v1/wake", Some(&alice.token), json!(settings)).await.ok();
+    let (read, write) =
+        (relay.token("monitor", "read", None).await, relay.token("anna", "write", None).await);
+
+    for method in [Method::GET, Method::HEAD] {
+        assert_eq!(relay.admin(method, "/accounts/alice/export", &read, json!(null)).await.status, 403);
+    }
+    let data = relay.admin(Method::GET, "/accounts/alice/export", &write, json!(null)).await.ok().to_string();
+    assert!(data.contains(&endpoint) && !data.contains(secret), "{data}");
+    let log = relay.admin(Method::GET, "/log", &read, json!(null)).await.ok();
+    assert_eq!((&log[0]["who"], &log[0]["request"]), (&json!("anna"), &json!("GET /accounts/alice/export")));
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn two_administrators_change_one_account_at_once() {
+    let relay = TestRelay::administrated().await;
+    let (anna, ben) = (relay.token("anna", "write", None).await, relay.token("ben", "write", None).await);
+    let names = ["alice", "bob", "carol"];
+    for name in names {
+        relay.register(name).await;
+        let (account, suspension) = (format!("/accounts/{name}"), format!("/accounts/{name}/suspension"));
+        let (first, suspended, second) = tokio::join!(
+            relay.admin(Method::DELETE, &account, &anna, json!(null)),
+            relay.admin(Method::PUT, &suspension, &ben, json!({ "reason": "spam" })),
+            relay.admin(Method::DELETE, &account, &ben, json!(null)),
+        );
+        assert_eq!(first.ok()["deleted"], second.ok()["deleted"]);
+        assert!([200, 409].contains(&suspended.status), "{}", suspended.body);
+        let shown = relay.admin(Method::GET, &account, &anna, json!(null)).await.ok();
+        assert!(shown["deleted"].is_object() && shown["suspended"].is_null(), "{shown}");
+    }
+    let log = relay.admin(Method::GET, "/log", &anna, json!(null)).await.ok();
+    let entries = log.as_array().unwrap();
+    let count = |who: &str| {
+        entries.iter().filter(|entry| entry["who"] == who && entry["unfinished"] == false).count()
+    };
+    assert_eq!((count("anna"), count("ben")), (names.len(), 2 * names.len()), "{log}");
     relay.close().await;
 }
 

@@ -5,6 +5,7 @@ use axum::Json;
 use axum::extract::{FromRef, Path, Query, State};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use posthouse_spec::client::http::{WakeSettings, WakeTarget};
 use posthouse_spec::{AccountId, Alias, AliasName, Millis};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -152,7 +153,7 @@ pub struct AccountExport {
     pub key_requests: Vec<ExportedClaim>,
     /// The encrypted files.
     pub files: Vec<ExportedFile>,
-    /// How devices are woken: the settings of each, as JSON.
+    /// How devices are woken: the settings of each, as JSON, without the secret for the push service.
     pub wakes: Vec<String>,
     /// Who has signed in for the account: provider, and id there.
     pub sign_ins: Vec<String>,
@@ -420,6 +421,8 @@ async fn set_quota(
 }
 
 /// Returns everything that the relay stores about an account, for its owner.
+///
+/// This needs the scope `write`, and is recorded in the log.
 #[utoipa::path(
     get, path = "/accounts/{name}/export", operation_id = "exportAccount",
     params(("name" = String, Path, description = "the name, the alias or the id")),
@@ -449,7 +452,7 @@ async fn export(State(admin): State<Administration>, Path(name): Path<String>) -
             .iter()
             .map(|(room, hub)| ExportedRoom { room: room.to_string(), hub: hub.to_string() })
             .collect(),
-        wakes: data.wakes.iter().map(|(_, settings)| settings.clone()).collect(),
+        wakes: data.wakes.iter().filter_map(|(_, settings)| without_secret(settings)).collect(),
         sign_ins: data.identities.iter().map(|(issuer, subject)| format!("{issuer} {subject}")).collect(),
         reports: data
             .reports
@@ -476,4 +479,13 @@ async fn export(State(admin): State<Administration>, Path(name): Path<String>) -
             })
             .collect(),
     }))
+}
+
+/// Removes the secret with which others could send messages to a device through its push service.
+fn without_secret(settings: &str) -> Option<String> {
+    let mut settings: WakeSettings = serde_json::from_str(settings).ok()?;
+    if let WakeTarget::WebPush { secret, .. } = &mut settings.target {
+        *secret = None;
+    }
+    serde_json::to_string(&settings).ok()
 }

@@ -1,11 +1,12 @@
-//! Records every request that may change something.
+//! Records every request that may change something, or exports an account.
 
 use axum::extract::{Request, State};
 use axum::http::Method;
 use axum::middleware::Next;
-use axum::response::Response;
+use axum::response::{IntoResponse as _, Response};
 
 use super::state::Administration;
+use crate::operator::reply::ControlFailure;
 use crate::store::AuditEntry;
 
 /// Who commands on the relay's machine are in the log.
@@ -17,18 +18,92 @@ const MAX_PATH: usize = 200;
 #[derive(Debug, Clone)]
 pub(crate) struct AdminName(pub(crate) String);
 
-/// Runs a request, and records it if it may have changed something.
+/// Checks whether a request needs the scope `write`, and an entry in the log.
+pub(crate) fn is_privileged(request: &Request) -> bool {
+    let segments: Vec<&str> = request.uri().path().split('/').collect();
+    !matches!(*request.method(), Method::GET | Method::HEAD)
+        || matches!(segments[..], ["", "accounts", _, "export"])
+}
+
+/// Records a privileged request, runs it, and adds the result. The entry comes first, because a request is cancelled at any
+/// point if its client disconnects.
 pub(crate) async fn record(State(admin): State<Administration>, request: Request, next: Next) -> Response {
-    if matches!(*request.method(), Method::GET | Method::HEAD) {
+    if !is_privileged(&request) {
         return next.run(request).await;
     }
     let method = request.method().to_string();
     let path = request.uri().path().chars().take(MAX_PATH).collect();
-    let who = request.extensions().get::<AdminName>().map_or_else(|| LOCAL.to_owned(), |name| name.0.clone());
+    let token = request.extensions().get::<AdminName>().map(|name| name.0.clone());
+    let is_local = token.is_none();
+    let who = token.unwrap_or_else(|| LOCAL.to_owned());
+    let entry = AuditEntry { at: (admin.clock)(), who, method, path, status: None };
+    let id = match admin.store.add_audit_entry(entry).await {
+        Ok(id) => id,
+        // The operator must be able to act while the store fails, for example to reload the configuration.
+        Err(error) if is_local => {
+            tracing::warn!(%error, "a request of an operator could not be written to the log of administration");
+            return next.run(request).await;
+        }
+        Err(error) => {
+            let why =
+                format!("nothing was done, because the log of administration cannot be written: {error}");
+            return ControlFailure::failed(why).into_response();
+        }
+    };
     let response = next.run(request).await;
-    let entry = AuditEntry { at: (admin.clock)(), who, method, path, status: response.status().as_u16() };
-    if let Err(error) = admin.store.add_audit_entry(entry).await {
-        tracing::warn!(%error, "a request of an operator could not be written to the log of administration");
+    if let Err(error) = admin.store.finish_audit_entry(id, response.status().as_u16()).await {
+        tracing::warn!(%error, "the result of a request could not be written to the log of administration");
     }
     response
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use axum::body::Body;
+    use axum::middleware::from_fn_with_state;
+    use axum::routing::post;
+    use posthouse_spec::Millis;
+    use tokio_util::sync::CancellationToken;
+    use tower_service::Service as _;
+
+    use super::*;
+    use crate::store::{Store, StoreCallbacks};
+
+    #[tokio::test]
+    async fn no_request_with_a_token_runs_without_an_entry() {
+        let (folder, domain) = (tempfile::tempdir().unwrap(), "a.example".parse().unwrap());
+        let store = Store::open(folder.path(), &domain, "test", StoreCallbacks::none()).await.unwrap();
+        let admin = Administration {
+            store: store.clone(),
+            clock: Arc::new(|| Millis(1)),
+            sessions: None,
+            blobs: None,
+            client_url: "https://a.example".into(),
+            files_quota: 0,
+        };
+        let disconnected = CancellationToken::new();
+        let disconnect = disconnected.clone();
+        let change = move || async move {
+            disconnect.cancel();
+            std::future::pending::<()>().await;
+        };
+        let mut router: axum::Router = axum::Router::new()
+            .route("/slow", post(change))
+            .route("/fast", post(|| async {}))
+            .layer(from_fn_with_state(admin, record));
+        let request =
+            |path| Request::post(path).extension(AdminName("anna".into())).body(Body::empty()).unwrap();
+
+        assert!(disconnected.run_until_cancelled(router.call(request("/slow"))).await.is_none());
+        let entries = store.audit_entries(9).await.unwrap();
+        assert!(
+            matches!(&entries[..], [entry] if entry.who == "anna" && entry.status.is_none()),
+            "{entries:?}"
+        );
+
+        store.close().await;
+        assert_eq!(router.call(request("/fast")).await.unwrap().status(), 500);
+    }
 }

@@ -14,7 +14,7 @@ use crate::operator::reply::{ControlFailure, Reply};
 const ENTRIES: u32 = 100;
 const MAX_ENTRIES: u32 = 10_000;
 
-/// A request that changed something, or was to.
+/// A request to change something, or to export an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct LogEntry {
     /// Time of the request, milliseconds since 1970.
@@ -25,6 +25,9 @@ pub struct LogEntry {
     pub request: String,
     /// Whether it was done.
     pub done: bool,
+    /// Whether the result is unknown: the request still runs, or was interrupted. It may have had an effect.
+    #[serde(default)]
+    pub unfinished: bool,
 }
 
 /// How much of the log to return.
@@ -55,7 +58,8 @@ async fn log(State(admin): State<Administration>, Query(query): Query<LogQuery>)
         at: entry.at.0,
         who: entry.who,
         request: format!("{} {}", entry.method, entry.path),
-        done: (200..300).contains(&entry.status),
+        done: entry.status.is_some_and(|status| (200..300).contains(&status)),
+        unfinished: entry.status.is_none(),
     };
     Ok(Json(entries.into_iter().map(entry).collect()))
 }

@@ -19,7 +19,7 @@ pub mod tokens;
 use axum::extract::FromRef;
 use utoipa_axum::router::OpenApiRouter;
 
-pub(super) use self::audit::{AdminName, record};
+pub(super) use self::audit::{AdminName, is_privileged, record};
 pub use self::invites::{InviteSummary, NewInvite, NewInviteRequest};
 pub use self::state::Administration;
 pub use self::statistics::Statistics;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderName, WWW_AUTHENTICATE};
-use axum::http::{HeaderValue, Method, StatusCode};
+use axum::http::{HeaderValue, StatusCode};
 use axum::middleware::{Next, from_fn_with_state, map_response};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
@@ -16,7 +16,7 @@ use utoipa::openapi::{Components, Info, OpenApi, Server};
 
 use super::state::ControlState;
 use super::table;
-use crate::operator::administration::{AdminName, Administration};
+use crate::operator::administration::{AdminName, Administration, is_privileged};
 use crate::operator::reply::ControlFailure;
 
 /// Where the routes are.
@@ -70,8 +70,8 @@ fn complete(mut document: OpenApi) -> OpenApi {
     let mut info = Info::new("Administration of a Posthouse relay", env!("CARGO_PKG_VERSION"));
     info.description = Some(
         "Each request needs a token of `posthouse-relay tokens create` as `Authorization: Bearer TOKEN`. A token with \
-         the scope `read` may only send GET requests. An error has its reason in `error`. Times are milliseconds \
-         since 1970."
+         the scope `read` may only send GET requests, and cannot export an account. An error has its reason in \
+         `error`. Times are milliseconds since 1970."
             .into(),
     );
     document.info = info;
@@ -92,7 +92,7 @@ async fn add_headers(mut response: Response) -> Response {
 /// Admits requests with a valid token whose scope permits them.
 async fn authorize(State(admin): State<Administration>, mut request: Request, next: Next) -> Response {
     let token = bearer(&request).map(str::to_owned);
-    let writes = !matches!(*request.method(), Method::GET | Method::HEAD);
+    let writes = is_privileged(&request);
     match permit(&admin, token.as_deref(), writes).await {
         Ok(name) => {
             request.extensions_mut().insert(AdminName(name));
@@ -132,7 +132,7 @@ async fn permit(admin: &Administration, token: Option<&str>, writes: bool) -> Re
         ));
     }
     if writes && !token.may_write {
-        let why = "this token may only read; make one with `--scope write`";
+        let why = "this token may neither change nor export anything; make one with `--scope write`";
         return Err(ControlFailure::denied(StatusCode::FORBIDDEN, why));
     }
     Ok(token.name)
