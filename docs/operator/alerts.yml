@@ -26,6 +26,11 @@ groups:
         for: 10m
         labels: { severity: warn }
         annotations: { summary: "Storing a message takes {{ $value | humanizeDuration }}" }
+      - alert: PosthouseDiskFull
+        expr: posthouse_disk_free_bytes / posthouse_disk_size_bytes < 0.1
+        for: 10m
+        labels: { severity: page }
+        annotations: { summary: "Only {{ $value | humanizePercentage }} of the disk is free; a full disk stops new messages" }
       - alert: PosthouseFilesFull
         expr: posthouse_media_space_bytes < 1073741824
         for: 10m
@@ -40,6 +45,12 @@ groups:
         for: 1h
         labels: { severity: warn }
         annotations: { summary: "The last backup is {{ $value | humanizeDuration }} old" }
+      # Remove this rule if you make backups without `posthouse-relay backup create`.
+      - alert: PosthouseNoBackup
+        expr: posthouse_disk_size_bytes unless on (job) posthouse_last_backup_timestamp_seconds
+        for: 36h
+        labels: { severity: warn }
+        annotations: { summary: "The relay has never had a backup: run `posthouse-relay backup create` every day" }
       - alert: PosthouseMessagesExpired
         expr: increase(posthouse_expired_total{queue=~"outbox|mailbox"}[1h]) > 0
         labels: { severity: warn }

@@ -23,6 +23,10 @@ pub const CERTIFICATE_EXPIRY: &str = "posthouse_certificate_expiry_timestamp_sec
 pub const CERTIFICATE_RENEWALS: &str = "posthouse_certificate_renewals_total";
 /// Time of the last backup that `backup create` has made, seconds since 1970.
 pub const LAST_BACKUP: &str = "posthouse_last_backup_timestamp_seconds";
+/// Bytes that are free on the disk of the data folder.
+pub const DISK_FREE: &str = "posthouse_disk_free_bytes";
+/// Size of the disk of the data folder, bytes.
+pub const DISK_SIZE: &str = "posthouse_disk_size_bytes";
 /// One-time codes for new people, by channel (`email`, `phone`) and outcome (`sent`, `failed`, `entered`).
 pub const CODES: &str = "posthouse_codes_total";
 /// Wake-ups for devices, by outcome: `sent`, `gone` or `failed`.
@@ -161,6 +165,8 @@ fn describe() {
         LOAD,
         "Largest part of a limit that is used, from 0 to 1: connections, waiting writes, or CPU."
     );
+    describe_gauge!(DISK_FREE, Unit::Bytes, "Bytes that are free on the disk of the data folder.");
+    describe_gauge!(DISK_SIZE, Unit::Bytes, "Size of the disk of the data folder.");
     describe_counter!(CODES, Unit::Count, "One-time codes for new people, by channel and outcome.");
     describe_counter!(WAKES, Unit::Count, "Wake-ups for devices, by outcome: sent, gone or failed.");
     describe_counter!(REQUESTS, Unit::Count, "Requests answered, by route and status.");

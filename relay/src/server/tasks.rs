@@ -14,7 +14,7 @@ use super::certificates::{Certificates, CheckTrigger};
 use super::load::LoadMeter;
 use crate::app::App;
 use crate::federation::digests::DigestExchange;
-use crate::metrics::{EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value};
+use crate::metrics::{DISK_FREE, DISK_SIZE, EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value};
 use crate::operator::backup::last_backup;
 use crate::store::{ExpiredCounts, Store, expire_former_copy};
 
@@ -99,6 +99,10 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
         async move {
             read_lags(&store, now).await;
             blobs.measure().await;
+            if let Ok(disk) = rustix::fs::statvfs(store.folder()) {
+                metrics::gauge!(DISK_FREE).set(gauge_value(disk.f_bavail.saturating_mul(disk.f_frsize)));
+                metrics::gauge!(DISK_SIZE).set(gauge_value(disk.f_blocks.saturating_mul(disk.f_frsize)));
+            }
             if let Some(made) = last_backup(store.folder()) {
                 metrics::gauge!(LAST_BACKUP).set(gauge_value(made.0 / 1000));
             }

@@ -73,7 +73,8 @@ async fn the_operator_and_the_people_hear_from_each_other() -> Result<()> {
     ensure!(status["accounts"] == 2 && status["running"] == true, "{status}");
     // How full the disk is depends on the machine.
     let alarms = status["alarms"].as_array().context("no list of alarms")?;
-    ensure!(alarms.iter().all(|alarm| alarm.to_string().contains("of the disk is free")), "{status}");
+    let is_expected = |alarm: &str| alarm.contains("of the disk is free") || alarm.contains("no backup");
+    ensure!(alarms.iter().all(|alarm| is_expected(&alarm.to_string())), "{status}");
     let log = admin(&network, &["log"]).await.context("the log")?;
     ensure!(log[0]["request"].as_str().is_some_and(|request| request.ends_with("/suspension")), "{log}");
     Ok(())

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use posthouse_tests::{CliUser, RelayProcess};
+use posthouse_tests::{CliUser, Network, RelayProcess};
 use serde_json::Value;
 
 use super::files::{friends, random_file, received, save_and_compare};
@@ -222,5 +222,36 @@ async fn a_damaged_backup_is_found_out() -> Result<()> {
         let said = String::from_utf8_lossy(&failed.stderr).into_owned();
         ensure!(!failed.status.success() && said.contains(word), "{args:?}: {said}");
     }
+    Ok(())
+}
+
+#[tokio::test]
+async fn the_operator_is_warned_of_a_missing_and_of_an_old_backup() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let a = network.relay("a.localhost");
+    let is_warned = async |command: &str, words: &str| anyhow::Ok(a.admin(&[command]).await?.contains(words));
+    ensure!(!is_warned("status", "no backup").await?, "there is nothing to lose yet");
+    CliUser::register(&network, "alice@a.localhost").await?;
+    ensure!(is_warned("status", "no backup").await?);
+
+    let folder = network.folder().join("backup");
+    let args = ["backup", "create", folder.to_str().context("a plain name")?, "--without-files", "--json"];
+    let made: Value = serde_json::from_str(&a.admin(&args).await?)?;
+    ensure!(made["media"].is_null(), "{made}");
+    for (command, words) in [("status", "no backup"), ("status", "hours old"), ("doctor", "hours old")] {
+        ensure!(!is_warned(command, words).await?, "{command}: {words}");
+    }
+
+    let created = made["created"].as_u64().context("no time")? - 37 * 60 * 60 * 1000;
+    fs::write(a.data().join("last-backup.json"), format!(r#"{{"created":{created}}}"#))?;
+    ensure!(is_warned("status", "36 hours old").await? && is_warned("doctor", "37 hours old").await?);
+    // The gauges are set at the start.
+    a.restart().await?;
+    let seconds = f64::from(u32::try_from(created / 1000)?);
+    a.until_metric("posthouse_last_backup_timestamp_seconds", "", |value| value == seconds).await?;
+    let (free, size) =
+        (a.metric("posthouse_disk_free_bytes", "").await?, a.metric("posthouse_disk_size_bytes", "").await?);
+    ensure!(0.0 < free && free <= size, "{free} of {size} bytes are free");
     Ok(())
 }

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::BackupError;
 use crate::durable::{PRIVATE, make_folder, replace};
+use crate::store::Store;
 
 /// The file that describes a backup.
 pub(super) const DESCRIPTION: &str = "backup.json";
@@ -50,6 +51,12 @@ pub struct LastBackup {
 pub fn last_backup(data: &Path) -> Option<Millis> {
     let text = std::fs::read(data.join(LAST_BACKUP)).ok()?;
     serde_json::from_slice::<LastBackup>(&text).ok().map(|last| Millis(last.created))
+}
+
+/// Checks whether a data folder has accounts, and `backup create` has never saved them. Returns `false` for a store in
+/// PostgreSQL, whose backup may have been made at another node.
+pub async fn lacks_backup(data: &Path) -> bool {
+    last_backup(data).is_none() && Store::has_accounts(data).await.unwrap_or(false)
 }
 
 /// Records the time of the last backup in the data folder.

@@ -12,7 +12,7 @@ mod tests;
 mod verify;
 
 pub use self::create::{Created, create};
-pub use self::description::{BackupDescription, LAST_BACKUP, LastBackup, last_backup};
+pub use self::description::{BackupDescription, LAST_BACKUP, LastBackup, lacks_backup, last_backup};
 pub(crate) use self::restore::REPLACED;
 pub use self::restore::{Restored, restore};
 pub use self::verify::verify;

@@ -9,7 +9,7 @@ use utoipa_axum::routes;
 
 use super::state::ControlState;
 use crate::config::PemPair;
-use crate::operator::backup::last_backup;
+use crate::operator::backup::{lacks_backup, last_backup};
 use crate::operator::reply::{ControlFailure, Reply};
 
 /// Time that a message may wait for another relay, milliseconds.
@@ -85,6 +85,10 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
     if age.is_some_and(|age| age > MAX_BACKUP_AGE_MS) {
         let fix = "Run `posthouse-relay backup create` every day.";
         alarms.push(Alarm::new("The last backup is more than 36 hours old.", fix));
+    }
+    if lacks_backup(store.folder()).await {
+        let fix = "Run `posthouse-relay backup create` now, and then every day.";
+        alarms.push(Alarm::new("The relay has accounts, but no backup.", fix));
     }
     for peer in relay.peer_reports().list().await.map_err(ControlFailure::failed)? {
         if peer.lag_ms().is_some_and(|lag| lag > MAX_LAG_MS) {
