@@ -25,7 +25,8 @@ const REMAINS: [(&str, &[&str]); 3] = [
     ("name", &["aliases", "audit"]),
     // The public keys prove the deletion. `items` has its announcement to the contact.
     ("account", &["accounts", "aliases", "deletions", "devices", "events", "items"]),
-    ("device", &["devices", "events"]),
+    // The device has signed the claim of the alias.
+    ("device", &["aliases", "devices", "events"]),
 ];
 /// The public state of a room with another person lists the account until that person's client removes it.
 const SHARED_ROOM: [&str; 4] = ["commits", "group_infos", "members", "snapshots"];
