@@ -14,9 +14,9 @@ use super::certificates::{Certificates, CheckTrigger};
 use super::load::LoadMeter;
 use crate::app::App;
 use crate::federation::digests::DigestExchange;
-use crate::metrics::{EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value};
+use crate::metrics::{DISK_FREE, DISK_SIZE, EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value};
 use crate::operator::backup::last_backup;
-use crate::store::{ExpiredCounts, Store};
+use crate::store::{ExpiredCounts, Store, expire_former_copy};
 
 /// Interval between two deletions of expired items.
 const SWEEP: Duration = Duration::from_secs(60 * 60);
@@ -38,6 +38,13 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
     tasks.spawn(every(SWEEP, stop.clone(), move || {
         let (store, now) = (store.clone(), clock());
         async move {
+            if let Err(error) = expire_former_copy(store.folder(), now) {
+                tracing::warn!(%error, "cannot delete the copy from before the last upgrade; retrying in an hour");
+            }
+            // Before the sweep, which removes deleted data from the write-ahead log.
+            if let Err(error) = store.expire_reports(now).await {
+                tracing::warn!(%error, "cannot delete closed reports; retrying in an hour");
+            }
             match store.sweep(now, retention_ms).await {
                 Ok(swept) => count_expired(swept),
                 Err(error) => {
@@ -92,6 +99,10 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
         async move {
             read_lags(&store, now).await;
             blobs.measure().await;
+            if let Ok(disk) = rustix::fs::statvfs(store.folder()) {
+                metrics::gauge!(DISK_FREE).set(gauge_value(disk.f_bavail.saturating_mul(disk.f_frsize)));
+                metrics::gauge!(DISK_SIZE).set(gauge_value(disk.f_blocks.saturating_mul(disk.f_frsize)));
+            }
             if let Some(made) = last_backup(store.folder()) {
                 metrics::gauge!(LAST_BACKUP).set(gauge_value(made.0 / 1000));
             }

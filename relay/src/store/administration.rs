@@ -1,14 +1,19 @@
 //! Administration over the network: its tokens, and the log of what operators have changed.
 
-use posthouse_spec::Millis;
+use posthouse_spec::{AccountId, Millis};
 
 use super::engine::columns::{Row, sql};
 use super::engine::error::StoreError;
 use super::engine::query::Query;
+use super::engine::tx::Tx;
 use super::handle::Store;
 
 /// Maximum entries of the log. Older ones are deleted.
 const MAX_ENTRIES: u64 = 100_000;
+/// The stored status of a request without an answer.
+const NO_STATUS: u16 = 0;
+/// What replaces the name of a deleted account in the log.
+const DELETED: &str = "(deleted)";
 
 /// A token for administration over the network. Only the hash of the token itself is stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,7 +28,7 @@ pub struct AdminToken {
     pub expires: Option<Millis>,
 }
 
-/// A request of an operator that was to change something.
+/// A request of an operator that changes something, or exports an account.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuditEntry {
     /// Time of the request.
@@ -34,8 +39,8 @@ pub struct AuditEntry {
     pub method: String,
     /// The path.
     pub path: String,
-    /// The HTTP status of the answer.
-    pub status: u16,
+    /// The HTTP status of the answer. `None` while the request runs, and if it was interrupted.
+    pub status: Option<u16>,
 }
 
 fn token(row: &Row) -> Result<AdminToken, StoreError> {
@@ -118,11 +123,11 @@ impl Store {
         .await
     }
 
-    /// Adds an entry to the log of administration.
+    /// Adds an entry to the log of administration. Returns its id.
     ///
     /// # Errors
     /// The database cannot be written.
-    pub async fn add_audit_entry(&self, entry: AuditEntry) -> Result<(), StoreError> {
+    pub async fn add_audit_entry(&self, entry: AuditEntry) -> Result<i64, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
                 let added = Query::new(
@@ -132,7 +137,7 @@ impl Store {
                 .bind(entry.who)
                 .bind(entry.method)
                 .bind(entry.path)
-                .bind(i64::from(entry.status))
+                .bind(entry.status.unwrap_or(NO_STATUS))
                 .fetch_one(tx.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql("write the log of administration"))?;
@@ -141,6 +146,25 @@ impl Store {
                     .execute(tx.conn.tx().await?)
                     .await
                     .map_err(StoreError::sql("clean the log of administration"))?;
+                added.row_id(0)
+            })
+        })
+        .await
+    }
+
+    /// Adds the HTTP status of the answer to an entry of the log of administration.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn finish_audit_entry(&self, id: i64, status: u16) -> Result<(), StoreError> {
+        self.write(move |tx| {
+            Box::pin(async move {
+                Query::new("UPDATE audit SET status = ? WHERE id = ?")
+                    .bind(status)
+                    .bind(id)
+                    .execute(tx.conn.tx().await?)
+                    .await
+                    .map_err(StoreError::sql("write the log of administration"))?;
                 Ok(())
             })
         })
@@ -164,9 +188,51 @@ impl Store {
                 who: text(1)?,
                 method: text(2)?,
                 path: text(3)?,
-                status: u16::try_from(row.number(4)?).unwrap_or_default(),
+                status: u16::try_from(row.number(4)?).ok().filter(|status| *status != NO_STATUS),
             })
         };
         rows.iter().map(entry).collect()
     }
+}
+
+impl Tx {
+    /// Removes the name and the id of an account from the paths in the log. Requests to delete it keep them, as the
+    /// record of who has deleted it.
+    pub(crate) async fn remove_from_audit_log(&mut self, account: &AccountId) -> Result<(), StoreError> {
+        let doing = "remove an account from the log of administration";
+        let mut names = vec![account.to_string()];
+        let alias = Query::new("SELECT name FROM aliases WHERE account = ?")
+            .bind(account.as_bytes().as_slice())
+            .fetch_optional(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        if let Some(row) = alias {
+            let name = row.text(0)?;
+            names.extend([name.to_owned(), format!("{name}@{}", self.own)]);
+        }
+        let entries = Query::new("SELECT id, method, path FROM audit WHERE path LIKE '/accounts/%'")
+            .fetch_all(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        for row in entries {
+            let Some(path) = without_name(row.text(1)?, row.text(2)?, &names) else { continue };
+            Query::new("UPDATE audit SET path = ? WHERE id = ?")
+                .bind(path)
+                .bind(row.row_id(0)?)
+                .execute(self.conn.tx().await?)
+                .await
+                .map_err(StoreError::sql(doing))?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the path without the account, if it contains one of `names` and the request is not its deletion.
+fn without_name(method: &str, path: &str, names: &[String]) -> Option<String> {
+    let path = path.strip_prefix("/accounts/")?;
+    let (name, rest) = path.split_at(path.find('/').unwrap_or(path.len()));
+    let (name, _) = url::form_urlencoded::parse(name.as_bytes()).next()?;
+    let is_deletion = method == "DELETE" && rest.is_empty();
+    (!is_deletion && names.contains(&name.trim().to_lowercase()))
+        .then(|| format!("/accounts/{DELETED}{rest}"))
 }

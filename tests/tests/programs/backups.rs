@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use posthouse_tests::{CliUser, RelayProcess};
+use posthouse_tests::{CliUser, Network, RelayProcess};
 use serde_json::Value;
 
 use super::files::{friends, random_file, received, save_and_compare};
@@ -18,6 +18,11 @@ const ASKED: usize = 500;
 async fn backup(relay: &RelayProcess, what: &str, folder: &Path) -> Result<Value> {
     let folder = folder.to_str().context("a plain name")?;
     Ok(serde_json::from_str(&relay.admin(&["backup", what, folder, "--json"]).await?)?)
+}
+
+/// Returns the id of a person's device. A device that is told to be rolled back replaces itself by a new one.
+async fn device(person: &CliUser) -> Result<String> {
+    Ok(person.ok(&["whoami"]).await?[0]["device"].as_str().context("no device")?.to_owned())
 }
 
 #[tokio::test]
@@ -43,10 +48,19 @@ async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     sent?;
     ensure!(made?["domain"] == "a.localhost");
 
+    let (keys, first_device) = (fs::read(a.data().join("keys.toml"))?, device(&alice).await?);
     a.kill().await?;
     fs::remove_dir_all(a.data())?;
-    let restored = backup(a, "restore", &folder).await?;
-    ensure!(restored["media"].as_u64() >= Some(4), "{restored}");
+    // The installation on the other machine starts a relay with new keys.
+    let other = network.folder().join("other-machine");
+    a.set_variable("POSTHOUSE_DATA", other.to_str().context("a plain name")?);
+    a.start().await?;
+    a.terminate().await?;
+    ensure!(fs::read(other.join("keys.toml"))? != keys);
+    let args = ["backup", "restore", folder.to_str().context("a plain name")?, "--replace", "--json"];
+    let restored: Value = serde_json::from_str(&a.admin(&args).await?)?;
+    ensure!(restored["media"].as_u64() >= Some(4) && restored["replaced_keys"] == true, "{restored}");
+    ensure!(fs::read(other.join("keys.toml"))? == keys, "the accounts are served with other keys");
     a.start().await?;
     b.start().await?;
     let arrived = async || -> Result<Vec<String>> {
@@ -56,6 +70,12 @@ async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     };
     bob.listen_until("what was accepted before", async || Ok(arrived().await?.len() >= WAITING)).await?;
     ensure!(arrived().await? == before, "{:?}", arrived().await?);
+    alice.send(&bob, "after").await?;
+    bob.listen_until("the message after the restore", async || {
+        Ok(bob.history(&alice, "in").await?.iter().any(|text| text == "after"))
+    })
+    .await?;
+    ensure!(device(&alice).await? == first_device, "the device was told that it was rolled back");
     // The relay has the file, which Bob's device has lost.
     let _ = fs::remove_dir_all(bob.profile().join("files"));
     save_and_compare(&bob, local, &film).await
@@ -122,12 +142,12 @@ async fn whoever_writes_during_a_backup_goes_on_after_the_restore_and_nothing_fr
     let sent = 2 * WAITING + by_alice? + by_bob?;
     bob.send(&carol, "too late").await?;
     has_waiting(other + sent + 1).await?;
+    let devices = [device(&alice).await?, device(&carol).await?];
     a.kill().await?;
     fs::remove_dir_all(a.data())?;
     backup(a, "restore", &folder).await?;
     a.start().await?;
 
-    // A device that was told to be rolled back could neither send nor receive.
     for from in [&alice, &bob, &dave] {
         from.send(&carol, "after").await?;
         let has_all = async || Ok(carol.received(from.alias(), 1).await? == ["after"]);
@@ -140,6 +160,10 @@ async fn whoever_writes_during_a_backup_goes_on_after_the_restore_and_nothing_fr
         arrived.retain(|text| text.starts_with("before"));
         ensure!(arrived == before, "{}: {arrived:?}", from.alias());
     }
+    ensure!(
+        [device(&alice).await?, device(&carol).await?] == devices,
+        "a device was told that it was rolled back"
+    );
     // Only the operator whose relay had sent something since the backup is told.
     for (relay, is_told) in [("b.localhost", true), ("c.localhost", false)] {
         let metrics = network.relay(relay).admin(&["metrics"]).await?;
@@ -198,5 +222,36 @@ async fn a_damaged_backup_is_found_out() -> Result<()> {
         let said = String::from_utf8_lossy(&failed.stderr).into_owned();
         ensure!(!failed.status.success() && said.contains(word), "{args:?}: {said}");
     }
+    Ok(())
+}
+
+#[tokio::test]
+async fn the_operator_is_warned_of_a_missing_and_of_an_old_backup() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let a = network.relay("a.localhost");
+    let is_warned = async |command: &str, words: &str| anyhow::Ok(a.admin(&[command]).await?.contains(words));
+    ensure!(!is_warned("status", "no backup").await?, "there is nothing to lose yet");
+    CliUser::register(&network, "alice@a.localhost").await?;
+    ensure!(is_warned("status", "no backup").await?);
+
+    let folder = network.folder().join("backup");
+    let args = ["backup", "create", folder.to_str().context("a plain name")?, "--without-files", "--json"];
+    let made: Value = serde_json::from_str(&a.admin(&args).await?)?;
+    ensure!(made["media"].is_null(), "{made}");
+    for (command, words) in [("status", "no backup"), ("status", "hours old"), ("doctor", "hours old")] {
+        ensure!(!is_warned(command, words).await?, "{command}: {words}");
+    }
+
+    let created = made["created"].as_u64().context("no time")? - 37 * 60 * 60 * 1000;
+    fs::write(a.data().join("last-backup.json"), format!(r#"{{"created":{created}}}"#))?;
+    ensure!(is_warned("status", "36 hours old").await? && is_warned("doctor", "37 hours old").await?);
+    // The gauges are set at the start.
+    a.restart().await?;
+    let seconds = f64::from(u32::try_from(created / 1000)?);
+    a.until_metric("posthouse_last_backup_timestamp_seconds", "", |value| value == seconds).await?;
+    let (free, size) =
+        (a.metric("posthouse_disk_free_bytes", "").await?, a.metric("posthouse_disk_size_bytes", "").await?);
+    ensure!(0.0 < free && free <= size, "{free} of {size} bytes are free");
     Ok(())
 }

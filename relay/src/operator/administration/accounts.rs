@@ -5,6 +5,7 @@ use axum::Json;
 use axum::extract::{FromRef, Path, Query, State};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use posthouse_spec::client::http::{WakeSettings, WakeTarget};
 use posthouse_spec::{AccountId, Alias, AliasName, Millis};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -12,8 +13,11 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::state::Administration;
+use crate::operator::backup::REPLACED;
 use crate::operator::reply::{ControlFailure, Reply};
-use crate::store::{AccountCount, AccountFilter, DeleteOutcome, Deletion, StoreError, Suspension};
+use crate::store::{
+    AccountCount, AccountFilter, DeleteOutcome, Deletion, STORE_FILE, StoreError, Suspension,
+};
 
 /// Maximum length of the reason of a suspension, bytes.
 const MAX_REASON: usize = 500;
@@ -67,6 +71,17 @@ pub struct DeletionInfo {
     pub at: u64,
     /// `owner` or `operator`.
     pub by: String,
+}
+
+/// The result of a deletion.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DeletionResult {
+    /// The account.
+    #[serde(flatten)]
+    pub entry: AccountSummary,
+    /// Earlier copies of the store in the data folder, which may still contain the account.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub copies: Vec<String>,
 }
 
 /// An account with its devices.
@@ -138,7 +153,7 @@ pub struct AccountExport {
     pub key_requests: Vec<ExportedClaim>,
     /// The encrypted files.
     pub files: Vec<ExportedFile>,
-    /// How devices are woken: the settings of each, as JSON.
+    /// How devices are woken: the settings of each, as JSON, without the secret for the push service.
     pub wakes: Vec<String>,
     /// Who has signed in for the account: provider, and id there.
     pub sign_ins: Vec<String>,
@@ -315,13 +330,14 @@ async fn show(State(admin): State<Administration>, Path(name): Path<String>) -> 
 
 /// Deletes an account and everything that the relay stores for it. This cannot be undone.
 ///
-/// Nobody else can get the name. An account that was already deleted does not change.
+/// Nobody else can get the name. For an account that its owner has deleted, this deletes the remaining files and
+/// reports.
 #[utoipa::path(
     delete, path = "/accounts/{name}", operation_id = "deleteAccount",
     params(("name" = String, Path, description = "the name, the alias or the id")),
-    responses((status = 200, description = "The account is deleted.", body = AccountSummary))
+    responses((status = 200, description = "The account is deleted.", body = DeletionResult))
 )]
-async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountSummary> {
+async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<DeletionResult> {
     let (account, _) = admin.account(&name).await?;
     let now = (admin.clock)();
     let outcome = admin.store.delete_account(now, &account, Deletion::default()).await;
@@ -330,10 +346,22 @@ async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -
     {
         tracing::info!(?account, "an account was deleted by the operator");
     }
-    if let Some(sessions) = &admin.sessions {
-        sessions.end_account(&account);
+    // A stopped relay deletes them when it starts.
+    if let Some(blobs) = &admin.blobs {
+        blobs.delete_files_of(account).await.map_err(ControlFailure::failed)?;
+        admin.store.checkpoint().await;
     }
-    admin.changed(account).await
+    let Json(entry) = admin.changed(account).await?;
+    Ok(Json(DeletionResult { entry, copies: copies_of_store(admin.store.folder()) }))
+}
+
+/// Returns the names of what upgrades, restores and moves have left of earlier stores in a data folder.
+fn copies_of_store(data: &std::path::Path) -> Vec<String> {
+    let entries = std::fs::read_dir(data).into_iter().flatten().flatten();
+    let mut names: Vec<String> = entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    names.retain(|name| name.starts_with(&format!("{STORE_FILE}.")) || name.starts_with(REPLACED));
+    names.sort();
+    names
 }
 
 /// Suspends an account: its devices cannot log in, and messages wait for them.
@@ -393,6 +421,8 @@ async fn set_quota(
 }
 
 /// Returns everything that the relay stores about an account, for its owner.
+///
+/// This needs the scope `write`, and is recorded in the log.
 #[utoipa::path(
     get, path = "/accounts/{name}/export", operation_id = "exportAccount",
     params(("name" = String, Path, description = "the name, the alias or the id")),
@@ -422,7 +452,7 @@ async fn export(State(admin): State<Administration>, Path(name): Path<String>) -
             .iter()
             .map(|(room, hub)| ExportedRoom { room: room.to_string(), hub: hub.to_string() })
             .collect(),
-        wakes: data.wakes.iter().map(|(_, settings)| settings.clone()).collect(),
+        wakes: data.wakes.iter().filter_map(|(_, settings)| without_secret(settings)).collect(),
         sign_ins: data.identities.iter().map(|(issuer, subject)| format!("{issuer} {subject}")).collect(),
         reports: data
             .reports
@@ -449,4 +479,13 @@ async fn export(State(admin): State<Administration>, Path(name): Path<String>) -
             })
             .collect(),
     }))
+}
+
+/// Removes the secret with which others could send messages to a device through its push service.
+fn without_secret(settings: &str) -> Option<String> {
+    let mut settings: WakeSettings = serde_json::from_str(settings).ok()?;
+    if let WakeTarget::WebPush { secret, .. } = &mut settings.target {
+        *secret = None;
+    }
+    serde_json::to_string(&settings).ok()
 }
