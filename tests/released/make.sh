@@ -27,7 +27,9 @@ as() {
     local name=$1; shift
     POSTHOUSE_HOME="$folder/people/$name" POSTHOUSE_PASSPHRASE="the passphrase of $name" "$programs/posthouse" --json "$@"
 }
-as alice register alice@a.localhost --relay http://127.0.0.1:46480
+# Her words open her backup.
+as alice register alice@a.localhost --relay http://127.0.0.1:46480 |
+    sed -n 's/.*"recovery_code":"\([^"]*\)".*/\1/p' >"$folder/alice.words"
 as bob register bob@a.localhost --relay http://127.0.0.1:46480
 as carol register carol@b.localhost --relay http://127.0.0.1:47480
 for name in bob@a.localhost carol@b.localhost; do as alice send $name "hello"; done

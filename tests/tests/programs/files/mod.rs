@@ -159,7 +159,7 @@ async fn what_cannot_be_sent_is_refused_with_advice() -> Result<()> {
 }
 
 #[tokio::test]
-async fn one_upload_serves_a_group_and_those_to_whom_it_is_forwarded() -> Result<()> {
+async fn a_file_that_is_sent_again_or_forwarded_is_uploaded_once() -> Result<()> {
     let (mut network, alice, bob) = friends().await?;
     network.start("c.localhost").await?;
     let carol = CliUser::register(&network, "carol@c.localhost").await?;
