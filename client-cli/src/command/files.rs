@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use posthouse_client::{Client, SaveTo};
 use posthouse_spec::client::http::Base64;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
@@ -16,6 +16,8 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 
 /// Interval between attempts to save a file that others were asked for.
 const AGAIN_AFTER: Duration = Duration::from_secs(1);
+/// Maximum time to report that a view-once file was saved. The copy for `open` lasts only a minute.
+const ONCE_SYNC_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Returns whether no relay has a file.
 fn is_gone<T>(saved: &Result<T, Failure>) -> bool {
@@ -111,8 +113,8 @@ pub(super) async fn save(
         output.line(Line::Saved(SavedLine { message: local, file: number, path })).await?;
     }
     if message.files.iter().any(|file| file.once) && client.message(local).await.is_err() {
-        // The account's other devices delete the message, too.
-        send_pending(session, options, output).await?;
+        // The account's other devices delete the message, too. If this fails, the next command tells them.
+        let _ = timeout(ONCE_SYNC_TIMEOUT, send_pending(session, options, output)).await;
     }
     Ok(())
 }

@@ -208,10 +208,7 @@ impl Client {
         let saved = tokio::task::spawn_blocking(move || save(&folder, &stored, &chunks, &to)).await;
         let saved =
             saved.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??;
-        if file.once {
-            self.0.vault.copies().mark_once(&saved)?;
-        }
-        self.opened(&message, &file).await?;
+        self.opened(&message, &file, Some(&saved)).await?;
         delete_unused(&self.0.vault).await?;
         Ok(saved)
     }
@@ -242,7 +239,7 @@ impl Client {
         let others = self.relays_with(&message).await?;
         let part = Download { context: &self.0, local, file: &file, others }.part(offset).await?;
         if offset + part.len() as u64 >= file.size {
-            self.opened(&message, &file).await?;
+            self.opened(&message, &file, None).await?;
         }
         Ok(part)
     }
@@ -254,13 +251,20 @@ impl Client {
         Ok(relays)
     }
 
-    /// Deletes a received message when the last of its view-once files was opened.
-    async fn opened(&self, message: &Message, file: &StoredFile) -> Result<(), ClientError> {
+    /// Deletes a received message when the last of its view-once files was opened. If that was saved as a copy, the
+    /// copies of the message stay until a program has had time to open them.
+    async fn opened(
+        &self,
+        message: &Message,
+        file: &StoredFile,
+        saved: Option<&Path>,
+    ) -> Result<(), ClientError> {
         if file.once && message.direction == Direction::In {
             let mut tx = self.0.vault.begin().await?;
             let all = uploads::mark_opened(tx.db()?, message.local, &file.blob).await?;
             tx.commit().await?;
             if all {
+                saved.map(|saved| self.0.vault.copies().mark_once(saved)).transpose()?;
                 self.delete_here(message.local).await?;
             }
         }

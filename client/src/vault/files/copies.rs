@@ -63,7 +63,9 @@ impl CopyFolders {
     /// Marks a saved file as a view-once file, if it is a copy.
     pub(crate) fn mark_once(&self, saved: &Path) -> Result<(), VaultError> {
         let folder = parent_dir(saved);
-        if !self.roots().any(|root| root == parent_dir(folder)) {
+        // The process that has created the folder may reach the profile by another path.
+        let parent = fs::canonicalize(parent_dir(folder)).ok();
+        if parent.is_none() || !self.roots().any(|root| fs::canonicalize(root).ok() == parent) {
             return Ok(());
         }
         let mark = folder.join(ONCE_MARK);

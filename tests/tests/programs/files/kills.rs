@@ -133,7 +133,10 @@ impl World {
         let sent = until("the upload", async || {
             let history = self.alice.ok(&["history", self.bob.alias()]).await?;
             let sent = history.into_iter().find(|message| message["files"][0]["name"] == name.as_str());
-            Ok(sent.as_ref().is_none_or(|sent| sent["state"] != "queued").then_some(sent))
+            Ok(sent
+                .as_ref()
+                .is_none_or(|sent| sent["state"] != "queued" && sent["state"] != "sealed")
+                .then_some(sent))
         });
         let Some(sent) = sent.await? else { return Ok(None) };
         ensure!(sent["state"] == "accepted", "{name}: {sent}");
