@@ -79,13 +79,15 @@ pub async fn restore(
 
 /// Checks whether a folder has keys or manifests that are neither those of the backup nor their successors.
 fn has_other_identity(data: &Path, backup: &BackupDescription) -> Result<bool, BackupError> {
-    let mut chain = backup.hashes.keys().filter(|file| Path::new(file).starts_with(MANIFESTS));
+    let mut chain =
+        backup.hashes.keys().filter(|file| Path::new(file).starts_with(MANIFESTS) && file.ends_with(".cose"));
     let is_same = |file: &String| is_in_backup(data, Path::new(file), backup);
     // The working copy of a node may be outdated, or end with manifests that were never published.
     if data.join(POSTGRES_MARK).exists() {
         return Ok(chain.next().is_some_and(|first| data.join(first).exists() && !is_same(first)));
     }
-    Ok(!chain.all(is_same) && !is_part_of_backup(data, &IDENTITY, backup)?)
+    // The newest one suffices, because it is linked to all others. Those may be damaged here.
+    Ok(!chain.next_back().is_none_or(is_same) && !is_part_of_backup(data, &IDENTITY, backup)?)
 }
 
 /// Checks whether the backup has a file of the data folder, with the same content.

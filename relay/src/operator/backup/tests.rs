@@ -112,6 +112,16 @@ async fn keys_that_continue_the_chain_of_the_backup_stay() {
 }
 
 #[tokio::test]
+async fn a_damaged_older_manifest_does_not_make_the_keys_foreign() {
+    let machine = Machine::used().await;
+    let backup = machine.back_up().await;
+    machine.announce(3);
+    fs::write(machine.path("manifests/00000001.cose"), "damaged").unwrap();
+    assert!(!machine.restore(&backup, true).await.unwrap().replaced_keys);
+    assert!(machine.path("manifests/00000003.cose").exists());
+}
+
+#[tokio::test]
 async fn what_remains_of_a_lost_database_does_not_reach_the_restored_one() {
     let old = Machine::used().await;
     let backup = old.back_up().await;

@@ -58,6 +58,9 @@ pub enum KeyringError {
     /// There is no mailbag key to replace.
     #[error("this relay uses no mailbag key; it creates one when it starts with `holders` under [mailbags]")]
     NoMailbagKey,
+    /// The newest mailbag key is not in a manifest yet.
+    #[error("the mailbag key was replaced already: start the relay to publish it")]
+    MailbagKeyUnpublished,
     /// The data folder contains no keys.
     #[error(
         "there is no {}: start the relay once to create its keys, or restore them from a backup",

@@ -52,6 +52,12 @@ pub fn rotate_mailbag(settings: &Settings) -> Result<MailbagKeyReplacement, Keyr
     read(settings)?;
     let _held = Store::hold(&settings.data)?;
     let keys = MailbagKeys::read(&settings.data)?.ok_or(KeyringError::NoMailbagKey)?;
+    // Only a few former keys are kept, and the published one must stay among them.
+    let manifest = manifest::newest(&settings.data, &settings.domain)?;
+    let offer = manifest.as_ref().and_then(|manifest| manifest.mailbags.as_ref());
+    if offer.is_some_and(|offer| offer.key != keys.public()) {
+        return Err(KeyringError::MailbagKeyUnpublished);
+    }
     rotate_mailbag_key(&settings.data, &keys)
 }
 
