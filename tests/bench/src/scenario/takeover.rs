@@ -25,7 +25,7 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     let (mut figures, mut tally) = (Map::new(), Tally::default());
     // Each on a new relay, because the node with the clients may become the owner.
     for (figure, signal) in [("handover_pause_s", "-TERM"), ("takeover_pause_s", "-KILL")] {
-        let pause = measure(args, setup, signal, &mut figures, &mut tally).await?;
+        let pause = Box::pin(measure(args, setup, signal, &mut figures, &mut tally)).await?;
         figures.insert(figure.into(), json!(rounded(pause, 2)));
     }
     figures.insert("connections".into(), json!(args.connections));
