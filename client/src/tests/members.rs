@@ -230,7 +230,7 @@ async fn a_record_of_somebody_else_is_believed_of_nobody() {
     let history = bob.client.history(&Conversation::Room(room), Page::default()).await.expect("a history");
     let last = history.last().expect("a line");
     assert!(
-        last.reason.as_deref().is_some_and(|reason| reason.contains("could not be found out")),
+        last.reason.as_deref().is_some_and(|reason| reason.contains("could not be identified")),
         "{last:?}"
     );
 }
