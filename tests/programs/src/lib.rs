@@ -180,10 +180,6 @@ fn cargo_build(programs: &Programs, packages: &[&str]) -> io::Result<()> {
     command.arg("--profile").arg(profile);
     if !OPTIMISED {
         command.arg("--no-default-features");
-        // The first build is that of the demo. Line tables and the cache for later builds would only delay it.
-        if !programs.relay.exists() {
-            command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "0");
-        }
         if system_openssl_suffices(folder) {
             command.env("OPENSSL_NO_VENDOR", "1");
         }
