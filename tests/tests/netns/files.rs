@@ -24,8 +24,17 @@ const MOST: f64 = 1.1;
 const ON_THE_WAY_MIB: u64 = 4;
 /// Maximum time without any progress.
 const PATIENCE: Duration = Duration::from_secs(120);
+/// Further time for each MiB of the file. `save` prints nothing while it decrypts, which is slow in a debug build.
+const PATIENCE_PER_MIB: Duration = Duration::from_millis(200);
 /// Seconds for which a command tries to reach its relay.
 const TIMEOUT: &str = "60";
+
+fn size_mib() -> Result<u64> {
+    match std::env::var(SIZE) {
+        Ok(size) => size.parse().with_context(|| format!("{SIZE}={size} is not a number of MiB")),
+        Err(_) => Ok(DEFAULT_MIB),
+    }
+}
 
 async fn start_relay(internet: &mut Internet, domain: &str) -> Result<SiteRelay> {
     let site = internet.public_site()?;
@@ -53,7 +62,8 @@ impl TransferProcess {
     }
 
     async fn next(&mut self) -> Result<Option<Value>> {
-        let line = tokio::time::timeout(PATIENCE, self.lines.next_line()).await;
+        let patience = PATIENCE + PATIENCE_PER_MIB * u32::try_from(size_mib()?)?;
+        let line = tokio::time::timeout(patience, self.lines.next_line()).await;
         let line = line.context("the transfer makes no progress")??;
         line.map(|line| serde_json::from_str(&line).context("the output is not JSON")).transpose()
     }
@@ -122,10 +132,7 @@ async fn received(user: &CliUser, from: &CliUser, name: &str) -> Result<u64> {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_large_file_goes_on_after_every_restart() -> Result<()> {
     let Some(mut internet) = Internet::open()? else { return Ok(()) };
-    let mib = match std::env::var(SIZE) {
-        Ok(size) => size.parse().with_context(|| format!("{SIZE}={size} is not a number of MiB"))?,
-        Err(_) => DEFAULT_MIB,
-    };
+    let mib = size_mib()?;
     let mut a = start_relay(&mut internet, "a.example").await?;
     let mut b = start_relay(&mut internet, "b.example").await?;
     let (alice, bob) = (a.register("alice").await?, b.register("bob").await?);
