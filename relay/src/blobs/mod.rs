@@ -1,7 +1,7 @@
 //! Files of clients, encrypted (`spec/media.md`): uploads, downloads, and what is read from other
 //! relays.
 //!
-//! - [`service`] handles the requests of clients. The chunks are in the [`storage`], a folder or a
+//! - [`service`] handles uploads, and `reading` downloads. The chunks are in the [`storage`], a folder or a
 //!   bucket; who keeps which blob until when is in the [store](crate::store).
 //! - [`pull`] reads chunks from other relays and passes them on as they arrive. Several readers of
 //!   one chunk share one transfer, and a chunk whose hash is right is kept for the next ones.
@@ -18,6 +18,7 @@ pub mod cleaning;
 mod damage;
 mod deletion;
 pub mod pull;
+mod reading;
 mod removal;
 mod reservations;
 pub mod service;
@@ -31,5 +32,6 @@ pub(crate) mod traffic;
 mod transfers;
 mod usage;
 
+pub use reading::{ChunkBody, ReadMode};
 pub use service::Blobs;
 pub use settings::BlobSettings;

@@ -19,7 +19,8 @@ use posthouse_spec::peer::BlobRequest;
 use posthouse_spec::{BlobName, Domain};
 use tokio::sync::{SemaphorePermit, watch};
 
-use super::service::{Blobs, ChunkBody};
+use super::reading::{ChunkBody, ReadMode};
+use super::service::Blobs;
 use super::sources::SourceAnswer;
 use super::storage::ChunkKey;
 use super::traffic::Traffic;
@@ -72,7 +73,9 @@ impl Blobs {
         let transfers = &self.inner.transfers;
         let running = transfers.run(key, progress.clone());
         // An earlier transfer may have ended since the reader looked into the storage.
-        if let Ok(Some(ChunkBody { len, .. })) = self.own_chunk(key.0.blob, key.0.chunk, &token, 0).await {
+        if let Ok(Some(ChunkBody { len, .. })) =
+            self.own_chunk(key.0.blob, key.0.chunk, &token, ReadMode::Checked).await
+        {
             drop(running);
             progress.send_modify(|progress| {
                 progress.len = Some(len);

@@ -1,21 +1,19 @@
-//! Requests of clients: announce, store, read and give up blobs.
+//! Requests of clients: announce, store and give up blobs.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
-use futures::stream::BoxStream;
-use futures::{Stream, StreamExt as _, TryStreamExt as _};
+use futures::{Stream, StreamExt as _};
 use posthouse_crypto::{BlobToken, chunk_name};
 use posthouse_federation::Clock;
 use posthouse_federation::rate_limit::Rate;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{BlobAnnouncement, BlobStatus, MediaLimits};
-use posthouse_spec::{AccountId, BlobName, Domain, Millis};
+use posthouse_spec::{AccountId, BlobName, Millis};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::Instant;
-use url::Url;
 
 use super::admissions::Admissions;
 use super::deletion::{Deletion, Deletions};
@@ -71,14 +69,6 @@ pub(super) struct Inner {
     uploads: Arc<Semaphore>,
     upload_shares: Arc<Shares<AccountId>>,
     announcements: SharedRateLimiter<AccountId>,
-}
-
-/// A chunk, or a part of it, for a client.
-pub struct ChunkBody {
-    /// Length of the whole chunk, bytes.
-    pub len: u64,
-    /// The bytes from the requested position on.
-    pub bytes: BoxStream<'static, Result<Bytes, std::io::Error>>,
 }
 
 impl Blobs {
@@ -374,92 +364,6 @@ impl Blobs {
         Ok(())
     }
 
-    /// Returns a chunk from `offset` on: from this relay, or from one of the relays in `from`.
-    ///
-    /// # Errors
-    /// The token is wrong, or no relay has the chunk.
-    pub async fn get(
-        &self,
-        blob: BlobName,
-        chunk: BlobName,
-        token: &BlobToken,
-        offset: u64,
-        from: &[Domain],
-    ) -> ApiResult<ChunkBody> {
-        let mut body = self.find(blob, chunk, token, offset, from).await?;
-        body.bytes = body.bytes.inspect_ok(|part| Traffic::Downloaded.count(part.len())).boxed();
-        Ok(body)
-    }
-
-    async fn find(
-        &self,
-        blob: BlobName,
-        chunk: BlobName,
-        token: &BlobToken,
-        offset: u64,
-        from: &[Domain],
-    ) -> ApiResult<ChunkBody> {
-        if let Some(body) = self.own_chunk(blob, chunk, token, offset).await? {
-            return Ok(body);
-        }
-        let own = self.inner.store.domain();
-        let sources: Vec<_> = from.iter().filter(|domain| *domain != own).cloned().collect();
-        if sources.is_empty() {
-            let detail = "this relay does not have the file: it has expired, or was deleted";
-            return Err(ApiError::new(Refusal::NotFound, detail));
-        }
-        self.pull(blob, chunk, token, offset, sources).await
-    }
-
-    /// Checks that this relay knows a blob, and that the token is its own.
-    pub(crate) async fn may_read(&self, blob: &BlobName, token: &BlobToken) -> ApiResult<bool> {
-        let row = self.inner.store.blob(blob).await.map_err(store_failed(LIST))?;
-        Ok(row.is_some_and(|row| row.token == token.hash()))
-    }
-
-    /// Returns a URL from which a client can download a chunk itself, if this relay has the chunk in a bucket that permits it.
-    pub async fn download_url(
-        &self,
-        blob: BlobName,
-        chunk: BlobName,
-        token: &BlobToken,
-    ) -> ApiResult<Option<Url>> {
-        if !self.may_read(&blob, token).await? {
-            return Ok(None);
-        }
-        let url = self.inner.storage.download_url(&ChunkKey { blob, chunk }).await;
-        url.map_err(|error| unavailable(&error))
-    }
-
-    /// Returns a chunk that this relay has; `None` if it lacks it, or the token is wrong.
-    pub(crate) async fn own_chunk(
-        &self,
-        blob: BlobName,
-        chunk: BlobName,
-        token: &BlobToken,
-        offset: u64,
-    ) -> ApiResult<Option<ChunkBody>> {
-        let row = self.inner.store.blob(&blob).await.map_err(store_failed(LIST))?;
-        let Some(row) = row.filter(|row| row.token == token.hash()) else {
-            return self.check_not_refused(&blob).await.map(|()| None);
-        };
-        let key = ChunkKey { blob, chunk };
-        let found = self.inner.storage.get(&key, Some(offset..u64::MAX)).await;
-        let found = found.map_err(|error| unavailable(&error))?;
-        let Some(read) = found else { return Ok(None) };
-        let expected = expected_len(&row, &chunk).map(|len| len as u64);
-        if read.size == 0 || expected.is_some_and(|expected| expected != read.size) {
-            self.delete_damaged(&key).await;
-            return Ok(None);
-        }
-        let bytes = match offset {
-            0 => self.checked(key, read.bytes),
-            // Without its beginning, only the reader can check the chunk.
-            _ => read.bytes.map_err(std::io::Error::other).boxed(),
-        };
-        Ok(Some(ChunkBody { len: read.size, bytes }))
-    }
-
     pub(super) async fn quota(&self, account: &AccountId) -> ApiResult<BlobQuota> {
         let own = self.inner.store.media_quota(account).await.map_err(store_failed(LIST))?;
         let BlobSettings { quota, total, .. } = self.inner.settings;
@@ -501,7 +405,7 @@ impl Blobs {
 }
 
 /// Returns the length that a chunk must have; `None` if the blob has no such chunk.
-fn expected_len(row: &BlobRow, chunk: &BlobName) -> Option<usize> {
+pub(super) fn expected_len(row: &BlobRow, chunk: &BlobName) -> Option<usize> {
     let position = row.chunks.iter().position(|name| name == chunk)?;
     Some(BlobShape::of_content(row.length)?.sealed_len(position))
 }

@@ -23,7 +23,7 @@ use posthouse_spec::{AccountId, BlobName, Domain, Millis};
 use super::service::receive;
 use super::sources::{SourceAnswer, Sources};
 use super::storage::ChunkStorage;
-use super::{BlobSettings, Blobs};
+use super::{BlobSettings, Blobs, ReadMode};
 use crate::error::ApiResult;
 use crate::store::{KeepOutcome, NewBlob, RefusedBlob, Store, StoreCallbacks};
 
@@ -148,7 +148,7 @@ impl World {
     /// Reads a file from this relay, or from others.
     async fn read(&self, file: &TestFile, from: &[&str]) -> Result<Bytes, String> {
         let from: Vec<Domain> = from.iter().map(|relay| relay.parse().unwrap()).collect();
-        let body = self.blobs.get(file.name, file.name, &file.token, 0, &from).await;
+        let body = self.blobs.get(file.name, file.name, &file.token, ReadMode::Checked, &from).await;
         let body = body.map_err(|error| error.reason().name().to_owned())?;
         let parts: Vec<Bytes> = body.bytes.try_collect().await.map_err(|error| error.to_string())?;
         Ok(parts.concat().into())
@@ -372,7 +372,8 @@ async fn a_slow_reader_holds_no_cached_chunk_in_memory() {
         Some(Ok(SourceAnswer::Found { len: chunk.len() as u64, bytes: stream::iter(parts).boxed() }))
     });
     let from = ["b.example".parse().unwrap()];
-    let mut body = world.blobs.get(file.name, file.name, &file.token, 100, &from).await.unwrap();
+    let mut body =
+        world.blobs.get(file.name, file.name, &file.token, ReadMode::From(100), &from).await.unwrap();
     let mut received = body.bytes.next().await.unwrap().unwrap().to_vec();
     until(async || Arc::strong_count(&in_memory) == 2).await;
     while let Some(part) = body.bytes.next().await {

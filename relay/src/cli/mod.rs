@@ -27,10 +27,10 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{CommandFactory as _, Parser, Subcommand};
+use tokio::runtime::Builder;
 
 use self::options::{Options, OutputOptions};
-pub use self::terminal::report_error;
-use self::terminal::{now, print_line};
+use self::terminal::{now, print_line, report_error};
 use crate::config;
 use crate::config::Problems;
 use crate::identity::keys::Keys;
@@ -152,11 +152,26 @@ enum Command {
     Man(generated::ManArgs),
 }
 
-/// Runs a command.
-///
-/// # Errors
-/// The command fails; the error tells the operator what to do.
-pub async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
+/// Number of task polls between two checks for I/O and timer events under constant load.
+const EVENT_INTERVAL: u32 = 1024;
+
+/// Runs the program with the arguments of the process.
+#[must_use]
+pub fn main() -> ExitCode {
+    let arguments = Arguments::parse();
+    // If many devices receive something at the same moment, everything is sent before the first
+    // answers are read.
+    let runtime = match Builder::new_multi_thread().event_interval(EVENT_INTERVAL).enable_all().build() {
+        Ok(runtime) => runtime,
+        Err(error) => return report_error(&anyhow::Error::new(error).context("starting the runtime")),
+    };
+    let ended = runtime.block_on(run(arguments));
+    logging::finish();
+    ended.unwrap_or_else(|error| report_error(&error))
+}
+
+/// Runs a command. An error tells the operator what to do.
+async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
     match arguments.command {
         Command::Serve { options, ready_file, new_store } => {
             let loaded = options.loaded()?;

@@ -8,7 +8,7 @@ use posthouse_spec::Millis;
 use crate::printable;
 
 /// Prints an error to standard error and returns the exit code.
-pub fn report_error(error: &anyhow::Error) -> ExitCode {
+pub(super) fn report_error(error: &anyhow::Error) -> ExitCode {
     let mut text = error.to_string();
     for cause in error.chain().skip(1) {
         text = format!("{text}: {cause}");

@@ -28,7 +28,7 @@ use posthouse_spec::{Cbor, Domain, Incarnation, LaneSeq, ManifestSeq, Signed};
 use super::canaries::Canaries;
 use super::digests::DigestExchange;
 use super::mailbags::Holder;
-use crate::blobs::Blobs;
+use crate::blobs::{Blobs, ReadMode};
 use crate::hub::RoomService;
 use crate::sessions::Ephemerals;
 use crate::store::{
@@ -353,7 +353,7 @@ impl Service for RelayHost {
         let (Some(blobs), Some(token)) = (&self.blobs, token) else {
             return Err(refused(Refusal::NotFound, "this relay stores no files"));
         };
-        match blobs.own_chunk(blob, chunk, &token, offset).await {
+        match blobs.own_chunk(blob, chunk, &token, ReadMode::checked_from(offset)).await {
             Ok(Some(body)) => {
                 let bytes = body.bytes.map_err(HostError::new).boxed();
                 Ok(BlobChunk { len: body.len, bytes })

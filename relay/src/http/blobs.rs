@@ -16,7 +16,7 @@ use serde::Deserialize;
 
 use super::auth::Caller;
 use super::body::{JsonBody, PathParam, QueryParams};
-use crate::blobs::Blobs;
+use crate::blobs::{Blobs, ReadMode};
 use crate::error::{ApiError, ApiResult};
 
 /// Maximum number of relays that a request may name as sources.
@@ -116,6 +116,8 @@ pub(super) struct Sources {
     from: String,
     #[serde(default)]
     redirect: bool,
+    #[serde(default)]
+    unchecked: bool,
 }
 
 impl Sources {
@@ -130,6 +132,9 @@ impl Sources {
 ///
 /// The header `Range` may name one range that begins at a position: `bytes=65536-`. With `redirect=true` the answer may be a URL of
 /// the relay's storage. That request must have neither the token nor the session.
+///
+/// The relay checks the hash of a whole chunk, and deletes a damaged one, so that it can be uploaded again. With `unchecked=true` it
+/// leaves the check to the client, and is faster. If the hash is wrong then, ask again without it.
 #[utoipa::path(
     get, path = "/v1/blobs/{blob}/{chunk}", operation_id = "readChunk", security(("session" = [])),
     params(
@@ -137,6 +142,7 @@ impl Sources {
         ("chunk" = BlobName, Path, description = "the chunk"),
         ("from" = Option<String>, Query, description = "domains of relays that may have it, with commas between them"),
         ("redirect" = Option<bool>, Query, description = "whether the relay may redirect to its storage"),
+        ("unchecked" = Option<bool>, Query, description = "whether only the client checks the hash"),
         ("posthouse-blob-token" = String, Header, description = "the token of the file"),
     ),
     responses(
@@ -159,8 +165,9 @@ pub(super) async fn get(
         return Ok(Redirect::temporary(url.as_str()).into_response());
     }
     let offset = first_byte(&headers);
-    let found = blobs.get(blob, chunk, &token, offset.unwrap_or(0), &sources.domains()?).await?;
     let begin = offset.unwrap_or(0);
+    let mode = if sources.unchecked { ReadMode::From(begin) } else { ReadMode::checked_from(begin) };
+    let found = blobs.get(blob, chunk, &token, mode, &sources.domains()?).await?;
     if begin > 0 && begin >= found.len {
         return Err(ApiError::new(Refusal::Malformed, format!("the chunk has {} bytes only", found.len)));
     }

@@ -132,6 +132,19 @@ impl Store {
         }))
     }
 
+    /// Returns the hash of the token that permits reading a blob.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn blob_token(&self, blob: &BlobName) -> Result<Option<BlobTokenHash>, StoreError> {
+        let row = Query::new("SELECT token FROM blobs WHERE blob = ?")
+            .bind(blob.as_bytes().as_slice())
+            .fetch_optional(self.readers())
+            .await
+            .map_err(StoreError::sql("find a file"))?;
+        row.map(|row| row.fixed(0, BlobTokenHash::from_slice)).transpose()
+    }
+
     /// Returns until when an account keeps a blob; `None` if it does not.
     ///
     /// # Errors

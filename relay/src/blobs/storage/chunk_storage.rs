@@ -156,6 +156,12 @@ impl ChunkStorage {
         }
     }
 
+    /// Returns whether [`ChunkStorage::download_url`] can return a URL.
+    #[must_use]
+    pub fn may_redirect(&self) -> bool {
+        matches!(self.0, Backend::Bucket(_))
+    }
+
     /// Returns a URL from which anybody can download a chunk for ten minutes. There is none if the chunk is missing, for a folder,
     /// or where the configuration does not permit it.
     ///

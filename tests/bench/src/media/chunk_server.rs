@@ -64,9 +64,12 @@ impl ChunkServer {
     /// Downloads blobs, and keeps nothing of them. `from` names the relay that has them, if it is another
     /// one.
     pub(crate) async fn download(&self, blobs: &[TestBlob], from: Option<&Domain>) -> Result<()> {
-        let from = from.map_or_else(String::new, |domain| format!("?from={domain}"));
+        let from = from.map_or_else(String::new, |domain| format!("&from={domain}"));
         let get = async |(blob, position): (&TestBlob, usize)| {
-            let url = self.endpoint.url(&format!("{}{from}", blob.chunk_path(position)));
+            // As the real client asks.
+            let url = self
+                .endpoint
+                .url(&format!("{}?unchecked=true&redirect=true{from}", blob.chunk_path(position)));
             let request = self.client.get(url).header(BLOB_TOKEN_HEADER, blob.token());
             let (mut response, mut received) = (self.send(request).await?, 0);
             while let Some(part) = response.chunk().await? {

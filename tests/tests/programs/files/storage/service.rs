@@ -9,7 +9,7 @@ use bytes::Bytes;
 use futures::{TryStreamExt as _, stream};
 use posthouse_crypto::{BlobToken, chunk_name};
 use posthouse_relay::blobs::storage::ChunkStorage;
-use posthouse_relay::blobs::{BlobSettings, Blobs};
+use posthouse_relay::blobs::{BlobSettings, Blobs, ReadMode};
 use posthouse_relay::error::ApiError;
 use posthouse_relay::federation::network::Network;
 use posthouse_relay::store::{Store, StoreCallbacks};
@@ -121,7 +121,10 @@ impl Service {
     }
 
     async fn read(&self, file: &TestFile, at: usize, offset: usize) -> Result<Vec<u8>> {
-        let body = self.blobs.get(file.name, file.chunks[at].0, &file.token, offset as u64, &[]).await;
+        let body = self
+            .blobs
+            .get(file.name, file.chunks[at].0, &file.token, ReadMode::checked_from(offset as u64), &[])
+            .await;
         let parts: Vec<Bytes> = body.map_err(failed)?.bytes.try_collect().await?;
         Ok(parts.concat())
     }
