@@ -65,7 +65,7 @@ pub use error::history::{BadLine, HistoryError};
 pub use error::message::MarkFault;
 pub use error::room::RoomFault;
 pub use error::{Category, ClientError, VaultError};
-pub use files::{SaveTo, Transfer, Treatment, profile_picture};
+pub use files::{SaveTo, Transfer, TransferStep, Treatment, profile_picture};
 pub use former_names::*;
 pub use history::calendar::{Moment, now};
 pub use history::import::Imported;

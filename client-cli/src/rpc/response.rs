@@ -102,7 +102,7 @@ impl CollectedOutput {
 
 #[cfg(test)]
 mod tests {
-    use posthouse_client::Transfer;
+    use posthouse_client::{Transfer, TransferStep};
 
     use super::*;
     use crate::output::channel::OutputSender;
@@ -138,7 +138,13 @@ mod tests {
 
     #[tokio::test]
     async fn progress_is_no_result() {
-        let transfer = Transfer { local: 0, name: "roses.jpg".into(), incoming: false, done: 1, total: 2 };
+        let transfer = Transfer {
+            local: 0,
+            name: "roses.jpg".into(),
+            step: TransferStep::Encrypting,
+            done: 1,
+            total: 2,
+        };
         let told = told(vec![OutputItem::Line(Line::Transfer(transfer)), exported(3)], 1).await;
         assert_eq!(told.into_result(&list(), Ok(())).unwrap()["messages"], json!([{ "local": 3 }]));
     }

@@ -14,7 +14,7 @@ use crate::output::line::Line;
 /// Time between two reports on one file.
 const INTERVAL: Duration = Duration::from_millis(200);
 
-/// Runs some work, and reports the progress of transfers meanwhile.
+/// Runs some work, and reports the progress of its transfers.
 ///
 /// # Errors
 /// Those of the work, or the output is closed.
@@ -25,8 +25,10 @@ pub(crate) async fn with_progress<T>(
 ) -> Result<T, Failure> {
     let transfers = client.transfers();
     tokio::select! {
-        done = work => done,
+        // The last reports come before the result.
+        biased;
         closed = report(transfers, output) => Err(closed),
+        done = work => done,
     }
 }
 

@@ -28,7 +28,7 @@ use crate::files::prepare::{
 };
 use crate::files::save::{SaveTo, save};
 use crate::files::seal::{SealedFile, seal};
-use crate::files::transfer::Transfer;
+use crate::files::transfer::{Transfer, TransferStep};
 use crate::model::body::{Details, MessageBody};
 use crate::model::file::{FileSecret, StoredFile};
 use crate::model::message::{Conversation, Direction, Message};
@@ -203,11 +203,23 @@ impl Client {
         let (message, file) = self.stored_file(local, number).await?;
         let others = self.relays_with(&message).await?;
         let download = Download { context: &self.0, local, file: &file, others };
-        let chunks = download.run().await?;
+        let (row, chunks) = download.run().await?;
+        let (transfers, name, total) = (Arc::clone(&self.0.transfers), file.name.clone(), file.size);
+        let report = move |done| {
+            transfers.report(Transfer {
+                local,
+                name: name.clone(),
+                step: TransferStep::Decrypting,
+                done,
+                total,
+            });
+        };
         let (folder, stored, to) = (self.0.vault.files().clone(), file.clone(), to.clone());
-        let saved = tokio::task::spawn_blocking(move || save(&folder, &stored, &chunks, &to)).await;
+        let saved = tokio::task::spawn_blocking(move || save(&folder, &stored, &chunks, &to, report)).await;
         let saved =
             saved.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??;
+        // Not before: a complete file can be deleted to make space.
+        download.put(&row, true).await?;
         self.opened(&message, &file, Some(&saved)).await?;
         delete_unused(&self.0.vault).await?;
         Ok(saved)
@@ -373,7 +385,13 @@ fn encrypt(
         }
         let source = std::mem::replace(&mut prepared.source, Source::Bytes(Vec::new()));
         let report = |done, total| {
-            report(Transfer { local: 0, name: prepared.name.clone(), incoming: false, done, total });
+            report(Transfer {
+                local: 0,
+                name: prepared.name.clone(),
+                step: TransferStep::Encrypting,
+                done,
+                total,
+            });
         };
         let sealed = seal(folder, source, &opened, &name, size, report)?;
         Ok((prepared, sealed))
@@ -397,7 +415,7 @@ fn open(path: &Path, name: &str) -> Result<File, ClientError> {
     if metadata.is_dir() {
         return Err(FileFault::Folder { name: name.to_owned() }.into());
     }
-    // Opening a pipe would block until somebody writes to it.
+    // Opening a pipe would block until it has a writer.
     if !metadata.is_file() {
         return Err(unsuitable(name, &PrepareError::NotAFile));
     }

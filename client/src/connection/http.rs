@@ -297,30 +297,32 @@ impl Relay {
     }
 
     /// Downloads a chunk of a file, or what is missing of it at the end of `chunk`. After an error `chunk`
-    /// contains what has arrived, so that another call continues there. With `may_redirect` the chunk may come from the storage of
-    /// the relay, which checks nothing.
+    /// contains what has arrived, so that another call continues there. With `unchecked` the relay need not check its
+    /// hash, and may redirect to its storage.
     pub(crate) async fn get_chunk(
         &self,
         owner: &Owner,
         path: &str,
         token: &BlobToken,
-        may_redirect: bool,
+        unchecked: bool,
         chunk: &mut Vec<u8>,
         received: impl Fn(u64),
     ) -> Result<(), ClientError> {
         let doing = "download a file";
         let from = chunk.len();
         let ask = async |may_redirect: bool| {
+            let unchecked = if unchecked { "&unchecked=true" } else { "" };
             let redirect = if may_redirect { "&redirect=true" } else { "" };
             let build = || {
-                let request = self.http.request(Method::GET, self.url.http(&format!("{path}{redirect}")));
+                let request =
+                    self.http.request(Method::GET, self.url.http(&format!("{path}{unchecked}{redirect}")));
                 let request = request.header(BLOB_TOKEN_HEADER, hex::encode(token.as_bytes()));
                 if from > 0 { request.header(RANGE, format!("bytes={from}-")) } else { request }
             };
             let accepted = may_redirect.then_some(StatusCode::TEMPORARY_REDIRECT);
             self.with_session_accepting(accepted, owner, doing, build, &AtomicU64::new(0)).await
         };
-        let mut response = ask(may_redirect && self.storage.is_reachable()).await?;
+        let mut response = ask(unchecked && self.storage.is_reachable()).await?;
         if response.status() == StatusCode::TEMPORARY_REDIRECT {
             response = match self.storage.follow(&self.url, &response, from).await {
                 Some(found) => found,

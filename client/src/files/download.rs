@@ -14,7 +14,7 @@ use posthouse_spec::{BlobName, Domain};
 use zeroize::Zeroizing;
 
 use super::at_once::AtOnce;
-use super::transfer::Transfer;
+use super::transfer::{Transfer, TransferStep};
 use crate::context::{Context, clock};
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
@@ -23,7 +23,7 @@ use crate::vault::files::blobs;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::rooms::members;
 
-/// Maximum number of attempts for a chunk without any progress.
+/// Maximum number of attempts for a chunk without any progress, and of those that end with a wrong hash.
 const ATTEMPTS: u32 = 5;
 /// Delay before the second attempt. It doubles with each one.
 const FIRST_DELAY_MS: u64 = 350;
@@ -39,8 +39,9 @@ pub(crate) struct Download<'a> {
 }
 
 impl Download<'_> {
-    /// Makes sure that all chunks are in the vault's folder. Returns the names of those with content.
-    pub(crate) async fn run(&self) -> Result<Vec<BlobName>, ClientError> {
+    /// Makes sure that all chunks are in the vault's folder. Returns all of them, and the names of those with content.
+    /// They stay for a day, or until [`Download::put`] marks the file as complete.
+    pub(crate) async fn run(&self) -> Result<(BlobRow, Vec<BlobName>), ClientError> {
         let shape = self.shape()?;
         let done = Arc::new(AtomicU64::new(0));
         let (row, chunks) = self.names(shape, &done).await?;
@@ -51,11 +52,11 @@ impl Download<'_> {
             }
             transfers.finish().await?;
         }
-        self.put(&row, true).await?;
-        Ok(chunks)
+        Ok((row, chunks))
     }
 
-    async fn put(&self, row: &BlobRow, complete: bool) -> Result<(), ClientError> {
+    /// Stores that the file was used, and whether it is complete.
+    pub(crate) async fn put(&self, row: &BlobRow, complete: bool) -> Result<(), ClientError> {
         let mut tx = self.context.vault.begin().await?;
         blobs::put(tx.db()?, row, complete, clock::now()).await?;
         Ok(tx.commit().await?)
@@ -114,7 +115,10 @@ impl Download<'_> {
         shape: BlobShape,
         done: &Arc<AtomicU64>,
     ) -> Result<(), ClientError> {
-        self.chunk(chunk, shape, done).await.map(drop)
+        self.chunk(chunk, shape, done).await?;
+        // Also those count that an earlier attempt has downloaded.
+        self.report(shape, done, 0);
+        Ok(())
     }
 
     /// Returns a chunk: from the folder, or from the relay.
@@ -125,9 +129,9 @@ impl Download<'_> {
         done: &Arc<AtomicU64>,
     ) -> Result<Vec<u8>, ClientError> {
         let folder = self.context.vault.files().clone();
-        let found = blocking(move || folder.get(&chunk)).await?;
         // A damaged one is fetched again.
-        if let Some(bytes) = found.filter(|bytes| chunk_name(bytes) == chunk) {
+        let found = blocking(move || Ok(folder.get(&chunk)?.filter(|bytes| chunk_name(bytes) == chunk)));
+        if let Some(bytes) = found.await? {
             done.fetch_add(bytes.len() as u64, Ordering::Relaxed);
             return Ok(bytes);
         }
@@ -141,32 +145,37 @@ impl Download<'_> {
         .await
     }
 
+    fn report(&self, shape: BlobShape, done: &AtomicU64, bytes: u64) {
+        let (local, name, total) = (self.local, self.file.name.clone(), shape.sealed_total());
+        let done = total.min(done.fetch_add(bytes, Ordering::Relaxed) + bytes);
+        self.context.transfers.report(Transfer { local, name, step: TransferStep::Downloading, done, total });
+    }
+
     async fn fetch(
         &self,
         chunk: BlobName,
         shape: BlobShape,
         done: &Arc<AtomicU64>,
     ) -> Result<Vec<u8>, ClientError> {
-        let Context { relay, owner, transfers, .. } = self.context;
+        let Context { relay, owner, .. } = self.context;
         let token: BlobToken = self.file.secret.0.read_token();
         let mut sources: Vec<String> = std::iter::once(&self.file.relay)
             .chain(self.others.iter().filter(|other| **other != self.file.relay))
             .map(ToString::to_string)
             .collect();
-        let report = |bytes: u64| {
-            let done = done.fetch_add(bytes, Ordering::Relaxed) + bytes;
-            let (local, name, total) = (self.local, self.file.name.clone(), shape.sealed_total());
-            transfers.report(Transfer { local, name, incoming: true, done: done.min(total), total });
-        };
-        let (mut bytes, mut attempt) = (Vec::new(), 0);
+        let report = |bytes| self.report(shape, done, bytes);
+        let (mut bytes, mut attempt, mut altered) = (Vec::new(), 0, 0);
         loop {
             let before = bytes.len();
             let path = format!("/v1/blobs/{}/{chunk}?from={}", self.file.blob, sources.join(","));
-            let may_redirect = attempt == 0;
-            let error = match relay.get_chunk(owner, &path, &token, may_redirect, &mut bytes, report).await {
+            // If the relay checks a chunk, it deletes a damaged one, so that it can be uploaded again.
+            let unchecked = attempt == 0 && altered == 0;
+            let error = match relay.get_chunk(owner, &path, &token, unchecked, &mut bytes, report).await {
                 Ok(()) if chunk_name(&bytes) == chunk => return Ok(bytes),
                 Ok(()) => {
                     tracing::warn!(%chunk, "a chunk arrived altered");
+                    altered += 1;
+                    done.fetch_sub(bytes.len() as u64, Ordering::Relaxed);
                     bytes.clear();
                     // Another relay may have it whole.
                     sources.rotate_left(1);
@@ -179,7 +188,7 @@ impl Download<'_> {
             };
             attempt = if bytes.len() > before { 0 } else { attempt + 1 };
             let is_lasting = !error.is_temporary() && !matches!(error, ClientError::File(_));
-            if is_lasting || attempt >= ATTEMPTS {
+            if is_lasting || attempt.max(altered) >= ATTEMPTS {
                 return Err(error);
             }
             let delay = exponential(FIRST_DELAY_MS, u64::MAX, attempt.into());

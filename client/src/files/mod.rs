@@ -18,4 +18,4 @@ pub(crate) mod transfer;
 
 pub use prepare::{Treatment, profile_picture};
 pub use save::SaveTo;
-pub use transfer::Transfer;
+pub use transfer::{Transfer, TransferStep};

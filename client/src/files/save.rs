@@ -16,6 +16,8 @@ use crate::vault::files::folder::ChunkFolder;
 
 /// Maximum number of names that are tried for a new file.
 const MAX_NAMES: u32 = 10_000;
+/// Bytes after which a file is flushed, so that on a slow disk the progress does not end long before the work: 64 MiB.
+const FLUSH_AFTER: u64 = 64 * 1024 * 1024;
 
 /// Where a file is saved.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -26,7 +28,7 @@ pub enum SaveTo {
     File(PathBuf),
 }
 
-/// Decrypts a file whose chunks are in the folder. Returns where it is. Blocks.
+/// Decrypts a file whose chunks are in the folder. Returns where it is. `report` gets the bytes that are done. Blocks.
 ///
 /// The file appears under its name only when it is complete.
 pub(crate) fn save(
@@ -34,6 +36,7 @@ pub(crate) fn save(
     file: &StoredFile,
     chunks: &[BlobName],
     to: &SaveTo,
+    report: impl Fn(u64),
 ) -> Result<PathBuf, ClientError> {
     let target = match to {
         SaveTo::Folder(folder) => folder.join(clean_name(&file.name)),
@@ -47,10 +50,17 @@ pub(crate) fn save(
     let mut draft = Draft::create(&target).map_err(unwritable)?;
     let damaged = || FileFault::Damaged { name: file.name.clone() };
     let opener = BlobOpener::new(&file.secret.0, file.size).ok_or_else(damaged)?;
+    let (mut done, mut flushed) = (0, 0);
     for (number, chunk) in chunks.iter().enumerate() {
         let sealed = folder.get(chunk)?.ok_or_else(|| FileFault::Gone { name: file.name.clone() })?;
         let content = opener.chunk(number, &sealed).ok_or_else(damaged)?;
         draft.file.write_all(&content).map_err(unwritable)?;
+        done += content.len() as u64;
+        if done - flushed >= FLUSH_AFTER {
+            draft.file.sync_data().map_err(unwritable)?;
+            flushed = done;
+        }
+        report(done);
     }
     let is_numbered = matches!(to, SaveTo::Folder(_));
     Ok(draft.finish(&target, is_numbered).map_err(unwritable)?)

@@ -8,16 +8,30 @@ use tokio::sync::broadcast;
 /// Maximum number of reports that wait for a slow reader. It misses older ones.
 const BACKLOG: usize = 256;
 
-/// Progress of an upload or a download.
+/// What is being done to a file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum TransferStep {
+    /// It is encrypted, before its message is stored.
+    Encrypting,
+    /// It is uploaded.
+    Uploading,
+    /// It is downloaded.
+    Downloading,
+    /// It is decrypted into the file that the user has named.
+    Decrypting,
+}
+
+/// Progress of a file that is sent or saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Transfer {
     /// Local number of the message; 0 while a file is encrypted, before its message is stored.
     pub local: u64,
     /// Name of the file.
     pub name: String,
-    /// `true` for a download.
-    pub incoming: bool,
-    /// Bytes that were transferred.
+    /// The step. Each one counts from 0.
+    pub step: TransferStep,
+    /// Bytes that are done.
     pub done: u64,
     /// Bytes in total.
     pub total: u64,

@@ -19,7 +19,7 @@ use crate::error::{ClientError, VaultError};
 use crate::files::at_once::AtOnce;
 use crate::files::download;
 use crate::files::download::blocking;
-use crate::files::transfer::{Transfer, Transfers};
+use crate::files::transfer::{Transfer, TransferStep, Transfers};
 use crate::model::event::Event;
 use crate::model::message::MessageState;
 use crate::vault::delivery::outbox;
@@ -306,7 +306,7 @@ impl Progress {
         self.transfers.report(Transfer {
             local: self.local,
             name: self.name.clone(),
-            incoming: false,
+            step: TransferStep::Uploading,
             done: done.min(self.total),
             total: self.total,
         });

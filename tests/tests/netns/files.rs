@@ -24,8 +24,6 @@ const MOST: f64 = 1.1;
 const ON_THE_WAY_MIB: u64 = 4;
 /// Maximum time without any progress.
 const PATIENCE: Duration = Duration::from_secs(120);
-/// Further time for each MiB of the file. `save` prints nothing while it decrypts, which is slow in a debug build.
-const PATIENCE_PER_MIB: Duration = Duration::from_millis(200);
 /// Seconds for which a command tries to reach its relay.
 const TIMEOUT: &str = "60";
 
@@ -62,8 +60,7 @@ impl TransferProcess {
     }
 
     async fn next(&mut self) -> Result<Option<Value>> {
-        let patience = PATIENCE + PATIENCE_PER_MIB * u32::try_from(size_mib()?)?;
-        let line = tokio::time::timeout(patience, self.lines.next_line()).await;
+        let line = tokio::time::timeout(PATIENCE, self.lines.next_line()).await;
         let line = line.context("the transfer makes no progress")??;
         line.map(|line| serde_json::from_str(&line).context("the output is not JSON")).transpose()
     }

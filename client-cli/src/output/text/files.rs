@@ -1,6 +1,6 @@
 //! Files of messages, and their transfers.
 
-use posthouse_client::{Attachment, Transfer, size_in_words};
+use posthouse_client::{Attachment, Transfer, TransferStep, size_in_words};
 
 use crate::output::style::{Style, clean};
 
@@ -16,15 +16,16 @@ pub(crate) fn attachment(file: &Attachment) -> String {
     format!("[{name}, {}{lasts}{once}]", size_in_words(file.size))
 }
 
-/// Returns the progress of an upload or a download.
+/// Returns the progress of a file that is sent or saved.
 pub(super) fn progress(transfer: &Transfer, style: Style) -> String {
-    let Transfer { local, name, incoming, done, total } = transfer;
+    let Transfer { name, step, done, total, .. } = transfer;
     let (full, percent) = (done * BAR / (*total).max(1), done * 100 / (*total).max(1));
     let bar: String = (0..BAR).map(|at| if at < full { '#' } else { '.' }).collect();
-    let deed = match (local, incoming) {
-        (0, _) => "encrypting",
-        (_, true) => "downloading",
-        (_, false) => "uploading",
+    let deed = match step {
+        TransferStep::Encrypting => "encrypting",
+        TransferStep::Uploading => "uploading",
+        TransferStep::Downloading => "downloading",
+        TransferStep::Decrypting => "decrypting",
     };
     format!("{deed} {}  {}  {percent} %", clean(name), style.dim(&bar))
 }
@@ -35,13 +36,18 @@ mod tests {
 
     #[test]
     fn a_transfer_is_a_bar_that_fills() {
-        let transfer =
-            |done| Transfer { local: 1, name: "roses.jpg".into(), incoming: false, done, total: 1000 };
+        let transfer = |done| Transfer {
+            local: 1,
+            name: "roses.jpg".into(),
+            step: TransferStep::Uploading,
+            done,
+            total: 1000,
+        };
         let style = Style::new(false);
         assert_eq!(progress(&transfer(0), style), "uploading roses.jpg  ....................  0 %");
         assert_eq!(progress(&transfer(500), style), "uploading roses.jpg  ##########..........  50 %");
         assert_eq!(progress(&transfer(1000), style), "uploading roses.jpg  ####################  100 %");
-        let encrypting = Transfer { local: 0, ..transfer(500) };
+        let encrypting = Transfer { step: TransferStep::Encrypting, ..transfer(500) };
         assert_eq!(progress(&encrypting, style), "encrypting roses.jpg  ##########..........  50 %");
     }
 }

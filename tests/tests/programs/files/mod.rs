@@ -384,7 +384,7 @@ async fn a_program_sees_the_progress_of_an_upload_and_cancels_it() -> Result<()>
         }
     };
     proxy.stall(true);
-    ensure!(uploading["name"] == "film.bin" && uploading["incoming"] == false, "{uploading}");
+    ensure!(uploading["name"] == "film.bin" && uploading["step"] == "uploading", "{uploading}");
     rpc.call("delete", json!({ "message": uploading["local"], "timeout_ms": 1 })).await?;
     ensure!(count(&alice.profile().join("files"))? == 0, "the encrypted file is still there");
     proxy.stall(false);
