@@ -14,6 +14,7 @@
 //! are deleted. A chunk that arrives during a deletion is deleted by the request that has written it.
 
 mod admissions;
+mod cache_backlog;
 pub mod cleaning;
 mod damage;
 mod deletion;

@@ -84,17 +84,24 @@ impl Blobs {
             return;
         }
         let mut permit = None;
+        let transfer = async {
+            transfers.backlog.until_short(&key.0.blob).await;
+            self.transfer(&key.0, &token, &sources, &progress, &mut permit).await
+        };
         let arrived = tokio::select! {
             // A client may leave with the last byte. The chunk is complete then.
             biased;
-            arrived = self.transfer(&key.0, &token, &sources, &progress, &mut permit) => arrived,
+            arrived = transfer => arrived,
             () = running.until_abandoned() => return,
         };
         let end = match arrived {
             Err(why) => End::Failed(why),
             Ok(chunk) => {
+                let waiting = transfers.backlog.add(key.0.blob);
                 progress.send_modify(|progress| progress.end = Some(End::Complete));
-                if self.cache(&key, chunk).await {
+                let is_cached = self.cache(&key, chunk).await;
+                drop(waiting);
+                if is_cached {
                     End::Cached
                 } else {
                     // Other transfers need not wait for slow readers, unless these hold too much.

@@ -35,7 +35,7 @@ impl Blobs {
     /// The store cannot be read or written.
     pub async fn delete_files_of(&self, account: AccountId) -> Result<u64, SweepError> {
         let mut count = 0;
-        // These first, because the store gets an upload that is finished meanwhile.
+        // These first, because the store gets an upload that ends during the deletion.
         for blob in self.inner.small_uploads.blobs_of(&account) {
             self.try_give_up(account, blob).await?;
             count += 1;

@@ -9,6 +9,7 @@ use posthouse_spec::BlobTokenHash;
 use posthouse_spec::client::Refusal;
 use tokio::sync::{Semaphore, watch};
 
+use super::cache_backlog::CacheBacklog;
 use super::sources::Sources;
 use super::storage::ChunkKey;
 
@@ -31,6 +32,7 @@ pub(super) struct Transfers {
     running: Mutex<HashMap<TransferKey, watch::Sender<Progress>>>,
     pub(super) permits: Semaphore,
     pub(super) held: Semaphore,
+    pub(super) backlog: CacheBacklog,
 }
 
 /// What has arrived of a chunk.
@@ -86,7 +88,7 @@ pub(super) struct Running<'a> {
 impl Transfers {
     pub(super) fn new(sources: Box<dyn Sources>) -> Self {
         let (permits, held) = (Semaphore::new(MAX_TRANSFERS), Semaphore::new(MAX_HELD));
-        Self { sources, running: Mutex::default(), permits, held }
+        Self { sources, running: Mutex::default(), permits, held, backlog: CacheBacklog::default() }
     }
 
     /// Joins the transfer of a chunk. Returns the other end, too, if it has to be started.

@@ -34,7 +34,7 @@ const YIELD: Duration = Duration::from_secs(1);
 const REPORT: Duration = Duration::from_secs(1);
 /// Maximum time that the start waits for an owner. After it the node runs, but is not ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
-/// Time for which a new node leaves a database alone that may be a restored copy. Meanwhile other nodes can put back
+/// Time for which a new node leaves a database alone that may be a restored copy. In this time other nodes can put back
 /// newer keys.
 const RESTORE_WAIT: Duration = Duration::from_secs(10);
 /// Name of a node that has no address for others.

@@ -330,7 +330,7 @@ async fn show(State(admin): State<Administration>, Path(name): Path<String>) -> 
 
 /// Deletes an account and everything that the relay stores for it. This cannot be undone.
 ///
-/// Nobody else can get the name. For an account that its owner has deleted, this deletes the remaining files and
+/// The name is never given out again. For an account that its owner has deleted, this deletes the remaining files and
 /// reports.
 #[utoipa::path(
     delete, path = "/accounts/{name}", operation_id = "deleteAccount",

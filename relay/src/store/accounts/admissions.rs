@@ -169,7 +169,7 @@ impl Store {
         .await
     }
 
-    /// Removes a code that was not sent, so that it does not count. One that somebody has tried to guess still counts.
+    /// Removes a code that was not sent, so that it does not count. One with a wrong guess still counts.
     ///
     /// # Errors
     /// The database cannot be written.

@@ -6,7 +6,7 @@
 //! until a member's client has removed the devices.
 //!
 //! After a deletion by the owner, more stays until the operator deletes the account too: its files until they
-//! expire, because its last messages refer to them, and open reports about it, so that nobody escapes a report.
+//! expire, because its last messages refer to them, and open reports about it, so that a deletion does not end a report.
 
 use posthouse_crypto::{Account, sha256};
 use posthouse_spec::account::{AccountDeletion, Event, KeyClaim};
