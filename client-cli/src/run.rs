@@ -10,6 +10,7 @@ use crate::args::parse::CommandLine;
 use crate::args::{Cli, Command, generated};
 use crate::command::Request;
 use crate::command::account::AccountCommand;
+use crate::command::conversation::ConversationCommand;
 use crate::command::device::DeviceCommand;
 use crate::command::history::HistoryCommand;
 use crate::command::message::MessageCommand;
@@ -20,6 +21,7 @@ use crate::local::{backups, devices, export, listen, names, open, register};
 use crate::options::GlobalOptions;
 use crate::output::channel::OutputItem;
 use crate::output::line::Line;
+use crate::output::picture::protocol::PictureChoice;
 use crate::output::{Output, layout, question};
 use crate::vault::access::{VaultAccess, run_one};
 use crate::{chat, rpc};
@@ -168,6 +170,11 @@ async fn read_messages(
     if let Request::History(HistoryCommand::History { pictures: Some(choice), previews, .. }) = &mut request {
         output.show_pictures(*choice);
         (has_pictures, *previews) = (true, true);
+    }
+    if matches!(request, Request::Conversation(ConversationCommand::Picture { to: None, .. }))
+        && output.is_on_screen()
+    {
+        output.show_pictures(PictureChoice::Auto);
     }
     let nothing = request.nothing().unwrap_or_default();
     let mut vault = VaultAccess::open(profile, global).await?;

@@ -55,7 +55,7 @@ mod vault;
 
 pub use backup::{Contents, Report};
 pub use client::{
-    AbuseReport, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson, Recovered,
+    AbuseReport, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson, Picture, Recovered,
     Recovery, Registered, StoredFiles,
 };
 pub use enrol::recovery::OldDevices;

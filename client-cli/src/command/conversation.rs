@@ -1,14 +1,16 @@
-//! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `archive`, `unread`, `retention`, `privacy`.
+//! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `archive`, `unread`, `retention`, `privacy`,
+//! `picture`.
 
 use std::fmt::Write as _;
+use std::path::PathBuf;
 
 use clap::Subcommand;
 use posthouse_client::{Conversation, ConversationFlag, PrivacyChange, RoomSummary};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::duration;
 use super::values::{Retention, retention, switch};
+use super::{duration, files, picture};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, PrivacyLine};
@@ -159,9 +161,33 @@ Each works both ways: if you switch it off, you do not see it of others either."
         #[serde(default)]
         reset: bool,
     },
+    /// Shows or saves the picture of a person or a room, in its full size.
+    #[command(
+        after_help = "Examples:\n  posthouse picture bob@b.example\n  posthouse picture Garden --to garden.jpg\n\n\
+`profile set --picture` and `room picture` change a picture."
+    )]
+    #[schema(title = "picture")]
+    Picture {
+        /// A person, or a room (name, id, or the beginning of the id) [default: you].
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: Option<String>,
+        /// Saves it in this folder, or as this new file.
+        #[arg(long, value_name = "FOLDER|FILE")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[schema(value_type = Option<String>)]
+        to: Option<PathBuf>,
+    },
 }
 
 impl ConversationCommand {
+    /// Makes paths absolute.
+    pub(super) fn resolve(&mut self) -> Result<(), Failure> {
+        if let Self::Picture { to: Some(to), .. } = self {
+            *to = files::full(to)?;
+        }
+        Ok(())
+    }
+
     pub(super) async fn run(
         self,
         session: &VaultSession,
@@ -234,6 +260,9 @@ impl ConversationCommand {
                     client.set_privacy(conversation.as_ref(), &change).await?
                 };
                 output.line(Line::Privacy(PrivacyLine { with, privacy })).await
+            }
+            Self::Picture { with, to } => {
+                Box::pin(picture::run(session, with.as_deref(), to, local, output)).await
             }
         }
     }

@@ -18,6 +18,8 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 const AGAIN_AFTER: Duration = Duration::from_secs(1);
 /// Maximum time to report that a view-once file was saved. The copy for `open` lasts only a minute.
 const ONCE_SYNC_TIMEOUT: Duration = Duration::from_secs(20);
+/// Time without progress after which others are asked again for a file of which they have uploaded a part.
+const ASK_AGAIN_AFTER: Duration = Duration::from_secs(3);
 
 /// Returns whether no relay has a file.
 fn is_gone<T>(saved: &Result<T, Failure>) -> bool {
@@ -93,22 +95,7 @@ pub(super) async fn save(
         SaveTo::File(folder.to_owned())
     };
     for number in numbers {
-        let save = || {
-            transfers::with_progress(client, output, async {
-                Ok(client.save_file(local, number, &to).await?)
-            })
-        };
-        let mut saved = save().await;
-        if is_gone(&saved) {
-            client.request_file(local, number).await?;
-            send_pending(session, options, output).await?;
-            let end = Instant::now() + options.timeout;
-            while is_gone(&saved) && Instant::now() < end {
-                tokio::time::sleep(AGAIN_AFTER).await;
-                saved = save().await;
-            }
-        }
-        let path = saved?;
+        let path = Box::pin(save_or_request(session, (local, number), &to, options, output)).await?;
         let path = path.display().to_string();
         output.line(Line::Saved(SavedLine { message: local, file: number, path })).await?;
     }
@@ -117,4 +104,40 @@ pub(super) async fn save(
         let _ = timeout(ONCE_SYNC_TIMEOUT, send_pending(session, options, output)).await;
     }
     Ok(())
+}
+
+/// Saves one file. If no relay has it, asks the others to upload it again, and waits for as long as more of it arrives.
+async fn save_or_request(
+    session: &VaultSession,
+    (local, number): (u64, u64),
+    to: &SaveTo,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<PathBuf, Failure> {
+    let client = session.client();
+    let mut reports = client.transfers();
+    // The most bytes that an attempt has had, since when, and how many there were at the last request.
+    let (mut most, mut since, mut asked_at) = (0, Instant::now(), None);
+    loop {
+        let attempt = async { Ok(client.save_file(local, number, to).await?) };
+        let saved = transfers::with_progress(client, output, attempt).await;
+        if !is_gone(&saved) {
+            return saved;
+        }
+        let done = transfers::most_done(&mut reports, local);
+        if done > most {
+            (most, since) = (done, Instant::now());
+        }
+        match asked_at {
+            Some(_) if since.elapsed() >= options.timeout => return saved,
+            // A relay finds a damaged chunk only when it is read, so more of them may be missing now.
+            Some(before) if before == most || since.elapsed() < ASK_AGAIN_AFTER => {}
+            _ => {
+                client.request_file(local, number).await?;
+                send_pending(session, options, output).await?;
+                (since, asked_at) = (Instant::now(), Some(most));
+            }
+        }
+        tokio::time::sleep(AGAIN_AFTER).await;
+    }
 }

@@ -20,6 +20,7 @@ pub(crate) mod history;
 pub(crate) mod invite_link;
 pub(crate) mod message;
 pub(crate) mod person;
+mod picture;
 mod receipts;
 pub(crate) mod room;
 pub(crate) mod values;
@@ -116,6 +117,7 @@ impl Request {
         match self {
             Self::Message(command) => command.resolve(),
             Self::History(command) => command.resolve(),
+            Self::Conversation(command) => command.resolve(),
             Self::Profile(command) => command.resolve(),
             Self::Room(RoomCommand::Group(command)) => command.resolve(),
             Self::Backup(command) => command.resolve(),

@@ -156,7 +156,7 @@ pub(crate) fn absolute(file: &Path) -> Result<PathBuf, Failure> {
     })
 }
 
-/// Reads an image file, and makes it small enough for a profile.
+/// Reads an image file, and reduces it to the largest size that a profile has.
 ///
 /// # Errors
 /// The file cannot be read, or is not an image.

@@ -56,6 +56,8 @@ pub(crate) enum Line {
     },
     /// `history --pictures`: a small picture of a file of the message before.
     Preview(PreviewLine),
+    /// `picture`: the picture of a person or a room.
+    Picture(PictureLine),
     /// `read_file` of `rpc`: a part of a file.
     FilePart(FilePartLine),
     /// `save`: a file was saved.
@@ -366,6 +368,21 @@ pub(crate) struct PreviewLine {
     pub(crate) file: u64,
     /// The picture, a JPEG or PNG file.
     pub(crate) picture: Base64,
+}
+
+/// The picture of a person or a room.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PictureLine {
+    /// The image file, unless it was saved.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) picture: Option<Base64>,
+    /// Its media type.
+    pub(crate) media_type: String,
+    /// Whether it is the small version, because the large one cannot be downloaded now.
+    pub(crate) reduced: bool,
+    /// Where it was saved.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) path: Option<String>,
 }
 
 /// A part of a file.

@@ -14,7 +14,7 @@ use std::io::{IsTerminal as _, Write as _};
 use posthouse_client::Message;
 
 use self::channel::OutputItem;
-use self::line::Line;
+use self::line::{Line, PictureLine};
 use self::picture::place::PictureLayout;
 use self::picture::protocol::{PictureChoice, Protocol};
 use self::style::{ColorChoice, Style};
@@ -105,7 +105,11 @@ impl Output {
             return self.message(message, &text);
         }
         match line {
-            Line::Preview(preview) if !self.json => self.picture(&preview.picture.0),
+            Line::Preview(preview) if !self.json => self.picture(&preview.picture.0, below_message()),
+            Line::Picture(PictureLine { picture: Some(picture), .. }) if !self.json => {
+                self.picture(&picture.0, PictureLayout::here(0, 2 * PICTURE_COLUMNS, 2 * PICTURE_ROWS))?;
+                self.print(&text)
+            }
             Line::Transfer(_) if !self.json => self.progress(&text),
             Line::HistoryNews(news) if !self.json && news.percent < 100 => self.progress(&text),
             _ => self.print(&text),
@@ -133,11 +137,10 @@ impl Output {
         self.pictures = Protocol::detect(choice);
     }
 
-    /// Shows a picture below a message.
-    fn picture(&mut self, picture: &[u8]) -> Result<(), Failure> {
-        let indent = u16::try_from(text::message::TEXT_COLUMN).unwrap_or_default();
-        // A damaged picture is only not shown: its message names the file.
-        match self.pictures.draw(picture, PictureLayout::here(indent, PICTURE_COLUMNS, PICTURE_ROWS)) {
+    /// Shows a picture.
+    fn picture(&mut self, picture: &[u8], layout: PictureLayout) -> Result<(), Failure> {
+        // A damaged picture is only not shown: the text beside it names it.
+        match self.pictures.draw(picture, layout) {
             Ok(picture) => self.write(&picture),
             Err(_) => Ok(()),
         }
@@ -248,6 +251,12 @@ impl Output {
             _ => Failure::new(Exit::Other, "output", format!("cannot write the output: {error}")),
         })
     }
+}
+
+/// Returns the place of a picture below a message.
+fn below_message() -> PictureLayout {
+    let indent = u16::try_from(text::message::TEXT_COLUMN).unwrap_or_default();
+    PictureLayout::here(indent, PICTURE_COLUMNS, PICTURE_ROWS)
 }
 
 fn to_json(line: &Line) -> Result<String, Failure> {

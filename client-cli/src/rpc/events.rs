@@ -18,7 +18,7 @@ pub(crate) const EVENTS: &[(&str, &str)] = &[
     ("marked", "Somebody has reacted to a message, edited it, or deleted it for everybody."),
     ("disappeared", "The timer of messages has ended, and they are deleted."),
     ("request", "Somebody asks to talk."),
-    ("transfer", "Progress of the upload or download of a file."),
+    ("transfer", "Progress of a file that is sent or saved."),
     ("delivery", "The state of a sent message has changed."),
     ("receipt", "Somebody has received or read sent messages."),
     ("typing", "Somebody types, or has stopped."),

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use posthouse_client::{Client, Transfer};
 use tokio::sync::broadcast::Receiver;
-use tokio::sync::broadcast::error::RecvError;
+use tokio::sync::broadcast::error::{RecvError, TryRecvError};
 use tokio::time::Instant;
 
 use crate::failure::Failure;
@@ -32,9 +32,21 @@ pub(crate) async fn with_progress<T>(
     }
 }
 
+/// Reads the reports that have arrived. Returns the most bytes that one of them names for a file of this message.
+pub(crate) fn most_done(transfers: &mut Receiver<Transfer>, local: u64) -> u64 {
+    let mut most = 0;
+    loop {
+        match transfers.try_recv() {
+            Ok(transfer) if transfer.local == local => most = most.max(transfer.done),
+            Ok(_) | Err(TryRecvError::Lagged(_)) => {}
+            Err(TryRecvError::Empty | TryRecvError::Closed) => return most,
+        }
+    }
+}
+
 /// Reports the progress of transfers. Returns when the output is closed.
 pub(crate) async fn report(mut transfers: Receiver<Transfer>, output: &OutputSender) -> Failure {
-    let mut last: Option<(u64, String, Instant)> = None;
+    let mut last: Option<(Transfer, Instant)> = None;
     loop {
         let transfer = match transfers.recv().await {
             Ok(transfer) => transfer,
@@ -42,13 +54,14 @@ pub(crate) async fn report(mut transfers: Receiver<Transfer>, output: &OutputSen
             // The vault is closed.
             Err(RecvError::Closed) => std::future::pending().await,
         };
-        let is_same = |(local, name, at): &(u64, String, Instant)| {
-            *local == transfer.local && *name == transfer.name && at.elapsed() < INTERVAL
+        let is_same = |(before, at): &(Transfer, Instant)| {
+            (before.local, &before.name, before.step) == (transfer.local, &transfer.name, transfer.step)
+                && at.elapsed() < INTERVAL
         };
         if last.as_ref().is_some_and(is_same) && transfer.done < transfer.total {
             continue;
         }
-        last = Some((transfer.local, transfer.name.clone(), Instant::now()));
+        last = Some((transfer.clone(), Instant::now()));
         if let Err(closed) = output.line(Line::Transfer(transfer)).await {
             return closed;
         }

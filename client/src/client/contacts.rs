@@ -1,22 +1,22 @@
 //! Contacts with their private names and notes, and the profile of this account.
 
 use posthouse_spec::cbor::{Octets, Text};
+use posthouse_spec::client::http::Base64;
 use posthouse_spec::content::Profile;
-use posthouse_spec::limits::{MAX_PERSON_NAME, MAX_PICTURE, MAX_STATUS};
-use posthouse_spec::{AccountId, Alias, Millis};
+use posthouse_spec::limits::{MAX_PERSON_NAME, MAX_STATUS};
+use posthouse_spec::{AccountId, Alias};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
+use crate::context::clock;
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
-use crate::files::profile_picture;
+use crate::files::large_picture::NewPicture;
 use crate::model::person::{Label, Person, PersonProfile};
 use crate::model::room::{PictureChange, ProfileChange};
-use crate::vault::account::records;
+use crate::vault::account::own_profile::{self, OwnProfile};
+use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::people::{contacts, person, profiles};
-
-/// Name of the record with this account's profile.
-const OWN: &str = "profile";
 
 impl Client {
     /// Returns all contacts, and all other people with a name or note.
@@ -73,10 +73,13 @@ impl Client {
                 Ok(row.map_or_else(PersonProfile::default, |row| PersonProfile {
                     name: row.name,
                     status: row.status,
-                    picture: row.picture.map(posthouse_spec::client::http::Base64),
+                    picture: row.picture.map(Base64),
                 }))
             }
-            _ => Ok(own(self.0.vault.read().await?.db()?).await?.map(|(_, own)| own).unwrap_or_default()),
+            _ => {
+                let own = own_profile::find(self.0.vault.read().await?.db()?).await?;
+                Ok(own.map(|(_, own)| own.shown).unwrap_or_default())
+            }
         }
     }
 
@@ -86,25 +89,36 @@ impl Client {
     /// # Errors
     /// A field is too long, or the vault cannot be written.
     pub async fn set_profile(&self, change: &ProfileChange) -> Result<PersonProfile, ClientError> {
-        let mut profile = self.profile_of(None).await?;
-        profile.name = change.name.clone().unwrap_or(profile.name);
-        profile.status = change.description.clone().unwrap_or(profile.status);
-        profile.picture = match &change.picture {
-            PictureChange::Keep => profile.picture,
-            PictureChange::Clear => None,
-            PictureChange::Set(picture) => {
-                Some(posthouse_spec::client::http::Base64(fitting_picture(picture.clone()).await?))
-            }
-        };
-        check("name", profile.name.len(), MAX_PERSON_NAME)?;
-        check("status", profile.status.len(), MAX_STATUS)?;
-        check("picture", profile.picture.as_ref().map_or(0, |picture| picture.0.len()), MAX_PICTURE)?;
-        let json = serde_json::to_string(&profile).map_err(unreadable)?;
-        self.set_record(OWN, Some(json)).await?;
-        Ok(profile)
+        let picture = self.new_picture(&change.picture).await?;
+        let mut tx = self.0.vault.begin().await?;
+        let mut own = own_profile::find(tx.db()?).await?.map(|(_, own)| own).unwrap_or_default();
+        own.shown.name = change.name.clone().unwrap_or(own.shown.name);
+        own.shown.status = change.description.clone().unwrap_or(own.shown.status);
+        check("name", own.shown.name.len(), MAX_PERSON_NAME)?;
+        check("status", own.shown.status.len(), MAX_STATUS)?;
+        if change.picture != PictureChange::Keep {
+            let (small, large) = picture.map_or((None, None), |new| (Some(new.small), new.large));
+            let owner = PictureOwner::Person(self.0.owner.account.id());
+            large_pictures::replace(tx.db()?, owner, large.as_ref(), true).await?;
+            (own.shown.picture, own.large_picture) = (small.map(Base64), large.map(|large| large.file));
+        }
+        own_profile::put(tx.db()?, &own, clock::now()).await?;
+        tx.commit().await?;
+        self.share_changes();
+        self.0.signals.files.notify_waiters();
+        Ok(own.shown)
     }
 
-    async fn account_of(&self, alias: &Alias) -> Result<AccountId, ClientError> {
+    /// Returns the picture that a change sets.
+    pub(super) async fn new_picture(
+        &self,
+        change: &PictureChange,
+    ) -> Result<Option<NewPicture>, ClientError> {
+        let PictureChange::Set(file) = change else { return Ok(None) };
+        NewPicture::of(file.clone(), self.0.owner.alias.domain.clone()).await.map(Some)
+    }
+
+    pub(super) async fn account_of(&self, alias: &Alias) -> Result<AccountId, ClientError> {
         let contact = contacts::by_alias(self.0.vault.read().await?.db()?, alias).await?;
         contact.map(|contact| contact.account.id()).ok_or_else(|| ClientError::UnknownPerson(alias.clone()))
     }
@@ -115,35 +129,21 @@ impl Client {
     }
 }
 
-/// Returns a picture of a person or a group as it is sent.
-pub(super) async fn fitting_picture(picture: Vec<u8>) -> Result<Vec<u8>, ClientError> {
-    let work = tokio::task::spawn_blocking(move || profile_picture(picture)).await;
-    work.map_err(|error| VaultError::Content(format!("picture processing failed: {error}")))?
-}
-
 fn check(what: &'static str, len: usize, limit: usize) -> Result<(), ClientError> {
     if len > limit { Err(RoomFault::InfoTooLong { what, len, limit }.into()) } else { Ok(()) }
 }
 
-fn unreadable(error: serde_json::Error) -> VaultError {
-    VaultError::Content(format!("this account's profile: {error}"))
-}
-
-/// Returns this account's profile and the time of its last change.
-async fn own(db: &mut SqliteConnection) -> Result<Option<(Millis, PersonProfile)>, VaultError> {
-    let Some(record) = records::find(db, OWN).await? else { return Ok(None) };
-    let profile = record.value.as_deref().map(serde_json::from_str).transpose().map_err(unreadable)?;
-    Ok(profile.map(|profile| (record.time, profile)))
-}
-
 /// Returns this account's profile in the format for other people.
-pub(super) async fn own_profile(db: &mut SqliteConnection) -> Result<Option<Profile>, VaultError> {
-    let Some((since, profile)) = own(db).await? else { return Ok(None) };
+pub(super) async fn published_profile(db: &mut SqliteConnection) -> Result<Option<Profile>, VaultError> {
+    let Some((since, OwnProfile { shown: profile, large_picture })) = own_profile::find(db).await? else {
+        return Ok(None);
+    };
     let fault = |fault| VaultError::Content(format!("this account's profile: {fault}"));
     Ok(Some(Profile {
         version: since.0,
         name: Text::new(profile.name).map_err(fault)?,
         status: Text::new(profile.status).map_err(fault)?,
         picture: profile.picture.map(|picture| Octets::new(picture.0)).transpose().map_err(fault)?,
+        large_picture: large_picture.map(|file| file.to_content()),
     }))
 }

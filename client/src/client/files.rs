@@ -30,7 +30,7 @@ use crate::files::save::{SaveTo, save};
 use crate::files::seal::{SealedFile, seal};
 use crate::files::transfer::{Transfer, TransferStep};
 use crate::model::body::{Details, MessageBody};
-use crate::model::file::{FileSecret, StoredFile};
+use crate::model::file::StoredFile;
 use crate::model::message::{Conversation, Direction, Message};
 use crate::profile::Profile;
 use crate::rooms::inbound_tx::InboundTx;
@@ -167,14 +167,8 @@ impl Client {
 
     fn stored(&self, prepared: Prepared, sealed: &SealedFile) -> StoredFile {
         let Prepared { name, media_type, about, .. } = prepared;
+        let relay = self.0.owner.alias.domain.clone();
         StoredFile {
-            name,
-            media_type,
-            size: sealed.size,
-            relay: self.0.owner.alias.domain.clone(),
-            blob: sealed.blob.blob,
-            secret: FileSecret(sealed.secret.clone()),
-            expires: None,
             width: about.width,
             height: about.height,
             duration: about.duration_ms,
@@ -182,8 +176,7 @@ impl Client {
             waveform: about.waveform.map(|waveform| Base64(waveform.to_vec())),
             preview: about.preview.map(Base64),
             voice: about.voice,
-            once: false,
-            opened: false,
+            ..StoredFile::new(name, media_type, sealed.size, relay, sealed.blob.blob, sealed.secret.clone())
         }
     }
 
@@ -202,7 +195,7 @@ impl Client {
     pub async fn save_file(&self, local: u64, number: u64, to: &SaveTo) -> Result<PathBuf, ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
         let others = self.relays_with(&message).await?;
-        let download = Download { context: &self.0, local, file: &file, others };
+        let download = Download { context: &self.0, local: Some(local), file: &file, others };
         let (row, chunks) = download.run().await?;
         let (transfers, name, total) = (Arc::clone(&self.0.transfers), file.name.clone(), file.size);
         let report = move |done| {
@@ -249,7 +242,8 @@ impl Client {
     ) -> Result<Zeroizing<Vec<u8>>, ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
         let others = self.relays_with(&message).await?;
-        let part = Download { context: &self.0, local, file: &file, others }.part(offset).await?;
+        let part =
+            Download { context: &self.0, local: Some(local), file: &file, others }.part(offset).await?;
         if offset + part.len() as u64 >= file.size {
             self.opened(&message, &file, None).await?;
         }

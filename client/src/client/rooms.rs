@@ -6,7 +6,6 @@ use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, RoomId};
 
 use super::Client;
-use super::contacts::fitting_picture;
 use crate::error::ClientError;
 use crate::error::room::RoomFault;
 use crate::model::person::PeerRef;
@@ -16,6 +15,7 @@ use crate::model::room_summary::RoomRules;
 use crate::model::room_summary::RoomState;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{after_commit, closed, create, decisions, leaving, profile};
+use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::changes::ChangeRow;
@@ -145,10 +145,7 @@ impl Client {
         room: &RoomId,
         change: &ProfileChange,
     ) -> Result<RoomProfile, ClientError> {
-        let new_picture = match &change.picture {
-            PictureChange::Set(picture) => Some(fitting_picture(picture.clone()).await?),
-            _ => None,
-        };
+        let new_picture = self.new_picture(&change.picture).await?;
         let mut inbound = InboundTx::begin(&self.0).await?;
         let row = usable_room(&mut inbound, room).await?;
         let (context, role) = context_and_role(&mut inbound, &row).await?;
@@ -160,10 +157,13 @@ impl Client {
             before.map(|row| (row.name, row.description, row.picture)).unwrap_or_default();
         let name = change.name.clone().unwrap_or(name);
         let description = change.description.clone().unwrap_or(description);
-        let picture = match &change.picture {
-            PictureChange::Keep => picture,
-            PictureChange::Clear => None,
-            PictureChange::Set(_) => new_picture,
+        let picture = if change.picture == PictureChange::Keep {
+            picture
+        } else {
+            let (small, large) = new_picture.map_or((None, None), |new| (Some(new.small), new.large));
+            let owner = PictureOwner::Room(*room);
+            inbound.files |= large_pictures::replace(inbound.tx.db()?, owner, large.as_ref(), true).await?;
+            small
         };
         profile::change(&mut inbound, room, &name, &description, picture.as_deref(), true).await?;
         self.finish(inbound).await?;

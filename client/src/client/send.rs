@@ -8,7 +8,7 @@ use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
-use super::contacts::own_profile;
+use super::contacts::published_profile;
 use super::rooms::{context_and_role, not_allowed, usable_room};
 use crate::error::message::MarkFault;
 use crate::error::{ClientError, VaultError};
@@ -122,6 +122,7 @@ impl Client {
         for blob in &blobs {
             uploads::put(inbound.tx.db()?, new, blob).await?;
         }
+        uploads::release(inbound.tx.db()?, local).await?;
         actions::hide(inbound.tx.db()?, local).await?;
         if let Some(id) = failed.id {
             let now = inbound.now;
@@ -282,11 +283,11 @@ async fn introduce(
         Some(_) => {}
         None => return Ok(()),
     }
-    let Some(profile) = own_profile(inbound.tx.db()?).await? else { return Ok(()) };
+    let Some(profile) = published_profile(inbound.tx.db()?).await? else { return Ok(()) };
     if !profiles::introduce(inbound.tx.db()?, &to.to_string(), profile.version).await? {
         return Ok(());
     }
-    let content = MimiContent::fact(rand::random(), &Fact::Profile(profile)).to_cbor();
+    let content = MimiContent::fact(rand::random(), &Fact::Profile(Box::new(profile))).to_cbor();
     let (author, now) = (inbound.owner.account.id(), inbound.now);
     // It gets its id when it is sealed; nothing refers to it before.
     let id = MessageId::new(rand::random());

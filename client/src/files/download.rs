@@ -28,11 +28,11 @@ const ATTEMPTS: u32 = 5;
 /// Delay before the second attempt. It doubles with each one.
 const FIRST_DELAY_MS: u64 = 350;
 
-/// A file of a message that is being downloaded.
+/// A file that is being downloaded.
 pub(crate) struct Download<'a> {
     pub(crate) context: &'a Context,
-    /// Local number of the message.
-    pub(crate) local: u64,
+    /// Local number of the message, if progress is to be reported.
+    pub(crate) local: Option<u64>,
     pub(crate) file: &'a StoredFile,
     /// Relays of the room, which may have the file if its own relay has lost it.
     pub(crate) others: BTreeSet<Domain>,
@@ -81,6 +81,11 @@ impl Download<'_> {
         let skipped = content.len().min(skipped as usize);
         content.drain(..skipped);
         Ok(content)
+    }
+
+    /// Downloads the list, or the only chunk, without storing it.
+    pub(crate) async fn first_chunk(&self) -> Result<Vec<u8>, ClientError> {
+        self.fetch(self.file.blob, self.shape()?, &Arc::default()).await
     }
 
     fn shape(&self) -> Result<BlobShape, ClientError> {
@@ -146,8 +151,10 @@ impl Download<'_> {
     }
 
     fn report(&self, shape: BlobShape, done: &AtomicU64, bytes: u64) {
-        let (local, name, total) = (self.local, self.file.name.clone(), shape.sealed_total());
-        let done = total.min(done.fetch_add(bytes, Ordering::Relaxed) + bytes);
+        let done = done.fetch_add(bytes, Ordering::Relaxed) + bytes;
+        let Some(local) = self.local else { return };
+        let (name, total) = (self.file.name.clone(), shape.sealed_total());
+        let done = done.min(total);
         self.context.transfers.report(Transfer { local, name, step: TransferStep::Downloading, done, total });
     }
 
@@ -202,17 +209,17 @@ impl Download<'_> {
 }
 
 /// Checks whether a relay of the conversation has a file: its first chunk, and the last one. Relays keep parts of
-/// files that somebody has read.
+/// files that their users have read.
 pub(crate) async fn is_available(
     context: &Context,
     file: &StoredFile,
     local: u64,
 ) -> Result<bool, ClientError> {
     let others = members::relays_with(context.vault.read().await?.db()?, local).await?;
-    let download = Download { context, local, file, others };
+    let download = Download { context, local: None, file, others };
     let Some(shape) = BlobShape::of_file(file.size) else { return Ok(false) };
     let ends = async {
-        let first = download.fetch(file.blob, shape, &Arc::default()).await?;
+        let first = download.first_chunk().await?;
         let list = shape.has_list().then(|| open_list(&file.secret.0, shape, &first)).flatten();
         if let Some(last) = list.and_then(|chunks| chunks.last().copied()) {
             download.fetch(last, shape, &Arc::default()).await?;

@@ -4,6 +4,7 @@
 //! - [`seal`] encrypts it into chunks in the vault's folder. From then on the original is not needed.
 //! - [`download`] fetches the chunks of a received file into the same folder, and [`save`] decrypts them.
 //! - [`kept`] deletes chunks that are not needed any more.
+//! - [`large_picture`] handles the large versions of the pictures of people and rooms.
 //! - [`transfer`] tells programs about the progress.
 //!
 //! The sync uploads the chunks before it sends the message (`crate::sync::uploads`).
@@ -11,6 +12,7 @@
 pub(crate) mod at_once;
 pub(crate) mod download;
 pub(crate) mod kept;
+pub(crate) mod large_picture;
 pub(crate) mod prepare;
 pub(crate) mod save;
 pub(crate) mod seal;

@@ -126,6 +126,35 @@ fn base64<const MAX: usize>(octets: Option<&Octets<MAX>>) -> Option<Base64> {
 }
 
 impl StoredFile {
+    /// Returns a file of which nothing is shown before its download.
+    pub(crate) fn new(
+        name: String,
+        media_type: String,
+        size: u64,
+        relay: Domain,
+        blob: BlobName,
+        secret: BlobSecret,
+    ) -> Self {
+        Self {
+            name,
+            media_type,
+            size,
+            relay,
+            blob,
+            secret: FileSecret(secret),
+            expires: None,
+            width: None,
+            height: None,
+            duration: None,
+            thumbhash: None,
+            waveform: None,
+            preview: None,
+            voice: false,
+            once: false,
+            opened: false,
+        }
+    }
+
     /// Returns what programs see of the file.
     pub(crate) fn shown(&self, number: u64) -> Attachment {
         Attachment {

@@ -67,7 +67,7 @@ pub struct PersonProfile {
     pub name: String,
     /// Status text.
     pub status: String,
-    /// Picture, an image file of at most 32 KiB.
+    /// Small version of the picture, an image file of at most 32 KiB. See [`Client::picture_of`](crate::Client::picture_of).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<Base64>,
 }

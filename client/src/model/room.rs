@@ -56,7 +56,7 @@ pub struct RoomProfile {
     pub name: String,
     /// Description.
     pub description: String,
-    /// Picture, an image file of at most 32 KiB.
+    /// Small version of the picture, an image file of at most 32 KiB. See [`Client::picture_of`](crate::Client::picture_of).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<Base64>,
 }

@@ -11,8 +11,10 @@ use posthouse_spec::{AccountId, MessageId, RoomId};
 use super::inbound_tx::InboundTx;
 use super::room_events;
 use crate::error::ClientError;
+use crate::files::large_picture::{self, Arrival};
 use crate::model::room::RoomEvent;
 use crate::vault::delivery::outbox;
+use crate::vault::files::large_pictures::PictureOwner;
 use crate::vault::messages::system_messages;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::people::profiles;
@@ -40,7 +42,16 @@ pub(super) async fn take(
             status: profile.status.as_str().to_owned(),
             picture: profile.picture.map(|picture| picture.to_vec()),
         };
-        return Ok(profiles::put(inbound.tx.db()?, &message.account, profile.version, &id, &row).await?);
+        let before = profiles::find(inbound.tx.db()?, &message.account).await?;
+        let wins = profiles::put(inbound.tx.db()?, &message.account, profile.version, &id, &row).await?;
+        // The own picture follows the record that the account's devices share.
+        if message.account != inbound.owner.account.id() {
+            let arrival =
+                Arrival { wins, same_picture: before.is_some_and(|before| before.picture == row.picture) };
+            let owner = PictureOwner::Person(message.account);
+            large_picture::take(inbound, owner, profile.large_picture.as_ref(), arrival).await?;
+        }
+        return Ok(());
     }
     let context = context.filter(|_| room.kind != RoomKind::Direct);
     let role = context.map(|context| (context.role(&message.account), &context.policy));

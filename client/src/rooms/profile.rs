@@ -12,8 +12,10 @@ use super::inbound_tx::InboundTx;
 use super::room_events;
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
+use crate::files::large_picture::{self, Arrival};
 use crate::model::room::RoomEvent;
 use crate::vault::delivery::outbox;
+use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::messages::system_messages;
 use crate::vault::rooms::profiles;
 use crate::vault::rooms::profiles::RoomProfileRow;
@@ -62,6 +64,9 @@ pub(crate) async fn take(
         picture: info.picture.as_ref().map(|picture| picture.to_vec()),
     };
     let wins = before.as_ref().is_none_or(|before| (row.version, row.id) > (before.version, before.id));
+    let same_picture = before.as_ref().is_some_and(|before| before.picture == row.picture);
+    let large = info.large_picture.as_ref();
+    large_picture::take(inbound, PictureOwner::Room(*room), large, Arrival { wins, same_picture }).await?;
     if wins {
         profiles::put(inbound.tx.db()?, room, &row).await?;
         report_change(inbound, room, before.as_ref(), &row, *sender).await?;
@@ -86,7 +91,8 @@ pub(crate) async fn change(
 ) -> Result<(), ClientError> {
     check(name, description, picture)?;
     let before = profiles::find(inbound.tx.db()?, room).await?;
-    let info = info(before.as_ref().map_or(0, |before| before.version) + 1, name, description, picture)?;
+    let version = before.as_ref().map_or(0, |before| before.version) + 1;
+    let info = info(inbound, room, version, name, description, picture).await?;
     let content = MimiContent::room_info(rand::random(), &info).to_cbor();
     let own = inbound.owner.account.id();
     let row = RoomProfileRow {
@@ -106,7 +112,7 @@ pub(crate) async fn change(
 /// Sends the profile again, for members whom this device has just added.
 pub(crate) async fn offer(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     let Some(row) = profiles::find(inbound.tx.db()?, room).await? else { return Ok(()) };
-    let info = info(row.version, &row.name, &row.description, row.picture.as_deref())?;
+    let info = info(inbound, room, row.version, &row.name, &row.description, row.picture.as_deref()).await?;
     let content = MimiContent::room_info(rand::random(), &info).to_cbor();
     queue(inbound, room, &content).await
 }
@@ -117,13 +123,23 @@ async fn queue(inbound: &mut InboundTx<'_>, room: &RoomId, content: &[u8]) -> Re
     Ok(outbox::intend_for_room(inbound.tx.db()?, local).await?)
 }
 
-fn info(version: u64, name: &str, description: &str, picture: Option<&[u8]>) -> Result<RoomInfo, VaultError> {
+/// Returns a profile as it is sent, with the room's large picture.
+async fn info(
+    inbound: &mut InboundTx<'_>,
+    room: &RoomId,
+    version: u64,
+    name: &str,
+    description: &str,
+    picture: Option<&[u8]>,
+) -> Result<RoomInfo, VaultError> {
+    let large = large_pictures::find(inbound.tx.db()?, PictureOwner::Room(*room)).await?;
     let fault = |fault| VaultError::Content(format!("the profile of a room: {fault}"));
     Ok(RoomInfo {
         version,
         name: Text::new(name).map_err(fault)?,
         description: Text::new(description).map_err(fault)?,
         picture: picture.map(|picture| Octets::new(picture.to_vec())).transpose().map_err(fault)?,
+        large_picture: large.map(|large| large.file.to_content()),
     })
 }
 

@@ -19,6 +19,7 @@ mod emitter;
 mod expiry;
 mod history;
 mod key_packages;
+mod large_pictures;
 mod notices;
 mod pending;
 mod people;

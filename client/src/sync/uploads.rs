@@ -14,6 +14,7 @@ use tokio::time::timeout;
 
 use super::backoff::Backoff;
 use super::emitter::Emitter;
+use super::large_pictures;
 use crate::context::{Context, clock};
 use crate::error::{ClientError, VaultError};
 use crate::files::at_once::AtOnce;
@@ -21,6 +22,7 @@ use crate::files::download;
 use crate::files::download::blocking;
 use crate::files::transfer::{Transfer, TransferStep, Transfers};
 use crate::model::event::Event;
+use crate::model::file::StoredFile;
 use crate::model::message::MessageState;
 use crate::vault::delivery::outbox;
 use crate::vault::files::blobs::BlobRow;
@@ -96,6 +98,9 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
                 }
                 Err(error) => give_up(context, emitter, file.local, &error).await?,
             }
+        }
+        if size == Size::Small {
+            Box::pin(large_pictures::upload_due(context)).await?;
         }
         match release(context).await {
             Err(error @ ClientError::Vault(_)) => return Err(error),
@@ -204,21 +209,13 @@ async fn keep(context: &Context, upload: &Upload) -> Result<Option<BlobStatus>, 
 
 /// Uploads the chunks of a file that the relay lacks.
 async fn store(context: &Context, upload: &Upload) -> Result<BlobStatus, ClientError> {
-    let Context { vault, relay, owner, .. } = context;
     let file = &upload.file;
     let (Some(blob), Some(shape)) =
-        (blobs::find(vault.read().await?.db()?, &file.blob).await?, BlobShape::of_file(file.size))
+        (blobs::find(context.vault.read().await?.db()?, &file.blob).await?, BlobShape::of_file(file.size))
     else {
         return Err(lost());
     };
-    let announcement = BlobAnnouncement {
-        blob: file.blob,
-        length: shape.content(),
-        token: file.secret.0.read_token().hash(),
-        chunks: Base64(blob.chunks.iter().flat_map(|chunk| *chunk.as_bytes()).collect()),
-    };
-    let announce =
-        || relay.ask::<BlobStatus>(owner, "upload a file", Method::POST, "/v1/blobs", Some(&announcement));
+    let announce = || announce(context, file, shape, &blob.chunks);
     let (mut status, mut attempts) = (announce().await?, 0);
     while !status.missing.is_empty() {
         let lacking: u64 = status.missing.iter().map(|at| shape.sealed_len(*at as usize) as u64).sum();
@@ -235,6 +232,22 @@ async fn store(context: &Context, upload: &Upload) -> Result<BlobStatus, ClientE
         status = announce().await?;
     }
     Ok(status)
+}
+
+/// Announces a file with all its chunks. Returns which of them the relay lacks.
+pub(super) async fn announce(
+    context: &Context,
+    file: &StoredFile,
+    shape: BlobShape,
+    chunks: &[BlobName],
+) -> Result<BlobStatus, ClientError> {
+    let announcement = BlobAnnouncement {
+        blob: file.blob,
+        length: shape.content(),
+        token: file.secret.0.read_token().hash(),
+        chunks: Base64(chunks.iter().flat_map(|chunk| *chunk.as_bytes()).collect()),
+    };
+    context.relay.ask(&context.owner, "upload a file", Method::POST, "/v1/blobs", Some(&announcement)).await
 }
 
 async fn send_chunks(

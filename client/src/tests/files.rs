@@ -3,15 +3,19 @@
 use std::fs;
 
 use posthouse_spec::Millis;
+use posthouse_spec::cbor::{Octets, Text};
+use posthouse_spec::content::{MimiContent, RoomInfo};
 
 use super::group_helpers::group;
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::files::prepare::samples::{LATITUDE, contains, jpeg, quarters};
 use crate::history::retention::delete_expired;
-use crate::vault::files::{blobs, uploads};
+use crate::vault::files::large_pictures::PictureOwner;
+use crate::vault::files::{blobs, large_pictures, uploads};
 use crate::{
-    Client, Conversation, FileToSend, Message, MessageState, Page, Profile, SaveTo, Search, Treatment, Unlock,
+    Client, Conversation, FileToSend, Message, MessageState, Page, PictureChange, Profile, ProfileChange,
+    SaveTo, Search, Treatment, Unlock,
 };
 
 /// Stores a message with a file. Returns its local number.
@@ -135,4 +139,76 @@ async fn a_failed_message_stops_its_upload_and_keeps_its_file_for_a_retry() {
     let mut reader = vault.read().await.unwrap();
     assert_eq!(uploads::all(reader.db().unwrap(), Millis(0)).await.unwrap().len(), 1);
     assert_eq!(uploads::released(reader.db().unwrap()).await.unwrap(), [], "the relay must keep it");
+}
+
+#[tokio::test]
+async fn a_file_is_released_once_for_each_message() {
+    let hub = Hub::new(World::new()).await;
+    let alice = hub.person("alice", 0).await;
+    let to = Conversation::With("bob@h.localhost".parse().unwrap());
+    let failed = sends(&alice, &to, "letter.txt", b"Dear Bob").await;
+    // It fails after its upload, because Bob has no account.
+    sql(&alice, "DELETE FROM uploads").await;
+    alice.works().await;
+    let again = alice.client.retry(failed).await.unwrap();
+    let other = sends(&alice, &to, "letter.txt", b"Dear Bob").await;
+
+    let mut tx = alice.context().vault.begin().await.unwrap();
+    let db = tx.db().unwrap();
+    for _ in 0..2 {
+        uploads::release(db, again).await.unwrap();
+    }
+    let count = || sqlx::query_scalar::<_, i64>("SELECT coalesce(sum(messages), 0) FROM shared_files");
+    assert_eq!(count().fetch_one(&mut *db).await.unwrap(), 1);
+    sqlx::query("DELETE FROM messages WHERE local = ?")
+        .bind(again.cast_signed())
+        .execute(&mut *db)
+        .await
+        .unwrap();
+    uploads::release(db, other).await.unwrap();
+    assert_eq!(uploads::released(db).await.unwrap().len(), 1);
+}
+
+#[tokio::test]
+async fn a_large_picture_lasts_as_long_as_its_small_one() {
+    let hub = Hub::new(World::new()).await;
+    let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
+    let room = group(&hub, &[&alice, &bob]).await;
+    let noise = image::RgbImage::from_fn(160, 160, |_, _| image::Rgb(rand::random()));
+    let mut png = Vec::new();
+    noise.write_to(&mut std::io::Cursor::new(&mut png), image::ImageFormat::Png).unwrap();
+    let change = ProfileChange { picture: PictureChange::Set(png), ..ProfileChange::default() };
+    let small = alice.client.set_room_profile(&room, &change).await.unwrap().picture.unwrap().0;
+    hub.settle(&[&alice, &bob]).await;
+    let large = async |person: &Person| {
+        let mut reader = person.context().vault.read().await.unwrap();
+        let found = large_pictures::find(reader.db().unwrap(), PictureOwner::Room(room)).await.unwrap();
+        found.map(|large| large.file)
+    };
+    let chosen = large(&alice).await.unwrap();
+    assert_eq!(large(&bob).await.as_ref(), Some(&chosen));
+
+    // Only the device that has chosen it uploads it, and does so again before it expires.
+    for (person, is_due) in [(&alice, [false, true]), (&bob, [false, false])] {
+        let mut tx = person.context().vault.begin().await.unwrap();
+        large_pictures::postpone(tx.db().unwrap(), &chosen, Millis(100)).await.unwrap();
+        for (now, is_due) in [99, 100].into_iter().zip(is_due) {
+            assert_eq!(uploads::any(tx.db().unwrap(), Millis(now)).await.unwrap(), is_due);
+            assert_eq!(large_pictures::due(tx.db().unwrap(), Millis(now)).await.unwrap().is_some(), is_due);
+        }
+    }
+
+    // An older client sends profiles without the reference.
+    for (version, picture, stays) in [(10, small, true), (11, b"another".to_vec(), false)] {
+        let info = RoomInfo {
+            version,
+            name: Text::new("Garden").unwrap(),
+            description: Text::default(),
+            picture: Some(Octets::new(picture).unwrap()),
+            large_picture: None,
+        };
+        let item = alice.seals_anyway(&room, &MimiContent::room_info(rand::random(), &info)).await;
+        bob.gets(&[hub.world().message(&item)]).await;
+        assert_eq!(large(&bob).await.is_some(), stays);
+    }
 }

@@ -272,6 +272,7 @@ async fn who_may_not_change_the_room_does_not_name_it() {
         name: Text::new("Mine").expect("short"),
         description: Text::default(),
         picture: None,
+        large_picture: None,
     };
     let item = bob.seals_anyway(&room, &MimiContent::room_info(rand::random(), &info)).await;
     let message = hub.world().message(&item);

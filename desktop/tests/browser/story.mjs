@@ -8,6 +8,18 @@ async function act(person, text, action) {
   await person.page.getByRole('menuitem', {name: action}).click();
 }
 
+/** Returns a picture of noise, which is too long for a message. */
+async function noise(page, side) {
+  const address = await page.evaluate((side) => {
+    const canvas = Object.assign(document.createElement('canvas'), {width: side, height: side});
+    const pixels = new ImageData(side, side);
+    for (let at = 0; at < pixels.data.length; at++) pixels.data[at] = at % 4 === 3 ? 255 : Math.random() * 256;
+    canvas.getContext('2d').putImageData(pixels, 0, 0);
+    return canvas.toDataURL('image/jpeg');
+  }, side);
+  return {name: 'noise.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(address.split(',')[1], 'base64')};
+}
+
 await play(async (cast) => {
   const alice = cast(await new Person('alice', 'a.localhost').start());
   const bob = cast(await new Person('bob', 'b.localhost').start());
@@ -89,6 +101,16 @@ await play(async (cast) => {
   await bob.sees('Who waters on Tuesday?');
   await bob.say('I do');
   await alice.sees('I do');
+
+  console.log('large picture of the group');
+  await alice.page.getByRole('button', {name: 'Details'}).click();
+  const [chooser] = await Promise.all([alice.page.waitForEvent('filechooser'), alice.page.getByRole('button', {name: 'Add a picture'}).click()]);
+  await chooser.setFiles(await noise(alice.page, 1000));
+  await alice.page.getByRole('button', {name: 'Show the picture'}).click();
+  // The small version has at most 640 pixels.
+  await alice.page.waitForFunction(() => document.querySelector('.viewer img')?.naturalWidth > 640);
+  await alice.page.keyboard.press('Escape');
+  await alice.page.locator('.panel').getByRole('button', {name: 'Close'}).click();
 
   console.log('search');
   await alice.page.keyboard.press('Control+k');

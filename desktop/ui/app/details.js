@@ -2,17 +2,17 @@
 /** All about a chat: the person or the group, its files, and its settings. */
 
 import {isVisual} from './attachments.js';
-import {avatar, forgetPicture} from './avatar.js';
+import {avatar} from './avatar.js';
 import {isMuted, loadChats} from './chats.js';
 import {call, fileUrl} from './connection.js';
 import {ask, askText, attempt, dialog, menu, note} from './dialog.js';
 import {append, fill, h} from './dom.js';
+import {face} from './face.js';
 import {icon, qrCode} from './icons.js';
 import {peoplePicker} from './new-chat.js';
 import {t} from './texts.js';
 import {duration, full, short, size} from './time.js';
 import {openViewer} from './viewer.js';
-import {pictureToUpload} from './picture.js';
 
 /** Messages that are searched for files at once. */
 const FILES = 400;
@@ -126,7 +126,7 @@ async function person(chat, {again, close, open}) {
   /** @type {import('./types.js').Person | undefined} */
   const known = people.find((/** @type {any} */ one) => one.alias === alias);
   return [
-    h('div.face', {}, avatar(alias, chat.title, 'huge'), h('h2', {}, h('bdi', {}, chat.title)), h('p.quiet', {dir: 'ltr'}, alias), profile.status && h('p', {dir: 'auto'}, profile.status), known?.note && h('p.quiet', {dir: 'auto'}, known.note)),
+    face({key: alias, name: chat.title, picture: profile.picture}, h('h2', {}, h('bdi', {}, chat.title)), h('p.quiet', {dir: 'ltr'}, alias), profile.status && h('p', {dir: 'auto'}, profile.status), known?.note && h('p.quiet', {dir: 'auto'}, known.note)),
     row('lock', t('safety'), () => verify(alias)),
     row('edit', t('contact.name'), async () => {
       const name = await askText({title: t('contact.name'), label: t('contact.name.about'), value: known?.name ?? '', action: t('save')});
@@ -213,15 +213,9 @@ async function group(chat, {again, close, open}) {
   const ranks = ['member', 'admin', 'owner'];
   const may = (/** @type {string} */ what) => ranks.indexOf(own) >= ranks.indexOf(details.rules?.[what] ?? 'admin');
   const roles = {admin: t('role.admin'), owner: t('role.owner'), member: ''};
-  const choosePicture = async () => {
-    const picture = await pictureToUpload();
-    if (!picture) return;
-    await call('room_picture', {room, picture});
-    forgetPicture(room);
-    again();
-  };
+  const change = may('change') ? (/** @type {string | undefined} */ picture) => call('room_picture', {room, picture}) : undefined;
   return [
-    h('div.face', {}, may('change') ? h('button.face-button', {type: 'button', 'aria-label': t('picture.change'), onclick: () => void attempt(choosePicture)}, avatar(room, chat.title, 'huge')) : avatar(room, chat.title, 'huge'),
+    face({key: room, name: chat.title, picture: details.picture, change},
       h('h2', {}, h('bdi', {}, chat.title)), details.description && h('p', {dir: 'auto'}, details.description)),
     may('change') && row('edit', t('group.rename'), async () => {
       const name = await askText({title: t('group.rename'), label: t('group.name'), value: chat.title, action: t('save')});

@@ -1,14 +1,14 @@
 // @ts-check
-/** Makes a small square picture for a profile or a group from one that a person chooses. */
+/** Makes a square picture for a profile or a group from one that a person chooses. */
 
 import {h} from './dom.js';
 
-/** Sides that are tried, pixels. The first one fills the window of a phone. */
-const SIDES = [640, 512, 400, 256];
+/** Sides that are tried, pixels. The client makes the small version itself. */
+const SIDES = [1024, 800, 640, 400];
 /** Lowest qualities at which a picture still looks good, best first. */
 const QUALITIES = [0.85, 0.75, 0.65, 0.55];
 /** Largest picture of a profile, bytes. */
-const MOST = 32 * 1024;
+const MOST = 512 * 1024;
 
 /** @returns {Promise<File | undefined>} */
 function choose() {
@@ -26,9 +26,11 @@ export async function pictureToUpload() {
   if (!file) return undefined;
   const image = await createImageBitmap(file);
   const side = Math.min(image.width, image.height);
-  for (const size of SIDES) {
+  for (const size of new Set(SIDES.map((most) => Math.min(most, side)))) {
     const canvas = new OffscreenCanvas(size, size);
-    canvas.getContext('2d')?.drawImage(image, (image.width - side) / 2, (image.height - side) / 2, side, side, 0, 0, size, size);
+    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
+    context.imageSmoothingQuality = 'high';
+    context.drawImage(image, (image.width - side) / 2, (image.height - side) / 2, side, side, 0, 0, size, size);
     for (const quality of QUALITIES) {
       const picture = new Uint8Array(await (await canvas.convertToBlob({type: 'image/jpeg', quality})).arrayBuffer());
       if (picture.length <= MOST) {

@@ -2,13 +2,12 @@
 /** Settings of the account, of this computer and of the window. */
 
 import {applySettings, settings} from './appearance.js';
-import {avatar, forgetPicture} from './avatar.js';
 import {me} from './chats.js';
 import {call} from './connection.js';
 import {ask, askText, attempt, dialog, note} from './dialog.js';
 import {fill, h} from './dom.js';
+import {face} from './face.js';
 import {icon} from './icons.js';
-import {pictureToUpload} from './picture.js';
 import {t} from './texts.js';
 import {full, short} from './time.js';
 
@@ -46,18 +45,12 @@ async function profile() {
   const alias = me?.alias ?? '';
   const name = /** @type {HTMLInputElement} */ (h('input', {value: own.name ?? '', dir: 'auto'}));
   const status = /** @type {HTMLInputElement} */ (h('input', {value: own.status ?? '', dir: 'auto'}));
-  const face = h('button.face-button', {type: 'button', 'aria-label': t('picture.change'), onclick: () => void attempt(async () => {
-    const picture = await pictureToUpload();
-    if (!picture) return;
-    await call('profile_set', {picture});
-    forgetPicture(alias);
-    face.replaceChildren(avatar(alias, own.name || alias, 'huge'));
-  })}, avatar(alias, own.name || alias, 'huge'));
+  const changePicture = (/** @type {string | undefined} */ picture) => call('profile_set', picture ? {picture} : {no_picture: true});
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     void attempt(() => call('profile_set', {name: name.value, status: status.value}).then(() => note(t('saved'))));
   };
-  return [h('div.face', {}, face, h('p.quiet', {dir: 'ltr'}, alias)), h('form', {onsubmit: submit}, [
+  return [face({key: alias, name: own.name || alias, picture: own.picture, own: true, change: changePicture}, h('p.quiet', {dir: 'ltr'}, alias)), h('form', {onsubmit: submit}, [
     h('label.field', {}, h('span', {}, t('profile.name')), name), h('label.field', {}, h('span', {}, t('profile.status')), status),
     h('div.actions', {}, h('button.button.main', {}, t('save'))),
   ])];

@@ -77,6 +77,15 @@
 
 /** @typedef {Room & {description: string, has_picture: boolean, picture?: string, rules: {write: string, add: string, change: string, banned: {alias: string | null, account: string}[]} | null, people: Member[], changes: Record<string, any>[]}} RoomDetails */
 
+/**
+ * A person or a group that can have a picture.
+ * @typedef {object} Pictured
+ * @property {string} key An alias, or the id of a room.
+ * @property {string} name
+ * @property {string} [picture] The small version, base64url.
+ * @property {boolean} [own] Whether it is this account.
+ */
+
 /** @typedef {{alias: string, account: string, room: string, kind: string, received: number, verified: boolean, waiting: number, people: any[]}} ContactRequest */
 
 /** @typedef {{alias: string, account: string, standing: string, name: string | null, note: string | null, own_name: string | null, status: string | null, proof: string}} Person */

@@ -1,11 +1,15 @@
 // @ts-check
 /** Shows a picture or video over the whole window. */
 
-import {fileUrl} from './connection.js';
+import {bytes, call, fileUrl} from './connection.js';
 import {h} from './dom.js';
 import {note} from './dialog.js';
+import {errorText} from './error.js';
 import {icon} from './icons.js';
 import {t} from './texts.js';
+
+/** Endings of the names of saved pictures. @type {Record<string, string>} */
+const ENDINGS = {'image/jpeg': '.jpg', 'image/png': '.png', 'image/gif': '.gif', 'image/webp': '.webp'};
 
 /**
  * Opens the files of a message, beginning with one of them.
@@ -13,10 +17,9 @@ import {t} from './texts.js';
  * @param {number} number
  */
 export async function openViewer(message, number) {
-  const back = /** @type {HTMLElement | null} */ (document.activeElement);
   const files = (message.files ?? []).filter((file) => file.once === (message.files ?? []).find((other) => other.number === number)?.once);
   let at = Math.max(0, files.findIndex((file) => file.number === number));
-  const stage = h('div.stage', {});
+  const {box, title, save, stage, addressOf} = viewer();
   /** Files that were read once, by their place. @type {Map<number, string>} */
   const read = new Map();
 
@@ -31,7 +34,7 @@ export async function openViewer(message, number) {
         note(await answer.text());
         return;
       }
-      source = URL.createObjectURL(await answer.blob());
+      source = addressOf(await answer.blob());
       read.set(at, source);
     }
     const kind = file.media_type.split('/')[0];
@@ -51,23 +54,63 @@ export async function openViewer(message, number) {
     at = (at + by + files.length) % files.length;
     void show();
   };
-  const title = h('bdi.viewer-title', {});
-  const save = h('a.icon-button', {'aria-label': t('save')}, icon('download'));
-  const close = h('button.icon-button', {type: 'button', 'aria-label': t('close'), onclick: () => box.close()}, icon('close'));
-  const box = /** @type {HTMLDialogElement} */ (h('dialog.viewer', {'aria-label': t('viewer')}, h('header', {}, title, save, close), stage));
-  box.addEventListener('click', ({target}) => {
-    if (target === stage) box.close();
-  });
   box.addEventListener('keydown', ({key}) => {
     if (key === 'ArrowRight') step(1);
     if (key === 'ArrowLeft') step(-1);
   });
+  await show();
+}
+
+/**
+ * Opens the picture of a person or a group: the small version at once, and the large one when it has arrived.
+ * @param {import('./types.js').Pictured & {picture: string}} owner
+ */
+export async function openPicture({key, name, picture, own}) {
+  const {box, title, save, stage, addressOf} = viewer();
+  const image = h('img.portrait', {src: addressOf(new Blob([bytes(picture)])), alt: t('picture.of', {name})});
+  const status = h('p.viewer-status', {role: 'status'}, t('picture.loading'));
+  title.textContent = name;
+  save.hidden = true;
+  stage.append(image);
+  box.append(status);
+  try {
+    const best = await call('picture', own ? {} : {with: key});
+    if (!box.open) return;
+    const source = addressOf(new Blob([bytes(best.picture)], {type: best.media_type}));
+    image.setAttribute('src', source);
+    save.setAttribute('href', source);
+    save.setAttribute('download', `${name}${ENDINGS[best.media_type] ?? ''}`);
+    save.hidden = false;
+    status.textContent = best.reduced ? t('picture.reduced') : '';
+  } catch (error) {
+    status.textContent = errorText(error);
+  }
+}
+
+/** Opens the empty viewer, and returns its parts. `addressOf` returns an address in memory that is valid until it closes. */
+function viewer() {
+  const back = /** @type {HTMLElement | null} */ (document.activeElement);
+  /** @type {string[]} */
+  const addresses = [];
+  const addressOf = (/** @type {Blob} */ content) => {
+    const address = URL.createObjectURL(content);
+    addresses.push(address);
+    return address;
+  };
+  const title = h('bdi.viewer-title', {});
+  const save = h('a.icon-button', {'aria-label': t('save')}, icon('download'));
+  const close = h('button.icon-button', {type: 'button', 'aria-label': t('close'), onclick: () => box.close()}, icon('close'));
+  const stage = h('div.stage', {});
+  const box = /** @type {HTMLDialogElement} */ (h('dialog.viewer', {'aria-label': t('viewer')}, h('header', {}, title, save, close), stage));
+  box.addEventListener('click', ({target}) => {
+    if (target === stage) box.close();
+  });
   box.addEventListener('close', () => {
-    read.forEach((url) => URL.revokeObjectURL(url));
+    addresses.forEach((address) => URL.revokeObjectURL(address));
     box.remove();
     back?.focus();
   });
   document.body.append(box);
   box.showModal();
-  await show();
+  return {box, title, save, stage, addressOf};
 }

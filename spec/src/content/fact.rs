@@ -4,7 +4,7 @@
 //! Each has a media type of this protocol, and a record as its bytes. The highest version is valid;
 //! of two equal ones, the one with the larger message id.
 
-use super::{MimiContent, PartBody};
+use super::{Attachment, MimiContent, PartBody};
 use crate::cbor::{Cbor, Malformed, Octets, Text};
 use crate::ids::MessageId;
 use crate::limits::{MAX_PERSON_NAME, MAX_PICTURE, MAX_STATUS};
@@ -52,6 +52,8 @@ record! {
         3 => status: Text<MAX_STATUS>,
         /// A small picture: PNG, JPEG, GIF or WebP.
         4 => picture: Option<Octets<MAX_PICTURE>>,
+        /// The same picture in a larger size.
+        -1 => large_picture: Option<Attachment>,
     }
 }
 
@@ -63,7 +65,7 @@ pub enum Fact {
     /// A message that is pinned or unpinned.
     Pin(Pin),
     /// The sender's profile.
-    Profile(Profile),
+    Profile(Box<Profile>),
 }
 
 impl Fact {
@@ -97,7 +99,7 @@ impl MimiContent {
         match content_type.as_str() {
             TIMER => Some(Timer::from_cbor(content).map(Fact::Timer)),
             PIN => Some(Pin::from_cbor(content).map(Fact::Pin)),
-            PROFILE => Some(Profile::from_cbor(content).map(Fact::Profile)),
+            PROFILE => Some(Profile::from_cbor(content).map(Box::new).map(Fact::Profile)),
             _ => None,
         }
     }

@@ -3,7 +3,7 @@
 //! Both are media types of this protocol inside MIMI content, with a record as their bytes. A
 //! client that does not know one shows only that there was a message.
 
-use super::{Disposition, MimiContent, NestedPart, PartBody};
+use super::{Attachment, Disposition, MimiContent, NestedPart, PartBody};
 use crate::cbor::{Cbor, Malformed, Octets, Text};
 use crate::limits::{MAX_PICTURE, MAX_ROOM_DESCRIPTION, MAX_ROOM_NAME};
 use crate::record;
@@ -28,6 +28,8 @@ record! {
         3 => description: Text<MAX_ROOM_DESCRIPTION>,
         /// A small picture: PNG, JPEG, GIF or WebP.
         4 => picture: Option<Octets<MAX_PICTURE>>,
+        /// The same picture in a larger size.
+        -1 => large_picture: Option<Attachment>,
     }
 }
 

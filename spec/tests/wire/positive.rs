@@ -3,7 +3,7 @@
 use posthouse_spec::account::EventBody;
 use posthouse_spec::card::{JoinAnswer, JoinOutcome};
 use posthouse_spec::client::{Refusal, socket};
-use posthouse_spec::content::{OwnRecords, Pin, Profile, Timer};
+use posthouse_spec::content::{OwnRecords, Pin, Profile, RoomInfo, Timer};
 use posthouse_spec::peer::{deliver, hello, room as peer_room};
 use posthouse_spec::room::{Departures, Role, RoomContext, RoomKind, Suite};
 use posthouse_spec::{Cbor, MessageId, Payload};
@@ -354,10 +354,15 @@ fn contents_of_messages(set: &mut VectorSet) {
         name: text("Alice"),
         status: text("in the garden"),
         picture: Some(octets(b"png")),
+        large_picture: None,
     };
     set.one("profile", "the sender's profile", &profile);
+    let large = Profile { large_picture: Some(attachment()), ..profile };
+    set.put("profile/large-picture", "profile", "with a large version of the picture", large.to_cbor());
     set.put("room-info/plain", "room-info", "the name of a room", room_info(false).to_cbor());
     set.put("room-info/picture", "room-info", "with its picture", room_info(true).to_cbor());
+    let large = RoomInfo { large_picture: Some(attachment()), ..room_info(true) };
+    set.put("room-info/large-picture", "room-info", "with a large version of the picture", large.to_cbor());
     set.one("unread", "a request for messages that could not be decrypted", &unread());
     set.put(
         "unread/file",

@@ -268,6 +268,7 @@ pub(crate) fn room_info(picture: bool) -> RoomInfo {
         name: text("Riders"),
         description: text("Who rides when"),
         picture: picture.then(|| octets(b"png")),
+        large_picture: None,
     }
 }
 

@@ -2,6 +2,7 @@
 
 use posthouse_client::{Attachment, Transfer, TransferStep, size_in_words};
 
+use crate::output::line::PictureLine;
 use crate::output::style::{Style, clean};
 
 /// Width of a progress bar, characters.
@@ -14,6 +15,20 @@ pub(crate) fn attachment(file: &Attachment) -> String {
     let name = if file.voice { "voice message".to_owned() } else { clean(&file.name) };
     let once = if file.once { ", to be seen once" } else { "" };
     format!("[{name}, {}{lasts}{once}]", size_in_words(file.size))
+}
+
+/// Returns what is said about the picture of a person or a room.
+pub(super) fn picture(line: &PictureLine, style: Style) -> String {
+    let size = size_in_words(line.picture.as_ref().map_or(0, |picture| picture.0.len() as u64));
+    let text = match &line.path {
+        Some(path) => format!("saved {}", clean(path)),
+        None => style.dim(&format!("a picture of {size}; --to FILE saves it")),
+    };
+    if line.reduced {
+        format!("{text}\nThis is the small version: the large one cannot be downloaded now.")
+    } else {
+        text
+    }
 }
 
 /// Returns the progress of a file that is sent or saved.

@@ -81,6 +81,7 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         }
         // A terminal gets the picture itself.
         Line::Preview(_) | Line::FilePart(_) => String::new(),
+        Line::Picture(picture) => files::picture(picture, style),
         Line::Saved(saved) => format!("saved {}", clean(&saved.path)),
         Line::Transfer(transfer) => files::progress(transfer, style),
         Line::Deleted { .. } => "deleted here".to_owned(),

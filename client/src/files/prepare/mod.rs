@@ -51,6 +51,7 @@ pub(crate) use file_name::clean as clean_name;
 pub(crate) use prepared::Prepared;
 pub(crate) use preview::{picture_preview, thumbhash_to_png};
 pub use profile_picture::profile_picture;
+pub(crate) use profile_picture::{picture_type, picture_versions};
 pub(crate) use source::Source;
 pub use treatment::Treatment;
 pub(crate) use treatment::prepare;

@@ -1,8 +1,8 @@
-//! Pictures of people and groups. They are part of a message, so they are small.
+//! Pictures of people and groups. A small version is part of a message, a large one is a blob.
 
 use std::io::{Cursor, Read as _};
 
-use posthouse_spec::limits::MAX_PICTURE;
+use posthouse_spec::limits::{MAX_LARGE_PICTURE, MAX_PICTURE};
 
 use super::media_type::{Format, MediaType};
 use super::picture_format;
@@ -12,20 +12,53 @@ use super::source::Source;
 use crate::error::ClientError;
 use crate::error::file::FileFault;
 
-/// Maximum width and height of a picture that is made smaller, pixels. It fills the window of a phone.
-const SIDE: u32 = 640;
+/// Maximum width and height of the large version, pixels.
+const LARGE_SIDE: u32 = 1024;
+/// Maximum width and height of a small version that is made of a larger picture, pixels.
+const SMALL_SIDE: u32 = 640;
 
-/// Returns a picture of a person or a group as it is sent, without metadata. One that is too long for a message is made smaller.
-/// Blocks.
+/// Returns the best version of a picture of a person or a group that is sent: without metadata, and with at most 512 KiB. A picture
+/// of more than 1,024 pixels a side is made smaller, unless it fits into a message. Blocks.
 ///
 /// # Errors
-/// It is too long and cannot be decoded.
+/// It is too long for a message and cannot be decoded.
 pub fn profile_picture(file: Vec<u8>) -> Result<Vec<u8>, ClientError> {
     if file.len() <= MAX_PICTURE {
         // What cannot be read here may be a picture elsewhere.
         return Ok(without_metadata(&file).filter(|bytes| bytes.len() <= MAX_PICTURE).unwrap_or(file));
     }
-    picture_preview(&file, SIDE, MAX_PICTURE)
+    let fits =
+        file.len() <= MAX_LARGE_PICTURE && picture_type(&file).is_some() && is_within_large_side(&file);
+    match fits.then(|| without_metadata(&file)).flatten().filter(|bytes| bytes.len() <= MAX_LARGE_PICTURE) {
+        Some(kept) => Ok(kept),
+        None => scaled(&file, LARGE_SIDE, MAX_LARGE_PICTURE),
+    }
+}
+
+/// Returns the small version of a picture, and the large one if that is another. Blocks.
+pub(crate) fn picture_versions(file: Vec<u8>) -> Result<(Vec<u8>, Option<Vec<u8>>), ClientError> {
+    let best = profile_picture(file)?;
+    if best.len() <= MAX_PICTURE {
+        return Ok((best, None));
+    }
+    Ok((scaled(&best, SMALL_SIDE, MAX_PICTURE)?, Some(best)))
+}
+
+/// Returns the media type of a PNG, JPEG, GIF or WebP file.
+pub(crate) fn picture_type(file: &[u8]) -> Option<String> {
+    use image::ImageFormat::{Gif, Jpeg, Png, WebP};
+    let found = MediaType::of(Cursor::new(file), "").ok()?;
+    matches!(found.format, Format::Picture(Png | Jpeg | Gif | WebP)).then_some(found.name)
+}
+
+fn is_within_large_side(file: &[u8]) -> bool {
+    let reader = image::ImageReader::new(Cursor::new(file)).with_guessed_format().ok();
+    let size = reader.and_then(|reader| reader.into_dimensions().ok());
+    size.is_some_and(|(width, height)| width.max(height) <= LARGE_SIDE)
+}
+
+fn scaled(file: &[u8], side: u32, max_bytes: usize) -> Result<Vec<u8>, ClientError> {
+    picture_preview(file, side, max_bytes)
         .map_err(|error| FileFault::Prepare { name: "the picture".to_owned(), why: error.to_string() }.into())
 }
 
@@ -52,8 +85,11 @@ mod tests {
     fn a_large_picture_is_made_smaller() {
         let original = jpeg(&photo(2400, 1800), 1);
         assert!(original.len() > MAX_PICTURE);
-        let sent = profile_picture(original).unwrap();
-        assert!(sent.len() <= MAX_PICTURE && size(&sent).0 >= 320, "{} {:?}", sent.len(), size(&sent));
+        let (small, large) = picture_versions(original).unwrap();
+        assert!(small.len() <= MAX_PICTURE && size(&small).0 >= 320, "{} {:?}", small.len(), size(&small));
+        let large = large.unwrap();
+        assert_eq!(size(&large), (1024, 768));
+        assert_eq!(profile_picture(large.clone()).unwrap(), large, "it is not compressed a second time");
         let error = profile_picture(vec![0; MAX_PICTURE + 1]).unwrap_err();
         assert_eq!(error.code(), "file-unsuitable");
     }

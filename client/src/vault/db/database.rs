@@ -38,6 +38,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (21, "message details", include_str!("../../../migrations/0021_message_details.sql")),
     (22, "files", include_str!("../../../migrations/0022_files.sql")),
     (23, "file names", include_str!("../../../migrations/0023_file_names.sql")),
+    (24, "large pictures", include_str!("../../../migrations/0024_large_pictures.sql")),
 ];
 
 /// SQLite result code for a malformed page.

@@ -51,6 +51,7 @@ pub(crate) const BACKUP_TABLES: &[Table] = &[
     Table { name: "records", except: &[] },
     Table { name: "profiles", except: &[] },
     Table { name: "room_infos", except: &[] },
+    Table { name: "large_pictures", except: &[] },
     Table { name: "wanted_chains", except: &[] },
     Table { name: "unattributed", except: &[] },
     Table { name: "retention", except: &[] },

@@ -1,7 +1,7 @@
 //! The folder for encrypted chunks. A chunk is named by the SHA-256 of its bytes, so it is written once and never changed.
 
 use std::io::{ErrorKind, Write as _};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
 
 use posthouse_spec::BlobName;
@@ -35,13 +35,13 @@ impl ChunkFolder {
         if path.exists() {
             return Ok(());
         }
-        make_dir(path.parent().unwrap_or(&self.root))?;
         let write = || {
             let mut file = AtomicFile::create(&path)?;
             file.write_all(bytes)?;
             file.commit()
         };
-        write().map_err(|error| full_or(error, &path))
+        let folder = make_dir(path.parent().unwrap_or(&self.root));
+        folder.and_then(|()| write().map_err(file_error("write", &path))).map_err(full_or)
     }
 
     /// Returns whether a chunk is here.
@@ -98,11 +98,15 @@ impl ChunkFolder {
     }
 }
 
-/// Returns the error for a write that failed.
-pub(crate) fn full_or(error: std::io::Error, path: &Path) -> VaultError {
-    match error.kind() {
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => VaultError::Full,
-        _ => file_error("write", path)(error),
+/// Returns the error for a full disk, if that is the cause.
+fn full_or(error: VaultError) -> VaultError {
+    match &error {
+        VaultError::File { source, .. }
+            if matches!(source.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) =>
+        {
+            VaultError::Full
+        }
+        _ => error,
     }
 }
 

@@ -3,4 +3,5 @@
 pub(crate) mod blobs;
 pub(crate) mod copies;
 pub(crate) mod folder;
+pub(crate) mod large_pictures;
 pub(crate) mod uploads;

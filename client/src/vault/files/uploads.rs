@@ -33,6 +33,15 @@ pub(crate) async fn put(db: &mut SqliteConnection, local: u64, blob: &BlobName) 
         .await?;
     // The relay would delete it after the upload.
     forget_released(&mut *db, blob).await?;
+    let counted =
+        sqlx::query("UPDATE file_references SET counted = 1 WHERE local = ? AND blob = ? AND counted = 0")
+            .bind(int(local))
+            .bind(blob.as_bytes().as_slice())
+            .execute(&mut *db)
+            .await?;
+    if counted.rows_affected() == 0 {
+        return Ok(());
+    }
     sqlx::query(
         "INSERT INTO shared_files (blob, messages) VALUES (?, 1)
          ON CONFLICT (blob) DO UPDATE SET messages = messages + 1",
@@ -67,9 +76,9 @@ pub(crate) async fn request(
     Ok(())
 }
 
-/// Returns the time at which the next requested file is to be uploaded.
+/// Returns the time at which the next requested file, or large picture, is to be uploaded.
 pub(crate) async fn next_due(db: &mut SqliteConnection) -> Result<Option<Millis>, VaultError> {
-    let due: Option<i64> = sqlx::query_scalar("SELECT min(due) FROM uploads").fetch_one(db).await?;
+    let due: Option<i64> = sqlx::query_scalar("SELECT min(due) FROM (SELECT due FROM uploads UNION ALL SELECT due FROM large_pictures WHERE due IS NOT NULL)").fetch_one(db).await?;
     Ok(due.map(|due| Millis(due.unsigned_abs())))
 }
 
@@ -117,7 +126,8 @@ pub(crate) async fn is_waiting(db: &mut SqliteConnection, upload: &Upload) -> Re
 /// Returns whether a file is to be uploaded now, or to be deleted on the relay.
 pub(crate) async fn any(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar(
-        "SELECT EXISTS (SELECT 1 FROM uploads WHERE coalesce(due, 0) <= ?) OR EXISTS (SELECT 1 FROM released_files)",
+        "SELECT EXISTS (SELECT 1 FROM uploads WHERE coalesce(due, 0) <= ?1) OR EXISTS (SELECT 1 FROM released_files)
+             OR EXISTS (SELECT 1 FROM large_pictures WHERE due <= ?1)",
     )
     .bind(int(now.0))
     .fetch_one(db)
@@ -167,7 +177,8 @@ pub(crate) async fn stop(db: &mut SqliteConnection, local: u64) -> Result<(), Va
 pub(crate) async fn release(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
     for change in [
         "UPDATE shared_files SET messages = messages - 1
-         WHERE blob IN (SELECT blob FROM file_references JOIN messages m USING (local) WHERE local = ?1 AND m.outgoing = 1)",
+         WHERE blob IN (SELECT blob FROM file_references WHERE local = ?1 AND counted = 1)",
+        "UPDATE file_references SET counted = 0 WHERE local = ?1",
         "INSERT OR IGNORE INTO released_files (blob)
          SELECT blob FROM file_references f JOIN messages m USING (local) WHERE local = ?1 AND m.outgoing = 1
              AND NOT EXISTS (SELECT 1 FROM shared_files s WHERE s.blob = f.blob AND s.messages > 0)

@@ -33,15 +33,15 @@ pub(crate) async fn find(
     }))
 }
 
-/// Stores a profile, if it is newer than the stored one.
+/// Stores a profile, if it is newer than the stored one. Returns whether it is.
 pub(crate) async fn put(
     db: &mut SqliteConnection,
     account: &AccountId,
     version: u64,
     id: &MessageId,
     profile: &ProfileRow,
-) -> Result<(), VaultError> {
-    sqlx::query(
+) -> Result<bool, VaultError> {
+    let done = sqlx::query(
         "INSERT INTO profiles (account, version, id, name, status, picture) VALUES (?, ?, ?, ?, ?, ?)
          ON CONFLICT (account) DO UPDATE SET version = excluded.version, id = excluded.id, name = excluded.name,
              status = excluded.status, picture = excluded.picture
@@ -55,7 +55,7 @@ pub(crate) async fn put(
     .bind(&profile.picture)
     .execute(db)
     .await?;
-    Ok(())
+    Ok(done.rows_affected() > 0)
 }
 
 /// Records that the own profile is sent to a room or alias. Returns `false` if this version was

@@ -1,6 +1,8 @@
 //! Files between people of two relays: pictures, interruptions, limits, and both kinds of storage.
 
+mod faults;
 mod kills;
+mod pictures;
 pub(super) mod s3_server;
 mod storage;
 

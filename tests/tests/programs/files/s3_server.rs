@@ -3,9 +3,11 @@
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use anyhow::Context as _;
+use futures::FutureExt as _;
+use futures::future::{self, BoxFuture};
 use hyper::Request;
 use hyper::body::Incoming;
 use hyper::service::{Service, service_fn};
@@ -13,6 +15,7 @@ use hyper_util::rt::{TokioExecutor, TokioIo};
 use hyper_util::server::conn::auto::Builder;
 use s3s::auth::SimpleAuth;
 use s3s::service::{S3Service, S3ServiceBuilder};
+use s3s::{HttpError, HttpResponse};
 use s3s_fs::FileSystem;
 use tempfile::TempDir;
 use tokio::net::TcpListener;
@@ -22,8 +25,15 @@ use tokio::task::{JoinHandle, JoinSet};
 pub(crate) struct S3Server {
     address: SocketAddr,
     serving: JoinHandle<()>,
-    signed_downloads: Arc<AtomicU64>,
+    signed_downloads: Arc<SignedDownloads>,
     folder: TempDir,
+}
+
+/// Requests with their signature in the URL, as clients send them after a redirection.
+#[derive(Default)]
+struct SignedDownloads {
+    count: AtomicU64,
+    is_cut: AtomicBool,
 }
 
 impl S3Server {
@@ -39,7 +49,7 @@ impl S3Server {
         service.set_auth(SimpleAuth::from_single(key_id, secret));
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.context("listening on 127.0.0.1")?;
         let address = listener.local_addr()?;
-        let signed_downloads = Arc::new(AtomicU64::new(0));
+        let signed_downloads = Arc::new(SignedDownloads::default());
         let serving = tokio::spawn(serve(listener, service.build(), Arc::clone(&signed_downloads)));
         Ok(Self { address, serving, signed_downloads, folder })
     }
@@ -59,7 +69,12 @@ impl S3Server {
     /// Returns how many requests had their signature in the URL.
     #[must_use]
     pub(crate) fn signed_downloads(&self) -> u64 {
-        self.signed_downloads.load(Ordering::Relaxed)
+        self.signed_downloads.count.load(Ordering::Relaxed)
+    }
+
+    /// From now on, closes the connection of each request with its signature in the URL. Relays still get answers.
+    pub(crate) fn cut_signed_downloads(&self) {
+        self.signed_downloads.is_cut.store(true, Ordering::Relaxed);
     }
 }
 
@@ -70,14 +85,17 @@ impl Drop for S3Server {
 }
 
 /// Serves until the task is aborted, which ends all connections.
-async fn serve(listener: TcpListener, service: S3Service, signed_downloads: Arc<AtomicU64>) {
+async fn serve(listener: TcpListener, service: S3Service, signed_downloads: Arc<SignedDownloads>) {
     let mut connections = JoinSet::new();
     while let Ok((socket, _)) = listener.accept().await {
         while connections.try_join_next().is_some() {}
         let (service, signed_downloads) = (service.clone(), Arc::clone(&signed_downloads));
         let counted = service_fn(move |request: Request<Incoming>| {
             if request.uri().query().is_some_and(|query| query.contains("X-Amz-Signature")) {
-                signed_downloads.fetch_add(1, Ordering::Relaxed);
+                signed_downloads.count.fetch_add(1, Ordering::Relaxed);
+                if signed_downloads.is_cut.load(Ordering::Relaxed) {
+                    return no_answer();
+                }
             }
             Service::call(&service, request)
         });
@@ -86,4 +104,9 @@ async fn serve(listener: TcpListener, service: S3Service, signed_downloads: Arc<
             drop(Builder::new(TokioExecutor::new()).serve_connection(TokioIo::new(socket), counted).await);
         });
     }
+}
+
+/// Returns an error instead of a response, which closes the connection.
+fn no_answer() -> BoxFuture<'static, Result<HttpResponse, HttpError>> {
+    future::err(HttpError::new("the connection is cut".into())).boxed()
 }

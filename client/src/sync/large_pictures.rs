@@ -1,0 +1,56 @@
+//! Keeps the large pictures of this account's profile, and of the rooms for which this device has chosen one, on the relay.
+//!
+//! No message waits for this: without the large version, readers have the small one.
+
+use posthouse_spec::Millis;
+use posthouse_spec::blob::BlobShape;
+use posthouse_spec::client::http::BlobStatus;
+
+use super::uploads::announce;
+use crate::context::{Context, clock};
+use crate::error::{ClientError, VaultError};
+use crate::files::large_picture;
+use crate::vault::account::own_profile;
+use crate::vault::files::large_pictures::{self, LargePicture};
+
+/// Delay after a temporary failure, and minimum interval between two uploads, milliseconds: five minutes.
+const SOON_MS: u64 = 5 * 60 * 1000;
+/// Delay after a refusal, milliseconds: one day.
+const LATER_MS: u64 = 24 * 60 * 60 * 1000;
+
+/// Uploads the pictures that are new, or half of whose time on the relay has passed. Returns only errors of the vault.
+pub(super) async fn upload_due(context: &Context) -> Result<(), ClientError> {
+    let Context { vault, owner, .. } = context;
+    own_profile::follow_large_picture(vault, owner.account.id()).await?;
+    loop {
+        let due = large_pictures::due(vault.read().await?.db()?, clock::now()).await?;
+        let Some(picture) = due else { return Ok(()) };
+        let delay = match upload(context, &picture).await {
+            Ok(expires) => SOON_MS.max(expires.0.saturating_sub(clock::now().0) / 2),
+            Err(error @ ClientError::Vault(_)) => return Err(error),
+            Err(error) => {
+                tracing::info!(%error, "a large picture was not uploaded; trying again later");
+                if error.is_temporary() { SOON_MS } else { LATER_MS }
+            }
+        };
+        let mut tx = vault.begin().await?;
+        large_pictures::postpone(tx.db()?, &picture.file, clock::now().after(delay)).await?;
+        tx.commit().await?;
+    }
+}
+
+/// Uploads a picture unless the relay has it. Returns until when the relay keeps it.
+async fn upload(context: &Context, picture: &LargePicture) -> Result<Millis, ClientError> {
+    let file = &picture.file;
+    let shape = BlobShape::of_file(file.size);
+    let shape = shape.ok_or_else(|| VaultError::Content("the length of a picture".to_owned()))?;
+    // If another device has chosen the picture, this one gets it first, to be able to upload it again.
+    let sealed = large_picture::chunk(context, picture).await?;
+    let BlobStatus { missing, expires } = announce(context, file, shape, &[file.blob]).await?;
+    if missing.is_empty() {
+        return Ok(expires);
+    }
+    let path = format!("/v1/blobs/{0}/{0}", file.blob);
+    context.relay.put_chunk(&context.owner, &path, sealed.into(), |_| ()).await?;
+    Ok(announce(context, file, shape, &[file.blob]).await?.expires)
+}
