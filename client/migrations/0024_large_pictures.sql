@@ -1,5 +1,6 @@
--- Large versions of the pictures of people and rooms. `owner` is the id of the account or the room, `file` the reference as JSON,
--- and `sealed` its only chunk once it is here. `due` is set if this device keeps it on the relay: the time of the next upload.
+-- Large versions of the pictures of people and rooms. `owner` is `p` and the id of an account, or `r` and that of a room. `file` is the
+-- reference as JSON, and `sealed` its only chunk once it is here.
+-- `due` is set if this device keeps it on the relay: the time of the next upload.
 CREATE TABLE large_pictures (
     owner BLOB NOT NULL UNIQUE,
     blob BLOB NOT NULL,

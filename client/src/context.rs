@@ -156,6 +156,7 @@ impl Signals {
     /// Records that a connection began (`false`) or caught up with its mailbox (`true`).
     pub(crate) fn set_caught_up(&self, caught_up: bool) {
         self.caught_up.store(caught_up, Ordering::SeqCst);
+        self.files.notify_waiters();
         self.want_work();
     }
 

@@ -127,7 +127,7 @@ pub const MAX_PERSON_NAME: usize = 128;
 pub const MAX_STATUS: usize = 512;
 /// Largest picture of a room or a profile, bytes. It is sent inside a message.
 pub const MAX_PICTURE: usize = 32 * 1024;
-/// Largest large version of such a picture, bytes. It is a blob.
+/// Maximum length of the large version of such a picture, bytes. It is a blob.
 pub const MAX_LARGE_PICTURE: usize = 512 * 1024;
 /// Longest text of a message, bytes. Larger content is an attachment.
 pub const MAX_TEXT: usize = 48 * 1024;

@@ -18,7 +18,8 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 const AGAIN_AFTER: Duration = Duration::from_secs(1);
 /// Maximum time to report that a view-once file was saved. The copy for `open` lasts only a minute.
 const ONCE_SYNC_TIMEOUT: Duration = Duration::from_secs(20);
-/// Time without progress after which others are asked again for a file of which they have uploaded a part.
+/// Time without progress after which others are asked again for a file of which they have uploaded a part. It doubles
+/// each time, because an upload may only be slow.
 const ASK_AGAIN_AFTER: Duration = Duration::from_secs(3);
 
 /// Returns whether no relay has a file.
@@ -118,6 +119,7 @@ async fn save_or_request(
     let mut reports = client.transfers();
     // The most bytes that an attempt has had, since when, and how many there were at the last request.
     let (mut most, mut since, mut asked_at) = (0, Instant::now(), None);
+    let mut pause = ASK_AGAIN_AFTER;
     loop {
         let attempt = async { Ok(client.save_file(local, number, to).await?) };
         let saved = transfers::with_progress(client, output, attempt).await;
@@ -131,8 +133,9 @@ async fn save_or_request(
         match asked_at {
             Some(_) if since.elapsed() >= options.timeout => return saved,
             // A relay finds a damaged chunk only when it is read, so more of them may be missing now.
-            Some(before) if before == most || since.elapsed() < ASK_AGAIN_AFTER => {}
+            Some(before) if before == most || since.elapsed() < pause => {}
             _ => {
+                pause *= 1 + u32::from(asked_at.is_some());
                 client.request_file(local, number).await?;
                 send_pending(session, options, output).await?;
                 (since, asked_at) = (Instant::now(), Some(most));

@@ -36,7 +36,7 @@ pub(super) async fn run(
     let (media_type, reduced) = (picture.media_type, picture.reduced);
     let line = match to {
         Some(to) => {
-            let path = if to.is_dir() { to.join(file_name(&media_type)) } else { to };
+            let path = if to.is_dir() { free_name(&to, &media_type) } else { to };
             write_new(&path, &picture.bytes).map_err(ClientError::from)?;
             PictureLine { picture: None, media_type, reduced, path: Some(path.display().to_string()) }
         }
@@ -45,12 +45,15 @@ pub(super) async fn run(
     output.line(Line::Picture(line)).await
 }
 
-fn file_name(media_type: &str) -> String {
-    match media_type.strip_prefix("image/") {
-        Some("jpeg") => "picture.jpg".to_owned(),
-        Some(format) => format!("picture.{format}"),
-        None => "picture".to_owned(),
+/// Returns a path in a folder that no file has.
+fn free_name(folder: &Path, media_type: &str) -> PathBuf {
+    let extension = media_type.strip_prefix("image/").unwrap_or_default().replace("jpeg", "jpg");
+    let (mut path, mut number) = (folder.join("picture").with_extension(&extension), 1);
+    while path.exists() {
+        number += 1;
+        path = folder.join(format!("picture ({number})")).with_extension(&extension);
     }
+    path
 }
 
 /// Writes a file that does not exist yet, whole or not at all.

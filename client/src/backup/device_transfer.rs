@@ -19,8 +19,9 @@ use crate::vault::db::tables::{BACKUP_TABLES, Cell, HISTORY_TAKEN, OnConflict, T
 const PAGE: u32 = 128;
 /// Reason for refusing frames of a newer version.
 const UNKNOWN_DATA: &str = "it contains data that this version does not know";
-/// Tables that are not transferred: the history, and what only this vault waits for.
-const NOT_TRANSFERRED: &[&str] = &["messages", "marks", "unattributed", "wanted_chains"];
+/// Tables that are not transferred: the history, what only this vault waits for, and large pictures. A device refuses tables
+/// that its version does not know.
+const NOT_TRANSFERRED: &[&str] = &["messages", "marks", "unattributed", "wanted_chains", "large_pictures"];
 
 fn transferred() -> impl Iterator<Item = &'static Table> {
     BACKUP_TABLES.iter().filter(|table| !NOT_TRANSFERRED.contains(&table.name))
@@ -137,5 +138,17 @@ pub(super) async fn import_frames(
             Frame::End(_) if from.is_empty() => return Ok(()),
             Frame::Tail(_) | Frame::End(_) => return Err(unreadable("its frames are out of order").into()),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_tables_that_the_first_version_knows_are_transferred() {
+        let known = "owner backup_key relays links contacts blocks newcomers rooms facts records profiles room_infos retention \
+                     device_names receipts arrivals privacy lists list_people";
+        assert!(transferred().map(|table| table.name).eq(known.split(' ')));
     }
 }

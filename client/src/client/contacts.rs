@@ -14,8 +14,7 @@ use crate::error::{ClientError, VaultError};
 use crate::files::large_picture::NewPicture;
 use crate::model::person::{Label, Person, PersonProfile};
 use crate::model::room::{PictureChange, ProfileChange};
-use crate::vault::account::own_profile::{self, OwnProfile};
-use crate::vault::files::large_pictures::{self, PictureOwner};
+use crate::vault::account::own_profile;
 use crate::vault::people::{contacts, person, profiles};
 
 impl Client {
@@ -78,7 +77,7 @@ impl Client {
             }
             _ => {
                 let own = own_profile::find(self.0.vault.read().await?.db()?).await?;
-                Ok(own.map(|(_, own)| own.shown).unwrap_or_default())
+                Ok(own.map(|(_, own)| own).unwrap_or_default())
             }
         }
     }
@@ -92,21 +91,22 @@ impl Client {
         let picture = self.new_picture(&change.picture).await?;
         let mut tx = self.0.vault.begin().await?;
         let mut own = own_profile::find(tx.db()?).await?.map(|(_, own)| own).unwrap_or_default();
-        own.shown.name = change.name.clone().unwrap_or(own.shown.name);
-        own.shown.status = change.description.clone().unwrap_or(own.shown.status);
-        check("name", own.shown.name.len(), MAX_PERSON_NAME)?;
-        check("status", own.shown.status.len(), MAX_STATUS)?;
+        own.name = change.name.clone().unwrap_or(own.name);
+        own.status = change.description.clone().unwrap_or(own.status);
+        check("name", own.name.len(), MAX_PERSON_NAME)?;
+        check("status", own.status.len(), MAX_STATUS)?;
         if change.picture != PictureChange::Keep {
             let (small, large) = picture.map_or((None, None), |new| (Some(new.small), new.large));
-            let owner = PictureOwner::Person(self.0.owner.account.id());
-            large_pictures::replace(tx.db()?, owner, large.as_ref(), true).await?;
-            (own.shown.picture, own.large_picture) = (small.map(Base64), large.map(|large| large.file));
+            own.picture = small.map(Base64);
+            let versions = own.picture.as_ref().zip(large.as_ref());
+            own_profile::put_large_picture(tx.db()?, self.0.owner.account.id(), versions, clock::now())
+                .await?;
         }
         own_profile::put(tx.db()?, &own, clock::now()).await?;
         tx.commit().await?;
         self.share_changes();
         self.0.signals.files.notify_waiters();
-        Ok(own.shown)
+        Ok(own)
     }
 
     /// Returns the picture that a change sets.
@@ -135,9 +135,8 @@ fn check(what: &'static str, len: usize, limit: usize) -> Result<(), ClientError
 
 /// Returns this account's profile in the format for other people.
 pub(super) async fn published_profile(db: &mut SqliteConnection) -> Result<Option<Profile>, VaultError> {
-    let Some((since, OwnProfile { shown: profile, large_picture })) = own_profile::find(db).await? else {
-        return Ok(None);
-    };
+    let Some((since, profile)) = own_profile::find(&mut *db).await? else { return Ok(None) };
+    let large_picture = own_profile::large_picture(db).await?;
     let fault = |fault| VaultError::Content(format!("this account's profile: {fault}"));
     Ok(Some(Profile {
         version: since.0,

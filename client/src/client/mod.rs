@@ -17,6 +17,7 @@ mod new_person;
 mod pictures;
 mod presence;
 mod rooms;
+mod saving;
 mod send;
 mod wake;
 

@@ -9,7 +9,6 @@ use crate::error::ClientError;
 use crate::files::large_picture;
 use crate::files::prepare::picture_type;
 use crate::model::message::Conversation;
-use crate::vault::account::own_profile;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 
 /// Maximum time for the download of a large picture.
@@ -42,9 +41,7 @@ impl Client {
             ),
             _ => {
                 let account = self.0.owner.account.id();
-                if own_profile::follow_large_picture(&self.0.vault, account).await? {
-                    self.0.signals.files.notify_waiters();
-                }
+                large_picture::follow_own(&self.0).await?;
                 (self.profile_of(None).await?.picture, PictureOwner::Person(account))
             }
         };

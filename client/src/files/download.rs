@@ -152,7 +152,7 @@ impl Download<'_> {
 
     fn report(&self, shape: BlobShape, done: &AtomicU64, bytes: u64) {
         let done = done.fetch_add(bytes, Ordering::Relaxed) + bytes;
-        let Some(local) = self.local else { return };
+        let Some(local) = self.local else { return self.context.transfers.note_progress() };
         let (name, total) = (self.file.name.clone(), shape.sealed_total());
         let done = done.min(total);
         self.context.transfers.report(Transfer { local, name, step: TransferStep::Downloading, done, total });

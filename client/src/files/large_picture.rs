@@ -15,6 +15,7 @@ use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::file::StoredFile;
 use crate::rooms::inbound_tx::InboundTx;
+use crate::vault::account::own_profile;
 use crate::vault::files::large_pictures::{self, LargePicture, PictureOwner};
 
 /// Name of the file in a reference.
@@ -75,6 +76,17 @@ pub(crate) async fn take(
     if replaces {
         let large = file.map(|file| LargePicture { file, sealed: None });
         inbound.files |= large_pictures::replace(inbound.tx.db()?, owner, large.as_ref(), false).await?;
+    }
+    Ok(())
+}
+
+/// Takes over the own large picture from the records that a linked device has got.
+pub(crate) async fn follow_own(context: &Context) -> Result<(), VaultError> {
+    let mut tx = context.vault.begin().await?;
+    let changed = own_profile::follow_records(tx.db()?, context.owner.account.id()).await?;
+    tx.commit().await?;
+    if changed {
+        context.signals.files.notify_waiters();
     }
     Ok(())
 }

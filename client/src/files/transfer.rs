@@ -57,9 +57,14 @@ impl Transfers {
 
     /// Reports progress.
     pub(crate) fn report(&self, transfer: Transfer) {
-        self.moved.fetch_add(1, Ordering::Relaxed);
+        self.note_progress();
         // Fails if nobody listens.
         let _ = self.reports.send(transfer);
+    }
+
+    /// Notes progress of a transfer about which programs get no reports.
+    pub(crate) fn note_progress(&self) {
+        self.moved.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Returns a number that changes whenever something was transferred.

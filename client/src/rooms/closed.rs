@@ -10,6 +10,7 @@ use crate::model::message::MessageState;
 use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
+use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::files::uploads;
 use crate::vault::messages::message;
 use crate::vault::rooms::room::RoomRow;
@@ -36,6 +37,8 @@ pub(crate) async fn close(
     if room.is_over() {
         let own = inbound.owner.account.id();
         members::remove(inbound.tx.db()?, &id, &own).await?;
+        // This device would not learn that the picture was replaced.
+        large_pictures::stop_keeping(inbound.tx.db()?, PictureOwner::Room(id)).await?;
     }
     for wanted in [ChangeState::Waiting, ChangeState::Deciding] {
         for mut change in changes::in_state(inbound.tx.db()?, &id, wanted).await? {

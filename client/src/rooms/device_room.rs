@@ -19,8 +19,9 @@ use super::devices::Urgency;
 use super::inbound_tx::InboundTx;
 use super::key_packages::DEFAULT_SUITE;
 use crate::error::{ClientError, VaultError};
+use crate::model::person::PersonProfile;
 use crate::model::presence::PrivacyChange;
-use crate::vault::account::own_profile::{self, OwnProfile};
+use crate::vault::account::own_profile;
 use crate::vault::account::records::Record;
 use crate::vault::account::{broadcast_lists, device_names, privacy, records};
 use crate::vault::delivery::{outbox, slot_state};
@@ -181,7 +182,7 @@ fn is_valid(record: &Record) -> bool {
         "name" | "note" | "draft" | "device" => json::<String>(value).is_some(),
         "muted" | "read" | "retention" => json::<u64>(value).is_some_and(|said| Millis(said) <= LATEST),
         "list" => json::<Vec<Alias>>(value).is_some(),
-        "profile" => json::<OwnProfile>(value).is_some(),
+        "profile" => json::<PersonProfile>(value).is_some(),
         _ => json::<serde_json::Value>(value).is_some(),
     };
     fits && record.time <= LATEST
@@ -189,8 +190,10 @@ fn is_valid(record: &Record) -> bool {
 
 /// Applies a change that another device made.
 async fn apply(inbound: &mut InboundTx<'_>, record: &Record) -> Result<(), ClientError> {
-    // The relay may have to keep another picture.
-    inbound.files |= record.name == own_profile::NAME;
+    if own_profile::has_record(&record.name) {
+        let account = inbound.owner.account.id();
+        inbound.files |= own_profile::follow_records(inbound.tx.db()?, account).await?;
+    }
     let Some((kind, of)) = record.name.split_once('/') else { return Ok(()) };
     let (value, now) = (record.value.as_deref(), inbound.now);
     match kind {

@@ -2,26 +2,50 @@
 //!
 //! No message waits for this: without the large version, readers have the small one.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use posthouse_spec::Millis;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::http::BlobStatus;
+use tokio::time::timeout;
 
 use super::uploads::announce;
 use crate::context::{Context, clock};
 use crate::error::{ClientError, VaultError};
 use crate::files::large_picture;
-use crate::vault::account::own_profile;
 use crate::vault::files::large_pictures::{self, LargePicture};
 
 /// Delay after a temporary failure, and minimum interval between two uploads, milliseconds: five minutes.
 const SOON_MS: u64 = 5 * 60 * 1000;
 /// Delay after a refusal, milliseconds: one day.
 const LATER_MS: u64 = 24 * 60 * 60 * 1000;
+/// Maximum time between two looks at the clock, which may be set, or stand still while the machine sleeps.
+const MAX_SLEEP: Duration = Duration::from_secs(60 * 60);
 
-/// Uploads the pictures that are new, or half of whose time on the relay has passed. Returns only errors of the vault.
-pub(super) async fn upload_due(context: &Context) -> Result<(), ClientError> {
-    let Context { vault, owner, .. } = context;
-    own_profile::follow_large_picture(vault, owner.account.id()).await?;
+/// Keeps the pictures on the relay until the connection ends. Returns only errors of the vault.
+pub(super) async fn run(context: &Context) -> Result<(), ClientError> {
+    large_picture::follow_own(context).await?;
+    loop {
+        // Before the look at the vault, so that nothing is missed.
+        let changed = context.signals.files.notified();
+        tokio::pin!(changed);
+        changed.as_mut().enable();
+        let mut wait = MAX_SLEEP;
+        // A message that has not arrived yet may replace a picture.
+        if context.signals.is_caught_up() {
+            upload_due(context).await?;
+            if let Some(due) = large_pictures::next_due(context.vault.read().await?.db()?).await? {
+                wait = wait.min(Duration::from_millis(due.0.saturating_sub(clock::now().0)));
+            }
+        }
+        let _ = timeout(wait, changed).await;
+    }
+}
+
+/// Uploads the pictures that are new, or half of whose time on the relay has passed.
+async fn upload_due(context: &Context) -> Result<(), ClientError> {
+    let vault = &context.vault;
     loop {
         let due = large_pictures::due(vault.read().await?.db()?, clock::now()).await?;
         let Some(picture) = due else { return Ok(()) };
@@ -34,8 +58,12 @@ pub(super) async fn upload_due(context: &Context) -> Result<(), ClientError> {
             }
         };
         let mut tx = vault.begin().await?;
-        large_pictures::postpone(tx.db()?, &picture.file, clock::now().after(delay)).await?;
+        let is_current = large_pictures::postpone(tx.db()?, &picture.file, clock::now().after(delay)).await?;
         tx.commit().await?;
+        if !is_current {
+            context.signals.files.notify_waiters();
+        }
+        context.signals.connection.notify_one();
     }
 }
 
@@ -51,6 +79,7 @@ async fn upload(context: &Context, picture: &LargePicture) -> Result<Millis, Cli
         return Ok(expires);
     }
     let path = format!("/v1/blobs/{0}/{0}", file.blob);
-    context.relay.put_chunk(&context.owner, &path, sealed.into(), |_| ()).await?;
+    let transfers = Arc::clone(&context.transfers);
+    context.relay.put_chunk(&context.owner, &path, sealed.into(), move |_| transfers.note_progress()).await?;
     Ok(announce(context, file, shape, &[file.blob]).await?.expires)
 }

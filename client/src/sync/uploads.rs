@@ -61,7 +61,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter) -> Result<(), Clie
         Box::pin(upload_all(context, emitter, Size::Small)),
         Box::pin(upload_all(context, emitter, Size::Large)),
     );
-    tokio::try_join!(small, large).map(drop)
+    tokio::try_join!(small, large, Box::pin(large_pictures::run(context))).map(drop)
 }
 
 async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<(), ClientError> {
@@ -98,9 +98,6 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
                 }
                 Err(error) => give_up(context, emitter, file.local, &error).await?,
             }
-        }
-        if size == Size::Small {
-            Box::pin(large_pictures::upload_due(context)).await?;
         }
         match release(context).await {
             Err(error @ ClientError::Vault(_)) => return Err(error),

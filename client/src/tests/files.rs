@@ -2,20 +2,22 @@
 
 use std::fs;
 
-use posthouse_spec::Millis;
 use posthouse_spec::cbor::{Octets, Text};
 use posthouse_spec::content::{MimiContent, RoomInfo};
+use posthouse_spec::{Millis, RoomId};
 
-use super::group_helpers::group;
+use super::group_helpers::{change, group, member};
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::files::prepare::samples::{LATITUDE, contains, jpeg, quarters};
 use crate::history::retention::delete_expired;
+use crate::vault::account::own_profile;
+use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::PictureOwner;
 use crate::vault::files::{blobs, large_pictures, uploads};
 use crate::{
     Client, Conversation, FileToSend, Message, MessageState, Page, PictureChange, Profile, ProfileChange,
-    SaveTo, Search, Treatment, Unlock,
+    RoomChange, SaveTo, Search, Treatment, Unlock,
 };
 
 /// Stores a message with a file. Returns its local number.
@@ -160,13 +162,59 @@ async fn a_file_is_released_once_for_each_message() {
     }
     let count = || sqlx::query_scalar::<_, i64>("SELECT coalesce(sum(messages), 0) FROM shared_files");
     assert_eq!(count().fetch_one(&mut *db).await.unwrap(), 1);
-    sqlx::query("DELETE FROM messages WHERE local = ?")
-        .bind(again.cast_signed())
-        .execute(&mut *db)
-        .await
-        .unwrap();
+    outbox::withdraw(db, again).await.unwrap();
     uploads::release(db, other).await.unwrap();
     assert_eq!(uploads::released(db).await.unwrap().len(), 1);
+}
+
+/// Returns a change to a picture that is too long for a message.
+fn large_picture() -> ProfileChange {
+    let noise = image::RgbImage::from_fn(160, 160, |_, _| image::Rgb(rand::random()));
+    let mut png = Vec::new();
+    noise.write_to(&mut std::io::Cursor::new(&mut png), image::ImageFormat::Png).unwrap();
+    ProfileChange { picture: PictureChange::Set(png), ..ProfileChange::default() }
+}
+
+#[tokio::test]
+async fn the_own_large_picture_follows_the_changes_of_an_older_device() {
+    let hub = Hub::new(World::new()).await;
+    let alice = hub.person("alice", 0).await;
+    let mut profile = alice.client.set_profile(&large_picture()).await.unwrap();
+    let account = alice.context().owner.account.id();
+    let mut tx = alice.context().vault.begin().await.unwrap();
+    let db = tx.db().unwrap();
+    let room_of_the_same_id = PictureOwner::Room(RoomId::new(*account.as_bytes()));
+    assert!(!large_pictures::replace(db, room_of_the_same_id, None, false).await.unwrap());
+
+    profile.status = "in the garden".to_owned();
+    own_profile::put(db, &profile, Millis(0)).await.unwrap();
+    assert!(!own_profile::follow_records(db, account).await.unwrap());
+    let kept = large_pictures::due(db, Millis(0)).await.unwrap().unwrap();
+    assert!(kept.sealed.is_some());
+
+    profile.picture = None;
+    own_profile::put(db, &profile, Millis(0)).await.unwrap();
+    assert!(own_profile::follow_records(db, account).await.unwrap());
+    assert_eq!(uploads::released(db).await.unwrap(), [kept.file.blob]);
+    // An upload that was running has made the relay keep it again.
+    uploads::forget_released(db, &kept.file.blob).await.unwrap();
+    assert!(!large_pictures::postpone(db, &kept.file, Millis(1)).await.unwrap());
+    assert_eq!(uploads::released(db).await.unwrap(), [kept.file.blob]);
+}
+
+#[tokio::test]
+async fn a_member_who_has_left_does_not_keep_the_picture_of_the_group() {
+    let hub = Hub::new(World::new()).await;
+    let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
+    let room = group(&hub, &[&alice, &bob]).await;
+    alice.client.set_room_profile(&room, &large_picture()).await.unwrap();
+    hub.settle(&[&alice, &bob]).await;
+    change(&alice, &room, RoomChange::Transfer { member: member(&bob) }).await;
+    hub.settle(&[&alice, &bob]).await;
+    alice.client.leave(&room).await.unwrap();
+    hub.settle(&[&alice, &bob]).await;
+    let mut reader = alice.context().vault.read().await.unwrap();
+    assert_eq!(large_pictures::next_due(reader.db().unwrap()).await.unwrap(), None);
 }
 
 #[tokio::test]
@@ -174,11 +222,7 @@ async fn a_large_picture_lasts_as_long_as_its_small_one() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
     let room = group(&hub, &[&alice, &bob]).await;
-    let noise = image::RgbImage::from_fn(160, 160, |_, _| image::Rgb(rand::random()));
-    let mut png = Vec::new();
-    noise.write_to(&mut std::io::Cursor::new(&mut png), image::ImageFormat::Png).unwrap();
-    let change = ProfileChange { picture: PictureChange::Set(png), ..ProfileChange::default() };
-    let small = alice.client.set_room_profile(&room, &change).await.unwrap().picture.unwrap().0;
+    let small = alice.client.set_room_profile(&room, &large_picture()).await.unwrap().picture.unwrap().0;
     hub.settle(&[&alice, &bob]).await;
     let large = async |person: &Person| {
         let mut reader = person.context().vault.read().await.unwrap();

@@ -5,6 +5,7 @@ use futures::stream::BoxStream;
 use futures::{StreamExt as _, TryStreamExt as _};
 use posthouse_crypto::BlobToken;
 use posthouse_spec::client::Refusal;
+use posthouse_spec::limits::MAX_BLOB_CHUNK;
 use posthouse_spec::{BlobName, Domain};
 use url::Url;
 
@@ -111,7 +112,8 @@ impl Blobs {
         let key = ChunkKey { blob, chunk };
         let found = self.inner.storage.get(&key, Some(mode.offset()..u64::MAX)).await;
         let Some(read) = found.map_err(|error| unavailable(&error))? else { return Ok(None) };
-        if read.size <= mode.offset() || mode == ReadMode::Checked {
+        let is_possible = mode.offset() < read.size && read.size <= MAX_BLOB_CHUNK as u64;
+        if !is_possible || mode == ReadMode::Checked {
             // The row lists all chunks, so it is long for a large file.
             let row = self.inner.store.blob(&blob).await.map_err(store_failed(LIST))?;
             let expected = row.and_then(|row| expected_len(&row, &chunk));

@@ -1,59 +1,96 @@
-//! The profile that this account publishes. It is a record, so all its devices share it.
+//! The profile that this account publishes. It consists of records, so all its devices share it.
 
+use posthouse_spec::client::http::Base64;
 use posthouse_spec::limits::MAX_LARGE_PICTURE;
 use posthouse_spec::{AccountId, Millis};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
 use sqlx::sqlite::SqliteConnection;
 
 use super::records;
 use crate::error::VaultError;
 use crate::model::file::StoredFile;
 use crate::model::person::PersonProfile;
-use crate::vault::Vault;
 use crate::vault::files::large_pictures::{self, LargePicture, PictureOwner};
 
-/// Name of the record.
-pub(crate) const NAME: &str = "profile";
+/// Name of the record with the profile.
+const PROFILE: &str = "profile";
+/// Name of the record with the large picture. It is not part of the other one, because version 0.1.0 would omit it in each change.
+const LARGE_PICTURE: &str = "large-picture";
 
-/// Value of the record.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub(crate) struct OwnProfile {
-    #[serde(flatten)]
-    pub(crate) shown: PersonProfile,
-    /// The large version of the picture.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) large_picture: Option<StoredFile>,
+/// Value of the record [`LARGE_PICTURE`].
+#[derive(Serialize, Deserialize)]
+struct LargeVersion {
+    /// SHA-256 of the small picture. The large one counts only while the profile has this one.
+    of: Base64,
+    file: StoredFile,
+}
+
+fn digest(picture: &Base64) -> Base64 {
+    Base64(Sha256::digest(&picture.0).to_vec())
 }
 
 fn unreadable(error: serde_json::Error) -> VaultError {
     VaultError::Content(format!("this account's profile: {error}"))
 }
 
+/// Returns a record with the time of its last change, if it has a value of this type.
+async fn read<T: DeserializeOwned>(
+    db: &mut SqliteConnection,
+    name: &str,
+) -> Result<Option<(Millis, T)>, VaultError> {
+    let record = records::find(db, name).await?;
+    Ok(record.and_then(|record| Some((record.time, serde_json::from_str(&record.value?).ok()?))))
+}
+
+/// Returns whether a record belongs to the profile.
+pub(crate) fn has_record(name: &str) -> bool {
+    [PROFILE, LARGE_PICTURE].contains(&name)
+}
+
 /// Returns the profile and the time of its last change.
-pub(crate) async fn find(db: &mut SqliteConnection) -> Result<Option<(Millis, OwnProfile)>, VaultError> {
-    let Some(record) = records::find(db, NAME).await? else { return Ok(None) };
-    let profile = record.value.as_deref().map(serde_json::from_str).transpose().map_err(unreadable)?;
-    Ok(profile.map(|profile| (record.time, profile)))
+pub(crate) async fn find(db: &mut SqliteConnection) -> Result<Option<(Millis, PersonProfile)>, VaultError> {
+    read(db, PROFILE).await
 }
 
 /// Changes the profile.
 pub(crate) async fn put(
     db: &mut SqliteConnection,
-    profile: &OwnProfile,
+    profile: &PersonProfile,
     now: Millis,
 ) -> Result<(), VaultError> {
-    records::set(db, NAME, Some(serde_json::to_string(profile).map_err(unreadable)?), now).await
+    records::set(db, PROFILE, Some(serde_json::to_string(profile).map_err(unreadable)?), now).await
 }
 
-/// Makes the table of large pictures follow the profile, which another device may have changed. Returns whether that changes what
-/// the relay has to store.
-pub(crate) async fn follow_large_picture(vault: &Vault, account: AccountId) -> Result<bool, VaultError> {
-    let owner = PictureOwner::Person(account);
-    let mut tx = vault.begin().await?;
-    let file = find(tx.db()?).await?.and_then(|(_, profile)| profile.large_picture);
-    let file = file.filter(|file| file.size <= MAX_LARGE_PICTURE as u64);
-    let large = file.map(|file| LargePicture { file, sealed: None });
-    let changed = large_pictures::replace(tx.db()?, owner, large.as_ref(), true).await?;
-    tx.commit().await?;
-    Ok(changed)
+/// Returns the reference to the large version of the profile's picture.
+pub(crate) async fn large_picture(db: &mut SqliteConnection) -> Result<Option<StoredFile>, VaultError> {
+    let Some((_, large)) = read::<LargeVersion>(&mut *db, LARGE_PICTURE).await? else { return Ok(None) };
+    let small = find(db).await?.and_then(|(_, profile)| profile.picture);
+    let is_current = small.is_some_and(|small| digest(&small) == large.of);
+    Ok((is_current && large.file.size <= MAX_LARGE_PICTURE as u64).then_some(large.file))
+}
+
+/// Sets or deletes the large version of a picture.
+pub(crate) async fn put_large_picture(
+    db: &mut SqliteConnection,
+    account: AccountId,
+    versions: Option<(&Base64, &LargePicture)>,
+    now: Millis,
+) -> Result<(), VaultError> {
+    large_pictures::replace(&mut *db, PictureOwner::Person(account), versions.map(|(_, large)| large), true)
+        .await?;
+    let Some((small, large)) = versions else { return records::clear(db, LARGE_PICTURE, now).await };
+    let value = LargeVersion { of: digest(small), file: large.file.clone() };
+    records::set(db, LARGE_PICTURE, Some(serde_json::to_string(&value).map_err(unreadable)?), now).await
+}
+
+/// Makes the table of large pictures follow records that come from another device. Returns whether that changes what the relay
+/// has to store.
+pub(crate) async fn follow_records(
+    db: &mut SqliteConnection,
+    account: AccountId,
+) -> Result<bool, VaultError> {
+    let large = large_picture(&mut *db).await?.map(|file| LargePicture { file, sealed: None });
+    large_pictures::replace(db, PictureOwner::Person(account), large.as_ref(), true).await
 }

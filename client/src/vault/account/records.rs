@@ -17,6 +17,7 @@
 //! | `read/CONVERSATION` | time up to which everything is read, by the relay's clock, milliseconds since 1970 |
 //! | `name/ACCOUNT`, `note/ACCOUNT` | name and note that the user gave to an account |
 //! | `profile` | profile that this account publishes |
+//! | `large-picture` | reference to the large version of its picture |
 //! | `refused/ROOM` | `true`: the user refused the invitation |
 //! | `verified/ACCOUNT` | `true`: the safety numbers were compared and are equal |
 //!

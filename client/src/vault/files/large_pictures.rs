@@ -17,10 +17,11 @@ pub(crate) enum PictureOwner {
 }
 
 impl PictureOwner {
-    fn as_bytes(&self) -> &[u8] {
+    /// Returns the key in the table. It names the kind, because the creator of a room can give it the id of an account.
+    fn key(self) -> Vec<u8> {
         match self {
-            Self::Person(account) => account.as_bytes(),
-            Self::Room(room) => room.as_bytes(),
+            Self::Person(account) => [b"p".as_slice(), account.as_bytes()].concat(),
+            Self::Room(room) => [b"r".as_slice(), room.as_bytes()].concat(),
         }
     }
 }
@@ -45,7 +46,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     owner: PictureOwner,
 ) -> Result<Option<LargePicture>, VaultError> {
-    let row = sqlx::query("SELECT file, sealed FROM large_pictures WHERE owner = ?").bind(owner.as_bytes());
+    let row = sqlx::query("SELECT file, sealed FROM large_pictures WHERE owner = ?").bind(owner.key());
     row.fetch_optional(db).await?.as_ref().map(read).transpose()
 }
 
@@ -60,22 +61,19 @@ pub(crate) async fn replace(
     let released: Option<Option<Vec<u8>>> = sqlx::query_scalar(
         "DELETE FROM large_pictures WHERE owner = ? AND blob IS NOT ? RETURNING CASE WHEN due IS NOT NULL THEN blob END",
     )
-    .bind(owner.as_bytes())
+    .bind(owner.key())
     .bind(new.map(|new| new.file.blob.as_bytes().as_slice()))
     .fetch_optional(&mut *db)
     .await?;
     let released = released.flatten();
     if let Some(blob) = &released {
-        sqlx::query("INSERT OR IGNORE INTO released_files (blob) VALUES (?)")
-            .bind(blob)
-            .execute(&mut *db)
-            .await?;
+        release(&mut *db, blob).await?;
     }
     let Some(new) = new else { return Ok(released.is_some()) };
     let added = sqlx::query(
         "INSERT OR IGNORE INTO large_pictures (owner, blob, file, due, sealed) VALUES (?, ?, ?, ?, ?)",
     )
-    .bind(owner.as_bytes())
+    .bind(owner.key())
     .bind(new.file.blob.as_bytes().as_slice())
     .bind(json_column(&Some(&new.file))?)
     .bind(keep.then_some(0))
@@ -87,6 +85,18 @@ pub(crate) async fn replace(
         uploads::forget_released(db, &new.file.blob).await?;
     }
     Ok(is_kept || released.is_some())
+}
+
+/// Stores that the relay can delete a blob.
+async fn release(db: &mut SqliteConnection, blob: &[u8]) -> Result<(), VaultError> {
+    sqlx::query("INSERT OR IGNORE INTO released_files (blob) VALUES (?)").bind(blob).execute(db).await?;
+    Ok(())
+}
+
+/// Stops keeping a picture on the relay. It stays there until it expires.
+pub(crate) async fn stop_keeping(db: &mut SqliteConnection, owner: PictureOwner) -> Result<(), VaultError> {
+    sqlx::query("UPDATE large_pictures SET due = NULL WHERE owner = ?").bind(owner.key()).execute(db).await?;
+    Ok(())
 }
 
 /// Stores the chunk of a picture that was downloaded.
@@ -106,13 +116,25 @@ pub(crate) async fn due(db: &mut SqliteConnection, now: Millis) -> Result<Option
     row.fetch_optional(db).await?.as_ref().map(read).transpose()
 }
 
-/// Sets the time of the next upload of a picture.
+/// Returns the time of the next upload.
+pub(crate) async fn next_due(db: &mut SqliteConnection) -> Result<Option<Millis>, VaultError> {
+    let due: Option<i64> =
+        sqlx::query_scalar("SELECT min(due) FROM large_pictures WHERE due IS NOT NULL").fetch_one(db).await?;
+    Ok(due.map(|due| Millis(due.unsigned_abs())))
+}
+
+/// Sets the time of the next upload of a picture. Returns `false`, and releases it again, if it was replaced during its upload.
 pub(crate) async fn postpone(
     db: &mut SqliteConnection,
     file: &StoredFile,
     until: Millis,
-) -> Result<(), VaultError> {
-    let update = sqlx::query("UPDATE large_pictures SET due = ? WHERE blob = ? AND due IS NOT NULL");
-    update.bind(int(until.0)).bind(file.blob.as_bytes().as_slice()).execute(db).await?;
-    Ok(())
+) -> Result<bool, VaultError> {
+    let blob = file.blob.as_bytes().as_slice();
+    let update =
+        sqlx::query("UPDATE large_pictures SET due = CASE WHEN due IS NOT NULL THEN ? END WHERE blob = ?");
+    let is_current = update.bind(int(until.0)).bind(blob).execute(&mut *db).await?.rows_affected() > 0;
+    if !is_current {
+        release(db, blob).await?;
+    }
+    Ok(is_current)
 }

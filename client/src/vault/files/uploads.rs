@@ -76,9 +76,9 @@ pub(crate) async fn request(
     Ok(())
 }
 
-/// Returns the time at which the next requested file, or large picture, is to be uploaded.
+/// Returns the time at which the next requested file is to be uploaded.
 pub(crate) async fn next_due(db: &mut SqliteConnection) -> Result<Option<Millis>, VaultError> {
-    let due: Option<i64> = sqlx::query_scalar("SELECT min(due) FROM (SELECT due FROM uploads UNION ALL SELECT due FROM large_pictures WHERE due IS NOT NULL)").fetch_one(db).await?;
+    let due: Option<i64> = sqlx::query_scalar("SELECT min(due) FROM uploads").fetch_one(db).await?;
     Ok(due.map(|due| Millis(due.unsigned_abs())))
 }
 
@@ -123,7 +123,7 @@ pub(crate) async fn is_waiting(db: &mut SqliteConnection, upload: &Upload) -> Re
         .await?)
 }
 
-/// Returns whether a file is to be uploaded now, or to be deleted on the relay.
+/// Returns whether a file or a large picture is to be uploaded now, or to be deleted on the relay.
 pub(crate) async fn any(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM uploads WHERE coalesce(due, 0) <= ?1) OR EXISTS (SELECT 1 FROM released_files)
@@ -181,6 +181,7 @@ pub(crate) async fn release(db: &mut SqliteConnection, local: u64) -> Result<(),
         "UPDATE file_references SET counted = 0 WHERE local = ?1",
         "INSERT OR IGNORE INTO released_files (blob)
          SELECT blob FROM file_references f JOIN messages m USING (local) WHERE local = ?1 AND m.outgoing = 1
+             AND f.blob NOT IN (SELECT blob FROM large_pictures WHERE due IS NOT NULL)
              AND NOT EXISTS (SELECT 1 FROM shared_files s WHERE s.blob = f.blob AND s.messages > 0)
              AND NOT EXISTS (SELECT 1 FROM file_references g JOIN messages n USING (local)
                  WHERE g.blob = f.blob AND g.local <> ?1 AND n.outgoing = 1)",
