@@ -16,6 +16,8 @@ use serde_json::{Value, json};
 
 use crate::app::App;
 
+/// Header with the code of an error, by which the page chooses its text and the remedy.
+const ERROR_CODE: &str = "x-error-code";
 /// Media types that are shown. Everything else is only downloaded, above all HTML and SVG, which may contain scripts.
 const SHOWN: &[&str] = &[
     "image/jpeg",
@@ -69,7 +71,7 @@ pub(crate) async fn file(
     let begin = range.and_then(first_byte).unwrap_or(0);
     let first = match read(&app, message, file, begin, wanted.preview).await {
         Ok(first) => first,
-        Err(error) => return (status(&error), error.message).into_response(),
+        Err(error) => return (status(&error), [(ERROR_CODE, error.code)], error.message).into_response(),
     };
     let Ok(bytes) = URL_SAFE_NO_PAD.decode(&first.bytes) else {
         return StatusCode::INTERNAL_SERVER_ERROR.into_response();

@@ -23,6 +23,16 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/browser")
 }
 
+/// Deletes all chunks of files in a relay's data folder. The folders stay, because a missing one is a fault of the disk.
+fn delete_chunks(data: &Path) -> Result<()> {
+    for prefix in std::fs::read_dir(data.join("media"))? {
+        for chunk in std::fs::read_dir(prefix?.path())? {
+            std::fs::remove_file(chunk?.path())?;
+        }
+    }
+    Ok(())
+}
+
 /// Runs a script with two relays. A line of it that begins with `!` is a request, such as `!stop a.localhost`.
 async fn run(script: &str) -> Result<()> {
     let (Some(node), Some(chromium)) = (tools::require("node", HOW)?, tools::require("chromium", HOW)?)
@@ -57,6 +67,7 @@ async fn run(script: &str) -> Result<()> {
             match request.split_once(' ') {
                 Some(("stop", domain)) => network.relay(domain).kill().await?,
                 Some(("start", domain)) => network.relay(domain).start().await?,
+                Some(("expire", domain)) => delete_chunks(&network.relay(domain).data())?,
                 _ => bail!("the script asked for `{request}`"),
             }
             answers.write_all(b"done\n").await?;

@@ -54,7 +54,24 @@ await play(async (cast) => {
   await bob.page.getByRole('button', {name: 'Delete', exact: true}).click();
   await alice.page.getByText('Message deleted').first().waitFor();
 
-  console.log('picture and file');
+  console.log('file that has expired');
+  await alice.page.locator('input[type=file]').setInputFiles([{name: 'notes <1>.txt', mimeType: 'text/plain', buffer: Buffer.from('Water on Monday')}]);
+  await alice.page.getByRole('button', {name: 'Send'}).click();
+  const card = bob.page.locator('.file-card', {hasText: 'notes <1>.txt'});
+  await card.waitFor();
+  await ask('expire a.localhost');
+  await card.click();
+  await bob.sees('The relay does not have this file any more.');
+  await bob.page.getByRole('button', {name: 'Ask for it again'}).press('Enter');
+  await bob.page.getByRole('status').filter({hasText: 'The file is available again.'}).waitFor({timeout: 70_000});
+  // The browser logs each answer that says so.
+  bob.problems = bob.problems.filter((problem) => !problem.includes('status of 410'));
+  const [download] = await Promise.all([bob.page.waitForEvent('download'), card.click()]);
+  const chunks = [];
+  for await (const chunk of await download.createReadStream()) chunks.push(chunk);
+  if (Buffer.concat(chunks).toString() !== 'Water on Monday') throw new Error('the file arrived altered');
+
+  console.log('picture');
   const picture = await alice.page.screenshot();
   await alice.page.locator('input[type=file]').setInputFiles([{name: 'garden.png', mimeType: 'image/png', buffer: picture}]);
   await alice.page.getByLabel('Write a message').fill('My garden');
@@ -65,12 +82,6 @@ await play(async (cast) => {
   await shown.click();
   await bob.page.locator('.viewer img').waitFor();
   await bob.page.keyboard.press('Escape');
-  await alice.page.locator('input[type=file]').setInputFiles([{name: 'notes <1>.txt', mimeType: 'text/plain', buffer: Buffer.from('Water on Monday')}]);
-  await alice.page.getByRole('button', {name: 'Send'}).click();
-  const [download] = await Promise.all([bob.page.waitForEvent('download'), bob.page.locator('.file-card', {hasText: 'notes <1>.txt'}).click()]);
-  const chunks = [];
-  for await (const chunk of await download.createReadStream()) chunks.push(chunk);
-  if (Buffer.concat(chunks).toString() !== 'Water on Monday') throw new Error('the file arrived altered');
 
   console.log('voice');
   await alice.page.getByRole('button', {name: 'Record a voice message'}).click();

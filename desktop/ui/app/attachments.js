@@ -3,6 +3,7 @@
 
 import {bytes, fileUrl} from './connection.js';
 import {h} from './dom.js';
+import {fileTrouble} from './file-trouble.js';
 import {icon} from './icons.js';
 import {t} from './texts.js';
 import {duration, size} from './time.js';
@@ -47,8 +48,18 @@ function picture(message, file, inAlbum) {
     onclick: () => openViewer(message, file.number),
   }, image, isVideo && h('span.play', {}, icon('play')), isVideo && file.duration_ms && h('span.length', {}, duration(file.duration_ms / 1000)));
   if (file.preview && !isLarge) frame.style.backgroundImage = `url("${fileUrl(message.local, file.number, 'preview')}")`;
-  image.addEventListener('error', () => frame.classList.add('missing'));
-  return frame;
+  const trouble = fileTrouble(message, file, () => {
+    if (frame.classList.contains('missing')) image.setAttribute('src', source);
+  });
+  image.addEventListener('error', () => {
+    frame.classList.add('missing');
+    if (!isLarge) void trouble.explain();
+  });
+  image.addEventListener('load', () => {
+    frame.classList.remove('missing');
+    if (!isLarge) trouble.clear();
+  });
+  return {frame, trouble: trouble.element};
 }
 
 /** @param {Message} message @param {Attachment} file */
@@ -64,6 +75,7 @@ function voice(message, file) {
   }
   const button = h('button.icon-button.main', {type: 'button', 'aria-label': t('voice.play')}, icon('play'));
   const seek = /** @type {HTMLInputElement} */ (h('input.seek', {type: 'range', min: 0, max: Math.max(total, 0.1), step: 0.1, value: 0, 'aria-label': t('voice.position')}));
+  const trouble = fileTrouble(message, file, () => audio.load());
   const show = () => {
     const done = audio.currentTime / Math.max(total, 0.1);
     [...bars.children].forEach((bar, at) => bar.classList.toggle('played', at / BARS < done));
@@ -76,7 +88,9 @@ function voice(message, file) {
     if (audio.paused) {
       if (playing !== audio) playing?.pause();
       playing = audio;
-      audio.play().catch(() => box.classList.add('missing'));
+      if (audio.error) audio.load();
+      // A failure is also an `error` event.
+      audio.play().catch(() => undefined);
     } else audio.pause();
   };
   seek.oninput = () => {
@@ -87,21 +101,28 @@ function voice(message, file) {
     audio.currentTime = 0;
     show();
   });
-  const box = h('div.voice', {}, button, h('span.track', {}, bars, seek), length, audio);
-  return box;
+  audio.addEventListener('playing', trouble.clear);
+  audio.addEventListener('error', () => {
+    audio.pause();
+    show();
+    void trouble.explain();
+  });
+  return [h('div.voice', {}, button, h('span.track', {}, bars, seek), length, audio), trouble.element];
 }
 
 /** @param {Message} message @param {Attachment} file */
 function other(message, file) {
   if (file.once) {
     const isOwn = message.direction === 'out';
-    return h('button.file-card', {type: 'button', disabled: isOwn, onclick: () => openViewer(message, file.number)}, [
+    const open = () => void openViewer(message, file.number);
+    return [h('button.file-card', {type: 'button', disabled: isOwn, onclick: open}, [
       icon('eye'), h('span.file-name', {}, isOwn ? t('file.once.own') : t('file.once')), h('span.file-size', {}, size(file.size)),
-    ]);
+    ]), fileTrouble(message, file, open).element];
   }
-  return h('a.file-card', {href: fileUrl(message.local, file.number, 'download'), download: file.name}, [
+  const trouble = fileTrouble(message, file);
+  return [h('a.file-card', {href: fileUrl(message.local, file.number, 'download'), download: file.name, onclick: trouble.save}, [
     icon('file'), h('bdi.file-name', {}, file.name), h('span.file-size', {}, `${size(file.size)}`), icon('download'),
-  ]);
+  ]), trouble.element];
 }
 
 /**
@@ -111,9 +132,11 @@ function other(message, file) {
 export function attachments(message) {
   const files = message.files ?? [];
   const visual = files.filter(isVisual);
+  const pictures = visual.map((file) => picture(message, file, visual.length > 1));
   const rest = files.filter((file) => !isVisual(file));
   return [
-    visual.length > 0 && h(`div.pictures${visual.length > 1 ? '.album' : ''}`, {}, visual.map((file) => picture(message, file, visual.length > 1))),
+    visual.length > 0 && h(`div.pictures${visual.length > 1 ? '.album' : ''}`, {}, pictures.map(({frame}) => frame)),
+    ...pictures.map(({trouble}) => trouble),
     ...rest.map((file) => {
       if (!file.once && SHOWN_SOUNDS.test(file.media_type)) return voice(message, file);
       return other(message, file);

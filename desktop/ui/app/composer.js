@@ -1,11 +1,12 @@
 // @ts-check
 /** Where people write: text, files, voice, emoji and mentions. */
 
-import {call, upload} from './connection.js';
+import {call} from './connection.js';
 import {ask, attempt, menu, note} from './dialog.js';
 import {fill, h, later} from './dom.js';
 import {emojiPicker, findEmoji} from './emoji.js';
 import {errorText} from './error.js';
+import {handOver, isCancelled, pendingRows} from './hand-over.js';
 import {icon} from './icons.js';
 import {t} from './texts.js';
 import {duration, size} from './time.js';
@@ -29,6 +30,7 @@ const SUGGESTIONS = 6;
  */
 export function composer(chat, conversation) {
   const input = /** @type {HTMLTextAreaElement} */ (h('textarea', {rows: 1, dir: 'auto', placeholder: t('write'), 'aria-label': t('write'), spellcheck: 'true'}));
+  const pending = h('div', {}, pendingRows(chat.key));
   const strip = h('div.picked', {hidden: true});
   const context = h('div.context', {hidden: true});
   const suggestions = h('div.suggestions', {role: 'listbox', hidden: true, id: 'suggestions'});
@@ -37,7 +39,7 @@ export function composer(chat, conversation) {
   const smile = h('button.icon-button', {type: 'button', 'aria-label': t('emoji')}, icon('smile'));
   const submit = h('button.icon-button.main', {'aria-label': t('send')}, icon('send'));
   const voice = h('button.icon-button', {type: 'button', 'aria-label': t('voice.record')}, icon('microphone'));
-  const form = h('form.composer', {}, context, strip, suggestions, h('div.write', {}, attach, input, smile, voice, submit), pick);
+  const form = h('form.composer', {}, pending, context, strip, suggestions, h('div.write', {}, attach, input, smile, voice, submit), pick);
 
   /** @type {Picked[]} */
   let picked = [];
@@ -116,8 +118,7 @@ export function composer(chat, conversation) {
 
   /** @param {Picked[]} files @param {string} text @param {Record<string, boolean>} how */
   async function sendFiles(files, text, how) {
-    const uploads = await Promise.all(files.map(({file, name}) => upload(file, name)));
-    const {warnings} = await call('desktop.send_files', {to: chat.key, uploads, text, ...how});
+    const {warnings} = await handOver(files, {to: chat.key, text, ...how}, pending);
     const about = (warnings ?? []).find((/** @type {any} */ warning) => warning.code === 'file-note');
     if (about) note(about.message);
   }
@@ -158,7 +159,7 @@ export function composer(chat, conversation) {
       showContext();
       showPicked();
       storeDraft.now();
-      note(errorText(error));
+      if (!isCancelled(error)) note(errorText(error));
     }
     input.focus();
   }
@@ -216,7 +217,7 @@ export function composer(chat, conversation) {
       } catch (error) {
         picked.push({file, name: 'voice-message.wav', url: null});
         showPicked();
-        note(errorText(error));
+        if (!isCancelled(error)) note(errorText(error));
       }
     };
     const finish = h('button.icon-button.main', {type: 'button', 'aria-label': t('send'), onclick: () => void end(true)}, icon('send'));

@@ -81,16 +81,42 @@ export function fileUrl(message, file, what = '') {
 }
 
 /**
+ * Returns the content of a file of a message, or rejects with the reason.
+ * @param {number} message
+ * @param {number} file
+ * @param {Record<string, string>} [headers]
+ */
+export async function fetchFile(message, file, headers = {}) {
+  const fail = (/** @type {string} */ code) => Promise.reject(new CallError(code, ''));
+  const answer = await fetch(fileUrl(message, file), {headers}).catch(() => fail('interrupted'));
+  if (!answer.ok) throw new CallError(answer.headers.get('X-Error-Code') ?? 'file-incomplete', await answer.text());
+  return answer.blob().catch(() => fail('file-incomplete'));
+}
+
+/**
  * Hands a file over to the program. Returns its id.
  * @param {Blob} file
  * @param {string} name
+ * @param {{progress?: (share: number) => void, signal?: AbortSignal}} [options]
  * @returns {Promise<string>}
  */
-export async function upload(file, name) {
-  const headers = {Authorization: `Bearer ${session}`, 'X-File-Name': encodeURIComponent(name)};
-  const answer = await fetch('/upload', {method: 'POST', headers, body: file});
-  if (!answer.ok) throw new CallError('upload', await answer.text());
-  return answer.json();
+export function upload(file, name, {progress, signal} = {}) {
+  return new Promise((resolve, reject) => {
+    // `fetch` reports no progress.
+    const request = new XMLHttpRequest();
+    const abort = () => request.abort();
+    request.open('POST', '/upload');
+    request.setRequestHeader('Authorization', `Bearer ${session}`);
+    request.setRequestHeader('X-File-Name', encodeURIComponent(name));
+    request.upload.onprogress = ({loaded}) => progress?.(loaded / Math.max(file.size, 1));
+    // The program keeps a complete file, so the caller needs the id to delete it.
+    request.upload.onload = () => signal?.removeEventListener('abort', abort);
+    request.onload = () => (request.status === 200 ? resolve(JSON.parse(request.responseText)) : reject(new CallError('upload', request.responseText)));
+    request.onerror = () => reject(new CallError('upload-failed', ''));
+    request.onabort = () => reject(new DOMException('', 'AbortError'));
+    signal?.addEventListener('abort', abort);
+    request.send(file);
+  });
 }
 
 /** Connects. Resolves when the program has accepted this page. */

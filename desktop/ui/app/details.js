@@ -8,6 +8,7 @@ import {call, fileUrl} from './connection.js';
 import {ask, askText, attempt, dialog, menu, note} from './dialog.js';
 import {append, fill, h} from './dom.js';
 import {face} from './face.js';
+import {fileTrouble} from './file-trouble.js';
 import {icon, qrCode} from './icons.js';
 import {peoplePicker} from './new-chat.js';
 import {t} from './texts.js';
@@ -37,7 +38,10 @@ function files(chat) {
     const rest = found.filter((/** @type {any} */ {file}) => !isVisual(file) && !file.once);
     append(box, [
       visual.length > 0 && h('div.gallery', {}, visual.map((/** @type {any} */ {message, file}) => h('button', {type: 'button', 'aria-label': file.name, onclick: () => void openViewer(message, file.number)}, h('img', {src: fileUrl(message.local, file.number, 'preview'), alt: '', loading: 'lazy'})))),
-      rest.map((/** @type {any} */ {message, file}) => h('a.choice', {href: fileUrl(message.local, file.number, 'download'), download: file.name}, icon(file.voice ? 'microphone' : 'file'), h('bdi', {}, file.name), h('small', {}, `${size(file.size)} · ${short(message.sent)}`))),
+      rest.map((/** @type {any} */ {message, file}) => {
+        const trouble = fileTrouble(message, file);
+        return [h('a.choice', {href: fileUrl(message.local, file.number, 'download'), download: file.name, onclick: trouble.save}, icon(file.voice ? 'microphone' : 'file'), h('bdi', {}, file.name), h('small', {}, `${size(file.size)} · ${short(message.sent)}`)), trouble.element];
+      }),
     ]);
     if (messages.length < FILES) {
       if (box.childElementCount === 0) box.append(h('p.quiet', {}, t('files.none')));

@@ -1,10 +1,10 @@
 // @ts-check
 /** Shows a picture or video over the whole window. */
 
-import {bytes, call, fileUrl} from './connection.js';
+import {bytes, call, fetchFile, fileUrl} from './connection.js';
 import {h} from './dom.js';
-import {note} from './dialog.js';
 import {errorText} from './error.js';
+import {fileTrouble} from './file-trouble.js';
 import {icon} from './icons.js';
 import {t} from './texts.js';
 
@@ -20,32 +20,49 @@ export async function openViewer(message, number) {
   const files = (message.files ?? []).filter((file) => file.once === (message.files ?? []).find((other) => other.number === number)?.once);
   let at = Math.max(0, files.findIndex((file) => file.number === number));
   const {box, title, save, stage, addressOf} = viewer();
-  /** Files that were read once, by their place. @type {Map<number, string>} */
+  /** Files that were read once, by their number. @type {Map<number, string>} */
   const read = new Map();
+  /** @type {HTMLElement | undefined} */
+  let troubleLine;
 
   async function show() {
     const file = files[at];
-    let source = read.get(at) ?? fileUrl(message.local, file.number);
-    if (file.once && !read.has(at)) {
-      // It is read once, from the beginning to the end, and then deleted here.
-      const answer = await fetch(source);
-      if (!answer.ok) {
-        box.close();
-        note(await answer.text());
-        return;
-      }
-      source = addressOf(await answer.blob());
-      read.set(at, source);
-    }
-    const kind = file.media_type.split('/')[0];
-    const shown = kind === 'video' || kind === 'audio' ? h(kind, {src: source, controls: true, autoplay: true, 'aria-label': file.name})
-      : kind === 'image' ? h('img', {src: source, alt: file.name})
-      : h('a.button.main', {href: source, download: file.name}, t('save'));
-    stage.replaceChildren(shown);
+    const trouble = fileTrouble(message, file, () => void load(file, trouble));
+    if (troubleLine?.contains(document.activeElement)) box.querySelector('button')?.focus();
+    troubleLine?.remove();
+    troubleLine = box.appendChild(trouble.element);
     title.textContent = file.name;
     save.toggleAttribute('hidden', Boolean(file.once));
     save.setAttribute('href', fileUrl(message.local, file.number, 'download'));
     save.setAttribute('download', file.name);
+    save.onclick = trouble.save;
+    await load(file, trouble);
+  }
+
+  /** @param {import('./types.js').Attachment} file @param {import('./file-trouble.js').Trouble} trouble */
+  async function load(file, trouble) {
+    stage.replaceChildren();
+    if (file.once && !read.has(file.number)) {
+      // It is read once, from the beginning to the end, and then deleted here.
+      try {
+        read.set(file.number, addressOf(await fetchFile(message.local, file.number)));
+        trouble.clear();
+      } catch (error) {
+        trouble.report(error);
+        return;
+      }
+      if (file !== files[at]) return;
+    }
+    const source = read.get(file.number) ?? fileUrl(message.local, file.number);
+    const kind = file.media_type.split('/')[0];
+    const onerror = () => {
+      shown.hidden = true;
+      void trouble.explain();
+    };
+    const shown = kind === 'video' || kind === 'audio' ? h(kind, {src: source, controls: true, autoplay: true, 'aria-label': file.name, onerror, onloadeddata: trouble.clear})
+      : kind === 'image' ? h('img', {src: source, alt: file.name, onerror, onload: trouble.clear})
+      : h('a.button.main', {href: source, download: file.name, onclick: !file.once && trouble.save}, t('save'));
+    stage.replaceChildren(shown);
   }
 
   /** @param {number} by */
