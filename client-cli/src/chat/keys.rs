@@ -1,7 +1,7 @@
 //! What keys, the mouse and pasted text do.
 
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
-use posthouse_client::{Conversation, Direction, legible};
+use posthouse_client::{Conversation, Direction, MessageState, legible};
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
 
@@ -29,8 +29,11 @@ pub(crate) const HELP: &str = "\
 Enter              send
 Alt+Enter          begin a new line
 :rose:             an emoji, by its name
+Ctrl+O             attach files: type their paths, or drop them there;
+                   the text that you write is their caption
 Up                 select a message; Enter then offers to reply, react,
-                   edit, delete, star, pin and vote
+                   edit, delete, star, pin and vote, to open (o) or
+                   save (w) its files, and to try again (t) if it failed
 PageUp, PageDown   scroll, as the mouse wheel does
 
 Tab                go to another chat, or to somebody new: type a name or
@@ -69,8 +72,7 @@ impl State {
         let control = key.modifiers.contains(KeyModifiers::CONTROL);
         let alt = key.modifiers.contains(KeyModifiers::ALT);
         if control && matches!(key.code, KeyCode::Char('q' | 'c')) {
-            self.is_over = true;
-            return;
+            return self.leave(now);
         }
         if self.passphrase_key(key) {
             return;
@@ -80,6 +82,7 @@ impl State {
                 self.mode = Mode::Page { title: "Keys".to_owned(), text: HELP.to_owned(), top: 0 };
             }
             KeyCode::Char('f') if control => self.search_key(),
+            KeyCode::Char('o') if control => self.ask_for_files(now),
             KeyCode::Up if alt => self.neighbour(true),
             KeyCode::Down if alt => self.neighbour(false),
             KeyCode::Char('p') if control => self.neighbour(true),
@@ -94,6 +97,7 @@ impl State {
                 Mode::Choose { .. } => self.choose_key(key),
                 Mode::Search(_) => self.searching_key(key),
                 Mode::React { .. } => self.react_key(key, now),
+                Mode::Attach(_) => self.attach_key(key, now),
                 Mode::Confirm { .. } => self.confirm_key(key, now),
                 Mode::Page { .. } => match key.code {
                     KeyCode::Up => self.scroll(-1),
@@ -145,6 +149,9 @@ impl State {
             self.open = Open::Nothing;
             self.back();
             return self.run(Purpose::Action, Request::Person(command));
+        }
+        if key.code == KeyCode::Esc && !self.attached().is_empty() {
+            return self.detach();
         }
         let width = view::input_width(self);
         let Some(chat) = self.chat_mut() else { return };
@@ -258,6 +265,17 @@ impl State {
                 }
                 self.mode = Mode::Select;
                 view::show_selection(self);
+                if !message.files.is_empty() {
+                    self.open_files(&message);
+                }
+            }
+            KeyCode::Char('w') => {
+                self.save_files(&message, now);
+                self.mode = Mode::Select;
+            }
+            KeyCode::Char('t') if is_own && message.state == MessageState::Failed => {
+                self.run_task(act(MessageCommand::Retry { message: local }));
+                self.leave_selection();
             }
             KeyCode::Char(digit @ '1'..='9') => {
                 let option = u64::from(digit).saturating_sub(u64::from('0'));
@@ -268,7 +286,7 @@ impl State {
         }
     }
 
-    fn leave_selection(&mut self) {
+    pub(super) fn leave_selection(&mut self) {
         if let Some(chat) = self.chat_mut() {
             chat.messages.selected = None;
             chat.messages.anchor = None;
@@ -293,6 +311,16 @@ impl State {
             }
             KeyCode::Esc => self.mode = Mode::Select,
             _ => edit(reaction, key),
+        }
+    }
+
+    fn attach_key(&mut self, key: KeyEvent, now: Millis) {
+        let Mode::Attach(line) = &mut self.mode else { return };
+        match key.code {
+            KeyCode::Enter => self.attach(now),
+            KeyCode::Tab => self.complete_path(now),
+            KeyCode::Esc => self.mode = Mode::Write,
+            _ => edit(line, key),
         }
     }
 
@@ -428,6 +456,7 @@ impl State {
                 self.keep_selection();
             }
             Mode::Search(search) => search.words.insert(text.trim()),
+            Mode::Attach(line) => line.insert(&text.replace('\n', " ")),
             Mode::Select | Mode::Act | Mode::Confirm { .. } | Mode::Page { .. } => {}
         }
     }

@@ -6,9 +6,11 @@
 
 mod chats;
 mod editor;
+mod files;
 mod keys;
 mod messages;
 mod passphrase;
+mod paths;
 mod state;
 mod tasks;
 pub(crate) mod terminal;
@@ -117,7 +119,8 @@ pub(crate) async fn run(
         let screen = Screen::open(output.has_colours(), !args.no_mouse, args.notify)?;
         let wanted = Some(args.with.join(" ")).filter(|with| !with.trim().is_empty());
         let state = State::new(wanted, screen.size()?);
-        Box::pin(show(screen, state, connection, Inputs { received, asked, stop, end: end.clone() })).await
+        Box::pin(show(screen, state, connection, profile, Inputs { received, asked, stop, end: end.clone() }))
+            .await
     };
     let screen = async {
         let shown = screen.await;
@@ -146,9 +149,10 @@ async fn show(
     mut screen: Screen,
     mut state: State,
     connection: watch::Receiver<Option<VaultConnection>>,
+    profile: &Profile,
     mut inputs: Inputs,
 ) -> Result<Vec<(String, String)>, Failure> {
-    let (mut tasks, mut answers) = TaskRunner::new(connection);
+    let (mut tasks, mut answers) = TaskRunner::new(connection, profile.clone());
     let (sender, mut keys) = mpsc::channel(PENDING_KEYS);
     // A separate task, because a stream that is polled without a waker loses the next key.
     let _reader = AbortOnDropHandle::new(tokio::spawn(read_keys(sender)));

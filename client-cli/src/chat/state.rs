@@ -10,6 +10,7 @@ use posthouse_spec::{Millis, RoomId};
 
 use super::chats::{Chat, Chats, EntryKey, address_of, new_address};
 use super::editor::Editor;
+use super::files::Files;
 use super::messages::{Load, Messages};
 use super::passphrase::Passphrase;
 use super::tasks::{Answer, Purpose, Task};
@@ -52,6 +53,8 @@ pub(crate) enum Mode {
     Search(Search),
     /// Keys write a reaction to a message.
     React { message: u64, reaction: Editor },
+    /// Keys write the paths of files to attach.
+    Attach(Editor),
     /// A question, and the command that a yes runs.
     Confirm { question: String, task: Box<Task> },
     /// A page to read, and its first row that is shown.
@@ -136,6 +139,7 @@ pub(crate) struct State {
     pub(crate) passphrase: Option<Passphrase>,
     /// Texts that are not in the vault yet.
     pub(crate) sending: Vec<Sending>,
+    pub(crate) files: Files,
     /// A short text about what has just happened, and when it was shown.
     pub(crate) note: Option<(String, Millis)>,
     /// Whether the terminal has the focus. True where it does not say.
@@ -170,6 +174,7 @@ impl State {
             mode: Mode::Choose { filter: Editor::default(), selected: None },
             passphrase: None,
             sending: Vec::new(),
+            files: Files::default(),
             note: None,
             has_focus: true,
             size,
@@ -348,7 +353,7 @@ impl State {
         self.run(Purpose::Messages { with, load, number }, Request::History(request));
     }
 
-    fn reload_messages(&mut self) {
+    pub(super) fn reload_messages(&mut self) {
         if let Some(load) = self.chat().map(|chat| chat.messages.reload()) {
             self.load(load);
         }
@@ -370,11 +375,12 @@ impl State {
         self.run(Purpose::Quiet, Request::Conversation(typing));
     }
 
-    /// Sends the text of the input. A text that looks like a command is sent when Enter is pressed again.
+    /// Sends the text of the input, and the attached files. A text that looks like a command is sent when Enter is pressed again.
     pub(super) fn send(&mut self, now: Millis) {
         let doubted = self.doubted.take();
+        let has_files = !self.attached().is_empty();
         let Some(chat) = self.chat_mut() else { return };
-        if chat.input.text().trim().is_empty() {
+        if chat.input.text().trim().is_empty() && !has_files {
             return;
         }
         if is_like_command(chat.input.text()) && doubted.as_deref() != Some(chat.input.text()) {
@@ -404,8 +410,12 @@ impl State {
         let is_away = std::mem::take(&mut chat.messages.has_later);
         let with = chat.with.clone();
         self.store_draft();
-        self.sending.push(Sending { with: with.clone(), text: text.clone(), about });
-        self.run(Purpose::Text(with, text), Request::Message(command));
+        if has_files {
+            self.send_files(with, &text);
+        } else {
+            self.sending.push(Sending { with: with.clone(), text: text.clone(), about });
+            self.run(Purpose::Text(with, text), Request::Message(command));
+        }
         if is_away {
             self.load(Load::Latest);
         }
@@ -471,6 +481,7 @@ impl State {
                     self.reload_room(room);
                 }
             }
+            Line::Transfer(transfer) => self.files.report(transfer, now),
             Line::Receipt(receipt) => self.reload_if_open(None, Some(receipt.room)),
             Line::Typing(typing) => self.receive_typing(&typing, now),
             Line::Presence(presence) => {
@@ -606,6 +617,7 @@ impl State {
                 }
             }
             Purpose::Text(with, text) => self.text_stored(&with, &text, done, now),
+            Purpose::Files(job) => self.job_done(job, &lines, done, now),
             Purpose::Action => {
                 if let Err(failure) = done {
                     self.say(failure.message, now);
@@ -631,7 +643,13 @@ impl State {
         }
     }
 
-    fn text_stored(&mut self, with: &Conversation, text: &str, done: Result<(), Failure>, now: Millis) {
+    pub(super) fn text_stored(
+        &mut self,
+        with: &Conversation,
+        text: &str,
+        done: Result<(), Failure>,
+        now: Millis,
+    ) {
         let place = self.sending.iter().position(|sending| sending.with == *with && sending.text == text);
         let about = place.map(|place| self.sending.remove(place)).and_then(|sending| sending.about);
         let Err(failure) = done else {
@@ -751,12 +769,13 @@ impl State {
         let note = self.note.as_ref().map(|(_, shown)| shown.after(NOTE_TIME));
         let draft = self.chat().and_then(|chat| chat.changed).map(|changed| changed.after(DRAFT_DELAY));
         let typing = self.chat().into_iter().flat_map(|chat| chat.typing.iter().map(|(_, until)| *until));
-        typing.chain(note).chain(draft).min()
+        typing.chain(note).chain(draft).chain(self.files.deadline()).min()
     }
 
     /// Does what is due.
     pub(crate) fn on_time(&mut self, now: Millis) {
         self.note = self.note.take().filter(|(_, shown)| shown.after(NOTE_TIME) > now);
+        self.files.on_time(now);
         if let Some(chat) = self.chat_mut() {
             chat.typing.retain(|(_, until)| *until > now);
             if chat.changed.is_some_and(|changed| changed.after(DRAFT_DELAY) <= now) {

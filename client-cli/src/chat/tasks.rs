@@ -1,16 +1,21 @@
 //! Commands that the screen runs on the vault, in the background.
 
 use std::collections::VecDeque;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use posthouse_client::Conversation;
+use posthouse_client::{Conversation, Profile};
 use posthouse_spec::RoomId;
 use tokio::sync::{Semaphore, mpsc, watch};
+use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::messages::Load;
+use super::paths::download_folder;
+use crate::command::message::MessageCommand;
 use crate::command::{Request, TimedRequest};
 use crate::failure::{Exit, Failure};
+use crate::local::open;
 use crate::output::channel::{OutputItem, OutputSender};
 use crate::output::line::Line;
 use crate::vault::connection::VaultConnection;
@@ -21,6 +26,10 @@ const PENDING_ANSWERS: usize = 64;
 const MAX_READS: usize = 4;
 /// Time for which a command waits for the relay, milliseconds. The live sync reports what happens later.
 const TIMEOUT_MS: u64 = 1;
+/// Maximum number of commands that work on files at the same time.
+const MAX_FILE_JOBS: usize = 4;
+/// Time for which others may upload a file again that no relay has, milliseconds.
+const SAVE_TIMEOUT_MS: u64 = 30_000;
 
 /// A command, and what its answer is for.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,6 +65,19 @@ pub(crate) enum Purpose {
     ReadDraft(Conversation),
     /// Stores an unfinished text. It is kept here if that fails.
     Draft(Conversation),
+    /// Works on files. That can take long, so other commands do not wait for it.
+    Files(FileJob),
+}
+
+/// What is done with files.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum FileJob {
+    /// Stores a message with files. They return to the input if that fails.
+    Send { with: Conversation, caption: String, paths: Vec<PathBuf> },
+    /// Saves them in the folder for downloads, or else in the current one.
+    Save,
+    /// Saves private copies, and opens them.
+    Open,
 }
 
 impl Purpose {
@@ -82,22 +104,41 @@ pub(crate) struct TaskRunner {
     /// Changes that wait for the one that is running.
     changes: VecDeque<Task>,
     is_changing: bool,
+    profile: Profile,
+    file_jobs: Arc<Semaphore>,
+    /// Number of messages with files that are not stored yet.
+    storing: usize,
+    /// Ends the work on files, because the vault closes only after its commands.
+    end: CancellationToken,
 }
 
 impl TaskRunner {
     /// Returns a runner, and the receiver of the answers.
     pub(crate) fn new(
         connection: watch::Receiver<Option<VaultConnection>>,
+        profile: Profile,
     ) -> (Self, mpsc::Receiver<Answer>) {
         let (answers, received) = mpsc::channel(PENDING_ANSWERS);
-        let running = TaskTracker::new();
-        let reads = Arc::new(Semaphore::new(MAX_READS));
-        (Self { connection, answers, running, reads, changes: VecDeque::new(), is_changing: false }, received)
+        let runner = Self {
+            connection,
+            answers,
+            running: TaskTracker::new(),
+            reads: Arc::new(Semaphore::new(MAX_READS)),
+            changes: VecDeque::new(),
+            is_changing: false,
+            profile,
+            file_jobs: Arc::new(Semaphore::new(MAX_FILE_JOBS)),
+            storing: 0,
+            end: CancellationToken::new(),
+        };
+        (runner, received)
     }
 
     /// Starts a task, or queues it behind earlier changes. A person types them, so their number stays small.
     pub(crate) fn start(&mut self, task: Task) {
-        if task.purpose.changes_vault() {
+        if let Purpose::Files(job) = task.purpose {
+            self.spawn_job(job, task.request);
+        } else if task.purpose.changes_vault() {
             self.changes.push_back(task);
             self.start_change();
         } else {
@@ -110,12 +151,14 @@ impl TaskRunner {
         if purpose.changes_vault() {
             self.is_changing = false;
             self.start_change();
+        } else if matches!(purpose, Purpose::Files(FileJob::Send { .. })) {
+            self.storing = self.storing.saturating_sub(1);
         }
     }
 
     /// Returns whether changes are not stored yet.
     pub(crate) fn has_changes(&self) -> bool {
-        self.is_changing || !self.changes.is_empty()
+        self.is_changing || !self.changes.is_empty() || self.storing > 0
     }
 
     fn start_change(&mut self) {
@@ -136,17 +179,69 @@ impl TaskRunner {
             };
             let Task { purpose, request } = task;
             let mut lines = Vec::new();
-            let done = run(connection, request, &mut lines).await;
+            let done = run(connection, request, TIMEOUT_MS, &mut lines).await;
             // Fails if the screen has ended.
             let _ = answers.send(Answer { purpose, lines, done }).await;
         });
     }
+
+    fn spawn_job(&mut self, job: FileJob, request: Request) {
+        self.storing += usize::from(matches!(job, FileJob::Send { .. }));
+        let (connection, answers) = (self.connection.clone(), self.answers.clone());
+        let (profile, limit, end) = (self.profile.clone(), self.file_jobs.clone(), self.end.clone());
+        self.running.spawn(async move {
+            let _permit = limit.acquire_owned().await;
+            let mut lines = Vec::new();
+            let work = Box::pin(run_job(connection, &profile, &job, request, &mut lines));
+            let Some(done) = end.run_until_cancelled(work).await else { return };
+            // Fails if the screen has ended.
+            let _ = answers.send(Answer { purpose: Purpose::Files(job), lines, done }).await;
+        });
+    }
+}
+
+impl Drop for TaskRunner {
+    fn drop(&mut self) {
+        self.end.cancel();
+    }
+}
+
+/// Runs a command on files. Chooses the folder in which they are saved, and opens them if that is the job.
+async fn run_job(
+    connection: watch::Receiver<Option<VaultConnection>>,
+    profile: &Profile,
+    job: &FileJob,
+    mut request: Request,
+    lines: &mut Vec<Line>,
+) -> Result<(), Failure> {
+    let (mut copies, mut timeout_ms) = (None, TIMEOUT_MS);
+    if let Request::Message(MessageCommand::Save { message, to, .. }) = &mut request {
+        if *job == FileJob::Open {
+            copies = Some(open::folder_for_copies(profile, *message)?);
+        }
+        *to = copies.clone().or_else(download_folder);
+        timeout_ms = SAVE_TIMEOUT_MS;
+    }
+    request.resolve()?;
+    let done = run(connection, request, timeout_ms, lines).await;
+    let Some(folder) = copies else { return done };
+    if !lines.iter().any(|line| matches!(line, Line::Saved(_))) {
+        open::discard(&folder);
+    }
+    done?;
+    for line in &*lines {
+        if let Line::Saved(copy) = line {
+            open::open(Path::new(&copy.path)).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Runs a command as soon as the vault is open, and collects its output.
 async fn run(
     mut connection: watch::Receiver<Option<VaultConnection>>,
     request: Request,
+    timeout_ms: u64,
     lines: &mut Vec<Line>,
 ) -> Result<(), Failure> {
     let ended =
@@ -154,17 +249,16 @@ async fn run(
     let open = connection.wait_for(Option::is_some).await.map(|open| open.clone());
     let connection = open.ok().flatten().ok_or_else(ended)?;
     let (output, mut items) = OutputSender::channel();
-    let command = connection
-        .start(TimedRequest { request, timeout_ms: TIMEOUT_MS, asks: false, unquoted: None }, output);
+    let command = connection.start(TimedRequest { request, timeout_ms, asks: false, unquoted: None }, output);
     while let Some(item) = items.recv().await {
         match item {
+            // The live sync reports progress, and requests of the screen ask nothing.
+            OutputItem::Line(Line::Transfer(_)) | OutputItem::Question(..) | OutputItem::Export(_) => {}
             OutputItem::Line(line) => lines.push(line),
             OutputItem::Confirm(shown) => {
                 // The command may have ended.
                 let _ = shown.send(());
             }
-            // Requests of the screen ask nothing.
-            OutputItem::Question(..) | OutputItem::Export(_) => {}
         }
     }
     command.await.map_err(|_| ended())?

@@ -166,6 +166,37 @@ fn a_text_that_cannot_be_stored_returns() {
 }
 
 #[test]
+fn files_that_cannot_be_stored_return_with_their_caption() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let mut state = opened((80, 12), Vec::new());
+    write(&mut state, "look");
+    state.on_event(Event::Key(KeyEvent::new(KeyCode::Char('o'), KeyModifiers::CONTROL)), NOW);
+    state.on_event(Event::Paste(format!("'{}' ", file.path().display())), NOW);
+    press(&mut state, KeyCode::Enter);
+    press(&mut state, KeyCode::Enter);
+    assert!(state.attached().is_empty());
+    let (purpose, caption) = sent(state.take_tasks()).unwrap();
+    assert_eq!(caption, "look");
+    let done = Err(Failure::new(Exit::Vault, "vault-full", "the disk is full"));
+    state.on_answer(Answer { purpose, lines: Vec::new(), done }, NOW);
+    assert_eq!(state.attached(), [file.path().to_owned()]);
+    assert_eq!(written(&state), "look");
+    assert!(state.sending.is_empty());
+    assert!(screen(&state, MONO).contains("the disk is full"), "{}", screen(&state, MONO));
+}
+
+#[test]
+fn the_last_row_shows_a_transfer_until_it_is_done() {
+    let mut state = opened((80, 12), Vec::new());
+    for done in [500, 1000] {
+        let line = json!({ "type": "transfer", "local": 1, "name": "map.png", "step": "uploading", "done": done, "total": 1000 });
+        state.on_line(serde_json::from_value(line).unwrap(), NOW);
+        let shown = screen(&state, MONO);
+        assert_eq!(shown.contains("uploading map.png"), done < 1000, "{shown}");
+    }
+}
+
+#[test]
 fn another_chat_is_counted_and_announced() {
     let mut state = opened((80, 12), Vec::new());
     let elsewhere = json!({ "room": format!("{:064x}", 2), "room_name": "Choir", "unread": true });

@@ -1,7 +1,7 @@
 //! `open`: opens files of a message with the programs of this machine.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use posthouse_client::{Client, Profile};
@@ -44,9 +44,7 @@ pub(crate) async fn run(
     output: &mut Output,
 ) -> Result<(), Failure> {
     let mut vault = VaultAccess::open(profile, global).await?;
-    let folder = Client::folder_for_copies(profile, args.message).map_err(|error| {
-        Failure::new(Exit::Other, "cannot-save", format!("cannot make a folder for the copy: {error}"))
-    })?;
+    let folder = folder_for_copies(profile, args.message)?;
     let save = MessageCommand::Save { message: args.message, file: args.file, to: Some(folder.clone()) };
     let mut saved = Vec::new();
     let collect = |item, output: &mut Output| match item {
@@ -58,8 +56,7 @@ pub(crate) async fn run(
     };
     let done = vault.run(global.timed(Request::Message(save)), output, collect).await;
     if saved.is_empty() {
-        // It is empty, or holds a part of a file.
-        let _ = fs::remove_dir_all(&folder);
+        discard(&folder);
     }
     done.and(vault.close().await)?;
     for line in saved {
@@ -70,7 +67,26 @@ pub(crate) async fn run(
     Ok(())
 }
 
-async fn open(path: &Path) -> Result<(), Failure> {
+/// Creates a private folder for copies of the files of a message.
+///
+/// # Errors
+/// The folder cannot be created.
+pub(crate) fn folder_for_copies(profile: &Profile, message: u64) -> Result<PathBuf, Failure> {
+    Client::folder_for_copies(profile, message).map_err(|error| {
+        Failure::new(Exit::Other, "cannot-save", format!("cannot make a folder for the copy: {error}"))
+    })
+}
+
+/// Deletes a folder in which no copy was saved. It is empty, or holds a part of a file.
+pub(crate) fn discard(folder: &Path) {
+    let _ = fs::remove_dir_all(folder);
+}
+
+/// Opens a copy with the default program for it, which gets neither the input nor the output of the terminal.
+///
+/// # Errors
+/// The file can run as a program, or no program opens it.
+pub(crate) async fn open(path: &Path) -> Result<(), Failure> {
     let shown = path.display();
     let end = path.extension().unwrap_or_default().to_string_lossy().to_lowercase();
     if PROGRAMS.contains(&end.as_str()) {

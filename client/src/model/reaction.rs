@@ -23,7 +23,8 @@ pub struct Quoted {
     pub sender: Option<Alias>,
     /// Account of the author.
     pub account: Option<AccountId>,
-    /// Beginning of the current text.
+    /// Beginning of the current text. For files without a caption, their names; `voice message` and `file to be seen once`
+    /// stand for such files.
     pub text: Option<String>,
     /// True if the message was deleted.
     pub deleted: bool,

@@ -149,6 +149,9 @@ async fn the_screen_goes_through_a_running_listen_and_outlives_it() -> Result<()
     let alice = CliUser::register(&network, "alice@a.localhost").await?;
     let bob = CliUser::register(&network, "bob@b.localhost").await?;
     alice.befriend(&bob).await?;
+    let downloads = alice.home().join("downloads");
+    std::fs::create_dir(&downloads)?;
+    alice.set_variable("XDG_DOWNLOAD_DIR", &downloads.display().to_string());
     let listen = alice.listen().await?;
     let mut screen = Terminal::start(&alice, &["chat", "bob@b.localhost"], 100, 24)?;
     screen.expect("Enter send").await?;
@@ -159,7 +162,36 @@ async fn the_screen_goes_through_a_running_listen_and_outlives_it() -> Result<()
     screen.expect("two").await?;
     screen.write("three").await?;
     screen.press(Key::Enter).await?;
-    bob.expect(&["three"]).await
+    bob.expect(&["three"]).await?;
+
+    // She drops a file on the terminal, and sends it with a caption.
+    let notes = alice.home().join("my notes.txt");
+    std::fs::write(&notes, "roses")?;
+    screen.press(Key::Control('o')).await?;
+    screen.write(&format!("'{}' ", notes.display())).await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("Files: my notes.txt").await?;
+    screen.write("four").await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("[my notes.txt, 5 bytes]").await?;
+    bob.expect(&["four"]).await?;
+
+    // She saves one of his, and her reply quotes its name.
+    let map = bob.home().join("map.txt");
+    std::fs::write(&map, "hills")?;
+    bob.ok(&["send", alice.alias(), "--file", &map.display().to_string()]).await?;
+    screen.expect("[map.txt, 5 bytes]").await?;
+    screen.press(Key::Up).await?;
+    screen.expect("▌ [map.txt").await?;
+    screen.press(Key::Enter).await?;
+    screen.write("w").await?;
+    screen.expect("saved /").await?;
+    ensure!(std::fs::read_to_string(downloads.join("map.txt"))? == "hills");
+    screen.press(Key::Enter).await?;
+    screen.write("rthanks").await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("│ bob@b.localhost: map.txt").await?;
+    Ok(())
 }
 
 /// What Alice sees in the end, on 80 columns.
@@ -187,7 +219,7 @@ const HERS: &str = "
                         │   👍
                         │   (deleted)
                         │ >
- Enter send  Up message  Tab chats  Ctrl+F search  F1 keys  Ctrl+Q leave
+ Enter send  Up message  Tab chats  Ctrl+O file  F1 keys  Ctrl+Q leave
 ";
 
 /// What Bob sees in the end, on 120 columns.
@@ -215,5 +247,5 @@ const HIS: &str = "
                                   │   👍
                                   │   (deleted)  ✓✓ read
                                   │ >
- Enter send  Up message  Tab chats  Ctrl+F search  F1 keys  Ctrl+Q leave
+ Enter send  Up message  Tab chats  Ctrl+O file  Ctrl+F search  F1 keys  Ctrl+Q leave
 ";

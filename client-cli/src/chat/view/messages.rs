@@ -11,7 +11,7 @@ use crate::chat::editor;
 use crate::chat::state::{OpenChat, Search, Sending};
 use crate::output::style::{clean, day, moment};
 use crate::output::text::files::attachment;
-use crate::output::text::message::{is_vote, with_votes};
+use crate::output::text::message::{is_vote, one_line, with_votes};
 use crate::output::text::presence::tally;
 
 /// Time after which a message of the same person gets a new heading, milliseconds.
@@ -157,6 +157,7 @@ fn push_message(
             lines.push(row(&format!("… {rest} KiB more: Up, Enter, o"), theme.dim(), is_selected));
         }
         Some(_) => push_text(lines, &shown(text), style, is_selected, width),
+        None if text.is_empty() && !message.files.is_empty() => {}
         None => {
             let text = with_votes(message).map_or_else(|| shown(text), |votes| shown(&votes));
             push_text(lines, &text, style, is_selected, width);
@@ -259,7 +260,7 @@ pub(super) fn found(
         let fit = |text: &str| fit(text, u16::try_from(width.saturating_sub(2)).unwrap_or(u16::MAX));
         let head = format!("{}  {place}  {who}", moment(message.time(), now));
         lines.push(row(&fit(&head), theme.dim(), is_selected));
-        lines.push(row(&fit(&clean(message.text.as_deref().unwrap_or_default())), Style::new(), is_selected));
+        lines.push(row(&fit(&one_line(message)), Style::new(), is_selected));
     }
     lines
 }

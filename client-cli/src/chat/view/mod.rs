@@ -4,7 +4,7 @@ mod chats;
 mod messages;
 mod theme;
 
-use posthouse_client::Conversation;
+use posthouse_client::{Conversation, Direction, MessageState};
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
 use ratatui::Frame;
@@ -19,13 +19,17 @@ pub(crate) use self::theme::Theme;
 use self::theme::fit;
 use super::chats::{Chat, EntryKey};
 use super::editor::{self, Editor};
+use super::files::names;
 use super::messages::{Anchor, Load};
 use super::passphrase::Passphrase;
 use super::state::{About, Mode, Open, OpenChat, State, WIDE};
-use crate::output::style::{clean, moment};
+use crate::output::style::moment;
+use crate::output::text::message::one_line;
 
 /// Maximum share of the screen that the input takes: one row in this many.
 const INPUT_SHARE: u16 = 3;
+/// Fewest columns with which all keys for writing are named.
+const ALL_KEYS: u16 = 85;
 
 /// Parts of the screen.
 #[derive(Debug, Clone, Copy, Default)]
@@ -180,6 +184,7 @@ fn input(state: &State) -> Option<(&'static str, &Editor)> {
     match (&state.mode, &state.open) {
         (Mode::Search(search), _) => Some(("?", &search.words)),
         (Mode::React { reaction, .. }, _) => Some(("+", reaction)),
+        (Mode::Attach(line), _) => Some(("@", line)),
         (Mode::Page { .. }, _) => None,
         (_, Open::Chat(chat)) => Some((">", &chat.input)),
         _ => None,
@@ -194,17 +199,21 @@ fn info(state: &State) -> Option<String> {
             return Some(format!("Search in {place}. Ctrl+F changes that."));
         }
         Mode::React { .. } => return Some("An emoji or its name; nothing removes yours".to_owned()),
+        Mode::Attach(_) => return Some("Type the paths of files, or drop them here".to_owned()),
         _ => {}
     }
     let Open::Chat(chat) = &state.open else { return None };
     let text_of = |message: u64| {
         let message = chat.messages.index(message).map(|index| &chat.messages.list[index]);
-        clean(message.and_then(|message| message.text.as_deref()).unwrap_or_default())
+        message.map(one_line).unwrap_or_default()
     };
     match &chat.about {
         Some(About::Reply(message)) => return Some(format!("Reply to: {}", text_of(*message))),
         Some(About::Edit { message, .. }) => return Some(format!("Change: {}", text_of(*message))),
         None => {}
+    }
+    if !state.attached().is_empty() {
+        return Some(format!("Files: {}", names(state.attached())));
     }
     let who: Vec<&str> = chat.typing.iter().map(|(who, _)| who.as_str()).collect();
     match who.len() {
@@ -256,14 +265,27 @@ fn footer(state: &State, theme: Theme) -> Line<'static> {
     if let Some((note, _)) = &state.note {
         return urgent(note);
     }
+    // Where letters act, or an answer is typed, the keys matter more.
+    if let (Mode::Write | Mode::Select | Mode::Choose { .. }, Some(status)) =
+        (&state.mode, state.files.status())
+    {
+        return Line::styled(format!(" {status}"), theme.colour(Color::Cyan));
+    }
     let is_about = state.chat().is_some_and(|chat| chat.about.is_some());
     let keys = match &state.mode {
         Mode::Write if matches!(state.open, Open::Request(_)) => "a accept  r reject  b block  Tab chats",
         Mode::Write if is_about => "Enter send  Esc cancel",
+        Mode::Write if !state.attached().is_empty() => {
+            "Enter send  type a caption  Ctrl+O more files  Esc remove the last"
+        }
         Mode::Write if state.size.0 < WIDE => "Tab chats  F1 keys  Ctrl+Q leave",
-        Mode::Write => "Enter send  Up message  Tab chats  Ctrl+F search  F1 keys  Ctrl+Q leave",
+        Mode::Write if state.size.0 < ALL_KEYS => {
+            "Enter send  Up message  Tab chats  Ctrl+O file  F1 keys  Ctrl+Q leave"
+        }
+        Mode::Write => "Enter send  Up message  Tab chats  Ctrl+O file  Ctrl+F search  F1 keys  Ctrl+Q leave",
         Mode::Select => "Enter: reply, react, edit and more  Up, Down: another message  Esc back",
-        Mode::Act => "r reply  + react  e edit  d delete  s star  p pin  i info  o open  Esc back",
+        Mode::Act => action_keys(state),
+        Mode::Attach(_) => "Enter attach  Tab complete  Esc back",
         Mode::Choose { .. } => "Enter open  type a name, or a new address  F1 keys  Ctrl+Q leave",
         Mode::Search(_) => "Enter search or open  Up, Down choose  Esc back",
         Mode::React { .. } => "Enter react  Esc back",
@@ -271,6 +293,19 @@ fn footer(state: &State, theme: Theme) -> Line<'static> {
         Mode::Confirm { .. } => "",
     };
     Line::styled(format!(" {keys}"), theme.dim())
+}
+
+/// Returns the keys that act on the selected message.
+fn action_keys(state: &State) -> &'static str {
+    let message = state.chat().and_then(|chat| chat.messages.selection());
+    let has_failed = message
+        .is_some_and(|message| message.direction == Direction::Out && message.state == MessageState::Failed);
+    match (has_failed, message.is_some_and(|message| !message.files.is_empty())) {
+        (true, true) => "t try again  o open  w save  d delete  i info  Esc back",
+        (true, false) => "t try again  d delete  i info  Esc back",
+        (false, true) => "o open  w save  r reply  + react  e edit  d delete  s star  p pin  i info",
+        (false, false) => "r reply  + react  e edit  d delete  s star  p pin  i info  o open  Esc back",
+    }
 }
 
 fn page(title: &str, text: &str, width: u16) -> Vec<Line<'static>> {

@@ -40,7 +40,11 @@ macro_rules! select {
                      SELECT json_object('local', q.local, 'account', nullif(lower(hex(q.account)), ''),
                          'sender', CASE WHEN q.outgoing = 1 THEN (SELECT alias FROM owner)
                              ELSE coalesce((SELECT alias FROM contacts c WHERE c.account = q.account), q.by_alias) END,
-                         'text', substr(q.text, 1, 160), 'deleted', json(iif(q.deleted IS NULL, 'false', 'true')))
+                         'text', substr(CASE WHEN q.text = '' THEN coalesce((
+                             SELECT group_concat(CASE WHEN file.value ->> 'once' THEN 'file to be seen once'
+                                 WHEN file.value ->> 'voice' THEN 'voice message' ELSE file.value ->> 'name' END, ', ')
+                             FROM json_each(q.details, '$.files') AS file), '') ELSE q.text END, 1, 160),
+                         'deleted', json(iif(q.deleted IS NULL, 'false', 'true')))
                      FROM messages q WHERE q.id = m.about AND q.kind = 'text'
                          AND coalesce(q.peer, q.room) = coalesce(m.peer, m.room) ORDER BY q.rank DESC LIMIT 1) END AS quoted,
                  CASE WHEN m.id IS NOT NULL THEN (

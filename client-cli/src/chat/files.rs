@@ -1,0 +1,228 @@
+//! Files on the screen: those that are attached to the next message, those that are saved or opened, and their progress.
+
+use std::collections::HashMap;
+use std::path::{Path, PathBuf};
+
+use posthouse_client::{Conversation, Direction, Message, Transfer};
+use posthouse_spec::Millis;
+
+use super::chats::address_of;
+use super::editor::Editor;
+use super::paths;
+use super::state::{Mode, Sending, State};
+use super::tasks::{FileJob, Purpose};
+use crate::command::Request;
+use crate::command::message::MessageCommand;
+use crate::failure::Failure;
+use crate::output::line::Line;
+use crate::output::style::clean;
+use crate::output::text;
+
+/// Time without a report after which a transfer is no longer shown, milliseconds.
+const PROGRESS_TIME: u64 = 10_000;
+/// Maximum number of names that a completion shows.
+const MAX_NAMES: usize = 20;
+
+/// What the screen knows of files.
+#[derive(Debug, Default)]
+pub(crate) struct Files {
+    /// Files for the next message, by chat.
+    attached: HashMap<String, Vec<PathBuf>>,
+    /// The last report of a transfer, and until when it is shown.
+    progress: Option<(Transfer, Millis)>,
+    /// Number of jobs that are not answered yet.
+    running: usize,
+    /// Whether the person was told that leaving ends these jobs.
+    is_warned: bool,
+}
+
+impl Files {
+    /// Takes the report of a transfer.
+    pub(super) fn report(&mut self, transfer: Transfer, now: Millis) {
+        self.progress = (transfer.done < transfer.total).then_some((transfer, now.after(PROGRESS_TIME)));
+    }
+
+    /// Returns when [`Self::on_time`] has something to do.
+    pub(super) fn deadline(&self) -> Option<Millis> {
+        self.progress.as_ref().map(|(_, until)| *until)
+    }
+
+    /// Forgets a transfer that has stopped.
+    pub(super) fn on_time(&mut self, now: Millis) {
+        self.progress = self.progress.take().filter(|(_, until)| *until > now);
+    }
+
+    /// Returns what is being done, for the status line.
+    pub(super) fn status(&self) -> Option<String> {
+        match &self.progress {
+            Some((transfer, _)) => Some(text::plain(&Line::Transfer(transfer.clone()))),
+            None => (self.running > 0).then(|| "working on files…".to_owned()),
+        }
+    }
+}
+
+impl State {
+    /// Returns the files that Enter sends. A reply and a change have none.
+    pub(super) fn attached(&self) -> &[PathBuf] {
+        let chat = self.chat().filter(|chat| chat.about.is_none());
+        let files = chat.and_then(|chat| self.files.attached.get(&address_of(&chat.with)));
+        files.map(Vec::as_slice).unwrap_or_default()
+    }
+
+    fn attached_mut(&mut self) -> Option<&mut Vec<PathBuf>> {
+        let address = address_of(&self.chat()?.with);
+        Some(self.files.attached.entry(address).or_default())
+    }
+
+    /// Asks for the paths of files.
+    pub(super) fn ask_for_files(&mut self, now: Millis) {
+        match self.chat().map(|chat| chat.about.is_some()) {
+            None => self.say("open a chat first", now),
+            Some(true) => self.say("a reply or a change cannot have files", now),
+            Some(false) => {
+                self.leave_selection();
+                self.mode = Mode::Attach(Editor::default());
+            }
+        }
+    }
+
+    /// Completes the path that is being typed, and shows the names that fit.
+    pub(super) fn complete_path(&mut self, now: Millis) {
+        let Mode::Attach(line) = &mut self.mode else { return };
+        let completion = paths::complete(line.text(), std::env::home_dir().as_deref());
+        *line = Editor::new(completion.line);
+        match completion.names.len() {
+            0 => self.say("no file begins like that", now),
+            1 => self.note = None,
+            count => self.say(clean(&completion.names[..count.min(MAX_NAMES)].join("  ")), now),
+        }
+    }
+
+    /// Attaches the files whose paths were typed.
+    pub(super) fn attach(&mut self, now: Millis) {
+        let Mode::Attach(line) = &self.mode else { return };
+        match paths::files(line.text(), std::env::home_dir().as_deref()) {
+            Ok(files) => {
+                if let Some(attached) = self.attached_mut() {
+                    attached.extend(files);
+                }
+                self.note = None;
+                self.mode = Mode::Write;
+            }
+            Err(why) => self.say(why, now),
+        }
+    }
+
+    /// Removes the file that was attached last.
+    pub(super) fn detach(&mut self) {
+        if let Some(attached) = self.attached_mut() {
+            attached.pop();
+        }
+    }
+
+    /// Sends the attached files of the open chat.
+    pub(super) fn send_files(&mut self, with: Conversation, caption: &str) {
+        let paths = self.attached_mut().map(std::mem::take).unwrap_or_default();
+        let caption = caption.trim().to_owned();
+        let mut command = MessageCommand::send(address_of(&with), vec![caption.clone()]);
+        if let MessageCommand::Send { files, .. } = &mut command {
+            files.clone_from(&paths);
+        }
+        self.sending.push(Sending { with: with.clone(), text: pending(&caption, &paths), about: None });
+        self.start_job(FileJob::Send { with, caption, paths }, command);
+    }
+
+    /// Saves the files of a message in the folder for downloads.
+    pub(super) fn save_files(&mut self, message: &Message, now: Millis) {
+        if message.files.is_empty() {
+            self.say("this message has no files", now);
+        } else if message.direction == Direction::In && message.files.iter().any(|file| file.once) {
+            self.say("this is to be seen once: o opens it", now);
+        } else {
+            self.start_job(FileJob::Save, save(message));
+        }
+    }
+
+    /// Opens the files of a message with the programs of this machine.
+    pub(super) fn open_files(&mut self, message: &Message) {
+        self.start_job(FileJob::Open, save(message));
+    }
+
+    fn start_job(&mut self, job: FileJob, command: MessageCommand) {
+        self.files.running += 1;
+        self.files.is_warned = false;
+        self.run(Purpose::Files(job), Request::Message(command));
+    }
+
+    /// Takes the answer to a job.
+    pub(super) fn job_done(&mut self, job: FileJob, lines: &[Line], done: Result<(), Failure>, now: Millis) {
+        self.files.running = self.files.running.saturating_sub(1);
+        if let Err(failure) = &done {
+            self.files.progress = None;
+            self.say(clean(&failure.message), now);
+        }
+        match job {
+            FileJob::Send { with, caption, paths } => {
+                let text = pending(&caption, &paths);
+                if let Some(place) =
+                    self.sending.iter().position(|sent| sent.with == with && sent.text == text)
+                {
+                    self.sending.remove(place);
+                }
+                // A message that has failed is in the chat, and can be sent again from there.
+                if done.is_ok() || lines.iter().any(|line| matches!(line, Line::Sent(_))) {
+                    self.list.touch(&with, now);
+                } else {
+                    self.files.attached.entry(address_of(&with)).or_default().extend(paths);
+                    if !caption.is_empty() {
+                        self.text_stored(&with, &caption, done, now);
+                    }
+                }
+            }
+            FileJob::Save if done.is_ok() => self.say(format!("saved {}", saved(lines)), now),
+            FileJob::Open if done.is_ok() => self.say(format!("opened {}", saved(lines)), now),
+            FileJob::Save | FileJob::Open => {}
+        }
+        self.reload_messages();
+    }
+
+    /// Ends the screen. If that would end a job, it only says so the first time.
+    pub(super) fn leave(&mut self, now: Millis) {
+        if self.files.running > 0 && !self.files.is_warned {
+            self.files.is_warned = true;
+            self.say("files are still being sent or saved. Ctrl+Q once more leaves", now);
+        } else {
+            self.is_over = true;
+        }
+    }
+}
+
+/// Returns the names of files on one line.
+pub(super) fn names(paths: &[PathBuf]) -> String {
+    let names: Vec<_> =
+        paths.iter().filter_map(|path| path.file_name()).map(|name| name.to_string_lossy()).collect();
+    clean(&names.join(", "))
+}
+
+/// Returns what stands for a message with files until the vault has it.
+fn pending(caption: &str, paths: &[PathBuf]) -> String {
+    format!("{caption}\n[{}]", names(paths)).trim_start().to_owned()
+}
+
+/// Returns the command that saves the files of a message. The task chooses the folder.
+fn save(message: &Message) -> MessageCommand {
+    MessageCommand::Save { message: message.local, file: None, to: None }
+}
+
+/// Returns which files were saved, and where.
+fn saved(lines: &[Line]) -> String {
+    let paths: Vec<&str> = lines
+        .iter()
+        .filter_map(|line| if let Line::Saved(saved) = line { Some(saved.path.as_str()) } else { None })
+        .collect();
+    let first = paths.first().copied().unwrap_or_default();
+    match Path::new(first).parent().filter(|_| paths.len() > 1) {
+        Some(folder) => clean(&format!("{} files in {}", paths.len(), folder.display())),
+        None => clean(first),
+    }
+}
