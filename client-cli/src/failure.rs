@@ -2,7 +2,9 @@
 
 use std::fmt;
 
-use posthouse_client::{Category, ClientError, DeviceFault, HistoryError, LinkFault, ListFault, RoomFault};
+use posthouse_client::{
+    Category, ClientError, DeviceFault, FileFault, HistoryError, LinkFault, ListFault, RoomFault,
+};
 use posthouse_spec::client::Refusal;
 use serde::{Deserialize, Serialize};
 
@@ -90,7 +92,8 @@ impl Failure {
     /// A message that the relay would never take, by the stable name of the reason.
     pub(crate) fn undelivered(code: &str, message: impl Into<String>) -> Self {
         let refusal = Refusal::ALL.iter().copied().find(|refusal| refusal.name() == code);
-        Self::new(refusal.map_or(Exit::Refused, exit_of_refusal), code, message)
+        let otherwise = if code == "file-gone" { Exit::NotFound } else { Exit::Refused };
+        Self::new(refusal.map_or(otherwise, exit_of_refusal), code, message)
     }
 }
 
@@ -110,7 +113,11 @@ impl From<ClientError> for Failure {
             | ClientError::Device(DeviceFault::Unknown(_))
             | ClientError::LinkFault(LinkFault::Unknown(_) | LinkFault::NoApplicant(_))
             | ClientError::ListFault(ListFault::Unknown(_) | ListFault::NotOnIt { .. })
+            | ClientError::File(FileFault::Unknown { .. } | FileFault::Gone { .. })
             | ClientError::NoRequest(_) => Exit::NotFound,
+            ClientError::File(
+                FileFault::Exists(_) | FileFault::Unwritable { .. } | FileFault::Damaged { .. },
+            ) => Exit::Other,
             ClientError::Refused { reason, .. } => exit_of_refusal(*reason),
             ClientError::History(error) => exit_of_history(error),
             other => match other.category() {

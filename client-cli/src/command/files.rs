@@ -36,16 +36,15 @@ pub(super) fn full(path: &Path) -> Result<PathBuf, Failure> {
             format!("the name {shown} is not in UTF-8: rename the file"),
         ));
     }
-    std::path::absolute(path).map_err(|error| {
-        Failure::new(Exit::NotFound, "file-unreadable", format!("cannot find {shown}: {error}"))
-    })
+    std::path::absolute(path)
+        .map_err(|error| Failure::usage("file-unreadable", format!("cannot find {shown}: {error}")))
 }
 
 /// Returns the path of a file that is there.
 pub(super) fn existing(path: &Path) -> Result<PathBuf, Failure> {
     if path.try_exists().is_ok_and(|exists| !exists) {
         let message = format!("there is no file {}: to add a text, use --caption", path.display());
-        return Err(Failure::new(Exit::NotFound, "file-missing", message));
+        return Err(Failure::usage("file-missing", message));
     }
     full(path)
 }
@@ -89,22 +88,55 @@ pub(super) async fn save(
         let message = format!("message {local} has no files: `history` shows which messages have some");
         return Err(Failure::new(Exit::NotFound, "unknown-file", message));
     }
-    let folder = to.unwrap_or(Path::new("."));
-    let to = if folder.is_dir() || numbers.len() > 1 {
-        SaveTo::Folder(folder.to_owned())
-    } else {
-        SaveTo::File(folder.to_owned())
-    };
+    let to = target(to.unwrap_or(Path::new(".")), numbers.len())?;
+    let mut missing: Option<Failure> = None;
     for number in numbers {
-        let path = Box::pin(save_or_request(session, (local, number), &to, options, output)).await?;
-        let path = path.display().to_string();
-        output.line(Line::Saved(SavedLine { message: local, file: number, path })).await?;
+        match Box::pin(save_or_request(session, (local, number), &to, options, output)).await {
+            Ok(path) => {
+                let path = path.display().to_string();
+                output.line(Line::Saved(SavedLine { message: local, file: number, path })).await?;
+            }
+            // The other files may be there.
+            Err(failure) if ["file-gone", "file-damaged"].contains(&failure.code.as_str()) => {
+                if let Some(earlier) = missing.replace(failure) {
+                    output.warn(&earlier.code, &earlier.message).await?;
+                }
+            }
+            Err(failure) => return Err(failure),
+        }
     }
     if message.files.iter().any(|file| file.once) && client.message(local).await.is_err() {
         // The account's other devices delete the message, too. If this fails, the next command tells them.
         let _ = timeout(ONCE_SYNC_TIMEOUT, send_pending(session, options, output)).await;
     }
-    Ok(())
+    missing.map_or(Ok(()), Err)
+}
+
+/// Returns where this number of files is saved. Creates the folder if the path can only mean one.
+fn target(path: &Path, files: usize) -> Result<SaveTo, Failure> {
+    let is_folder = files > 1 || path.is_dir() || path.to_string_lossy().ends_with(std::path::is_separator);
+    if !is_folder {
+        return Ok(SaveTo::File(path.to_owned()));
+    }
+    std::fs::create_dir_all(path).map_err(|error| {
+        Failure::new(
+            Exit::Other,
+            "file-unwritable",
+            format!("cannot create the folder {}: {error}", path.display()),
+        )
+    })?;
+    Ok(SaveTo::Folder(path.to_owned()))
+}
+
+/// Asks the others in the conversation to upload a file again.
+pub(super) async fn request(
+    session: &VaultSession,
+    (local, number): (u64, u64),
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    session.client().request_file(local, number).await?;
+    send_pending(session, options, output).await.map(drop)
 }
 
 /// Saves one file. If no relay has it, asks the others to upload it again, and waits for as long as more of it arrives.
@@ -136,8 +168,7 @@ async fn save_or_request(
             Some(before) if before == most || since.elapsed() < pause => {}
             _ => {
                 pause *= 1 + u32::from(asked_at.is_some());
-                client.request_file(local, number).await?;
-                send_pending(session, options, output).await?;
+                request(session, (local, number), options, output).await?;
                 (since, asked_at) = (Instant::now(), Some(most));
             }
         }

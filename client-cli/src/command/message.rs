@@ -96,7 +96,7 @@ pub(crate) enum MessageCommand {
         #[arg(long, value_name = "NUMBER")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         file: Option<u64>,
-        /// A folder, or the name of a new file [default: the current folder].
+        /// A folder, or the name of a new file. A folder whose name ends with / is created [default: the current folder].
         #[arg(long, value_name = "FOLDER|FILE")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[schema(value_type = Option<String>)]
@@ -118,6 +118,17 @@ pub(crate) enum MessageCommand {
         /// Returns the small picture of the file instead, which came with the message.
         #[serde(default)]
         preview: bool,
+    },
+    /// Asks the others in the conversation to upload a file again that no relay has any more.
+    #[command(skip)]
+    #[schema(title = "nothing")]
+    RequestFile {
+        /// The message: its number in `history`, which is `local` in JSON.
+        message: u64,
+        /// The number of the file in the message [default: 1].
+        #[serde(default = "first_file")]
+        #[schema(required = false)]
+        file: u64,
     },
     /// Replies to a message.
     #[command(
@@ -188,7 +199,7 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         #[arg(value_name = "ALIAS|ROOM|LIST")]
         to: String,
     },
-    /// Sends a failed message again, with its files.
+    /// Sends a failed message again, with its files, or finishes an interrupted upload.
     #[command(after_help = "Examples:\n  posthouse retry 120")]
     #[schema(title = "sent: [sent]")]
     Retry {
@@ -262,6 +273,12 @@ impl MessageCommand {
             Self::React { reaction: Some(reaction), take_back: false, .. } => {
                 *reaction = emoji::reaction(reaction)?;
             }
+            Self::Send { files, name: Some(_), .. } if files.len() > 1 => {
+                return Err(Failure::usage(
+                    "bad-file-name",
+                    "--name is for one file: send the files one by one, or omit it",
+                ));
+            }
             Self::Send { files, .. } => {
                 for file in files.iter_mut().filter(|file| file.as_os_str() != "-") {
                     *file = files::existing(file)?;
@@ -331,6 +348,9 @@ impl MessageCommand {
             Self::ReadFile { message, file, offset, preview } => {
                 let part = files::part(client, *message, *file, *offset, *preview).await?;
                 return output.line(Line::FilePart(part)).await;
+            }
+            Self::RequestFile { message, file } => {
+                return Box::pin(files::request(session, (*message, *file), options, output)).await;
             }
             Self::Forward { message, to } => {
                 let to = Recipient::find(session, to, options, output).await?;

@@ -1,11 +1,14 @@
 //! Delivery of outgoing messages: stores them in the vault, tries to send them for a while, and reports the state of each.
 //!
 //! What cannot be sent in time stays in the vault, is reported as `queued`, and is sent by the next command that connects.
+//! Only a command that sends files waits for uploads, for as long as they make progress.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
+use std::time::Duration;
 
 use posthouse_client::{
-    Category, Client, ClientError, Conversation, DeviceFault, Event, FileToSend, Message, MessageState, Until,
+    Category, Client, ClientError, Conversation, DeviceFault, Event, FileToSend, Message, MessageState,
+    Transfer, Until,
 };
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
@@ -19,6 +22,10 @@ use super::vault_session::{
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, SentLine, SentState};
+
+/// Shortest timeout that progress of an upload restarts while a live sync runs. A caller with a shorter one does not want
+/// to wait.
+const MIN_UPLOAD_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// An action that sends something to others.
 #[derive(Debug, Clone, Copy)]
@@ -39,7 +46,7 @@ pub(crate) enum OutgoingAction<'a> {
     Delete(u64),
     /// Forwards a message.
     Forward(u64),
-    /// Sends a failed message again.
+    /// Sends a failed message again, or waits for one whose files are not uploaded yet.
     Retry(u64),
     /// Pins a message, or removes the pin.
     Pin(u64, bool),
@@ -59,13 +66,18 @@ impl OutgoingAction<'_> {
     ) -> Result<Vec<u64>, ClientError> {
         Ok(match self {
             Self::SendFiles(files, text) => {
-                let mut locals = Vec::new();
-                for conversation in to.conversations(client).await? {
-                    let stored = client.send_files(&conversation, files.to_vec(), text).await?;
-                    locals.push(stored.local);
-                    *notes = stored.notes;
-                }
-                locals
+                let files = files.to_vec();
+                let stored = match to {
+                    Recipient::Person(alias) => {
+                        vec![client.send_files(&Conversation::With(alias.clone()), files, text).await?]
+                    }
+                    Recipient::Room(room) => {
+                        vec![client.send_files(&Conversation::Room(*room), files, text).await?]
+                    }
+                    Recipient::List(list) => client.send_files_to_list(list, files, text).await?,
+                };
+                *notes = stored.first().map(|stored| stored.notes.clone()).unwrap_or_default();
+                stored.iter().map(|stored| stored.local).collect()
             }
             Self::Send(text) => match to {
                 Recipient::Person(alias) => vec![client.send(alias, text).await?.local],
@@ -79,18 +91,39 @@ impl OutgoingAction<'_> {
             Self::RemoveReaction(message, reaction) => client.take_back(message, reaction).await?,
             Self::Edit(message, text) => vec![client.edit(message, text).await?],
             Self::Delete(message) => client.delete(message).await?.into_iter().collect(),
-            Self::Retry(message) => vec![client.retry(message).await?],
+            Self::Retry(message) => {
+                let waits = waits_with_files(&client.message(message).await?);
+                vec![if waits { message } else { client.retry(message).await? }]
+            }
             Self::Pin(message, is_pinned) => vec![client.pin(message, is_pinned).await?],
             Self::Vote(message, answer) => client.vote(message, answer).await?,
             Self::SetTimer(conversation, seconds) => vec![client.set_timer(conversation, seconds).await?],
-            Self::Forward(message) => {
-                let mut locals = Vec::new();
-                for conversation in to.conversations(client).await? {
-                    locals.push(client.forward(message, &conversation).await?);
+            Self::Forward(message) => match to {
+                Recipient::Person(alias) => {
+                    vec![client.forward(message, &Conversation::With(alias.clone())).await?]
                 }
-                locals
-            }
+                Recipient::Room(room) => vec![client.forward(message, &Conversation::Room(*room)).await?],
+                Recipient::List(list) => {
+                    client.forward_to_list(message, list).await?.into_iter().map(|sent| sent.local).collect()
+                }
+            },
         })
+    }
+}
+
+/// Returns whether a message has files, and the relay has not accepted it yet.
+fn waits_with_files(message: &Message) -> bool {
+    !message.files.is_empty() && matches!(message.state, MessageState::Queued | MessageState::Sealed)
+}
+
+/// Returns when a file of one of these messages makes progress.
+async fn progress_of(locals: &BTreeSet<u64>, reports: &mut Receiver<Transfer>) {
+    loop {
+        match reports.recv().await {
+            Ok(transfer) if locals.contains(&transfer.local) => return,
+            Ok(_) | Err(RecvError::Lagged(_)) => {}
+            Err(RecvError::Closed) => std::future::pending::<()>().await,
+        }
     }
 }
 
@@ -110,6 +143,7 @@ pub(crate) async fn send_and_report(
         to,
         output,
         pending: BTreeSet::new(),
+        sends_files: false,
         codes: HashMap::new(),
         warned: HashSet::new(),
         failure: None,
@@ -127,7 +161,7 @@ pub(crate) async fn send_and_report(
         }
     };
     let obstacle = transfers::with_progress(session.client(), output, deliver).await?;
-    delivery.report_pending(obstacle).await?;
+    delivery.report_pending(obstacle, options).await?;
     stored?;
     delivery.failure.map_or(Ok(()), Err)
 }
@@ -147,6 +181,8 @@ struct Delivery<'a> {
     output: &'a OutputSender,
     /// Messages that were not reported as accepted or failed yet, by `local`.
     pending: BTreeSet<u64>,
+    /// Whether the command waits for uploads.
+    sends_files: bool,
     /// Error codes of failed messages.
     codes: HashMap<u64, String>,
     /// Warnings that were shown already.
@@ -169,6 +205,14 @@ impl Delivery<'_> {
                 }
                 (locals, _) => locals?,
             };
+            if let Some(local) = locals.first()
+                && matches!(
+                    action,
+                    OutgoingAction::SendFiles(..) | OutgoingAction::Forward(_) | OutgoingAction::Retry(_)
+                )
+            {
+                self.sends_files |= !self.session.client().message(*local).await?.files.is_empty();
+            }
             self.pending.extend(locals);
         }
         if matches!(self.to, Recipient::List(_)) {
@@ -213,7 +257,14 @@ impl Delivery<'_> {
         loop {
             let before = self.pending.len();
             let (events, mut received) = mpsc::channel(PENDING_EVENTS);
-            let sync = self.session.client().sync(Until::Idle { timeout: options.timeout }, events);
+            let (client, sends_files, timeout) = (self.session.client(), self.sends_files, options.timeout);
+            let sync = async move {
+                if sends_files {
+                    client.sync(Until::Idle { timeout }, events).await
+                } else {
+                    client.sync_briefly(timeout, events).await
+                }
+            };
             let process = async {
                 while let Some(event) = received.recv().await {
                     self.process(event).await?;
@@ -246,27 +297,33 @@ impl Delivery<'_> {
         }
     }
 
-    /// Watches the live sync as long as messages are delivered.
+    /// Watches the live sync as long as messages are delivered, or their files make progress.
     async fn watch(
         &mut self,
         live: &LiveSync,
         events: &mut Receiver<Event>,
         options: RequestOptions,
     ) -> Result<Option<Obstacle>, Failure> {
-        let mut state = live.state();
+        let (mut state, mut reports) = (live.state(), self.session.client().transfers());
+        let follows_uploads = options.timeout >= MIN_UPLOAD_TIMEOUT;
         while !self.pending.is_empty() {
+            let progress = progress_of(&self.pending, &mut reports);
             let next = async {
                 tokio::select! {
                     biased;
-                    event = events.recv() => Ok(event),
+                    event = events.recv() => Ok(Some(event)),
                     down = state.wait_for(|state| matches!(state, ConnectionState::Down { .. })) => {
                         Err(down.map(|state| state.clone()))
                     }
+                    () = progress, if follows_uploads => Ok(None),
                 }
             };
-            match at_most(options.timeout, next).await {
-                Some(Ok(Ok(event))) => self.process(event).await?,
-                Some(Ok(Err(RecvError::Lagged(_)))) => {
+            let next = at_most(options.timeout, next).await;
+            match next {
+                // Progress restarts the timeout.
+                Some(Ok(None)) => {}
+                Some(Ok(Some(Ok(event)))) => self.process(event).await?,
+                Some(Ok(Some(Err(RecvError::Lagged(_))))) => {
                     for local in self.pending.clone() {
                         self.report_if_final(local).await?;
                     }
@@ -306,11 +363,16 @@ impl Delivery<'_> {
     }
 
     /// Reports the messages that still wait, and the reason once.
-    async fn report_pending(&mut self, obstacle: Option<Obstacle>) -> Result<(), Failure> {
-        let mut known_reason = None;
+    async fn report_pending(
+        &mut self,
+        obstacle: Option<Obstacle>,
+        options: RequestOptions,
+    ) -> Result<(), Failure> {
+        let (mut known_reason, mut with_files) = (None, None);
         for local in self.pending.clone() {
             let message = self.session.client().message(local).await?;
             known_reason = known_reason.or_else(|| message.reason.clone());
+            with_files = with_files.or(waits_with_files(&message).then_some(local));
             self.report(message, obstacle.as_ref()).await?;
         }
         if self.failure.is_some() {
@@ -320,10 +382,15 @@ impl Delivery<'_> {
             Some(Obstacle { code, reason, is_fatal: true }) => {
                 self.failure = Some(Failure::undelivered(&code, reason));
             }
-            Some(Obstacle { code, reason, .. }) => self.output.warn(&code, self.not_sent(&reason)).await?,
+            Some(Obstacle { code, reason, .. }) => {
+                self.output.warn(&code, self.not_sent(&reason, with_files)).await?
+            }
             None => {
                 if let Some(reason) = known_reason {
-                    self.output.warn("waiting", self.not_sent(&reason)).await?;
+                    self.output.warn("waiting", self.not_sent(&reason, with_files)).await?;
+                } else if with_files.is_some() && options.timeout >= MIN_UPLOAD_TIMEOUT {
+                    let reason = format!("no progress for {} s", options.timeout.as_secs());
+                    self.output.warn("upload-waits", self.not_sent(&reason, with_files)).await?;
                 }
             }
         }
@@ -353,8 +420,17 @@ impl Delivery<'_> {
         self.output.line(Line::Sent(SentLine { local, to, list, room, state, id, code, reason })).await
     }
 
-    fn not_sent(&self, reason: &str) -> String {
+    /// Returns the warning for messages that wait. `with_files` is one of them that has files.
+    fn not_sent(&self, reason: &str, with_files: Option<u64>) -> String {
         let why = if self.warned.contains(reason) { String::new() } else { format!(": {reason}") };
-        format!("not sent yet{why}. It goes out with the next command that connects")
+        match with_files {
+            Some(_) if self.session.live().is_some() => {
+                format!("not sent yet{why}. It continues in the background")
+            }
+            Some(local) => {
+                format!("not sent yet{why}. `posthouse retry {local}` continues, and waits for the upload")
+            }
+            None => format!("not sent yet{why}. It goes out with the next command that connects"),
+        }
     }
 }

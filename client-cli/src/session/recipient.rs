@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use posthouse_client::{Client, ClientError, Conversation, ListFault};
+use posthouse_client::{ClientError, ListFault};
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Alias, RoomId};
 
@@ -89,18 +89,6 @@ impl Recipient {
             (Some(alias), _) => Self::Person(alias),
             (None, Some(room)) => Self::Room(room),
             (None, None) => return Err(ClientError::UnknownMessage(message.local).into()),
-        })
-    }
-
-    /// Returns the conversations with the recipient.
-    ///
-    /// # Errors
-    /// The list was deleted.
-    pub(crate) async fn conversations(&self, client: &Client) -> Result<Vec<Conversation>, ClientError> {
-        Ok(match self {
-            Self::Person(alias) => vec![Conversation::With(alias.clone())],
-            Self::Room(room) => vec![Conversation::Room(*room)],
-            Self::List(list) => client.list(list).await?.people.into_iter().map(Conversation::With).collect(),
         })
     }
 }

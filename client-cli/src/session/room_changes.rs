@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use posthouse_client::{Category, ChangeState, ChangeStatus, Client, ClientError, Event, Until};
+use posthouse_client::{Category, ChangeState, ChangeStatus, Client, ClientError, Event};
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
@@ -93,7 +93,7 @@ async fn sync(
     mut update: impl FnMut(ChangeStatus),
 ) -> Result<Option<String>, Failure> {
     let (events, mut received) = mpsc::channel(PENDING_EVENTS);
-    let sync = client.sync(Until::Idle { timeout: options.timeout }, events);
+    let sync = client.sync_briefly(options.timeout, events);
     let process = async {
         let mut warned = HashSet::new();
         while let Some(event) = received.recv().await {

@@ -124,7 +124,7 @@ impl VaultSession {
             }
             Ok::<(), Failure>(())
         };
-        let sync = self.client.sync(Until::Idle { timeout: options.timeout }, events);
+        let sync = self.client.sync_briefly(options.timeout, events);
         let (report, reported) = tokio::join!(sync, notices);
         reported?;
         match report {

@@ -128,6 +128,18 @@ impl Client {
     /// # Errors
     /// There is no such list, it is empty, the text is too long, or the vault cannot be written.
     pub async fn send_to_list(&self, name: &str, text: &str) -> Result<Vec<Sent>, ClientError> {
+        let (mut inbound, people) = self.begin_list_message(name, text).await?;
+        let sent = store_for_each(&mut inbound, people, &MessageBody::of(text)).await?;
+        self.finish(inbound).await?;
+        Ok(sent)
+    }
+
+    /// Begins a transaction for a text that may be sent to a list. Returns it with the people on the list.
+    pub(super) async fn begin_list_message(
+        &self,
+        name: &str,
+        text: &str,
+    ) -> Result<(InboundTx<'_>, Vec<Alias>), ClientError> {
         self.0.enrolled()?;
         check_length(text)?;
         let mut inbound = InboundTx::begin(&self.0).await?;
@@ -135,12 +147,7 @@ impl Client {
         if list.people.is_empty() {
             return Err(ListFault::Empty(list.name).into());
         }
-        let mut sent = Vec::new();
-        for alias in list.people {
-            sent.push(send_one(&mut inbound, alias, text).await?);
-        }
-        self.finish(inbound).await?;
-        Ok(sent)
+        Ok((inbound, list.people))
     }
 
     async fn put(&self, db: &mut SqliteConnection, list: &str, people: &[Alias]) -> Result<(), ClientError> {
@@ -157,13 +164,35 @@ impl Client {
     }
 }
 
-async fn send_one(inbound: &mut InboundTx<'_>, alias: Alias, text: &str) -> Result<Sent, ClientError> {
+/// Stores a message for each person. Those to blocked people fail at once.
+pub(super) async fn store_for_each(
+    inbound: &mut InboundTx<'_>,
+    people: Vec<Alias>,
+    body: &MessageBody,
+) -> Result<Vec<Sent>, ClientError> {
+    let mut sent = Vec::new();
+    for alias in people {
+        sent.push(send_one(inbound, alias, body).await?);
+    }
+    Ok(sent)
+}
+
+/// Returns the local numbers of the messages that have not failed.
+pub(super) fn queued(sent: &[Sent]) -> Vec<u64> {
+    sent.iter().filter(|sent| sent.state == MessageState::Queued).map(|sent| sent.local).collect()
+}
+
+async fn send_one(
+    inbound: &mut InboundTx<'_>,
+    alias: Alias,
+    body: &MessageBody,
+) -> Result<Sent, ClientError> {
     let to = To::Person(alias.clone());
     let (local, state) = match check_person(inbound, &alias).await {
-        Ok(()) => (store_outgoing(inbound, &to, MessageBody::of(text)).await?, MessageState::Queued),
+        Ok(()) => (store_outgoing(inbound, &to, body.clone()).await?, MessageState::Queued),
         Err(error @ ClientError::Blocked(_)) => {
             let (own, now) = (inbound.owner.account.id(), inbound.now);
-            let local = outgoing::insert(inbound.tx.db()?, &to, &own, &MessageBody::of(text), now).await?;
+            let local = outgoing::insert(inbound.tx.db()?, &to, &own, body, now).await?;
             let (state, why) = (MessageState::Failed, error.to_string());
             message::set_state(inbound.tx.db()?, local, state, Some(&why)).await?;
             (local, state)

@@ -15,6 +15,7 @@ use tokio::sync::broadcast;
 use tokio::time::timeout;
 
 use super::Client;
+use super::broadcast_lists::{queued, store_for_each};
 use super::send::store_or_hold;
 use crate::context::clock;
 use crate::error::file::FileFault;
@@ -26,6 +27,7 @@ use crate::files::transfer::{Transfer, TransferStep};
 use crate::model::body::{Details, MessageBody};
 use crate::model::file::StoredFile;
 use crate::model::message::Conversation;
+use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::files::folder::ChunkFolder;
@@ -49,6 +51,14 @@ struct Limits {
     preview: usize,
     /// Maximum length of the file, bytes.
     size: u64,
+}
+
+/// A message whose files are encrypted, before it is stored. Dropping it deletes them.
+struct SealedMessage {
+    body: MessageBody,
+    /// The encrypted files, in the order of those in the body.
+    files: Vec<SealedFile>,
+    notes: Vec<String>,
 }
 
 /// A file to send.
@@ -89,15 +99,46 @@ impl Client {
         files: Vec<FileToSend>,
         text: &str,
     ) -> Result<StoredFiles, ClientError> {
-        if files.len() > MAX_FILES {
-            return Err(FileFault::TooMany { limit: MAX_FILES }.into());
-        }
         let to = match to {
             Conversation::With(alias) => To::Person(alias.clone()),
             Conversation::Room(room) => To::Room(*room),
         };
         // Refused before a large file is read.
         drop(self.begin_message(&to, text).await?);
+        let mut message = Box::pin(self.seal_message(files, text)).await?;
+        let mut inbound = self.begin_message(&to, text).await?;
+        self.store_blobs(&mut inbound, &mut message).await?;
+        let local = store_or_hold(&mut inbound, &to, message.body.clone()).await?;
+        Box::pin(self.finish_with_files(inbound, &mut message, &[local])).await?;
+        Ok(StoredFiles { local, notes: message.notes })
+    }
+
+    /// Stores a message with files for each person on a list, or for none if an error occurs. The files are encrypted and
+    /// uploaded once. Messages to blocked people get the state `Failed` at once. All results have the same notes.
+    ///
+    /// # Errors
+    /// As for [`Client::send_files`] and [`Client::send_to_list`].
+    pub async fn send_files_to_list(
+        &self,
+        name: &str,
+        files: Vec<FileToSend>,
+        text: &str,
+    ) -> Result<Vec<StoredFiles>, ClientError> {
+        // Refused before a large file is read.
+        drop(self.begin_list_message(name, text).await?);
+        let mut message = Box::pin(self.seal_message(files, text)).await?;
+        let (mut inbound, people) = self.begin_list_message(name, text).await?;
+        self.store_blobs(&mut inbound, &mut message).await?;
+        let sent = store_for_each(&mut inbound, people, &message.body).await?;
+        Box::pin(self.finish_with_files(inbound, &mut message, &queued(&sent))).await?;
+        Ok(sent.iter().map(|sent| StoredFiles { local: sent.local, notes: message.notes.clone() }).collect())
+    }
+
+    /// Prepares and encrypts the files of a message.
+    async fn seal_message(&self, files: Vec<FileToSend>, text: &str) -> Result<SealedMessage, ClientError> {
+        if files.len() > MAX_FILES {
+            return Err(FileFault::TooMany { limit: MAX_FILES }.into());
+        }
         let max_size = self.max_size(&files).await?;
         let budget = (MAX_PREVIEWS / files.len().max(1)).min(MAX_PREVIEW);
         let (mut stored, mut sealed, mut notes) = (Vec::new(), Vec::new(), Vec::new());
@@ -119,9 +160,7 @@ impl Client {
         if len.map_or(true, |len| len > MAX_CONTENT) {
             return Err(FileFault::CaptionTooLong.into());
         }
-        let local = self.say_with_files(&to, body, &mut sealed).await?;
-        delete_unused(&self.0.vault).await?;
-        Ok(StoredFiles { local, notes })
+        Ok(SealedMessage { body, files: sealed, notes })
     }
 
     /// Returns the size of the largest file that the relay takes, bytes. It is `u64::MAX` if all files are small,
@@ -174,17 +213,14 @@ impl Client {
         self.0.transfers.subscribe()
     }
 
-    /// Stores a message with files, and that they are to be uploaded.
-    async fn say_with_files(
+    /// Stores the blobs of a message. A file that was sent before gets its earlier blob instead.
+    async fn store_blobs(
         &self,
-        to: &To,
-        mut body: MessageBody,
-        sealed: &mut [SealedFile],
-    ) -> Result<u64, ClientError> {
-        let mut inbound = self.begin_message(to, &body.text).await?;
+        inbound: &mut InboundTx<'_>,
+        message: &mut SealedMessage,
+    ) -> Result<(), ClientError> {
         let now = clock::now();
-        let mut is_new = Vec::new();
-        for (file, sealed) in body.details.files.iter_mut().zip(sealed.iter()) {
+        for (file, sealed) in message.body.details.files.iter_mut().zip(&message.files) {
             let before = uploads::sent_before(inbound.tx.db()?, &sealed.digest).await?;
             let before = before.filter(|before| before.size == sealed.size && !file.once);
             let known = match &before {
@@ -198,20 +234,31 @@ impl Client {
                 Some(before) => (file.blob, file.secret) = (before.blob, before.secret),
                 None => blobs::put(inbound.tx.db()?, &sealed.blob, true, now).await?,
             }
-            is_new.push(file.blob == sealed.blob.blob);
         }
-        let blobs: Vec<_> = body.details.files.iter().map(|file| file.blob).collect();
-        let local = store_or_hold(&mut inbound, to, body).await?;
-        for (blob, sealed) in blobs.iter().zip(sealed.iter()) {
-            uploads::put(inbound.tx.db()?, local, blob).await?;
-            uploads::remember(inbound.tx.db()?, &sealed.digest, blob, local).await?;
+        Ok(())
+    }
+
+    /// Stores that the files are to be uploaded for these messages, commits, and keeps the new chunks.
+    async fn finish_with_files(
+        &self,
+        mut inbound: InboundTx<'_>,
+        message: &mut SealedMessage,
+        locals: &[u64],
+    ) -> Result<(), ClientError> {
+        let SealedMessage { body, files, .. } = message;
+        if let Some(local) = locals.last() {
+            for (file, sealed) in body.details.files.iter().zip(files.iter()) {
+                uploads::remember(inbound.tx.db()?, &sealed.digest, &file.blob, *local).await?;
+            }
         }
-        self.finish(inbound).await?;
-        for (sealed, _) in sealed.iter_mut().zip(is_new).filter(|(_, is_new)| *is_new) {
-            sealed.written.keep();
+        self.finish_with_uploads(inbound, body, locals).await?;
+        for (file, sealed) in body.details.files.iter().zip(files.iter_mut()) {
+            if file.blob == sealed.blob.blob {
+                sealed.written.keep();
+            }
         }
-        self.0.signals.files.notify_waiters();
-        Ok(local)
+        delete_unused(&self.0.vault).await?;
+        Ok(())
     }
 }
 

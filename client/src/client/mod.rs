@@ -23,6 +23,7 @@ mod wake;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
+use std::time::Duration;
 
 use posthouse_spec::client::Refusal;
 use posthouse_spec::registration_link::RegistrationLink;
@@ -373,7 +374,21 @@ impl Client {
     /// Another sync is running, or an error of the vault, the connection or the relay ended the
     /// sync. With [`Until::Cancelled`], connection errors are retried.
     pub async fn sync(&self, until: Until, events: mpsc::Sender<Event>) -> Result<SyncReport, ClientError> {
-        Box::pin(sync::run(&self.0, until, events)).await
+        Box::pin(sync::run(&self.0, until, sync::UploadWait::Whole, events)).await
+    }
+
+    /// Syncs as [`Client::sync`] does with [`Until::Idle`], which waits for uploads for as long as they make progress. Here
+    /// files get only a few seconds after everything else is done. If one still waits then, the last event is a notice with
+    /// the code `upload-waits`, and a later sync continues the upload.
+    ///
+    /// # Errors
+    /// As for [`Client::sync`].
+    pub async fn sync_briefly(
+        &self,
+        timeout: Duration,
+        events: mpsc::Sender<Event>,
+    ) -> Result<SyncReport, ClientError> {
+        Box::pin(sync::run(&self.0, Until::Idle { timeout }, sync::UploadWait::Brief, events)).await
     }
 }
 

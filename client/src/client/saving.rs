@@ -8,9 +8,9 @@ use posthouse_spec::Domain;
 use zeroize::Zeroizing;
 
 use super::Client;
+use crate::error::ClientError;
 use crate::error::file::FileFault;
-use crate::error::{ClientError, VaultError};
-use crate::files::download::Download;
+use crate::files::download::{Download, blocking};
 use crate::files::kept::delete_unused;
 use crate::files::prepare::thumbhash_to_png;
 use crate::files::save::{SaveTo, save};
@@ -36,6 +36,8 @@ impl Client {
         let (message, file) = self.stored_file(local, number).await?;
         let others = self.relays_with(&message).await?;
         let download = Download { context: &self.0, local: Some(local), file: &file, others };
+        let (stored, place) = (file.clone(), to.clone());
+        blocking(move || Ok(place.check(&stored))).await??;
         let (row, chunks) = download.run().await?;
         let (transfers, name, total) = (Arc::clone(&self.0.transfers), file.name.clone(), file.size);
         let report = move |done| {
@@ -48,9 +50,7 @@ impl Client {
             });
         };
         let (folder, stored, to) = (self.0.vault.files().clone(), file.clone(), to.clone());
-        let saved = tokio::task::spawn_blocking(move || save(&folder, &stored, &chunks, &to, report)).await;
-        let saved =
-            saved.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??;
+        let saved = blocking(move || Ok(save(&folder, &stored, &chunks, &to, report))).await??;
         // Not before: a complete file can be deleted to make space.
         download.put(&row, true).await?;
         self.opened(&message, &file, Some(&saved)).await?;

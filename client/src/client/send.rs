@@ -8,6 +8,7 @@ use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
+use super::broadcast_lists::{queued, store_for_each};
 use super::contacts::published_profile;
 use super::rooms::{context_and_role, not_allowed, usable_room};
 use crate::error::message::MarkFault;
@@ -74,6 +75,31 @@ impl Client {
     /// # Errors
     /// There is no such message, it says nothing, or as for [`Client::send`] and [`Client::send_to_room`].
     pub async fn forward(&self, local: u64, to: &Conversation) -> Result<u64, ClientError> {
+        let body = self.forwarded_body(local).await?;
+        let to = match to {
+            Conversation::With(alias) => To::Person(alias.clone()),
+            Conversation::Room(room) => To::Room(*room),
+        };
+        let mut inbound = self.begin_message(&to, &body.text).await?;
+        let new = store_or_hold(&mut inbound, &to, body.clone()).await?;
+        self.finish_with_uploads(inbound, &body, &[new]).await?;
+        Ok(new)
+    }
+
+    /// Forwards a message to each person on a list, or to none if an error occurs. Messages to blocked people get the state
+    /// `Failed` at once.
+    ///
+    /// # Errors
+    /// There is no such message, it says nothing, or as for [`Client::send_to_list`].
+    pub async fn forward_to_list(&self, local: u64, name: &str) -> Result<Vec<Sent>, ClientError> {
+        let body = self.forwarded_body(local).await?;
+        let (mut inbound, people) = self.begin_list_message(name, &body.text).await?;
+        let sent = store_for_each(&mut inbound, people, &body).await?;
+        self.finish_with_uploads(inbound, &body, &queued(&sent)).await?;
+        Ok(sent)
+    }
+
+    async fn forwarded_body(&self, local: u64) -> Result<MessageBody, ClientError> {
         let text = self.message(local).await?.text.ok_or(MarkFault::NoText(local))?;
         let mut files = message::details(self.0.vault.read().await?.db()?, local).await?.files;
         // What is to be seen once is not handed on.
@@ -81,21 +107,24 @@ impl Client {
         if text.is_empty() && files.is_empty() {
             return Err(MarkFault::NoText(local).into());
         }
-        let to = match to {
-            Conversation::With(alias) => To::Person(alias.clone()),
-            Conversation::Room(room) => To::Room(*room),
-        };
-        let blobs: Vec<_> = files.iter().map(|file| file.blob).collect();
-        let body = MessageBody { details: Details { forwarded: true, files }, ..MessageBody::of(&text) };
-        let mut inbound = self.begin_message(&to, &body.text).await?;
-        let new = store_or_hold(&mut inbound, &to, body).await?;
-        for blob in &blobs {
-            // The own relay keeps them for this message, too.
-            uploads::put(inbound.tx.db()?, new, blob).await?;
+        Ok(MessageBody { details: Details { forwarded: true, files }, ..MessageBody::of(&text) })
+    }
+
+    /// Stores that the own relay is to keep the files of `body` for each of these messages, and commits.
+    pub(super) async fn finish_with_uploads(
+        &self,
+        mut inbound: InboundTx<'_>,
+        body: &MessageBody,
+        locals: &[u64],
+    ) -> Result<(), ClientError> {
+        for local in locals {
+            for file in &body.details.files {
+                uploads::put(inbound.tx.db()?, *local, &file.blob).await?;
+            }
         }
         self.finish(inbound).await?;
         self.0.signals.files.notify_waiters();
-        Ok(new)
+        Ok(())
     }
 
     /// Sends a failed message again, with its files. A new message replaces it. Returns the local number of the

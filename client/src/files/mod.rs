@@ -11,6 +11,7 @@
 
 pub(crate) mod at_once;
 pub(crate) mod download;
+mod draft;
 pub(crate) mod kept;
 pub(crate) mod large_picture;
 pub(crate) mod prepare;

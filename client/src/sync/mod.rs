@@ -31,6 +31,7 @@ mod slots;
 mod submit;
 #[cfg(test)]
 pub(crate) mod testing;
+mod upload_wait;
 mod uploads;
 mod work;
 
@@ -45,6 +46,7 @@ use self::emitter::Emitter;
 pub(crate) use self::key_packages::top_up;
 pub(crate) use self::people::{join_now, shown};
 pub(crate) use self::submit::nothing_to_send;
+pub(crate) use self::upload_wait::UploadWait;
 use crate::context::{Context, clock};
 use crate::enrol::{account_chain, register};
 use crate::error::ClientError;
@@ -59,16 +61,17 @@ use crate::vault::people::requests;
 pub(crate) async fn run(
     context: &Context,
     until: Until,
+    wait: UploadWait,
     events: mpsc::Sender<Event>,
 ) -> Result<SyncReport, ClientError> {
     context.enrolled()?;
     let _turn = context.syncing.try_lock().map_err(|_| ClientError::SyncRunning)?;
     let emitter = Emitter::new(events);
-    let mut ended = Box::pin(everything(context, &emitter, until.clone())).await;
+    let mut ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
     if let Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) = &ended {
         Box::pin(register::register_again(&context.vault, &context.relay, &context.owner, None)).await?;
         tell_registered_again(context, &emitter).await;
-        ended = Box::pin(everything(context, &emitter, until.clone())).await;
+        ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
     }
     if let Err(ClientError::Refused { reason: Refusal::Unauthenticated, .. }) = &ended
         && account_chain::restore_lost_events(
@@ -79,7 +82,7 @@ pub(crate) async fn run(
         .await?
     {
         // The relay had lost the event that added this device.
-        ended = Box::pin(everything(context, &emitter, until)).await;
+        ended = Box::pin(everything(context, &emitter, until, wait)).await;
     }
     let fault = match &ended {
         Err(ClientError::Refused { reason: Refusal::DeviceRevoked, .. }) => DeviceFault::Revoked,
@@ -89,6 +92,9 @@ pub(crate) async fn run(
             ended?;
             // Others may have deleted messages.
             delete_copies(&context.vault).await?;
+            if wait == UploadWait::Brief {
+                upload_wait::tell_waiting(context, &emitter).await?;
+            }
             return report(context, &emitter).await;
         }
     };
@@ -104,10 +110,15 @@ pub(crate) async fn run(
 }
 
 /// Runs all parts of a sync until one of them ends.
-async fn everything(context: &Context, emitter: &Emitter, until: Until) -> Result<(), ClientError> {
+async fn everything(
+    context: &Context,
+    emitter: &Emitter,
+    until: Until,
+    wait: UploadWait,
+) -> Result<(), ClientError> {
     let goes_on = matches!(until, Until::Cancelled(_));
     tokio::select! {
-        exchanged = exchange(context, emitter, until) => exchanged,
+        exchanged = exchange(context, emitter, until, wait) => exchanged,
         watched = expiry::watch(context, emitter) => watched,
         // Takes long, and continues in the next sync.
         given = history::exchange(context, emitter), if goes_on => given,
@@ -124,32 +135,38 @@ async fn tell_registered_again(context: &Context, emitter: &Emitter) {
     emitter.emit(Event::Notice(notice)).await;
 }
 
-async fn exchange(context: &Context, emitter: &Emitter, until: Until) -> Result<(), ClientError> {
+async fn exchange(
+    context: &Context,
+    emitter: &Emitter,
+    until: Until,
+    wait: UploadWait,
+) -> Result<(), ClientError> {
     match until {
-        Until::Idle { timeout } => once(context, emitter, timeout).await,
+        Until::Idle { timeout } => once(context, emitter, timeout, wait).await,
         Until::Cancelled(token) => live(context, emitter, &token).await,
     }
 }
 
 /// Runs a single connection until nothing remains to be done.
-async fn once(context: &Context, emitter: &Emitter, timeout: Duration) -> Result<(), ClientError> {
-    let mut session = Box::pin(session::run(context, emitter, session::Mode::Once));
-    loop {
-        let moved = context.transfers.moved();
-        match tokio::time::timeout(timeout, &mut session).await {
-            Ok(result) => return result,
-            // A large file may take longer.
-            Err(_) if context.transfers.moved() > moved => {}
-            Err(_) if emitter.was_connected() => return Ok(()),
-            Err(_) => {
-                return Err(ClientError::Unreachable {
-                    url: context.relay.url().as_str().to_owned(),
-                    doing: "exchange messages".to_owned(),
-                    why: format!("no answer within {} s", timeout.as_secs()),
-                });
-            }
-        }
+async fn once(
+    context: &Context,
+    emitter: &Emitter,
+    timeout: Duration,
+    wait: UploadWait,
+) -> Result<(), ClientError> {
+    tokio::select! {
+        biased;
+        result = Box::pin(session::run(context, emitter, session::Mode::Once(wait))) => return result,
+        result = Box::pin(upload_wait::timed_out(context, wait, timeout)) => result?,
     }
+    if emitter.was_connected() {
+        return Ok(());
+    }
+    Err(ClientError::Unreachable {
+        url: context.relay.url().as_str().to_owned(),
+        doing: "exchange messages".to_owned(),
+        why: format!("no answer within {} s", timeout.as_secs()),
+    })
 }
 
 /// Reconnects until the token is cancelled or an error is final.

@@ -13,6 +13,7 @@ use tokio_util::sync::CancellationToken;
 use super::emitter::Emitter;
 use super::slots::Slots;
 use super::submit::{Submitter, nothing_to_send};
+use super::upload_wait::{GRACE, UploadWait, has_small_work};
 use super::{receive, room_changes, slots, uploads, work};
 use crate::connection::socket;
 use crate::connection::socket::{Reader, Received, Writer};
@@ -42,7 +43,7 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// End condition of a connection.
 pub(super) enum Mode {
     /// The connection ends when nothing remains to be done.
-    Once,
+    Once(UploadWait),
     /// The connection ends when the token is cancelled.
     Live(CancellationToken),
 }
@@ -50,7 +51,7 @@ pub(super) enum Mode {
 /// Runs one connection. Returns `Ok` only if the end condition is met.
 pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Result<(), ClientError> {
     let stop = match &mode {
-        Mode::Once => CancellationToken::new(),
+        Mode::Once(_) => CancellationToken::new(),
         Mode::Live(token) => token.clone(),
     };
     let connecting = async {
@@ -63,7 +64,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         connected = connecting => connected?,
     };
     tell_connected(context, emitter).await;
-    let once = matches!(mode, Mode::Once);
+    let once = matches!(mode, Mode::Once(_));
     let submitter = Submitter::resume(context, emitter, ready.accepted, ready.submit_window).await?;
     let slots = Slots::resume(context, &ready, once).await?;
     let cursor = owner::positions(context.vault.read().await?.db()?).await?.cursor;
@@ -72,6 +73,8 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         context,
         emitter,
         once,
+        is_brief: matches!(mode, Mode::Once(UploadWait::Brief)),
+        files_until: None,
         submitter,
         slots,
         out,
@@ -169,6 +172,10 @@ struct Connection<'a> {
     context: &'a Context,
     emitter: &'a Emitter,
     once: bool,
+    /// Whether files get only a short time after everything else is done.
+    is_brief: bool,
+    /// End of this time, once it has begun.
+    files_until: Option<Instant>,
     submitter: Submitter,
     slots: Slots,
     /// Queue of frames to send. `None` is a ping.
@@ -191,11 +198,14 @@ impl Connection<'_> {
             self.slots.feed(self.context, self.emitter, &self.out).await?;
             self.acknowledge();
             self.note_caught_up().await;
-            if self.once && self.is_done().await? {
+            let now = Instant::now();
+            if self.once && self.is_done(now).await? {
                 return Ok(());
             }
             let silence = self.heard + if self.pinged { MAX_SILENCE } else { PING_AFTER };
-            let wakes = [self.submitter.wake_at(), self.slots.wake_at()];
+            // The wait for slots may end before the one for files, and must not wake this loop again and again.
+            let slots_wake = self.slots.wake_at().filter(|at| self.files_until.is_none() || *at > now);
+            let wakes = [self.submitter.wake_at(), slots_wake, self.files_until.filter(|at| *at > now)];
             let wake = wakes.into_iter().flatten().fold(silence, Instant::min);
             let (context, out) = (self.context, self.out.clone());
             let full = out.capacity() <= 1;
@@ -291,16 +301,24 @@ impl Connection<'_> {
     }
 
     /// Returns true if nothing remains that this device can do.
-    async fn is_done(&mut self) -> Result<bool, ClientError> {
-        let done = self.caught_up
+    async fn is_done(&mut self, now: Instant) -> Result<bool, ClientError> {
+        let is_idle = self.caught_up
             && self.acked >= self.cursor
             && self.submitter.is_idle()
             && self.out.capacity() == OUT_QUEUE
-            && self.context.signals.is_quiet()
-            && uploads::is_done(self.context).await?
-            && nothing_to_send(self.context).await?
-            && !room_changes::is_moving(self.context).await?;
-        Ok(done && self.slots.is_done(self.context).await?)
+            && self.context.signals.is_quiet();
+        if !is_idle {
+            return Ok(false);
+        }
+        // Checked before the messages, because a finished upload makes its message ready to be sent.
+        let has_uploads = !uploads::is_done(self.context).await?;
+        if has_uploads && (!self.is_brief || has_small_work(self.context).await?) {
+            return Ok(false);
+        }
+        let done = nothing_to_send(self.context).await?
+            && !room_changes::is_moving(self.context).await?
+            && self.slots.is_done(self.context).await?;
+        Ok(done && (!has_uploads || now >= *self.files_until.get_or_insert_with(|| Instant::now() + GRACE)))
     }
 
     fn check_silence(&mut self) -> Result<(), ClientError> {

@@ -16,6 +16,7 @@ use super::backoff::Backoff;
 use super::emitter::Emitter;
 use super::large_pictures;
 use crate::context::{Context, clock};
+use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::at_once::AtOnce;
 use crate::files::download;
@@ -189,19 +190,29 @@ async fn upload(context: &Context, upload: &Upload) -> Result<(), ClientError> {
     Ok(())
 }
 
-/// Makes the own relay keep a forwarded file, so that it does not depend on its first sender. Nothing is uploaded for that,
-/// unless the file is an own one that the relay does not have yet. If it is elsewhere, the receivers read it from there.
+/// Makes sure that the receivers of a forwarded file can read it. If the own relay has it, it keeps it for this account, too. If only
+/// another relay has it, the receivers read it from there. It is uploaded only if no relay has it.
 async fn keep(context: &Context, upload: &Upload) -> Result<Option<BlobStatus>, ClientError> {
-    let Context { relay, owner, .. } = context;
+    let Context { vault, relay, owner, .. } = context;
     let file = &upload.file;
-    let mut kept = relay.keep_blob(owner, &file.blob, &file.secret.0.read_token()).await;
-    if matches!(&kept, Err(error) if !error.is_temporary()) && file.relay == owner.alias.domain {
-        kept = store(context, upload).await;
+    match relay.keep_blob(owner, &file.blob, &file.secret.0.read_token()).await {
+        Ok(status) if status.missing.is_empty() => return Ok(Some(status)),
+        Err(error) if error.is_temporary() => return Err(error),
+        _ => {}
     }
-    match kept {
-        Err(error) if error.is_temporary() || matches!(error, ClientError::Vault(_)) => Err(error),
-        kept => Ok(kept.ok()),
+    match download::is_available(context, file, upload.local).await {
+        Ok(false) => {}
+        Err(error @ ClientError::Vault(_)) => return Err(error),
+        // A relay that does not answer now most likely still has it.
+        Ok(true) | Err(_) => return Ok(None),
     }
+    let chunks = blobs::find(vault.read().await?.db()?, &file.blob).await?.map(|blob| blob.chunks);
+    let folder = vault.files().clone();
+    if blocking(move || Ok(chunks.is_some_and(|chunks| chunks.iter().all(|chunk| folder.has(chunk))))).await?
+    {
+        return store(context, upload).await.map(Some);
+    }
+    Err(FileFault::Gone { name: file.name.clone() }.into())
 }
 
 /// Uploads the chunks of a file that the relay lacks.

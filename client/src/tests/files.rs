@@ -152,8 +152,8 @@ async fn a_file_is_released_once_for_each_message() {
     // It fails after its upload, because Bob has no account.
     sql(&alice, "DELETE FROM uploads").await;
     alice.works().await;
-    let again = alice.client.retry(failed).await.unwrap();
     let other = sends(&alice, &to, "letter.txt", b"Dear Bob").await;
+    let again = alice.client.retry(failed).await.unwrap();
 
     let mut tx = alice.context().vault.begin().await.unwrap();
     let db = tx.db().unwrap();

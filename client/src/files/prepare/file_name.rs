@@ -25,6 +25,12 @@ pub(crate) fn clean(name: &str) -> String {
     }
 }
 
+/// Returns `roses (2).jpg` for the second file of the name `roses.jpg`.
+pub(crate) fn numbered(name: &str, number: u32) -> String {
+    let (stem, extension) = split(name);
+    shortened(stem, &format!(" ({number}){extension}"))
+}
+
 /// Returns the extension in lower case, without its dot. Returns an empty text if there is none.
 pub(super) fn extension(name: &str) -> String {
     split(name).1.trim_start_matches('.').to_lowercase()

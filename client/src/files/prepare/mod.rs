@@ -47,7 +47,7 @@ mod waveform;
 mod webp;
 
 pub(crate) use error::PrepareError;
-pub(crate) use file_name::clean as clean_name;
+pub(crate) use file_name::{clean as clean_name, numbered as numbered_name};
 pub(crate) use prepared::Prepared;
 pub(crate) use preview::{picture_preview, thumbhash_to_png};
 pub use profile_picture::profile_picture;

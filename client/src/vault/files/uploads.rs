@@ -184,7 +184,7 @@ pub(crate) async fn release(db: &mut SqliteConnection, local: u64) -> Result<(),
              AND f.blob NOT IN (SELECT blob FROM large_pictures WHERE due IS NOT NULL)
              AND NOT EXISTS (SELECT 1 FROM shared_files s WHERE s.blob = f.blob AND s.messages > 0)
              AND NOT EXISTS (SELECT 1 FROM file_references g JOIN messages n USING (local)
-                 WHERE g.blob = f.blob AND g.local <> ?1 AND n.outgoing = 1)",
+                 WHERE g.blob = f.blob AND g.local <> ?1 AND n.outgoing = 1 AND n.state <> 'failed')",
         "DELETE FROM shared_files WHERE messages <= 0",
     ] {
         let query = sqlx::query(change);

@@ -74,7 +74,11 @@ pub(crate) async fn play(
     output.checked(&format!("the relay had stored {stored} of the {CHUNKS} encrypted parts"));
     relay.start().await?;
     sending.end().await?;
-    alice.ok(&["inbox"]).await?;
+    let is_sent = async || -> Result<bool> {
+        let history = alice.ok(&["history", bob.alias(), "--offline"]).await?;
+        Ok(history.iter().any(|message| message["text"] == CAPTION && message["state"] == "accepted"))
+    };
+    alice.listen_until("the rest of the upload", is_sent).await?;
     bob.expect_from(alice, &[CAPTION]).await?;
     output.say("a.localhost starts again, the upload continues, and Bob sees a new picture.");
     let rest = relay.metric("posthouse_media_traffic_bytes_total", "uploaded").await?;

@@ -129,10 +129,13 @@ impl World {
         let sending =
             start(&self.alice, &["--timeout", "5", "send", self.bob.alias(), "--file", text(&original)])?;
         self.kill_during_transfer("upload", sending, A, &before, &original).await?;
-        // Whatever was stored in the vault continues with the next command.
+        // Whatever was stored in the vault continues with `retry`.
         let sent = until("the upload", async || {
             let history = self.alice.ok(&["history", self.bob.alias()]).await?;
             let sent = history.into_iter().find(|message| message["files"][0]["name"] == name.as_str());
+            if let Some(queued) = sent.as_ref().filter(|sent| sent["state"] == "queued") {
+                self.alice.run(&["retry", &queued["local"].to_string()]).await?;
+            }
             Ok(sent
                 .as_ref()
                 .is_none_or(|sent| sent["state"] != "queued" && sent["state"] != "sealed")

@@ -4,6 +4,8 @@ mod faults;
 mod kills;
 mod pictures;
 pub(super) mod s3_server;
+mod saving;
+mod sending;
 mod storage;
 
 use std::fs;
@@ -13,7 +15,7 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::{Context as _, Result, ensure};
 use posthouse_client::{Client, Profile};
-use posthouse_tests::{CliUser, FileSearch, Network};
+use posthouse_tests::{CliUser, FileSearch, Network, until};
 use rand::RngExt as _;
 use serde_json::{Value, json};
 
@@ -112,8 +114,13 @@ async fn a_file_waits_for_its_relay_and_texts_overtake_it() -> Result<()> {
     relay.start().await?;
     alice.send(&bob, "the film is too long").await?;
     bob.expect_from(&alice, &["the film is too long"]).await?;
-    let history = alice.ok(&["history", bob.alias()]).await?;
-    let film = history.iter().find(|message| message["files"][0]["name"] == "film.bin").context("no film")?;
+    let film = until("the refusal", async || {
+        let history = alice.ok(&["history", bob.alias()]).await?;
+        Ok(history
+            .into_iter()
+            .find(|message| message["files"][0]["name"] == "film.bin" && message["state"] != "queued"))
+    })
+    .await?;
     ensure!(film["state"] == "failed", "{film}");
     ensure!(film["reason"].as_str().is_some_and(|reason| reason.contains("stores no files")), "{film}");
 
@@ -180,7 +187,9 @@ async fn a_file_that_is_sent_again_or_forwarded_is_uploaded_once() -> Result<()>
     bob.ok(&["forward", &local.to_string(), carol.alias()]).await?;
     let local = received(&carol, &bob, "poem.bin").await?;
     save_and_compare(&carol, local, &poem).await?;
-    ensure!(stored("b.localhost")? == 0, "forwarding has uploaded the file");
+    let uploaded =
+        network.relay("b.localhost").metric("posthouse_media_traffic_bytes_total", "uploaded").await?;
+    ensure!(uploaded < 1.0, "forwarding has uploaded the file");
     Ok(())
 }
 
