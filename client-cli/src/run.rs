@@ -59,7 +59,7 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
                 let message = if is_asking {
                     "stopped at the question: nothing was done"
                 } else {
-                    "stopped before the end; the next command sends what is queued"
+                    "stopped before the end; the next command sends what is queued, and `retry` finishes an upload"
                 };
                 Err(Failure::new(Exit::Interrupted, "interrupted", message))
             }

@@ -14,6 +14,7 @@ use super::tasks::{FileJob, Purpose};
 use crate::command::Request;
 use crate::command::message::MessageCommand;
 use crate::failure::Failure;
+use crate::local::programs::has_opener;
 use crate::output::line::Line;
 use crate::output::style::clean;
 use crate::output::text;
@@ -34,6 +35,8 @@ pub(crate) struct Files {
     running: usize,
     /// Whether the person was told that leaving ends these jobs.
     is_warned: bool,
+    /// The message with view-once files that the next press opens.
+    to_confirm: Option<u64>,
 }
 
 impl Files {
@@ -136,7 +139,7 @@ impl State {
     pub(super) fn save_files(&mut self, message: &Message, now: Millis) {
         if message.files.is_empty() {
             self.say("this message has no files", now);
-        } else if message.direction == Direction::In && message.files.iter().any(|file| file.once) {
+        } else if is_once(message) {
             self.say("this is to be seen once: o opens it", now);
         } else {
             self.start_job(FileJob::Save, save(message));
@@ -144,8 +147,16 @@ impl State {
     }
 
     /// Opens the files of a message with the programs of this machine.
-    pub(super) fn open_files(&mut self, message: &Message) {
-        self.start_job(FileJob::Open, save(message));
+    pub(super) fn open_files(&mut self, message: &Message, now: Millis) {
+        let is_confirmed = self.files.to_confirm.take() == Some(message.local);
+        if !is_once(message) || is_confirmed {
+            self.start_job(FileJob::Open, save(message));
+        } else if has_opener() {
+            self.files.to_confirm = Some(message.local);
+            self.say("this can be seen only once: Enter and o once more open it", now);
+        } else {
+            self.say("this can be seen only once, and no program here opens files: use another device", now);
+        }
     }
 
     fn start_job(&mut self, job: FileJob, command: MessageCommand) {
@@ -186,15 +197,20 @@ impl State {
         self.reload_messages();
     }
 
-    /// Ends the screen. If that would end a job, it only says so the first time.
+    /// Ends the screen. If that would end a job or an upload, it only says so the first time.
     pub(super) fn leave(&mut self, now: Millis) {
-        if self.files.running > 0 && !self.files.is_warned {
+        if self.files.status().is_some() && !self.files.is_warned {
             self.files.is_warned = true;
             self.say("files are still being sent or saved. Ctrl+Q once more leaves", now);
         } else {
             self.is_over = true;
         }
     }
+}
+
+/// Returns whether opening the files of a message deletes it.
+fn is_once(message: &Message) -> bool {
+    message.direction == Direction::In && message.files.iter().any(|file| file.once)
 }
 
 /// Returns the names of files on one line.

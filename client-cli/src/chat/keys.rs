@@ -260,13 +260,15 @@ impl State {
                 }
             }
             KeyCode::Char('o') => {
-                if !chat.messages.expanded.remove(&local) {
+                // The first press shows the whole text of a long message, and opens no file.
+                let expands = view::is_cut(&message) && !chat.messages.expanded.remove(&local);
+                if expands {
                     chat.messages.expanded.insert(local);
                 }
                 self.mode = Mode::Select;
                 view::show_selection(self);
-                if !message.files.is_empty() {
-                    self.open_files(&message);
+                if !expands && !message.files.is_empty() {
+                    self.open_files(&message, now);
                 }
             }
             KeyCode::Char('w') => {

@@ -228,13 +228,13 @@ async fn run_job(
     if !lines.iter().any(|line| matches!(line, Line::Saved(_))) {
         open::discard(&folder);
     }
-    done?;
+    // Some files of an album may have been saved.
     for line in &*lines {
         if let Line::Saved(copy) = line {
             open::open(Path::new(&copy.path)).await?;
         }
     }
-    Ok(())
+    done
 }
 
 /// Runs a command as soon as the vault is open, and collects its output.

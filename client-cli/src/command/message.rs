@@ -24,7 +24,8 @@ const MAX_DESCRIBED: usize = 200;
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub(crate) enum MessageCommand {
-    /// Sends a text or files. Without a connection they are stored, and go out with the next command that connects.
+    /// Sends a text or files. Without a connection they are stored: the next command that connects sends them, and `retry`
+    /// finishes a long upload.
     #[command(
         after_help = "Examples:\n  posthouse send bob@b.example 'Dear Bob'\n  posthouse send Garden 'The roses are out'\n  posthouse send bob@b.example --file roses.jpg --caption 'Look!'\n  tail -f log | posthouse send bob@b.example - --lines\n  posthouse send bob@b.example -- \"$text\""
     )]

@@ -58,13 +58,14 @@ pub(crate) async fn run(
     if saved.is_empty() {
         discard(&folder);
     }
-    done.and(vault.close().await)?;
+    let done = done.and(vault.close().await);
+    // Some files of an album may have been saved.
     for line in saved {
         output.line(&line)?;
         let Line::Saved(copy) = line else { continue };
         open(Path::new(&copy.path)).await?;
     }
-    Ok(())
+    done
 }
 
 /// Creates a private folder for copies of the files of a message.

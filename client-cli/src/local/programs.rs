@@ -38,6 +38,11 @@ pub fn start_program(mut command: Command) -> bool {
     true
 }
 
+/// Returns whether this machine has a program that opens files.
+pub(crate) fn has_opener() -> bool {
+    OPENERS.iter().any(|name| find_program(name).is_some())
+}
+
 /// Opens a file or an address with the default program for it. Blocks for a moment. Returns whether one was found.
 #[must_use]
 pub fn open_with_default(target: impl AsRef<OsStr>) -> bool {

@@ -9,7 +9,7 @@ use posthouse_crypto::{BlobOpener, BlobToken, chunk_name, open_list};
 use posthouse_spec::backoff::{exponential, jitter};
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::limits::BLOB_CHUNK;
+use posthouse_spec::limits::{BLOB_CHUNK, MAX_BLOB_CHUNK};
 use posthouse_spec::{BlobName, Domain};
 use zeroize::Zeroizing;
 
@@ -171,7 +171,8 @@ impl Download<'_> {
             .map(ToString::to_string)
             .collect();
         let report = |bytes| self.report(shape, done, bytes);
-        let (mut bytes, mut attempt, mut altered) = (Vec::new(), 0, 0);
+        let mut bytes = Vec::with_capacity(shape.sealed_total().min(MAX_BLOB_CHUNK as u64) as usize);
+        let (mut attempt, mut altered) = (0, 0);
         loop {
             let before = bytes.len();
             let path = format!("/v1/blobs/{}/{chunk}?from={}", self.file.blob, sources.join(","));

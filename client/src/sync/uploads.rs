@@ -39,6 +39,8 @@ const AGAIN_AFTER: Duration = Duration::from_secs(60 * 60);
 
 /// Size up to which a file does not wait for larger ones, bytes: 16 MiB.
 const SMALL: u64 = 16 * 1024 * 1024;
+/// Maximum time to find out whether another relay still has a forwarded file. It is shorter than the usual timeout of a command.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Number of times that chunks are sent again if the relay has forgotten an upload.
 const ANNOUNCEMENTS: u32 = 5;
 
@@ -195,24 +197,27 @@ async fn upload(context: &Context, upload: &Upload) -> Result<(), ClientError> {
 async fn keep(context: &Context, upload: &Upload) -> Result<Option<BlobStatus>, ClientError> {
     let Context { vault, relay, owner, .. } = context;
     let file = &upload.file;
-    match relay.keep_blob(owner, &file.blob, &file.secret.0.read_token()).await {
+    let is_lacking = match relay.keep_blob(owner, &file.blob, &file.secret.0.read_token()).await {
         Ok(status) if status.missing.is_empty() => return Ok(Some(status)),
+        Ok(_) | Err(ClientError::Refused { reason: Refusal::NotFound, .. }) => true,
         Err(error) if error.is_temporary() => return Err(error),
-        _ => {}
-    }
-    match download::is_available(context, file, upload.local).await {
-        Ok(false) => {}
-        Err(error @ ClientError::Vault(_)) => return Err(error),
-        // A relay that does not answer now most likely still has it.
-        Ok(true) | Err(_) => return Ok(None),
-    }
+        Err(_) => false,
+    };
     let chunks = blobs::find(vault.read().await?.db()?, &file.blob).await?.map(|blob| blob.chunks);
     let folder = vault.files().clone();
-    if blocking(move || Ok(chunks.is_some_and(|chunks| chunks.iter().all(|chunk| folder.has(chunk))))).await?
-    {
-        return store(context, upload).await.map(Some);
+    let is_here =
+        blocking(move || Ok(chunks.is_some_and(|chunks| chunks.iter().all(|chunk| folder.has(chunk)))))
+            .await?;
+    if !(is_here && is_lacking && file.relay == owner.alias.domain) {
+        match timeout(PROBE_TIMEOUT, download::is_available(context, file, upload.local)).await {
+            Ok(Ok(false)) if is_here => {}
+            Ok(Ok(false)) => return Err(FileFault::Gone { name: file.name.clone() }.into()),
+            Ok(Err(error @ ClientError::Vault(_))) => return Err(error),
+            // A relay that does not answer now most likely still has it.
+            _ => return Ok(None),
+        }
     }
-    Err(FileFault::Gone { name: file.name.clone() }.into())
+    store(context, upload).await.map(Some)
 }
 
 /// Uploads the chunks of a file that the relay lacks.

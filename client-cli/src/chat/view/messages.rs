@@ -17,7 +17,7 @@ use crate::output::text::presence::tally;
 /// Time after which a message of the same person gets a new heading, milliseconds.
 const PAUSE: u64 = 5 * 60 * 1000;
 /// Longest text that is shown whole, characters.
-const MAX_SHOWN: usize = 3000;
+pub(super) const MAX_SHOWN: usize = 3000;
 /// Number of characters that are shown of a longer one.
 const BEGINNING: usize = 1000;
 /// Colours of people.

@@ -295,6 +295,11 @@ fn footer(state: &State, theme: Theme) -> Line<'static> {
     Line::styled(format!(" {keys}"), theme.dim())
 }
 
+/// Returns whether only the beginning of a message's text is shown at first.
+pub(super) fn is_cut(message: &posthouse_client::Message) -> bool {
+    message.text.as_ref().is_some_and(|text| text.chars().nth(messages::MAX_SHOWN).is_some())
+}
+
 /// Returns the keys that act on the selected message.
 fn action_keys(state: &State) -> &'static str {
     let message = state.chat().and_then(|chat| chat.messages.selection());

@@ -74,5 +74,11 @@ async fn files_that_no_relay_has_are_named_and_the_others_are_saved_and_forwarde
     bob.ok(&["--timeout", "60", "forward", &single.to_string(), carol.alias()]).await?;
     save_and_compare(&carol, received(&carol, &bob, "kept.bin").await?, &kept).await?;
     let forwarded = bob.run(&["--timeout", "60", "forward", &album, carol.alias()]).await?;
-    expect_error(&forwarded, "file-gone", 6)
+    expect_error(&forwarded, "file-gone", 6)?;
+
+    // A relay that is down may still have it.
+    network.relay("a.localhost").terminate().await?;
+    let sent = bob.ok(&["--timeout", "60", "forward", &album, carol.alias()]).await?;
+    ensure!(sent.iter().any(|line| line["state"] == "accepted"), "{sent:?}");
+    Ok(())
 }
