@@ -1,9 +1,8 @@
-//! Files on the screen: those that are attached to the next message, those that are saved or opened, and their progress.
+//! Actions on files: attach, send, save and open.
 
-use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
-use posthouse_client::{Conversation, Direction, Message, Transfer};
+use posthouse_client::{Conversation, Direction, Message};
 use posthouse_spec::Millis;
 
 use super::chats::address_of;
@@ -17,52 +16,9 @@ use crate::failure::Failure;
 use crate::local::programs::has_opener;
 use crate::output::line::Line;
 use crate::output::style::clean;
-use crate::output::text;
 
-/// Time without a report after which a transfer is no longer shown, milliseconds.
-const PROGRESS_TIME: u64 = 10_000;
 /// Maximum number of names that a completion shows.
 const MAX_NAMES: usize = 20;
-
-/// What the screen knows of files.
-#[derive(Debug, Default)]
-pub(crate) struct Files {
-    /// Files for the next message, by chat.
-    attached: HashMap<String, Vec<PathBuf>>,
-    /// The last report of a transfer, and until when it is shown.
-    progress: Option<(Transfer, Millis)>,
-    /// Number of jobs that are not answered yet.
-    running: usize,
-    /// Whether the person was told that leaving ends these jobs.
-    is_warned: bool,
-    /// The message with view-once files that the next press opens.
-    to_confirm: Option<u64>,
-}
-
-impl Files {
-    /// Takes the report of a transfer.
-    pub(super) fn report(&mut self, transfer: Transfer, now: Millis) {
-        self.progress = (transfer.done < transfer.total).then_some((transfer, now.after(PROGRESS_TIME)));
-    }
-
-    /// Returns when [`Self::on_time`] has something to do.
-    pub(super) fn deadline(&self) -> Option<Millis> {
-        self.progress.as_ref().map(|(_, until)| *until)
-    }
-
-    /// Forgets a transfer that has stopped.
-    pub(super) fn on_time(&mut self, now: Millis) {
-        self.progress = self.progress.take().filter(|(_, until)| *until > now);
-    }
-
-    /// Returns what is being done, for the status line.
-    pub(super) fn status(&self) -> Option<String> {
-        match &self.progress {
-            Some((transfer, _)) => Some(text::plain(&Line::Transfer(transfer.clone()))),
-            None => (self.running > 0).then(|| "working on files…".to_owned()),
-        }
-    }
-}
 
 impl State {
     /// Returns the files that Enter sends. A reply and a change have none.

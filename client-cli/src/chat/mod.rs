@@ -6,6 +6,7 @@
 
 mod chats;
 mod editor;
+mod file_state;
 mod files;
 mod keys;
 mod messages;

@@ -10,7 +10,7 @@ use posthouse_spec::{Millis, RoomId};
 
 use super::chats::{Chat, Chats, EntryKey, address_of, new_address};
 use super::editor::Editor;
-use super::files::Files;
+use super::file_state::Files;
 use super::messages::{Load, Messages};
 use super::passphrase::Passphrase;
 use super::tasks::{Answer, Purpose, Task};

@@ -134,6 +134,19 @@ impl Client {
         Ok(sent)
     }
 
+    /// Forwards a message to each person on a list, or to none if an error occurs. Messages to blocked people get the state
+    /// `Failed` at once.
+    ///
+    /// # Errors
+    /// There is no such message, it says nothing, or as for [`Client::send_to_list`].
+    pub async fn forward_to_list(&self, local: u64, name: &str) -> Result<Vec<Sent>, ClientError> {
+        let body = self.forwarded_body(local).await?;
+        let (mut inbound, people) = self.begin_list_message(name, &body.text).await?;
+        let sent = store_for_each(&mut inbound, people, &body).await?;
+        self.finish_with_uploads(inbound, &body, &queued(&sent)).await?;
+        Ok(sent)
+    }
+
     /// Begins a transaction for a text that may be sent to a list. Returns it with the people on the list.
     pub(super) async fn begin_list_message(
         &self,

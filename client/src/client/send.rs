@@ -8,7 +8,6 @@ use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
-use super::broadcast_lists::{queued, store_for_each};
 use super::contacts::published_profile;
 use super::rooms::{context_and_role, not_allowed, usable_room};
 use crate::error::message::MarkFault;
@@ -86,20 +85,8 @@ impl Client {
         Ok(new)
     }
 
-    /// Forwards a message to each person on a list, or to none if an error occurs. Messages to blocked people get the state
-    /// `Failed` at once.
-    ///
-    /// # Errors
-    /// There is no such message, it says nothing, or as for [`Client::send_to_list`].
-    pub async fn forward_to_list(&self, local: u64, name: &str) -> Result<Vec<Sent>, ClientError> {
-        let body = self.forwarded_body(local).await?;
-        let (mut inbound, people) = self.begin_list_message(name, &body.text).await?;
-        let sent = store_for_each(&mut inbound, people, &body).await?;
-        self.finish_with_uploads(inbound, &body, &queued(&sent)).await?;
-        Ok(sent)
-    }
-
-    async fn forwarded_body(&self, local: u64) -> Result<MessageBody, ClientError> {
+    /// Returns a message as it is forwarded.
+    pub(super) async fn forwarded_body(&self, local: u64) -> Result<MessageBody, ClientError> {
         let text = self.message(local).await?.text.ok_or(MarkFault::NoText(local))?;
         let mut files = message::details(self.0.vault.read().await?.db()?, local).await?.files;
         // What is to be seen once is not handed on.

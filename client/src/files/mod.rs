@@ -9,6 +9,7 @@
 //!
 //! The sync uploads the chunks before it sends the message (`crate::sync::uploads`).
 
+pub(crate) mod announcement;
 pub(crate) mod at_once;
 pub(crate) mod download;
 mod draft;

@@ -10,9 +10,9 @@ use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::http::BlobStatus;
 use tokio::time::timeout;
 
-use super::uploads::announce;
 use crate::context::{Context, clock};
 use crate::error::{ClientError, VaultError};
+use crate::files::announcement::announce;
 use crate::files::large_picture;
 use crate::vault::files::large_pictures::{self, LargePicture};
 

@@ -8,8 +8,7 @@ use std::time::Duration;
 use posthouse_spec::BlobName;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::client::http::{Base64, BlobAnnouncement, BlobStatus};
-use reqwest::Method;
+use posthouse_spec::client::http::BlobStatus;
 use tokio::time::timeout;
 
 use super::backoff::Backoff;
@@ -18,12 +17,12 @@ use super::large_pictures;
 use crate::context::{Context, clock};
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
+use crate::files::announcement::announce;
 use crate::files::at_once::AtOnce;
 use crate::files::download;
 use crate::files::download::blocking;
 use crate::files::transfer::{Transfer, TransferStep, Transfers};
 use crate::model::event::Event;
-use crate::model::file::StoredFile;
 use crate::model::message::MessageState;
 use crate::vault::delivery::outbox;
 use crate::vault::files::blobs::BlobRow;
@@ -245,22 +244,6 @@ async fn store(context: &Context, upload: &Upload) -> Result<BlobStatus, ClientE
         status = announce().await?;
     }
     Ok(status)
-}
-
-/// Announces a file with all its chunks. Returns which of them the relay lacks.
-pub(super) async fn announce(
-    context: &Context,
-    file: &StoredFile,
-    shape: BlobShape,
-    chunks: &[BlobName],
-) -> Result<BlobStatus, ClientError> {
-    let announcement = BlobAnnouncement {
-        blob: file.blob,
-        length: shape.content(),
-        token: file.secret.0.read_token().hash(),
-        chunks: Base64(chunks.iter().flat_map(|chunk| *chunk.as_bytes()).collect()),
-    };
-    context.relay.ask(&context.owner, "upload a file", Method::POST, "/v1/blobs", Some(&announcement)).await
 }
 
 async fn send_chunks(
