@@ -256,3 +256,13 @@ async fn a_large_picture_lasts_as_long_as_its_small_one() {
         assert_eq!(large(&bob).await.is_some(), stays);
     }
 }
+
+#[tokio::test]
+async fn an_unreadable_own_profile_is_reported_and_not_overwritten() {
+    let hub = Hub::new(World::new()).await;
+    let alice = hub.person("alice", 0).await;
+    sql(&alice, "INSERT INTO records (name, time, value, told) VALUES ('profile', 1, '7', 1)").await;
+    let change = ProfileChange { name: Some("Alice".to_owned()), ..ProfileChange::default() };
+    alice.client.set_profile(&change).await.unwrap_err();
+    alice.client.profile_of(None).await.unwrap_err();
+}

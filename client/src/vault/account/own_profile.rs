@@ -3,7 +3,6 @@
 use posthouse_spec::client::http::Base64;
 use posthouse_spec::limits::MAX_LARGE_PICTURE;
 use posthouse_spec::{AccountId, Millis};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use sqlx::sqlite::SqliteConnection;
@@ -35,15 +34,6 @@ fn unreadable(error: serde_json::Error) -> VaultError {
     VaultError::Content(format!("this account's profile: {error}"))
 }
 
-/// Returns a record with the time of its last change, if it has a value of this type.
-async fn read<T: DeserializeOwned>(
-    db: &mut SqliteConnection,
-    name: &str,
-) -> Result<Option<(Millis, T)>, VaultError> {
-    let record = records::find(db, name).await?;
-    Ok(record.and_then(|record| Some((record.time, serde_json::from_str(&record.value?).ok()?))))
-}
-
 /// Returns whether a record belongs to the profile.
 pub(crate) fn has_record(name: &str) -> bool {
     [PROFILE, LARGE_PICTURE].contains(&name)
@@ -51,7 +41,9 @@ pub(crate) fn has_record(name: &str) -> bool {
 
 /// Returns the profile and the time of its last change.
 pub(crate) async fn find(db: &mut SqliteConnection) -> Result<Option<(Millis, PersonProfile)>, VaultError> {
-    read(db, PROFILE).await
+    let Some(record) = records::find(db, PROFILE).await? else { return Ok(None) };
+    let profile = record.value.as_deref().map(serde_json::from_str).transpose().map_err(unreadable)?;
+    Ok(profile.map(|profile| (record.time, profile)))
 }
 
 /// Changes the profile.
@@ -65,7 +57,10 @@ pub(crate) async fn put(
 
 /// Returns the reference to the large version of the profile's picture.
 pub(crate) async fn large_picture(db: &mut SqliteConnection) -> Result<Option<StoredFile>, VaultError> {
-    let Some((_, large)) = read::<LargeVersion>(&mut *db, LARGE_PICTURE).await? else { return Ok(None) };
+    let value = records::find(&mut *db, LARGE_PICTURE).await?.and_then(|record| record.value);
+    // A newer device may write another form. Then the small picture is used.
+    let large = value.and_then(|value| serde_json::from_str::<LargeVersion>(&value).ok());
+    let Some(large) = large else { return Ok(None) };
     let small = find(db).await?.and_then(|(_, profile)| profile.picture);
     let is_current = small.is_some_and(|small| digest(&small) == large.of);
     Ok((is_current && large.file.size <= MAX_LARGE_PICTURE as u64).then_some(large.file))
