@@ -207,9 +207,22 @@ impl Site {
     /// # Errors
     /// The kernel does not tell.
     pub fn received_bytes(&self) -> Result<u64> {
+        self.wire_counter(0)
+    }
+
+    /// Returns how many bytes the site has sent over the wire, with all headers and with the frames that were lost.
+    ///
+    /// # Errors
+    /// The kernel does not tell.
+    pub fn sent_bytes(&self) -> Result<u64> {
+        self.wire_counter(8)
+    }
+
+    /// Returns a column of the kernel's statistics for the device at the wire.
+    fn wire_counter(&self, column: usize) -> Result<u64> {
         let devices = self.outer_namespace().inside(|| Ok(std::fs::read_to_string(DEVICES)?))?;
         let wan = devices.lines().find_map(|line| line.trim_start().strip_prefix("wan:"));
-        let bytes = wan.and_then(|counts| counts.split_whitespace().next()?.parse().ok());
+        let bytes = wan.and_then(|counts| counts.split_whitespace().nth(column)?.parse().ok());
         bytes.with_context(|| format!("{DEVICES} has no bytes of the device wan:\n{devices}"))
     }
 

@@ -143,7 +143,7 @@ async fn a_large_file_goes_on_after_every_restart() -> Result<()> {
     ensure!(sent["state"] == "accepted", "the film was not sent: {sent}");
     let local = received(&bob, &alice, "film.bin").await?.to_string();
 
-    let before = b.site().received_bytes()?;
+    let (before, sent_before) = (b.site().received_bytes()?, a.site().sent_bytes()?);
     let folder = internet.folder().join("saved");
     fs::create_dir(&folder)?;
     let args = ["save", &local, "--to", text(&folder)?];
@@ -158,11 +158,16 @@ async fn a_large_file_goes_on_after_every_restart() -> Result<()> {
     saving.child.kill().await?;
     let saved = TransferProcess::start(&bob, &args)?.finish("saved").await?;
     let arrived = b.site().received_bytes()? - before;
+    let sent = a.site().sent_bytes()? - sent_before;
 
     let path = saved["path"].as_str().context("no path was printed")?;
     ensure!(are_equal(Path::new(path), &film)?, "{path} differs from what was sent");
     let share = arrived as f64 / (mib * 1024 * 1024) as f64;
     println!("{arrived} bytes arrived for {mib} MiB: {share:.3} times the file");
+    println!(
+        "{sent} bytes were sent, with the lost frames: {:.3} times",
+        sent as f64 / (mib * 1024 * 1024) as f64
+    );
     let most = MOST + ON_THE_WAY_MIB as f64 / mib as f64;
     ensure!(share <= most, "{share:.3} times the file arrived over the wire, instead of at most {most:.3}");
     Ok(())
