@@ -167,7 +167,9 @@ async fn save_or_request(
             // A relay finds a damaged chunk only when it is read, so more of them may be missing now.
             Some(before) if before == most || since.elapsed() < pause => {}
             _ => {
-                pause *= 1 + u32::from(asked_at.is_some());
+                if asked_at.is_some() {
+                    pause *= 2;
+                }
                 request(session, (local, number), options, output).await?;
                 (since, asked_at) = (Instant::now(), Some(most));
             }

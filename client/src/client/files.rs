@@ -228,7 +228,7 @@ impl Client {
                 None => None,
             };
             let folder = self.0.vault.files();
-            let is_here = |known: &BlobRow| known.chunks.iter().all(|chunk| folder.has(chunk));
+            let is_here = |known: &BlobRow| folder.has_all(&known.chunks);
             // The same content again needs no other upload.
             match before.filter(|_| known.as_ref().is_some_and(is_here)) {
                 Some(before) => (file.blob, file.secret) = (before.blob, before.secret),

@@ -204,9 +204,7 @@ async fn keep(context: &Context, upload: &Upload) -> Result<Option<BlobStatus>, 
     };
     let chunks = blobs::find(vault.read().await?.db()?, &file.blob).await?.map(|blob| blob.chunks);
     let folder = vault.files().clone();
-    let is_here =
-        blocking(move || Ok(chunks.is_some_and(|chunks| chunks.iter().all(|chunk| folder.has(chunk)))))
-            .await?;
+    let is_here = blocking(move || Ok(chunks.is_some_and(|chunks| folder.has_all(&chunks)))).await?;
     if !(is_here && is_lacking && file.relay == owner.alias.domain) {
         match timeout(PROBE_TIMEOUT, download::is_available(context, file, upload.local)).await {
             Ok(Ok(false)) if is_here => {}

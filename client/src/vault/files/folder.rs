@@ -44,9 +44,9 @@ impl ChunkFolder {
         folder.and_then(|()| write().map_err(file_error("write", &path))).map_err(full_or)
     }
 
-    /// Returns whether a chunk is here.
-    pub(crate) fn has(&self, chunk: &BlobName) -> bool {
-        self.path(chunk).exists()
+    /// Returns whether all these chunks are here.
+    pub(crate) fn has_all(&self, chunks: &[BlobName]) -> bool {
+        chunks.iter().all(|chunk| self.path(chunk).exists())
     }
 
     /// Returns a chunk, or `None` if it is not here.

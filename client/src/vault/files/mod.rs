@@ -1,4 +1,5 @@
 //! Files of messages: their encrypted chunks, which are in a [`folder`] beside the database, and what is known of them.
+//! Also the [`large_pictures`] of people and rooms.
 
 pub(crate) mod blobs;
 pub(crate) mod copies;

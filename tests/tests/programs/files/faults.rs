@@ -4,7 +4,7 @@
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use posthouse_crypto::chunk_name;
 use posthouse_tests::{CliUser, Network, Outcome};
 
@@ -79,44 +79,49 @@ fn expect_only_intact_chunks(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Changes one bit in the longest chunk at [`A`]. Returns its path, and its bytes before the change.
-fn alter_chunk(storage: &Storage) -> Result<(PathBuf, Vec<u8>)> {
-    let chunks = storage.of(A).chunks()?.into_iter();
-    let path = chunks.max_by_key(|path| path.metadata().map_or(0, |about| about.len()));
-    let path = path.context("the relay has no chunk")?;
-    let intact = fs::read(&path)?;
-    let mut altered = intact.clone();
-    altered[intact.len() / 2] ^= 1;
-    fs::write(&path, altered)?;
-    Ok((path, intact))
+/// Changes one bit in each of the `count` longest chunks at [`A`]. Returns their paths, and their bytes before the change.
+fn alter_chunks(storage: &Storage, count: usize) -> Result<Vec<(PathBuf, Vec<u8>)>> {
+    let chunks = storage.of(A).chunks()?.into_iter().map(|path| Ok((path.clone(), fs::read(path)?)));
+    let mut chunks = chunks.collect::<Result<Vec<_>>>()?;
+    ensure!(!chunks.is_empty(), "the relay has no chunk");
+    chunks.sort_by_key(|(_, intact)| std::cmp::Reverse(intact.len()));
+    chunks.truncate(count);
+    for (path, intact) in &chunks {
+        let mut altered = intact.clone();
+        altered[intact.len() / 2] ^= 1;
+        fs::write(path, altered)?;
+    }
+    Ok(chunks)
 }
 
 #[tokio::test]
 async fn an_altered_chunk_at_the_own_relay_is_uploaded_again() -> Result<()> {
-    Box::pin(save_after_damage(&[A], A)).await
+    Box::pin(save_after_damage(&[A], A, 1)).await
 }
 
 #[tokio::test]
 async fn an_altered_chunk_at_another_relay_is_uploaded_again() -> Result<()> {
-    Box::pin(save_after_damage(&[A, B], B)).await
+    Box::pin(save_after_damage(&[A, B], B, 1)).await
 }
 
-/// Alters a chunk at the sender's relay. One `save` of a receiver at `domain` gets the file, as the sender is online.
-async fn save_after_damage(relays: &[&str], domain: &str) -> Result<()> {
+/// Alters chunks at the sender's relay. One `save` of a receiver at `domain` gets the file, as the sender is online.
+async fn save_after_damage(relays: &[&str], domain: &str, chunks: usize) -> Result<()> {
     let storage = Storage::folder()?;
     let network = storage.network(relays, false).await?;
     let (alice, bob) = contacts(&network, domain).await?;
     let (film, local) = send_film(&network, &alice, &bob).await?;
     let mut listener = alice.listen().await?;
     listener.next_of("caught-up").await?;
-    let (chunk, intact) = alter_chunk(&storage)?;
+    let altered = alter_chunks(&storage, chunks)?;
 
     let saved = save(&bob, local, "60").await?;
     ensure!(saved.code == Some(0), "{saved:?}");
     ensure!(fs::read(target(&bob).join(NAME))? == fs::read(&film)?, "the saved file has other bytes");
     ensure!(count(&target(&bob))? == 1, "a partial file is left");
     expect_only_intact_chunks(&bob.profile().join("files"))?;
-    ensure!(fs::read(&chunk)? == intact, "the relay still has the altered chunk");
+    for (chunk, intact) in altered {
+        ensure!(fs::read(&chunk)? == intact, "the relay still has an altered chunk");
+    }
     let damaged = network.relay(A).metric("posthouse_media_damaged_total", "").await?;
     ensure!(damaged > 0.0, "the relay has not counted the damage");
     listener.terminate().await
@@ -124,22 +129,8 @@ async fn save_after_damage(relays: &[&str], domain: &str) -> Result<()> {
 
 #[tokio::test]
 async fn damage_that_is_found_after_a_repair_is_repaired_too() -> Result<()> {
-    let storage = Storage::folder()?;
-    let network = storage.network(&[A], false).await?;
-    let (alice, bob) = contacts(&network, A).await?;
-    let (film, local) = send_film(&network, &alice, &bob).await?;
-    let mut listener = alice.listen().await?;
-    listener.next_of("caught-up").await?;
     // The other chunks are read only when their list is whole again.
-    for path in storage.of(A).chunks()? {
-        let mut altered = fs::read(&path)?;
-        altered[40] ^= 1;
-        fs::write(&path, altered)?;
-    }
-    let saved = save(&bob, local, "60").await?;
-    ensure!(saved.code == Some(0), "{saved:?}");
-    ensure!(fs::read(target(&bob).join(NAME))? == fs::read(&film)?, "the saved file has other bytes");
-    listener.terminate().await
+    Box::pin(save_after_damage(&[A], A, usize::MAX)).await
 }
 
 #[tokio::test]
@@ -148,7 +139,7 @@ async fn an_altered_chunk_is_not_saved_while_the_sender_is_offline() -> Result<(
     let network = storage.network(&[A], false).await?;
     let (alice, bob) = contacts(&network, A).await?;
     let (_, local) = send_film(&network, &alice, &bob).await?;
-    let (chunk, _) = alter_chunk(&storage)?;
+    let (chunk, _) = alter_chunks(&storage, 1)?.remove(0);
     expect_error(&save(&bob, local, "2").await?, "file-gone", NAME)?;
     ensure!(!chunk.exists(), "the relay still has the altered chunk");
     ensure!(count(&target(&bob))? == 0, "a partial file is left");
