@@ -27,7 +27,9 @@ pub(super) async fn run(
     let Some(picture) = session.client().picture_of(of.as_ref()).await? else {
         let message = match with {
             Some(with) => {
-                format!("no picture of {with} has arrived: that of a person comes with their next message")
+                format!(
+                    "no picture of {with} has arrived: that of a person comes with their next message, once you have written to them"
+                )
             }
             None => "you have no picture: choose one with `posthouse profile set --picture FILE`".to_owned(),
         };
