@@ -20,6 +20,8 @@ async function reach(page, name, key = 'Tab') {
 
 /** Returns the texts whose contrast is too low. */
 const faint = (page, least) => page.evaluate((least) => {
+  // Colours count when their transitions are over, and a busy browser starts those late.
+  for (const transition of document.getAnimations()) transition.finish();
   const context = new OffscreenCanvas(1, 1).getContext('2d', {willReadFrequently: true});
   const read = (colour) => {
     context.clearRect(0, 0, 1, 1);
@@ -116,7 +118,7 @@ await play(async (cast) => {
   await page.getByText('No connection to your relay').waitFor();
   for (const colorScheme of ['light', 'dark']) {
     await page.emulateMedia({colorScheme});
-    await page.waitForTimeout(200);
+    await page.waitForFunction((scheme) => matchMedia(`(prefers-color-scheme: ${scheme})`).matches, colorScheme);
     const low = await faint(page, CONTRAST);
     await page.getByRole('button', {name: 'Settings'}).click();
     await page.getByRole('tab', {name: 'Backup'}).click();

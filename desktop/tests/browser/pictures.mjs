@@ -25,7 +25,7 @@ await play(async (cast) => {
   const shoot = async (name, page = alice.page) => {
     await page.mouse.move(0, 0);
     await page.waitForTimeout(250);
-    await page.screenshot({path: join(FOLDER, `${name}.png`)});
+    await page.screenshot({path: join(FOLDER, `${name}.png`), animations: 'disabled'});
   };
   await shoot('welcome');
   await alice.register('Alice Ahorn', async (step) => shoot(step));
