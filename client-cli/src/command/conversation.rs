@@ -176,6 +176,10 @@ Each works both ways: if you switch it off, you do not see it of others either."
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[schema(value_type = Option<String>)]
         to: Option<PathBuf>,
+        /// Does not fetch new messages first, which may bring a newer picture.
+        #[arg(long)]
+        #[serde(default)]
+        offline: bool,
     },
 }
 
@@ -261,7 +265,8 @@ impl ConversationCommand {
                 };
                 output.line(Line::Privacy(PrivacyLine { with, privacy })).await
             }
-            Self::Picture { with, to } => {
+            Self::Picture { with, to, offline } => {
+                session.refresh(options.offline(offline), output).await?;
                 Box::pin(picture::run(session, with.as_deref(), to, local, output)).await
             }
         }

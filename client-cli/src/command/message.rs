@@ -187,7 +187,7 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         #[serde(default)]
         here: bool,
     },
-    /// Forwards the text of a message.
+    /// Forwards a message with its files.
     #[command(
         after_help = "Examples:\n  posthouse forward 120 carol@c.example\n  posthouse forward 120 Garden"
     )]

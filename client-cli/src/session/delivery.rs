@@ -411,7 +411,11 @@ impl Delivery<'_> {
         if state == SentState::Failed && self.failure.is_none() {
             let why = reason.clone().unwrap_or_else(|| "the relay did not take it".to_owned());
             let mut what = if why.contains(&to) { why } else { format!("could not send to {to}: {why}") };
-            if !message.files.is_empty() {
+            if code.as_deref() == Some("file-gone") {
+                what = format!(
+                    "{what}. `posthouse save` of the original message asks the others for it; then forward it again"
+                );
+            } else if !message.files.is_empty() {
                 what = format!("{what}. The files are kept: `posthouse retry {local}` sends them again");
             }
             self.failure = Some(Failure::undelivered(code.as_deref().unwrap_or("refused"), what));

@@ -17,6 +17,7 @@ mod cards;
 mod device_room;
 mod emitter;
 mod expiry;
+mod file_probe;
 mod history;
 mod key_packages;
 mod large_pictures;

@@ -13,6 +13,7 @@ use tokio::time::timeout;
 
 use super::backoff::Backoff;
 use super::emitter::Emitter;
+use super::file_probe::{Availability, FileProbe};
 use super::large_pictures;
 use crate::context::{Context, clock};
 use crate::error::file::FileFault;
@@ -38,8 +39,6 @@ const AGAIN_AFTER: Duration = Duration::from_secs(60 * 60);
 
 /// Size up to which a file does not wait for larger ones, bytes: 16 MiB.
 const SMALL: u64 = 16 * 1024 * 1024;
-/// Maximum time to find out whether another relay still has a forwarded file. It is shorter than the usual timeout of a command.
-const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Number of times that chunks are sent again if the relay has forgotten an upload.
 const ANNOUNCEMENTS: u32 = 5;
 
@@ -67,7 +66,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter) -> Result<(), Clie
 }
 
 async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<(), ClientError> {
-    let mut backoff = Backoff::work();
+    let (mut backoff, mut probe) = (Backoff::work(), FileProbe::default());
     loop {
         // Before the look at the vault, so that nothing is missed.
         let changed = context.signals.files.notified();
@@ -83,7 +82,7 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
                 failed |= upload_again(context, file).await?;
                 continue;
             }
-            match upload(context, file).await {
+            match upload(context, file, &mut probe).await {
                 Ok(()) => backoff.reset(),
                 Err(error @ ClientError::Vault(_)) => return Err(error),
                 // The message was deleted meanwhile.
@@ -175,9 +174,12 @@ async fn upload_again(context: &Context, upload: &Upload) -> Result<bool, Client
 }
 
 /// Uploads a file of an own message. If it was the last one, the message can be sent.
-async fn upload(context: &Context, upload: &Upload) -> Result<(), ClientError> {
-    let status =
-        if upload.forwarded { keep(context, upload).await? } else { Some(store(context, upload).await?) };
+async fn upload(context: &Context, upload: &Upload, probe: &mut FileProbe) -> Result<(), ClientError> {
+    let status = if upload.forwarded {
+        keep(context, upload, probe).await?
+    } else {
+        Some(store(context, upload).await?)
+    };
     let mut tx = context.vault.begin().await?;
     if !uploads::is_waiting(tx.db()?, upload).await? {
         return Ok(());
@@ -192,8 +194,12 @@ async fn upload(context: &Context, upload: &Upload) -> Result<(), ClientError> {
 }
 
 /// Makes sure that the receivers of a forwarded file can read it. If the own relay has it, it keeps it for this account, too. If only
-/// another relay has it, the receivers read it from there. It is uploaded only if no relay has it.
-async fn keep(context: &Context, upload: &Upload) -> Result<Option<BlobStatus>, ClientError> {
+/// another relay has it, the receivers read it from there. It is uploaded only if no relay that answers has it.
+async fn keep(
+    context: &Context,
+    upload: &Upload,
+    probe: &mut FileProbe,
+) -> Result<Option<BlobStatus>, ClientError> {
     let Context { vault, relay, owner, .. } = context;
     let file = &upload.file;
     let is_lacking = match relay.keep_blob(owner, &file.blob, &file.secret.0.read_token()).await {
@@ -206,12 +212,12 @@ async fn keep(context: &Context, upload: &Upload) -> Result<Option<BlobStatus>, 
     let folder = vault.files().clone();
     let is_here = blocking(move || Ok(chunks.is_some_and(|chunks| folder.has_all(&chunks)))).await?;
     if !(is_here && is_lacking && file.relay == owner.alias.domain) {
-        match timeout(PROBE_TIMEOUT, download::is_available(context, file, upload.local)).await {
-            Ok(Ok(false)) if is_here => {}
-            Ok(Ok(false)) => return Err(FileFault::Gone { name: file.name.clone() }.into()),
-            Ok(Err(error @ ClientError::Vault(_))) => return Err(error),
+        match probe.ask(context, upload).await? {
+            Availability::Available => return Ok(None),
+            _ if is_here => {}
+            Availability::Gone => return Err(FileFault::Gone { name: file.name.clone() }.into()),
             // A relay that does not answer now most likely still has it.
-            _ => return Ok(None),
+            Availability::Unknown => return Ok(None),
         }
     }
     store(context, upload).await.map(Some)

@@ -91,7 +91,7 @@ export async function openPicture({key, name, picture, own}) {
   stage.append(image);
   box.append(status);
   try {
-    const best = await call('picture', own ? {} : {with: key});
+    const best = await call('picture', {offline: true, ...(own ? {} : {with: key})});
     if (!box.open) return;
     const source = addressOf(new Blob([bytes(best.picture)], {type: best.media_type}));
     image.setAttribute('src', source);
