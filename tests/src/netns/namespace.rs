@@ -218,6 +218,14 @@ impl Site {
         self.wire_counter(8)
     }
 
+    /// Returns how many frames the site has sent over the wire, with those that were lost.
+    ///
+    /// # Errors
+    /// The kernel does not tell.
+    pub fn sent_frame_count(&self) -> Result<u64> {
+        self.wire_counter(9)
+    }
+
     /// Returns a column of the kernel's statistics for the device at the wire.
     fn wire_counter(&self, column: usize) -> Result<u64> {
         let devices = self.outer_namespace().inside(|| Ok(std::fs::read_to_string(DEVICES)?))?;

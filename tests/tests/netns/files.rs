@@ -18,10 +18,13 @@ use tokio::process::{Child, ChildStdout};
 const SIZE: &str = "POSTHOUSE_FILE_MIB";
 /// Default size of the file, in MiB.
 const DEFAULT_MIB: u64 = 24;
-/// Bytes that may arrive over the wire for each byte of the file. Headers take 6 % of them.
+/// Maximum bytes of IP packets that are sent for each byte of the file, with the lost ones. Loss and the headers of IP,
+/// UDP and QUIC alone make 1.098.
 const MOST: f64 = 1.1;
-/// Chunks that are on their way when a program is restarted, in MiB. They may arrive twice.
-const ON_THE_WAY_MIB: u64 = 4;
+/// Size of the header of an Ethernet frame, bytes.
+const ETHERNET_HEADER: u64 = 14;
+/// Chunks that are on their way when a program is restarted, in MiB. They may be sent twice.
+const ON_THE_WAY_MIB: u64 = 5;
 /// Maximum time without any progress.
 const PATIENCE: Duration = Duration::from_secs(120);
 /// Seconds for which a command tries to reach its relay.
@@ -88,6 +91,25 @@ impl TransferProcess {
     }
 }
 
+/// Bytes on the wire from one relay to another. What was sent includes what was lost.
+struct Traffic {
+    sent_packets: u64,
+    sent_frames: u64,
+    arrived_frames: u64,
+}
+
+impl Traffic {
+    fn between(from: &SiteRelay, to: &SiteRelay) -> Result<Self> {
+        let headers = from.site().sent_frame_count()? * ETHERNET_HEADER;
+        let sent_frames = from.site().sent_bytes()?;
+        Ok(Self {
+            sent_packets: sent_frames - headers,
+            sent_frames,
+            arrived_frames: to.site().received_bytes()?,
+        })
+    }
+}
+
 fn write_random(path: &Path, mib: u64) -> Result<()> {
     let (mut file, mut part) = (File::create(path)?, vec![0; 1024 * 1024]);
     for _ in 0..mib {
@@ -143,7 +165,7 @@ async fn a_large_file_goes_on_after_every_restart() -> Result<()> {
     ensure!(sent["state"] == "accepted", "the film was not sent: {sent}");
     let local = received(&bob, &alice, "film.bin").await?.to_string();
 
-    let (before, sent_before) = (b.site().received_bytes()?, a.site().sent_bytes()?);
+    let before = Traffic::between(&a, &b)?;
     let folder = internet.folder().join("saved");
     fs::create_dir(&folder)?;
     let args = ["save", &local, "--to", text(&folder)?];
@@ -157,18 +179,20 @@ async fn a_large_file_goes_on_after_every_restart() -> Result<()> {
     saving.reach(0.75).await?;
     saving.child.kill().await?;
     let saved = TransferProcess::start(&bob, &args)?.finish("saved").await?;
-    let arrived = b.site().received_bytes()? - before;
-    let sent = a.site().sent_bytes()? - sent_before;
+    let after = Traffic::between(&a, &b)?;
 
     let path = saved["path"].as_str().context("no path was printed")?;
     ensure!(are_equal(Path::new(path), &film)?, "{path} differs from what was sent");
-    let share = arrived as f64 / (mib * 1024 * 1024) as f64;
-    println!("{arrived} bytes arrived for {mib} MiB: {share:.3} times the file");
-    println!(
-        "{sent} bytes were sent, with the lost frames: {:.3} times",
-        sent as f64 / (mib * 1024 * 1024) as f64
-    );
-    let most = MOST + ON_THE_WAY_MIB as f64 / mib as f64;
-    ensure!(share <= most, "{share:.3} times the file arrived over the wire, instead of at most {most:.3}");
+    let size = (mib * 1024 * 1024) as f64;
+    let packets = after.sent_packets - before.sent_packets;
+    for (what, bytes) in [
+        ("IP packets sent", packets),
+        ("Ethernet frames sent", after.sent_frames - before.sent_frames),
+        ("Ethernet frames arrived", after.arrived_frames - before.arrived_frames),
+    ] {
+        println!("{what}: {bytes} bytes for {mib} MiB, {:.4} times the file", bytes as f64 / size);
+    }
+    let (share, most) = (packets as f64 / size, MOST * (1.0 + ON_THE_WAY_MIB as f64 / mib as f64));
+    ensure!(share <= most, "{share:.4} times the file was sent, instead of at most {most:.4}");
     Ok(())
 }
