@@ -210,6 +210,16 @@ impl CliUser {
         command
     }
 
+    /// Runs a command that sends one message, and waits until the relay has accepted it. Returns the lines of the command.
+    ///
+    /// # Errors
+    /// The command fails, or the message still waits.
+    pub async fn deliver(&self, args: &[&str]) -> Result<Vec<Value>> {
+        let lines = self.ok(&[&["--timeout", "60"], args].concat()).await?;
+        ensure!(lines.iter().any(|line| line["state"] == "accepted"), "{args:?} was not accepted: {lines:?}");
+        Ok(lines)
+    }
+
     /// Runs a command and returns its result, also if the command fails.
     ///
     /// # Errors
@@ -276,10 +286,7 @@ impl CliUser {
     /// # Errors
     /// The command fails, or the relay has not accepted the text.
     pub async fn send(&self, to: &Self, text: &str) -> Result<()> {
-        let lines = self.ok(&["--timeout", "60", "send", &to.alias, text]).await?;
-        let accepted = lines.iter().any(|line| line["type"] == "sent" && line["state"] == "accepted");
-        ensure!(accepted, "{} could not send to {}: {lines:?}", self.alias, to.alias);
-        Ok(())
+        self.deliver(&["send", &to.alias, text]).await.map(drop)
     }
 
     /// Starts a conversation: sends a request, which the other user accepts and answers.

@@ -116,8 +116,9 @@ await play(async (cast) => {
   console.log('large picture of the group');
   await alice.page.getByRole('button', {name: 'Details'}).click();
   const [chooser] = await Promise.all([alice.page.waitForEvent('filechooser'), alice.page.getByRole('button', {name: 'Add a picture'}).click()]);
-  await chooser.setFiles(await noise(alice.page, 1000));
-  await alice.page.getByRole('button', {name: 'Show the picture'}).click();
+  await chooser.setFiles(await noise(alice.page, 700));
+  // A debug build takes long to encode it.
+  await alice.page.getByRole('button', {name: 'Show the picture'}).click({timeout: 120_000});
   // The small version has at most 640 pixels.
   await alice.page.waitForFunction(() => document.querySelector('.viewer img')?.naturalWidth > 640);
   await alice.page.keyboard.press('Escape');

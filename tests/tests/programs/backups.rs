@@ -30,7 +30,7 @@ async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let (a, b) = (network.relay("a.localhost"), network.relay("b.localhost"));
     let film = random_file(&network, "film.bin", 3_000_000)?;
-    alice.ok(&["send", bob.alias(), "--file", film.to_str().context("a plain name")?]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", film.to_str().context("a plain name")?]).await?;
     let local = received(&bob, &alice, "film.bin").await?;
     b.terminate().await?;
     let before: Vec<String> = (0..WAITING).map(|number| format!("before {number}")).collect();

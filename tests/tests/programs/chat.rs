@@ -179,7 +179,7 @@ async fn the_screen_goes_through_a_running_listen_and_outlives_it() -> Result<()
     // She saves one of his, and her reply quotes its name.
     let map = bob.home().join("map.txt");
     std::fs::write(&map, "hills")?;
-    bob.ok(&["send", alice.alias(), "--file", &map.display().to_string()]).await?;
+    bob.deliver(&["send", alice.alias(), "--file", &map.display().to_string()]).await?;
     screen.expect("[map.txt, 5 bytes]").await?;
     screen.press(Key::Up).await?;
     screen.expect("▌ [map.txt").await?;

@@ -95,7 +95,7 @@ fn chunk_names(data: &Path) -> Result<Vec<Vec<u8>>> {
 
 async fn send_file(network: &Network, from: &CliUser, to: &CliUser) -> Result<()> {
     let file = random_file(network, "film.bin", 100_000)?;
-    from.ok(&["send", to.alias(), "--file", file.to_str().context("a plain name")?]).await.map(drop)
+    from.deliver(&["send", to.alias(), "--file", file.to_str().context("a plain name")?]).await.map(drop)
 }
 
 async fn show(relay: &RelayProcess) -> Result<Value> {

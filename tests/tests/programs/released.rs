@@ -100,7 +100,7 @@ async fn group_goes_on(server: Option<&PostgresServer>) -> Result<()> {
     let found = bob.ok(&["search", "TULIP"]).await?;
     ensure!(found.len() == 1 && found[0]["text"] == "the tulips are out", "{found:?}");
     let plan = random_file(&network, "plan.bin", 5000)?;
-    alice.ok(&["send", carol.alias(), "--file", &plan.display().to_string()]).await?;
+    alice.deliver(&["send", carol.alias(), "--file", &plan.display().to_string()]).await?;
     let local = received(&carol, &alice, "plan.bin").await?;
     save_and_compare(&carol, local, &plan).await?;
     let found = carol.ok(&["search", "plan.bin"]).await?;

@@ -19,7 +19,7 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
         let bob = CliUser::register(&cluster.network, "bob@a.localhost").await?;
         alice.befriend(&bob).await?;
         let film = random_file(&cluster.network, "film.bin", 3_000_000)?;
-        alice.ok(&["send", bob.alias(), "--file", &film.display().to_string()]).await?;
+        alice.deliver(&["send", bob.alias(), "--file", &film.display().to_string()]).await?;
         save_and_compare(&bob, received(&bob, &alice, "film.bin").await?, &film).await?;
         let downloaded = async |node: &RelayProcess| {
             node.metric("posthouse_media_traffic_bytes_total", "downloaded").await

@@ -70,7 +70,7 @@ async fn a_file_arrives_as_it_was_and_no_relay_can_read_it() -> Result<()> {
     let content = "the treasure lies under the third oak\n".repeat(60_000);
     let map = network.folder().join("map.txt");
     fs::write(&map, &content)?;
-    alice.ok(&["send", bob.alias(), "--file", text(&map), "--caption", "keep it safe"]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&map), "--caption", "keep it safe"]).await?;
     let local = received(&bob, &alice, "map.txt").await?;
     let message = bob.ok(&["history", alice.alias()]).await?.pop().context("no message")?;
     ensure!(message["text"] == "keep it safe" && message["files"][0]["size"] == content.len(), "{message}");
@@ -89,7 +89,7 @@ async fn a_file_arrives_as_it_was_and_no_relay_can_read_it() -> Result<()> {
 async fn a_download_goes_on_when_the_senders_relay_is_back() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let film = random_file(&network, "film.bin", 5_000_000)?;
-    alice.ok(&["send", bob.alias(), "--file", text(&film)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&film)]).await?;
     let local = received(&bob, &alice, "film.bin").await?;
     let relay = network.relay("a.localhost");
     relay.kill().await?;
@@ -159,7 +159,7 @@ async fn what_cannot_be_sent_is_refused_with_advice() -> Result<()> {
     }
     let missing = alice.run(&["send", bob.alias(), "--file", "nowhere.jpg"]).await?;
     ensure!(missing.error_code() == Some("file-missing"), "{missing:?}");
-    alice.ok(&["send", bob.alias(), "--file", text(&broken), "--as-file"]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&broken), "--as-file"]).await?;
     let local = received(&bob, &alice, "broken.jpg").await?;
     save_and_compare(&bob, local, &broken).await?;
     let unknown = bob.run(&["save", &local.to_string(), "--file", "2"]).await?;
@@ -174,8 +174,8 @@ async fn a_file_that_is_sent_again_or_forwarded_is_uploaded_once() -> Result<()>
     let carol = CliUser::register(&network, "carol@c.localhost").await?;
     bob.befriend(&carol).await?;
     let poem = random_file(&network, "poem.bin", 2_500_000)?;
-    alice.ok(&["send", bob.alias(), "--file", text(&poem)]).await?;
-    alice.ok(&["send", bob.alias(), "--file", text(&poem), "--caption", "once more"]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&poem)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&poem), "--caption", "once more"]).await?;
     let stored = |domain: &str| -> Result<usize> {
         let folders = fs::read_dir(network.relay(domain).data().join("media"))?;
         let files = folders.map(|folder| Ok(fs::read_dir(folder?.path())?.count()));
@@ -207,7 +207,7 @@ fn count(folder: &Path) -> Result<usize> {
 async fn a_deleted_file_is_gone_everywhere() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let letter = random_file(&network, "letter.bin", 2_500_000)?;
-    alice.ok(&["send", bob.alias(), "--file", text(&letter)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&letter)]).await?;
     let local = received(&bob, &alice, "letter.bin").await?;
     save_and_compare(&bob, local, &letter).await?;
     let media = network.relay("a.localhost").data().join("media");
@@ -233,8 +233,8 @@ async fn files_of_one_length_are_not_mixed_up() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let (one, other) =
         (random_file(&network, "one.bin", 70_000)?, random_file(&network, "other.bin", 70_000)?);
-    alice.ok(&["send", bob.alias(), "--file", text(&one), "--file", text(&other)]).await?;
-    alice.ok(&["send", bob.alias(), "--file", text(&other)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&one), "--file", text(&other)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&other)]).await?;
     let local = received(&bob, &alice, "other.bin").await?;
     save_and_compare(&bob, local, &other).await
 }
@@ -246,7 +246,7 @@ async fn a_file_stays_for_those_whose_message_was_not_deleted() -> Result<()> {
     alice.befriend(&carol).await?;
     let photo = random_file(&network, "photo.bin", 70_000)?;
     for friend in [&bob, &carol] {
-        alice.ok(&["send", friend.alias(), "--file", text(&photo)]).await?;
+        alice.deliver(&["send", friend.alias(), "--file", text(&photo)]).await?;
     }
     for (friend, how) in [(&carol, Some("--here")), (&bob, None)] {
         let sent = alice.ok(&["history", friend.alias()]).await?.pop().context("no message")?;
@@ -263,7 +263,7 @@ async fn a_file_stays_for_those_whose_message_was_not_deleted() -> Result<()> {
 async fn a_view_once_file_is_deleted_when_it_was_saved() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let code = random_file(&network, "code.bin", 100)?;
-    alice.ok(&["send", bob.alias(), "--file", text(&code), "--once"]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&code), "--once"]).await?;
     let local = received(&bob, &alice, "code.bin").await?;
     save_and_compare(&bob, local, &code).await?;
     let history = bob.ok(&["history", alice.alias()]).await?;
@@ -287,7 +287,7 @@ async fn open_shows_a_private_copy_in_the_default_program() -> Result<()> {
     bob.set_variable("XDG_RUNTIME_DIR", text(&runtime));
     for name in ["roses.bin", "roses.desktop"] {
         let roses = random_file(&network, name, 5000)?;
-        alice.ok(&["send", bob.alias(), "--file", text(&roses)]).await?;
+        alice.deliver(&["send", bob.alias(), "--file", text(&roses)]).await?;
         let local = received(&bob, &alice, name).await?.to_string();
         let opened = bob.run(&["open", &local]).await?;
         let saved = opened.of_type("saved").pop().with_context(|| format!("{opened:?}"))?;
@@ -325,7 +325,7 @@ async fn copies_do_not_outlive_their_messages(
     let mut copies = Vec::new();
     for (name, how) in [("kept.bin", None), ("once.bin", Some("--once")), ("deleted.bin", None)] {
         let file = random_file(network, name, 100)?;
-        alice.ok(&[&["send", bob.alias(), "--file", text(&file)][..], how.as_slice()].concat()).await?;
+        alice.deliver(&[&["send", bob.alias(), "--file", text(&file)][..], how.as_slice()].concat()).await?;
         let opened = bob.ok(&["open", &received(bob, alice, name).await?.to_string()]).await?;
         let copy = opened.iter().find_map(|line| line["path"].as_str()).context("no copy")?;
         ensure!(Path::new(copy).starts_with(bob.profile()), "{copy}");
@@ -355,7 +355,7 @@ async fn copies_do_not_outlive_their_messages(
 async fn a_file_that_the_relay_has_lost_comes_back_from_a_device() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let film = random_file(&network, "film.bin", 2_500_000)?;
-    alice.ok(&["send", bob.alias(), "--file", text(&film)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&film)]).await?;
     let local = received(&bob, &alice, "film.bin").await?;
     let relay = network.relay("a.localhost");
     relay.terminate().await?;
@@ -422,11 +422,11 @@ async fn a_new_device_has_the_old_files_and_shares_view_once() -> Result<()> {
     let memo = network.folder().join("memo.wav");
     fs::write(&memo, recording())?;
     let (empty, code) = (random_file(&network, "empty.txt", 0)?, random_file(&network, "code.bin", 100)?);
-    alice.ok(&["send", bob.alias(), "--voice", "--file", text(&memo)]).await?;
+    alice.deliver(&["send", bob.alias(), "--voice", "--file", text(&memo)]).await?;
     let piped =
         alice.run_with_input(&["send", bob.alias(), "--file", text(&empty), "-"], "from a pipe").await?;
     ensure!(piped.code == Some(0) && count(&alice.profile().join("opened"))? == 0, "{piped:?}");
-    alice.ok(&["send", bob.alias(), "--file", text(&code), "--once"]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&code), "--once"]).await?;
     received(&bob, &alice, "code.bin").await?;
 
     let laptop = CliUser::with_home(&network, bob.alias(), "laptop")?;

@@ -36,7 +36,7 @@ async fn a_profile_has_a_large_picture_until_it_is_replaced() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let media = network.relay("a.localhost").data().join("media");
     let publish = async |args: &[&str], greeting: &str| -> Result<()> {
-        alice.ok(&[&["profile", "set"], args].concat()).await?;
+        alice.ok(&[&["--timeout", "60", "profile", "set"], args].concat()).await?;
         alice.send(&bob, greeting).await?;
         bob.expect(&[greeting]).await
     };
@@ -49,6 +49,14 @@ async fn a_profile_has_a_large_picture_until_it_is_replaced() -> Result<()> {
     let whole = Some((fs::read(network.folder().join("second.png"))?, false));
     publish(&["--status", "in the garden"], "a new status").await?;
     ensure!(saved(&bob, &[alice.alias()]).await? == whole, "a new status has changed the picture");
+
+    // `picture` fetches new messages itself.
+    let third = noise(&network, "third.png")?;
+    alice.ok(&["--timeout", "60", "profile", "set", "--picture", text(&third)]).await?;
+    alice.send(&bob, "third.png").await?;
+    let whole = Some((fs::read(third)?, false));
+    until("the third picture", async || Ok((saved(&bob, &[alice.alias()]).await? == whole).then_some(())))
+        .await?;
 
     // Any device of the account can take it back.
     let laptop = CliUser::with_home(&network, alice.alias(), "laptop")?;
@@ -68,17 +76,13 @@ async fn members_get_the_large_picture_of_a_group_or_else_the_small_one() -> Res
     alice.befriend(&carol).await?;
     let room = Room::create(&alice, "Garden", &[], &[&bob]).await?;
     let picture = noise(&network, "garden.png")?;
-    alice.ok(&["room", "picture", room.id(), text(&picture)]).await?;
-    alice.ok(&["room", "add", room.id(), carol.alias()]).await?;
+    alice.ok(&["--timeout", "60", "room", "picture", room.id(), text(&picture)]).await?;
+    alice.ok(&["--timeout", "60", "room", "add", room.id(), carol.alias()]).await?;
     let arrived = async |user: &CliUser| {
         until("the picture", async || {
             user.ok(&["inbox"]).await?;
-            let has_it = user
-                .run(&["room", "show", room.id()])
-                .await?
-                .lines
-                .iter()
-                .any(|line| line["has_picture"] == true);
+            let shown = user.run(&["room", "show", room.id()]).await?;
+            let has_it = shown.lines.iter().any(|line| line["has_picture"] == true);
             if has_it { saved(user, &[room.id()]).await } else { Ok(None) }
         })
         .await

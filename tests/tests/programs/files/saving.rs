@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::{CliUser, Network, Outcome};
+use posthouse_tests::{CliUser, Network, Outcome, until};
 
 use super::{friends, random_file, received, save_and_compare, text};
 
@@ -58,8 +58,8 @@ async fn files_that_no_relay_has_are_named_and_the_others_are_saved_and_forwarde
     let carol = CliUser::register(&network, "carol@b.localhost").await?;
     bob.befriend(&carol).await?;
     let (lost, kept) = (random_file(&network, "lost.bin", 100)?, random_file(&network, "kept.bin", 100)?);
-    alice.ok(&["send", bob.alias(), "--file", text(&kept)]).await?;
-    alice.ok(&["send", bob.alias(), "--file", text(&lost), text(&kept)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&kept)]).await?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&lost), text(&kept)]).await?;
     let album = received(&bob, &alice, "lost.bin").await?.to_string();
     let single = received(&bob, &alice, "kept.bin").await?;
     save_and_compare(&bob, single, &kept).await?;
@@ -71,14 +71,40 @@ async fn files_that_no_relay_has_are_named_and_the_others_are_saved_and_forwarde
     expect_error(&saved, "file-gone", 6)?;
     ensure!(fs::read(folder.join("kept.bin")).context("the second file")? == fs::read(&kept)?);
 
-    bob.ok(&["--timeout", "60", "forward", &single.to_string(), carol.alias()]).await?;
+    bob.deliver(&["forward", &single.to_string(), carol.alias()]).await?;
     save_and_compare(&carol, received(&carol, &bob, "kept.bin").await?, &kept).await?;
-    let forwarded = bob.run(&["--timeout", "60", "forward", &album, carol.alias()]).await?;
+    // Only a relay that answers in time says that it is gone.
+    let forwarded = until("the refusal", async || {
+        let forwarded = bob.run(&["--timeout", "60", "forward", &album, carol.alias()]).await?;
+        Ok(forwarded.error_code().is_some().then_some(forwarded))
+    })
+    .await?;
     expect_error(&forwarded, "file-gone", 6)?;
-
-    // A relay that is down may still have it.
-    network.relay("a.localhost").terminate().await?;
-    let sent = bob.ok(&["--timeout", "60", "forward", &album, carol.alias()]).await?;
-    ensure!(sent.iter().any(|line| line["state"] == "accepted"), "{sent:?}");
+    ensure!(format!("{forwarded:?}").contains("`posthouse save` of the original"), "{forwarded:?}");
     Ok(())
+}
+
+#[tokio::test]
+async fn an_album_is_forwarded_while_its_relay_is_down() -> Result<()> {
+    let (network, alice, bob) = friends().await?;
+    let carol = CliUser::register(&network, "carol@b.localhost").await?;
+    bob.befriend(&carol).await?;
+    let album =
+        (0..20).map(|at| random_file(&network, &format!("{at}.bin"), 100)).collect::<Result<Vec<_>>>()?;
+    let paths: Vec<_> = album.iter().map(|path| text(path)).collect();
+    alice.deliver(&[&["send", bob.alias(), "--file"], &paths[..]].concat()).await?;
+    let saved = random_file(&network, "saved.bin", 100)?;
+    alice.deliver(&["send", bob.alias(), "--file", text(&saved)]).await?;
+    let (album, single) =
+        (received(&bob, &alice, "0.bin").await?, received(&bob, &alice, "saved.bin").await?);
+    save_and_compare(&bob, single, &saved).await?;
+    network.relay("a.localhost").terminate().await?;
+    lose_files(&network, "b.localhost").await?;
+
+    // The relay may still have what he has never opened. Waiting for it with each file would take longer than the timeout.
+    for local in [album, single] {
+        bob.deliver(&["forward", &local.to_string(), carol.alias()]).await?;
+    }
+    // What he has, he has uploaded.
+    save_and_compare(&carol, received(&carol, &bob, "saved.bin").await?, &saved).await
 }

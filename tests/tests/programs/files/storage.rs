@@ -29,7 +29,7 @@ use std::fs;
 use anyhow::{Context as _, Result, ensure};
 use futures::future::try_join_all;
 use posthouse_spec::blob::BlobShape;
-use posthouse_tests::{CliUser, Room, until};
+use posthouse_tests::{CliUser, Network, Room, until};
 
 use self::fixture::{Storage, befriended};
 use super::{random_file, received, save_and_compare, text};
@@ -102,6 +102,31 @@ async fn each_relay_of_a_group_fetches_each_chunk_once(storage: Storage) -> Resu
         ensure!(served >= once * READERS_AT_EACH as u64, "{domain} has served {served} bytes only");
     }
     Ok(())
+}
+
+#[tokio::test]
+async fn a_member_at_another_relay_uploads_a_lost_file_again_while_its_sender_is_away() -> Result<()> {
+    let network = Network::with_two_relays().await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@b.localhost").await?;
+    let carol = CliUser::register(&network, "carol@a.localhost").await?;
+    let room = Room::create(&alice, "Cinema", &[], &[&bob, &carol]).await?;
+    let film = random_file(&network, "film.bin", SIZE)?;
+    alice.ok(&["--timeout", "60", "send", room.id(), "--file", text(&film)]).await?;
+    save_and_compare(&bob, received_in(&bob, &room, &alice).await?, &film).await?;
+    let local = received_in(&carol, &room, &alice).await?;
+    for relay in network.relays() {
+        relay.terminate().await?;
+        fs::remove_dir_all(relay.data().join("media"))?;
+        relay.start().await?;
+    }
+    let mut listener = bob.listen().await?;
+    listener.next_of("caught-up").await?;
+    // He leaves the sender up to 40 s to do it.
+    let copy = carol.home().join("film.bin");
+    carol.ok(&["--timeout", "100", "save", &local.to_string(), "--to", text(&copy)]).await?;
+    ensure!(fs::read(copy)? == fs::read(film)?, "the file differs");
+    listener.terminate().await
 }
 
 /// Accepts the invitation to a room, and waits for a message with a file in it. Returns its number.
