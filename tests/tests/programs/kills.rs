@@ -102,7 +102,8 @@ enum Victim {
 const VICTIMS: [Victim; 5] =
     [Victim::RelayA, Victim::RelayB, Victim::Sender, Victim::OtherSender, Victim::Listener];
 
-fn from_environment(name: &str) -> Option<u64> {
+/// Returns the number in an environment variable.
+pub(crate) fn from_environment(name: &str) -> Option<u64> {
     std::env::var(name).ok().and_then(|value| value.parse().ok())
 }
 

@@ -22,6 +22,7 @@ use tokio::process::Child;
 use super::storage::fixture::{Storage, befriended};
 use super::storage::on_both_storages;
 use super::{random_file, received, save_and_compare, text};
+use crate::kills::from_environment;
 
 /// Default number of killed processes: four rounds, one for each way to lose a file.
 const KILLS: u64 = 16;
@@ -34,10 +35,6 @@ const JITTER_MS: u64 = 30;
 const LOOK: Duration = Duration::from_millis(2);
 /// Maximum time until a relay deletes a chunk.
 const PATIENCE: Duration = Duration::from_secs(120);
-
-fn from_environment(name: &str) -> Option<u64> {
-    std::env::var(name).ok().and_then(|value| value.parse().ok())
-}
 
 /// A file whose message was accepted.
 struct Film {

@@ -33,9 +33,12 @@ use posthouse_tests::{CliUser, Network, Room, until};
 
 use self::fixture::{Storage, befriended};
 use super::{random_file, received, save_and_compare, text};
+use crate::kills::from_environment;
 
 /// Size of a file of three chunks and their list, bytes.
 const SIZE: usize = 2_200_000;
+/// Maximum number of members of a group who run a command at once.
+const AT_ONCE: usize = 27;
 
 on_both_storages!(a_relay_keeps_what_it_has_fetched);
 async fn a_relay_keeps_what_it_has_fetched(storage: Storage) -> Result<()> {
@@ -75,20 +78,30 @@ on_both_storages!(
     #[ignore = "repeats a slow test: `.ci/run --long` runs it"]
 );
 async fn each_relay_of_a_group_fetches_each_chunk_once(storage: Storage) -> Result<()> {
-    const READERS_AT_EACH: usize = 4;
-    let domains = ["a.localhost", "b.localhost", "c.localhost"];
+    let others = from_environment("POSTHOUSE_READER_RELAYS").unwrap_or(2) as usize;
+    let readers_at_each = from_environment("POSTHOUSE_READERS").unwrap_or(4);
+    let domains: Vec<_> = (0..=others).map(|number| format!("r{number}.localhost")).collect();
+    let domains: Vec<_> = domains.iter().map(String::as_str).collect();
     let network = storage.network(&domains, false).await?;
-    let alice = CliUser::register(&network, "alice@a.localhost").await?;
-    let aliases: Vec<_> = (0..2 * READERS_AT_EACH)
-        .map(|number| format!("reader{number}@{}", domains[1 + number % 2]))
+    let alice = CliUser::register(&network, "alice@r0.localhost").await?;
+    let aliases: Vec<_> = (0..others * readers_at_each as usize)
+        .map(|number| format!("reader{number}@{}", domains[1 + number % others]))
         .collect();
-    let readers = try_join_all(aliases.iter().map(|alias| CliUser::register(&network, alias))).await?;
-    let room = Room::create(&alice, "Cinema", &[], &readers.iter().collect::<Vec<_>>()).await?;
+    let room = Room::create(&alice, "Cinema", &[], &[]).await?;
+    let mut readers = Vec::new();
+    for batch in aliases.chunks(AT_ONCE) {
+        readers.extend(try_join_all(batch.iter().map(|alias| CliUser::register(&network, alias))).await?);
+        let mut add = vec!["--timeout", "60", "room", "add", room.id()];
+        add.extend(batch.iter().map(String::as_str));
+        alice.ok(&add).await?;
+    }
     let film = random_file(&network, "film.bin", SIZE)?;
-    alice.ok(&["--timeout", "60", "send", room.id(), "--file", text(&film), "--caption", "tonight"]).await?;
-    let locals = try_join_all(readers.iter().map(|reader| received_in(reader, &room, &alice))).await?;
-    try_join_all(readers.iter().zip(locals).map(|(reader, local)| save_and_compare(reader, local, &film)))
-        .await?;
+    alice.deliver(&["send", room.id(), "--file", text(&film), "--caption", "tonight"]).await?;
+    for batch in readers.chunks(AT_ONCE) {
+        let locals = try_join_all(batch.iter().map(|reader| received_in(reader, &room, &alice))).await?;
+        try_join_all(batch.iter().zip(locals).map(|(reader, local)| save_and_compare(reader, local, &film)))
+            .await?;
+    }
 
     let once = BlobShape::of_file(SIZE as u64).context("no file has this size")?.sealed_total();
     let traffic = async |domain: &str, direction: &str| -> Result<u64> {
@@ -99,7 +112,7 @@ async fn each_relay_of_a_group_fetches_each_chunk_once(storage: Storage) -> Resu
     for domain in &domains[1..] {
         let (fetched, served) = (traffic(domain, "fetched").await?, traffic(domain, "downloaded").await?);
         ensure!(fetched == once, "{domain} has fetched {fetched} bytes for a file of {once}");
-        ensure!(served >= once * READERS_AT_EACH as u64, "{domain} has served {served} bytes only");
+        ensure!(served >= once * readers_at_each, "{domain} has served {served} bytes only");
     }
     Ok(())
 }
