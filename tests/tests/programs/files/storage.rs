@@ -87,7 +87,8 @@ async fn each_relay_of_a_group_fetches_each_chunk_once(storage: Storage) -> Resu
     let aliases: Vec<_> = (0..others * readers_at_each as usize)
         .map(|number| format!("reader{number}@{}", domains[1 + number % others]))
         .collect();
-    let room = Room::create(&alice, "Cinema", &[], &[]).await?;
+    // The other suite admits only 200 devices.
+    let room = Room::create(&alice, "Cinema", &["--suite", "classic"], &[]).await?;
     let mut readers = Vec::new();
     for batch in aliases.chunks(AT_ONCE) {
         readers.extend(try_join_all(batch.iter().map(|alias| CliUser::register(&network, alias))).await?);
