@@ -51,7 +51,11 @@ impl FileProbe {
                 Ok(Err(error @ ClientError::Vault(_))) => return Err(error),
                 // On a slow line, a chunk takes longer.
                 Err(_) if context.transfers.moved() > moved => {}
-                Ok(Err(_)) | Err(_) => break,
+                Ok(Err(error)) => {
+                    tracing::info!(%error, "it is unknown whether a relay has a forwarded file");
+                    break;
+                }
+                Err(_) => break,
             }
         }
         self.silent_since.insert(upload.file.relay.clone(), Instant::now());
