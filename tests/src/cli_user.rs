@@ -216,7 +216,8 @@ impl CliUser {
     /// The command fails, or the message still waits.
     pub async fn deliver(&self, args: &[&str]) -> Result<Vec<Value>> {
         let lines = self.ok(&[&["--timeout", "60"], args].concat()).await?;
-        ensure!(lines.iter().any(|line| line["state"] == "accepted"), "{args:?} was not accepted: {lines:?}");
+        let accepted = lines.iter().any(|line| line["type"] == "sent" && line["state"] == "accepted");
+        ensure!(accepted, "{args:?} was not accepted: {lines:?}");
         Ok(lines)
     }
 

@@ -25,6 +25,8 @@ const MOST: f64 = 1.1;
 const ETHERNET_HEADER: u64 = 14;
 /// Chunks that are on their way when a program is restarted, in MiB. They may be sent twice.
 const ON_THE_WAY_MIB: u64 = 5;
+/// The part of these that may also arrive twice, in MiB.
+const ARRIVED_TWICE_MIB: u64 = 4;
 /// Maximum time without any progress.
 const PATIENCE: Duration = Duration::from_secs(120);
 /// Seconds for which a command tries to reach its relay.
@@ -185,14 +187,17 @@ async fn a_large_file_goes_on_after_every_restart() -> Result<()> {
     ensure!(are_equal(Path::new(path), &film)?, "{path} differs from what was sent");
     let size = (mib * 1024 * 1024) as f64;
     let packets = after.sent_packets - before.sent_packets;
+    let arrived = after.arrived_frames - before.arrived_frames;
     for (what, bytes) in [
         ("IP packets sent", packets),
         ("Ethernet frames sent", after.sent_frames - before.sent_frames),
-        ("Ethernet frames arrived", after.arrived_frames - before.arrived_frames),
+        ("Ethernet frames arrived", arrived),
     ] {
         println!("{what}: {bytes} bytes for {mib} MiB, {:.4} times the file", bytes as f64 / size);
     }
     let (share, most) = (packets as f64 / size, MOST * (1.0 + ON_THE_WAY_MIB as f64 / mib as f64));
     ensure!(share <= most, "{share:.4} times the file was sent, instead of at most {most:.4}");
+    let (share, most) = (arrived as f64 / size, MOST + ARRIVED_TWICE_MIB as f64 / mib as f64);
+    ensure!(share <= most, "{share:.4} times the file arrived, instead of at most {most:.4}");
     Ok(())
 }

@@ -126,7 +126,7 @@ async fn a_member_at_another_relay_uploads_a_lost_file_again_while_its_sender_is
     let carol = CliUser::register(&network, "carol@a.localhost").await?;
     let room = Room::create(&alice, "Cinema", &[], &[&bob, &carol]).await?;
     let film = random_file(&network, "film.bin", SIZE)?;
-    alice.ok(&["--timeout", "60", "send", room.id(), "--file", text(&film)]).await?;
+    alice.deliver(&["send", room.id(), "--file", text(&film)]).await?;
     save_and_compare(&bob, received_in(&bob, &room, &alice).await?, &film).await?;
     let local = received_in(&carol, &room, &alice).await?;
     for relay in network.relays() {
