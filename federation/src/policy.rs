@@ -82,6 +82,12 @@ impl Policy {
         }
     }
 
+    /// Returns whether no domain is permitted.
+    #[must_use]
+    pub fn permits_nobody(&self) -> bool {
+        matches!(self, Self::Allow(domains) if domains.is_empty())
+    }
+
     /// Checks whether envelopes and requests may pass between this relay and `domain`, in both
     /// directions.
     #[must_use]

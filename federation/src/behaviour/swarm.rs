@@ -20,6 +20,7 @@ use super::address_rate_limit::AddressRateLimit;
 use super::after_hello::AfterHello;
 use super::dial_policy::{DialPolicy, KnownPeers};
 use super::gossip::{self, GossipBehaviour};
+use super::memory_limit::memory_limit;
 use super::nat_traversal;
 use super::streams::{InboundStream, Streams};
 use crate::budget::PeerLimits;
@@ -36,9 +37,7 @@ const MAX_NAT_DIALS: usize = 64;
 const MAX_INCOMING: u32 = 2048;
 /// Maximum number of connections with one peer: one in each direction, connections of a crashed
 /// predecessor, and the attempts of hole punching and AutoNAT.
-const MAX_PER_PEER: u32 = 12;
-/// Fraction of the machine's memory above which this process accepts no new connections.
-const MAX_MEMORY: f64 = 0.75;
+pub(crate) const MAX_PER_PEER: u32 = 12;
 /// Maximum number of inbound streams on one QUIC connection.
 const MAX_STREAMS: u32 = 256;
 /// Maximum number of inbound streams in negotiation on one connection.
@@ -76,7 +75,8 @@ const CONNECTION_TIMEOUT: Duration = Duration::from_secs(8);
 #[derive(NetworkBehaviour)]
 pub(crate) struct Behaviour {
     limits: connection_limits::Behaviour,
-    memory: memory_connection_limits::Behaviour,
+    /// Disabled if the size of the memory is unknown.
+    pub(crate) memory: Toggle<memory_connection_limits::Behaviour>,
     address_rate_limit: AddressRateLimit,
     pub(crate) dial_policy: DialPolicy,
     ping: ping::Behaviour,
@@ -107,7 +107,7 @@ impl Behaviour {
         let relay_server = offer_to.map(|to| nat_traversal::relay_server(node, &known_peers, to));
         Self {
             limits: connection_limits::Behaviour::new(limits()),
-            memory: memory_connection_limits::Behaviour::with_max_percentage(MAX_MEMORY),
+            memory: memory_limit().into(),
             address_rate_limit: AddressRateLimit::new(peer_limits.connections_per_minute, allow_private),
             dial_policy: DialPolicy::new(known_peers, allow_private),
             ping: ping::Behaviour::new(

@@ -17,8 +17,9 @@ impl DialFailure {
     /// Describes an error of libp2p.
     pub(super) fn of(error: &DialError) -> Self {
         let why = match error {
-            DialError::Denied { cause } => {
-                return Self::AtCapacity(format!("this relay cannot open another connection: {cause}"));
+            DialError::Denied { cause: denied } => {
+                let why = cause(denied);
+                return Self::AtCapacity(format!("this relay cannot open another connection: {why}"));
             }
             DialError::NoAddresses => "its manifest names no address that can be dialled".to_owned(),
             DialError::WrongPeerId { obtained, address } => {

@@ -14,6 +14,7 @@ use super::directory::Directory;
 use super::ephemerals;
 use super::lanes::Lanes;
 use super::local_relay::LocalRelay;
+use super::obstacles::Obstacle;
 use super::peers::Peers;
 use super::reachability::Reachability;
 use super::requests::Requests;
@@ -111,6 +112,12 @@ impl Federation {
     #[must_use]
     pub fn reachability(&self) -> Reachability {
         self.requests.connector.reachability.status()
+    }
+
+    /// Returns the conditions of this relay that concern all other relays.
+    #[must_use]
+    pub fn obstacles(&self) -> Vec<Obstacle> {
+        self.requests.connector.reachability.obstacles.current(self.local.now())
     }
 
     /// Returns the load of the lane schedule.

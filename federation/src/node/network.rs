@@ -8,7 +8,7 @@ use futures::StreamExt;
 use libp2p::core::{ConnectedPoint, Endpoint};
 use libp2p::multiaddr::Protocol as Part;
 use libp2p::swarm::dial_opts::{DialOpts, PeerCondition};
-use libp2p::swarm::{ConnectionId, SwarmEvent};
+use libp2p::swarm::{ConnectionId, DialError, ListenError, SwarmEvent};
 use libp2p::{Multiaddr, PeerId, Stream, ping};
 use posthouse_spec::Millis;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
@@ -18,6 +18,7 @@ use super::config::Clock;
 use super::dial_failure::{DialFailure, cause};
 use super::gossip_message::{GossipQueues, Mesh, Validation};
 use super::listeners::{Listeners, Reservation, ReserveReply};
+use super::obstacles::Obstacle;
 use super::peers::Peers;
 use super::reachability::ReachabilityTracker;
 use super::status::ConnectionInfo;
@@ -175,6 +176,9 @@ impl SwarmTask {
         gossip_queues: GossipQueues,
         clock: Clock,
     ) -> Self {
+        if !swarm.behaviour().memory.is_enabled() {
+            reachability.obstacles.record(Obstacle::MemoryUnknown, clock());
+        }
         let (dials, listeners) = (HashMap::new(), Listeners::default());
         Self { swarm, commands, peers, reachability, clock, dials, listeners, punched, gossip_queues }
     }
@@ -238,8 +242,21 @@ impl SwarmTask {
             }
             Err(error) => {
                 self.swarm.behaviour_mut().dial_policy.forget_own_dial(connection);
-                let _ = pending.reply.send(Err(DialFailure::of(&error)));
+                self.fail_dial(pending, &error);
             }
+        }
+    }
+
+    fn fail_dial(&self, dial: PendingDial, error: &DialError) {
+        if let DialError::Denied { cause } = error {
+            self.record(Obstacle::of(cause));
+        }
+        let _ = dial.reply.send(Err(DialFailure::of(error)));
+    }
+
+    fn record(&self, obstacle: Option<Obstacle>) {
+        if let Some(obstacle) = obstacle {
+            self.reachability.obstacles.record(obstacle, (self.clock)());
         }
     }
 
@@ -262,6 +279,7 @@ impl SwarmTask {
                 );
                 self.peers.add_connection(connection_id, peer_id, info.inbound, (self.clock)());
                 self.peers.set_info(connection_id, info);
+                self.reachability.obstacles.connected();
                 let unwanted = |dial: PendingDial| dial.reply.send(Ok(connection_id)).is_err();
                 if self.dials.remove(&connection_id).is_some_and(unwanted) {
                     // The requester has given up or has connected through another dial.
@@ -275,11 +293,14 @@ impl SwarmTask {
             }
             SwarmEvent::OutgoingConnectionError { connection_id, error, .. } => {
                 if let Some(dial) = self.dials.remove(&connection_id) {
-                    let _ = dial.reply.send(Err(DialFailure::of(&error)));
+                    self.fail_dial(dial, &error);
                 }
             }
             SwarmEvent::IncomingConnectionError { error, .. } => {
                 tracing::debug!(%error, "an incoming connection failed");
+                if let ListenError::Denied { cause } = &error {
+                    self.record(Obstacle::of(cause));
+                }
             }
             // Peers without support for ping are detected by the transport's own timeout.
             SwarmEvent::Behaviour(BehaviourEvent::Ping(ping::Event {
@@ -291,17 +312,12 @@ impl SwarmTask {
                 self.swarm.close_connection(connection);
             }
             SwarmEvent::NewListenAddr { listener_id, .. } => self.listeners.granted(listener_id),
-            SwarmEvent::ListenerError { error, .. } => {
-                tracing::warn!(%error, "a listening socket failed; peers may not reach this relay");
-            }
+            SwarmEvent::ListenerError { error, .. } => self.record(Some(Obstacle::Accept(cause(&error)))),
             SwarmEvent::ListenerClosed { listener_id, reason, addresses } => {
                 let why =
                     reason.as_ref().err().map_or_else(|| "the connection ended".to_owned(), |e| cause(e));
                 if !self.listeners.closed(listener_id, &why) && reason.is_err() {
-                    tracing::error!(
-                        %why, ?addresses,
-                        "a listening socket was closed; peers cannot reach this relay there"
-                    );
+                    self.record(Some(Obstacle::PortClosed(format!("{addresses:?}: {why}"))));
                 }
             }
             SwarmEvent::Behaviour(

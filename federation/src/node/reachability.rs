@@ -9,6 +9,8 @@ use libp2p::{Multiaddr, PeerId};
 use posthouse_spec::{Domain, Millis};
 use tokio::sync::watch;
 
+use super::obstacles::Obstacles;
+
 /// Maximum number of tested addresses that are remembered. There are no more candidates.
 const MAX_TESTED: usize = 64;
 /// Maximum time for which a dial by circuit waits until another relay has reported the observed
@@ -88,6 +90,7 @@ struct State {
 pub(crate) struct ReachabilityTracker {
     state: Mutex<State>,
     observed: watch::Sender<bool>,
+    pub(super) obstacles: Obstacles,
 }
 
 impl ReachabilityTracker {

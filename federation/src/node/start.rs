@@ -244,6 +244,9 @@ impl Listening {
         if !manifest.lists_node(&node_key.public(), clock()) {
             return Err(BindError::Manifest("it does not list this node's key, or not at this time".into()));
         }
+        if policy.permits_nobody() {
+            tracing::info!("the policy allows no other relay; `peers allow DOMAIN` allows one");
+        }
         let discovery = Discovery::new(overrides, allow_private).for_relay(&domain);
         let local = Arc::new(LocalRelay::new(domain, node_key, manifest, policy, clock));
         let tasks = Tasks::new();

@@ -13,7 +13,7 @@ use super::peers::when::{date, utc};
 use crate::operator::administration::Statistics;
 use crate::operator::administration::codes::CodeCount;
 use crate::operator::administration::log::LogEntry;
-use crate::operator::control::Alarm;
+use crate::operator::control::{Alarm, Status};
 
 /// The output of `status`.
 #[derive(Serialize)]
@@ -21,6 +21,8 @@ struct StatusReport {
     #[serde(flatten)]
     statistics: Statistics,
     running: bool,
+    /// Whether the policy allows no other relay.
+    isolated: bool,
     alarms: Vec<Alarm>,
 }
 
@@ -29,7 +31,8 @@ pub(super) async fn status(common: &OutputOptions) -> anyhow::Result<ExitCode> {
     let report = with_relay(&common.settings()?, async |relay| {
         let running = relay.is_running();
         let alarms = if running { relay.get("/alarms").await? } else { Vec::new() };
-        Ok(StatusReport { statistics: relay.get("/statistics").await?, running, alarms })
+        let isolated = running && relay.get::<Status>("/status").await?.isolated;
+        Ok(StatusReport { statistics: relay.get("/statistics").await?, running, isolated, alarms })
     })
     .await?;
     common.print(&report, format_text)
@@ -59,6 +62,9 @@ fn format_text(report: &StatusReport) -> String {
         known.free_bytes.map_or_else(|| "unknown".to_owned(), bytes::text),
         known.last_backup.map_or_else(|| "none by `backup create`".to_owned(), utc),
     );
+    if report.isolated {
+        text.push_str("\n  peers     none is allowed; `peers allow DOMAIN` allows one");
+    }
     // Writing to a `String` cannot fail.
     for alarm in &report.alarms {
         let _ = write!(text, "\n! {} {}", alarm.what, alarm.fix);

@@ -23,6 +23,7 @@ use crate::identity::keys::Keys;
 use crate::identity::manifest;
 use crate::identity::manifest::ManifestError;
 use crate::operator::backup::last_backup;
+use crate::operator::control::{ControlClient, Status};
 use crate::store::{Store, StoreError};
 
 /// 2026-01-01: no clock that is right shows an earlier time, milliseconds since 1970.
@@ -67,6 +68,7 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
     if !running {
         ports(&settings, &mut problems);
     }
+    notes.extend(obstacles(&settings).await);
     let reached = match &settings.acme {
         Some(acme) => challenge_port(&settings, acme.challenge_port(), running, &mut notes).await,
         None => String::new(),
@@ -82,6 +84,13 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
     } else {
         Err(Problems(problems))
     }
+}
+
+/// Returns why a running relay refuses other relays. A service may meet limits that this process does not.
+async fn obstacles(settings: &Settings) -> Vec<Problem> {
+    let status = async { ControlClient::on(&settings.data).await?.get::<Status>("/status").await };
+    let obstacles = status.await.map(|status| status.obstacles).unwrap_or_default();
+    obstacles.into_iter().map(|obstacle| Problem::new("federation", obstacle.what, obstacle.fix)).collect()
 }
 
 /// Tries the port at which the authority asks, under each name. Returns lines for the summary. A failure is only a note,

@@ -10,6 +10,7 @@ pub mod doctor;
 pub(crate) mod key_files;
 pub mod key_rotation;
 pub mod migration;
+pub mod obstacles;
 pub mod peers;
 pub mod ready;
 pub mod reply;

@@ -10,6 +10,7 @@ use utoipa_axum::routes;
 use super::state::ControlState;
 use crate::config::PemPair;
 use crate::operator::backup::{lacks_backup, last_backup};
+use crate::operator::obstacles::obstacles;
 use crate::operator::reply::{ControlFailure, Reply};
 
 /// Time that a message may wait for another relay, milliseconds.
@@ -89,6 +90,12 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
     if lacks_backup(store.folder()).await {
         let fix = "Run `posthouse-relay backup create` now, and then every day.";
         alarms.push(Alarm::new("The relay has accounts, but no backup.", fix));
+    }
+    for obstacle in relay.app.network.federation().iter().flat_map(obstacles) {
+        alarms.push(Alarm::new(
+            format!("Federation: {}.", obstacle.what),
+            format!("To mend it, {}.", obstacle.fix),
+        ));
     }
     for peer in relay.peer_reports().list().await.map_err(ControlFailure::failed)? {
         if peer.lag_ms().is_some_and(|lag| lag > MAX_LAG_MS) {

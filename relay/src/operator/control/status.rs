@@ -9,6 +9,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::state::ControlState;
+use crate::operator::obstacles::{Obstacle, obstacles};
 
 /// Information about a running relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -25,6 +26,12 @@ pub struct Status {
     pub started: u64,
     /// Its current time, milliseconds since 1970.
     pub now: u64,
+    /// Whether its policy allows no other relay.
+    #[serde(default)]
+    pub isolated: bool,
+    /// Conditions that concern all other relays.
+    #[serde(default)]
+    pub obstacles: Vec<Obstacle>,
 }
 
 pub(super) fn routes() -> OpenApiRouter<ControlState> {
@@ -35,6 +42,7 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
 #[utoipa::path(get, path = "/status", operation_id = "status", responses((status = 200, description = "The relay runs.", body = Status)))]
 async fn status(State(relay): State<ControlState>) -> Json<Status> {
     let Millis(now) = (relay.app.clock)();
+    let federation = relay.app.network.federation();
     Json(Status {
         domain: relay.ready.domain.clone(),
         version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -42,5 +50,7 @@ async fn status(State(relay): State<ControlState>) -> Json<Status> {
         peers: relay.ready.peers.clone(),
         started: relay.started.0,
         now,
+        isolated: federation.as_ref().is_some_and(|federation| federation.policy().permits_nobody()),
+        obstacles: federation.as_ref().map(obstacles).unwrap_or_default(),
     })
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use posthouse_federation::{Federation, ProbeReport};
+use posthouse_federation::{Federation, Obstacle, ProbeReport};
 use posthouse_spec::{Domain, Millis};
 
 use super::report::{Check, Report};
@@ -29,11 +29,13 @@ pub async fn inside(
     other: &Domain,
 ) -> Result<Report, StoreError> {
     let own = reports.store.domain();
-    let mut checks = vec![Check::ok("relay", format!("{own} runs"))];
+    let mut checks = Vec::new();
     let permission = reports.rules.permission(other).await?;
     checks.push(steps::policy(other, &permission));
     checks.push(steps::conduct(other, reports.status(other).and_then(|status| status.conduct.as_ref())));
     let probe = federation.probe(other).await;
+    // After the probe, whose dials meet the obstacles.
+    checks.insert(0, relay(own, &federation.obstacles(), &probe));
     checks.push(steps::dns(other, &probe.look_up));
     checks.push(steps::manifest(other, &probe.look_up));
     checks.push(steps::trust(other, &probe));
@@ -46,6 +48,16 @@ pub async fn inside(
     });
     checks.push(backlog(reports, federation, other).await?);
     Ok(Report::new(other.to_string(), checks))
+}
+
+/// Checks whether this relay itself is the cause.
+fn relay(own: &Domain, obstacles: &[Obstacle], probe: &ProbeReport) -> Check {
+    let met = matches!(probe.hello, Some(Ok(_)));
+    match (obstacles.iter().find(|obstacle| obstacle.is_refusal() && !met), obstacles.first()) {
+        (Some(cause), _) => Check::wrong("relay", cause.to_string(), cause.remedy()),
+        (None, Some(other)) => Check::ok("relay", format!("{own} runs, but {other}; {}", other.remedy())),
+        (None, None) => Check::ok("relay", format!("{own} runs")),
+    }
 }
 
 /// Adds the results of the attempts to connect.
