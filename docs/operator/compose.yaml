@@ -27,5 +27,10 @@ services:
     ulimits:
       nofile: 65536 # one for each connection
 
+# Without IPv6 in this network, Docker shows all clients that come by IPv6 under one address, and they share its limits.
+networks:
+  default:
+    enable_ipv6: true
+
 volumes:
   data:

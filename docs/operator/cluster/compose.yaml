@@ -71,6 +71,11 @@ services:
     ports:
       - "443:8443"
 
+# Without IPv6 in this network, Docker shows all clients that come by IPv6 under one address, and they share its limits.
+networks:
+  default:
+    enable_ipv6: true
+
 # Each node keeps a copy of the keys. After a restore of the database they are the only current ones.
 volumes:
   node1:

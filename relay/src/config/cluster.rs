@@ -1,6 +1,6 @@
 //! `[store]` and `[cluster]`: the store in PostgreSQL, and several nodes that share it.
 
-use std::net::SocketAddr;
+use std::net::{Ipv6Addr, SocketAddr};
 use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
@@ -109,6 +109,14 @@ impl ClusterConfig {
             }
             _ => {}
         }
-        Some(ClusterSettings { listen, announce: self.announce.clone() })
+        Some(ClusterSettings { listen, announce: self.announce.as_deref().map(with_brackets) })
+    }
+}
+
+/// Puts an IPv6 address before a port into brackets. Kubernetes fills the address of a pod into one text for both families.
+fn with_brackets(address: &str) -> String {
+    match address.rsplit_once(':') {
+        Some((host, port)) if host.parse::<Ipv6Addr>().is_ok() => format!("[{host}]:{port}"),
+        _ => address.to_owned(),
     }
 }
