@@ -6,6 +6,7 @@
 
 use std::fs::{self, File};
 use std::io::{BufRead as _, BufReader, Read as _};
+use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 
@@ -22,6 +23,8 @@ const PACKAGES: &str = "adduser,ca-certificates,dbus,sudo,systemd,xdg-utils";
 /// Units that have nothing to do here.
 const MASKED: [&str; 3] =
     ["sys-kernel-debug.mount", "sys-kernel-tracing.mount", "sys-fs-fuse-connections.mount"];
+/// Folder with all units of a system without services.
+const UNITS: &str = "/run/units";
 /// Name of the person with an account on the system, who may use sudo.
 const PERSON: &str = "admin";
 /// Maximum time for one command, seconds.
@@ -33,6 +36,8 @@ pub struct CleanSystem {
     shell: Child,
     /// Process id of its systemd.
     init: String,
+    /// Without services, commands run as root and without the login scripts of this machine.
+    has_logins: bool,
 }
 
 impl CleanSystem {
@@ -41,17 +46,64 @@ impl CleanSystem {
     /// # Errors
     /// A tool is missing and `CI` is `true`, or the system does not start.
     pub fn boot() -> Result<Option<Self>> {
-        if !is_root()? {
-            tools::not_permitted("starting a Debian system", "Run the test as root.");
+        if !is_permitted()? {
             return Ok(None);
         }
-        let Some(_) = tools::require("ip", "apt-get install iproute2")? else { return Ok(None) };
         let Some(base) = base()? else { return Ok(None) };
+        let Some(system) = Self::start(&base, None)? else { return Ok(None) };
+        system.root(&format!(
+            "useradd --create-home {PERSON} && echo '{PERSON} ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/{PERSON}"
+        ))?;
+        Ok(Some(system))
+    }
+
+    /// Starts systemd on a copy of this machine's files, with no units but those of [`Self::add_unit`]. This needs no download,
+    /// and less than a second. Returns `None` like [`Self::boot`].
+    ///
+    /// # Errors
+    /// A tool is missing and `CI` is `true`, or systemd does not start.
+    pub fn without_services() -> Result<Option<Self>> {
+        if !is_permitted()? || tools::require("systemctl", "apt-get install systemd")?.is_none() {
+            return Ok(None);
+        }
+        Self::start(Path::new("/"), Some(UNITS))
+    }
+
+    /// Adds a unit to a system without services.
+    ///
+    /// # Errors
+    /// It cannot be written.
+    pub fn add_unit(&self, name: &str, text: &str) -> Result<()> {
+        fs::write(self.path(UNITS).join(name), text)?;
+        self.root("systemctl daemon-reload").map(drop)
+    }
+
+    /// Connects two systems with a cable, and gives each an address.
+    ///
+    /// # Errors
+    /// The kernel refuses.
+    pub fn connect(&self, address: Ipv4Addr, other: &Self, other_address: Ipv4Addr) -> Result<()> {
+        let ip = |system: &Self, arguments: &str| {
+            let mut command = Command::new("nsenter");
+            command.args(["--target", &system.init, "--net", "ip"]).args(arguments.split(' '));
+            text(arguments, &command.output().context("running nsenter")?)
+        };
+        ip(self, &format!("link add wan type veth peer name wan netns {}", other.init))?;
+        for (system, address) in [(self, address), (other, other_address)] {
+            ip(system, &format!("address add {address}/16 dev wan"))?;
+            ip(system, "link set wan up")?;
+        }
+        Ok(())
+    }
+
+    /// With a folder for units, systemd reads no others.
+    fn start(base: &Path, units: Option<&str>) -> Result<Option<Self>> {
         let mut command = Command::new("unshare");
         command
             .args(["--mount", "sh", "-c", SCRIPT, "clean-system", "start"])
-            .arg(&base)
-            .env("SCRIPT", SCRIPT);
+            .arg(base)
+            .env("SCRIPT", SCRIPT)
+            .env("UNITS", units.unwrap_or_default());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut shell = command.spawn().context("running unshare")?;
         let output = shell.stdout.take().context("the shell has no standard output")?;
@@ -65,11 +117,8 @@ impl CleanSystem {
             tools::not_permitted(&format!("starting a Debian system ({})", why.trim()), "");
             return Ok(None);
         }
-        let system = Self { shell, init: init.trim().to_owned() };
+        let system = Self { shell, init: init.trim().to_owned(), has_logins: units.is_none() };
         system.root("until systemctl is-active --quiet basic.target 2>/dev/null; do sleep 0.05; done")?;
-        system.root(&format!(
-            "useradd --create-home {PERSON} && echo '{PERSON} ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/{PERSON}"
-        ))?;
         Ok(Some(system))
     }
 
@@ -111,7 +160,10 @@ impl CleanSystem {
             "--root",
             "--wdns=/",
         ]);
-        command.args(["env", "-i", "/usr/sbin/runuser", "--login", user, "--command", script]);
+        match self.has_logins {
+            true => command.args(["env", "-i", "/usr/sbin/runuser", "--login", user, "--command", script]),
+            false => command.args(["env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "sh", "-c", script]),
+        };
         command.stdin(Stdio::null()).output().context("running nsenter")
     }
 
@@ -146,9 +198,14 @@ fn text(script: &str, output: &Output) -> Result<String> {
     Ok(stdout)
 }
 
-fn is_root() -> Result<bool> {
+/// Reports the skipped test if a system cannot be started here.
+fn is_permitted() -> Result<bool> {
     use std::os::unix::fs::MetadataExt as _;
-    Ok(fs::metadata("/proc/self")?.uid() == 0)
+    if fs::metadata("/proc/self")?.uid() != 0 {
+        tools::not_permitted("starting systemd", "Run the test as root.");
+        return Ok(false);
+    }
+    Ok(tools::require("ip", "apt-get install iproute2")?.is_some())
 }
 
 /// Returns the folder with the files of a new system of the same release as this machine, so that programs that were built here

@@ -1,6 +1,7 @@
 # Boots a copy of a Debian system in namespaces of its own. Nothing that happens in them is left when they end.
 #
 # `start FOLDER` prints the process id of systemd, and ends the system when standard input is closed. It calls itself as `boot`.
+# If UNITS names a folder, systemd reads units only there, and runs no generators.
 set -eu
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
 
@@ -48,6 +49,10 @@ boot)
     mount -t sysfs -o ro sysfs sys
     mount -t cgroup2 cgroup2 sys/fs/cgroup
     ip link set lo up
+    if [ -n "$UNITS" ]; then
+        mkdir ".$UNITS"
+        for target in basic sysinit; do printf '[Unit]\nDefaultDependencies=no\n' >".$UNITS/$target.target"; done
+    fi
     echo debian >etc/hostname
     echo 127.0.0.1 localhost debian >etc/hosts
     read -r pid _ </proc/self/stat
@@ -57,7 +62,9 @@ boot)
     exec chroot . sh -c '
         umount -l /mnt/old
         echo "$1"
-        exec env -i container=posthouse-test /lib/systemd/systemd --unit=basic.target </dev/null >/dev/null 2>&1
+        exec env -i container=posthouse-test \
+            ${UNITS:+SYSTEMD_UNIT_PATH=$UNITS SYSTEMD_GENERATOR_PATH=/run/none SYSTEMD_ENVIRONMENT_GENERATOR_PATH=/run/none} \
+            /lib/systemd/systemd --unit=basic.target </dev/null >/dev/null 2>&1
     ' sh "$pid"
     ;;
 esac

@@ -2,6 +2,7 @@
 //! files say, with nothing else in its root, no rights, and one writable folder.
 
 use std::fs;
+use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
@@ -12,8 +13,9 @@ use posthouse_tests::{CleanSystem, Programs, tools};
 use serde_json::Value;
 use yaml_rust2::{Yaml, YamlLoader};
 
-use super::{once, pack, until_served};
-use crate::certificates::{Authority, INSTALL};
+use super::two_systems::{Host, Installation, federate, until_served};
+use super::{once, pack};
+use crate::certificates::Authority;
 
 /// The unpacked image in the system, and the volume with the data.
 const ROOT: &str = "/srv/image";
@@ -57,7 +59,7 @@ struct Deployment {
     /// The configuration file and its content.
     configuration: Option<(String, String)>,
     /// Port of the container to which port 443 leads.
-    https: i64,
+    https: u16,
     /// Folder of the container that lasts.
     data: String,
     /// Paths that must answer with 200.
@@ -139,7 +141,7 @@ fn kubernetes() -> Result<Deployment> {
     Ok(Deployment {
         environment,
         configuration: Some((format!("{}/relay.toml", folder("configuration")?), file)),
-        https: port["containerPort"].as_i64().context("no port")?,
+        https: port["containerPort"].as_i64().context("no port")?.try_into()?,
         data: folder("data")?,
         probes,
     })
@@ -185,54 +187,72 @@ fn engine(image: &Value, deployment: &Deployment) -> Result<(String, String)> {
     Ok((options, word(&image["Entrypoint"][0])?))
 }
 
-fn runs(deployment: &Deployment) -> Result<()> {
-    let Some(pebble) = tools::require("pebble", INSTALL)? else { return Ok(()) };
-    let Some(system) = CleanSystem::boot()? else { return Ok(()) };
-    let image = unpack(&system)?;
-    ensure!(!system.path(ROOT).join("bin/sh").exists() && !system.path(ROOT).join("usr/bin/sh").exists());
-    // systemd knows users by name only. Kubernetes gives a volume to the group of its fsGroup.
-    system.root(&format!(
-        "groupadd --gid 10001 relay && useradd --uid 10001 --gid 10001 relay && install -d -m 2775 -g relay {VOLUME}
-        echo 127.0.0.1 a.example >>/etc/hosts"
-    ))?;
-    let folder = tempfile::tempdir()?;
-    system.online(async || {
-        let authority = Authority::start(&pebble, folder.path(), u16::try_from(deployment.https)?, 1).await?;
-        let authorities = system.path(ROOT).join("etc/ssl/certs/ca-certificates.crt");
-        fs::write(&authorities, [fs::read(&authorities)?, fs::read(&authority.root)?].concat())?;
-        if let Some((path, text)) = &deployment.configuration {
+impl Installation for Deployment {
+    fn https(&self) -> u16 {
+        self.https
+    }
+
+    async fn run(&self, host: &Host, authority: &Authority) -> Result<()> {
+        let system = &host.system;
+        let image = unpack(system)?;
+        ensure!(!system.path(ROOT).join("bin/sh").exists() && !system.path(ROOT).join("usr/bin/sh").exists());
+        // systemd knows users by name only. Kubernetes gives a volume to the group of its fsGroup.
+        system.root(&format!(
+            "groupadd --gid 10001 relay && useradd --uid 10001 --gid 10001 relay && install -d -m 2775 -g relay {VOLUME}
+            cat /usr/local/share/ca-certificates/*.crt >>{ROOT}/etc/ssl/certs/ca-certificates.crt"
+        ))?;
+        publish(host.address, self.https)?;
+        let here = |text: &str| text.replace("letsencrypt", &authority.url).replace("a.example", host.domain);
+        if let Some((path, text)) = &self.configuration {
             let path = system.path(ROOT).join(path.trim_start_matches('/'));
             fs::create_dir_all(path.parent().context("a file is in a folder")?)?;
-            fs::write(path, text.replace("letsencrypt", &authority.url))?;
+            fs::write(path, here(text))?;
         }
-        let (options, program) = engine(&image, deployment)?;
-        let options = options.replace("=letsencrypt", &format!("={}", authority.url));
+        let (options, program) = engine(&image, self)?;
+        let options = here(&options);
         system.root(&format!("systemd-run --pipe --wait {options} {program} check"))?;
         system.root(&format!("systemd-run --unit=relay {options} {program} serve"))?;
-        let client = authority.trusting_client().await?;
-        let url = format!("https://a.example:{}", deployment.https);
-        until_served(&client, &url)
-            .await
-            .with_context(|| system.root("journalctl --unit=relay --no-pager").unwrap_or_default())?;
-        for probe in &deployment.probes {
-            client.get(format!("{url}{probe}")).send().await?.error_for_status()?;
+        let client = until_served(host, authority, self.https).await?;
+        for probe in &self.probes {
+            client
+                .get(format!("https://{}:{}{probe}", host.domain, self.https))
+                .send()
+                .await?
+                .error_for_status()?;
         }
-        let said = system.root(&format!("systemd-run --pipe --wait {options} {program} invite --link"))?;
-        ensure!(said.starts_with("https://a.example/join"), "{said}");
-        Ok(())
-    })
+        let link = system.root(&format!("systemd-run --pipe --wait {options} {program} invite --link"))?;
+        ensure!(link.starts_with(&format!("https://{}/join", host.domain)), "{link}");
+        host.run("sudo apt install ./posthouse_*.deb")?;
+        host.run(&format!("posthouse register {} --invite '{}'", host.person, link.trim())).map(drop)
+    }
+}
+
+/// Leads port 443 of an address to a port of the container, in the network of the calling thread.
+fn publish(address: Ipv4Addr, port: u16) -> Result<()> {
+    let chain = |hook| {
+        format!(
+            "chain {hook} {{ type nat hook {hook} priority -100; ip daddr {address} tcp dport {HTTPS} dnat to {address}:{port}; }};"
+        )
+    };
+    let rules = format!("table ip engine {{ {} }}", ["prerouting", "output"].map(chain).join(" "));
+    let output = Command::new("nft").arg(rules).output().context("running nft")?;
+    ensure!(output.status.success(), "nft: {}", String::from_utf8_lossy(&output.stderr));
+    Ok(())
 }
 
 #[test]
 #[ignore = "makes packages and starts whole systems: `.ci/run --long` runs it"]
-fn the_file_for_docker_runs_a_relay() -> Result<()> {
-    runs(&compose()?)
+fn the_files_for_docker_and_for_kubernetes_run_relays_that_federate() -> Result<()> {
+    let Some(_) = tools::require("nft", "apt-get install nftables")? else { return Ok(()) };
+    federate(&compose()?, &kubernetes()?)
 }
 
 #[test]
-#[ignore = "makes packages and starts whole systems: `.ci/run --long` runs it"]
-fn the_file_for_kubernetes_runs_a_relay() -> Result<()> {
-    runs(&kubernetes()?)
+fn the_files_for_docker_keep_the_addresses_of_clients_with_ipv6() -> Result<()> {
+    for name in ["compose.yaml", "cluster/compose.yaml"] {
+        ensure!(read(name)?[0]["networks"]["default"]["enable_ipv6"].as_bool() == Some(true), "{name}");
+    }
+    Ok(())
 }
 
 /// Folder with the configuration and the secrets in the examples for a cluster.
@@ -309,10 +329,12 @@ fn the_cluster_for_kubernetes_keeps_its_keys_and_announces_each_node() -> Result
     let mut environment = Vec::new();
     for variable in items(&relay["env"]).filter(|variable| !variable["value"].is_badvalue()) {
         environment
-            .push((text(&variable["name"])?, text(&variable["value"])?.replace("$(POD_IP)", "10.0.0.1")));
+            .push((text(&variable["name"])?, text(&variable["value"])?.replace("$(POD_IP)", "fd00::7")));
     }
     let configuration = &objects("ConfigMap").next().context("no ConfigMap")?["data"]["relay.toml"];
     let settings = node_settings(&text(configuration)?, environment)?;
+    let announced = settings.cluster.as_ref().and_then(|cluster| cluster.announce.as_deref());
+    ensure!(announced == Some("[fd00::7]:6483"), "{announced:?}");
 
     let lasting = &set["volumeClaimTemplates"][0]["metadata"]["name"];
     let mount = items(&relay["volumeMounts"]).find(|mount| mount["name"] == *lasting);

@@ -47,10 +47,15 @@ fn an_installation_starts_nothing_an_upgrade_restarts_the_relay_and_a_purge_keep
         system.root(&format!("program={program}; {BELONGINGS}"))?;
     }
 
+    let told =
+        system.person("sudo apt remove --yes posthouse-relay && sudo apt install ./posthouse-relay_*.deb")?;
+    ensure!(process()?.trim() == "0" && told.contains("sudo systemctl start posthouse-relay"), "{told}");
+    system.person("systemctl is-enabled posthouse-relay && sudo systemctl start posthouse-relay")?;
+
     let told = system.person("sudo apt purge --yes posthouse-relay")?;
     ensure!(told.contains("/var/lib/posthouse"), "{told}");
     system.person(
-        "set -e; cd /var/lib; test ! -e /etc/posthouse
+        "set -e; cd /var/lib; test ! -e /etc/posthouse; test ! -L /etc/systemd/system/multi-user.target.wants/posthouse-relay.service
         sudo test ! -e posthouse/control.sock; sudo test -e posthouse/keys.toml",
     )?;
     Ok(())

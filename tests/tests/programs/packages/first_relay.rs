@@ -1,12 +1,12 @@
-//! The commands of docs/operator/install.md, from a bare Debian system to the first invited person.
+//! The commands of docs/operator/install.md, from a bare Debian system to a conversation with another one.
 
 use std::fs;
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::{Programs, tools};
+use posthouse_tests::Programs;
 
-use super::{system_with_packages, until_served};
-use crate::certificates::{Authority, INSTALL};
+use super::two_systems::{Host, Installation, federate, until_served};
+use crate::certificates::Authority;
 
 /// Heading of the section with the commands.
 const SECTION: &str = "\n## In seven commands\n";
@@ -28,39 +28,39 @@ fn commands(page: &str) -> Result<Vec<String>> {
     Ok(commands)
 }
 
-#[test]
-#[ignore = "makes packages and starts whole systems: `.ci/run --long` runs it"]
-fn seven_commands_make_a_relay_with_a_certificate_and_an_invited_person() -> Result<()> {
-    let commands = commands(&fs::read_to_string(Programs::workspace().join("docs/operator/install.md"))?)?;
-    ensure!(commands.len() == 7, "{commands:#?}");
-    let Some(pebble) = tools::require("pebble", INSTALL)? else { return Ok(()) };
-    let Some(system) = system_with_packages()? else { return Ok(()) };
-    let folder = tempfile::tempdir()?;
+/// The commands of the page.
+struct Manual(Vec<String>);
 
-    system.online(async || {
-        let authority = Authority::start(&pebble, folder.path(), 443, 1).await?;
-        // The system trusts this authority as it trusts Let's Encrypt, and finds the domain at itself.
-        let trusted = system.path("/usr/local/share/ca-certificates");
-        fs::copy(&authority.root, trusted.join("authority.crt"))?;
-        fs::write(trusted.join("issuer.crt"), authority.issuing_root().await?)?;
-        system.root("update-ca-certificates && echo 127.0.0.1 a.example >>/etc/hosts")?;
+impl Installation for Manual {
+    fn https(&self) -> u16 {
+        443
+    }
 
+    async fn run(&self, host: &Host, authority: &Authority) -> Result<()> {
         let mut link = String::new();
-        for command in &commands {
-            let mut command = command.replace("\"letsencrypt\"", &format!("\"{}\"", authority.url));
+        for command in &self.0 {
+            let command = command.replace("\"letsencrypt\"", &format!("\"{}\"", authority.url));
+            let mut command = command.replace("a.example", host.domain).replace("alice", host.person);
             if command.starts_with("posthouse register") {
                 command = command.replace("LINK", &format!("'{link}'"));
-                // At a terminal it asks for a passphrase.
-                command = format!("POSTHOUSE_PASSPHRASE='the passphrase of Alice' {command}");
-                until_served(&authority.trusting_client().await?, "https://a.example").await?;
+                until_served(host, authority, self.https()).await?;
             }
-            let said = system.person(&command)?;
-            if command.contains("invite") {
+            let said = host.run(&command)?;
+            if command.contains("invite --link") {
                 said.trim().clone_into(&mut link);
             }
         }
-        let accounts = system.person("sudo posthouse-relay accounts list")?;
-        ensure!(accounts.contains("alice"), "{accounts}");
+        let accounts = host.run("sudo posthouse-relay accounts list")?;
+        ensure!(accounts.contains(host.person), "{accounts}");
         Ok(())
-    })
+    }
+}
+
+#[test]
+#[ignore = "makes packages and starts whole systems: `.ci/run --long` runs it"]
+fn seven_commands_on_each_of_two_systems_make_relays_that_federate() -> Result<()> {
+    let manual =
+        Manual(commands(&fs::read_to_string(Programs::workspace().join("docs/operator/install.md"))?)?);
+    ensure!(manual.0.len() == 7, "{:#?}", manual.0);
+    federate(&manual, &manual)
 }

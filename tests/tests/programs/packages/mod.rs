@@ -3,19 +3,16 @@
 mod containers;
 mod debian;
 mod first_relay;
+mod two_systems;
+mod unit;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use posthouse_tests::{CleanSystem, Programs, tools};
-use reqwest::Client;
-
-/// Maximum time until a relay has its certificate.
-const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Runs `.ci/package/TOOL` with the programs that the tests use. Returns the folder with what it has made.
 fn pack(tool: &str, folder: &str, names: &[&str]) -> Result<PathBuf> {
@@ -52,14 +49,4 @@ fn system_with_packages() -> Result<Option<CleanSystem>> {
         fs::copy(package.path(), system.path("/home/admin").join(package.file_name()))?;
     }
     Ok(Some(system))
-}
-
-/// Waits until a relay answers with a certificate that the client trusts.
-async fn until_served(client: &Client, url: &str) -> Result<()> {
-    let served = async {
-        while client.get(format!("{url}/healthz")).send().await.is_err() {
-            tokio::time::sleep(Duration::from_millis(100)).await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, served).await.context("the relay gets no certificate")
 }
