@@ -1,8 +1,12 @@
 #!/usr/bin/env bash
 # make.sh PROGRAMS FOLDER: creates test data with the programs of a release: two relays, three users and a group, in FOLDER.
+# The store of b.localhost is in the empty PostgreSQL database whose URL is in DATABASE.
 set -euo pipefail
 programs=$1 folder=$2
 mkdir -p "$folder"/{a.localhost,b.localhost,people}
+# The secret of all stores in tests.
+printf 'the secret that all nodes of a test share' >"$folder/people/store.secret"
+chmod 600 "$folder/people/store.secret"
 printf '"a.localhost" = "http://127.0.0.1:46480"\n"b.localhost" = "http://127.0.0.1:47480"\n' > "$folder/overrides.toml"
 pids=()
 trap 'kill "${pids[@]}"; wait' EXIT
@@ -16,13 +20,20 @@ listen = "127.0.0.1:$2"
 [peers]
 listen = "127.0.0.1:$3"
 overrides = '$folder/overrides.toml'
+[media]
+days = 3650
+[limits]
+retention_days = 3650
+${4:-}
 TOML
     "$programs/posthouse-relay" serve --config "$folder/$1/relay.toml" > "$folder/$1/out" 2> "$folder/$1/log" &
     pids+=($!)
     timeout 20 sh -c "until grep -q ready $folder/$1/out; do sleep 0.1; done"
 }
 serve a.localhost 46480 46481
-serve b.localhost 47480 47481
+serve b.localhost 47480 47481 "[store]
+url = '$DATABASE'
+secret_file = '$folder/people/store.secret'"
 as() {
     local name=$1; shift
     POSTHOUSE_HOME="$folder/people/$name" POSTHOUSE_PASSPHRASE="the passphrase of $name" "$programs/posthouse" --json "$@"
@@ -42,12 +53,22 @@ for _ in 1 2 3; do for name in bob carol alice; do as $name inbox > /dev/null; d
 as alice send Garden "the tulips are out"; as bob inbox; as carol inbox
 as bob send Garden "at last"; as carol send Garden "and the beans?"
 for name in alice bob carol; do as $name inbox; done
+# Each file contains its name, 3,000 times. Bob has saved the first; nobody has fetched the others.
+for name in seeds harvest tools; do for _ in $(seq 3000); do echo $name.txt; done >"$folder/people/$name.txt"; done
+as alice send bob@a.localhost --file "$folder/people/seeds.txt"
+as alice send carol@b.localhost --file "$folder/people/harvest.txt"
+as carol send alice@a.localhost --file "$folder/people/tools.txt"
+as bob save "$(as bob history alice@a.localhost | sed -n '/seeds.txt/s/.*"local":\([0-9]*\).*/\1/p')" --to "$folder/people/saved"
+as alice inbox
 as alice backup create "$folder/people/alice.backup"
 # Waits at the relay for Carol.
 as bob send carol@b.localhost "are you there?"
+"$programs/posthouse-relay" backup create "$folder/a.localhost.backup" --config "$folder/a.localhost/relay.toml"
 kill "${pids[@]}"
 wait
 trap - EXIT
+# Older versions of psql do not know the commands with a backslash.
+pg_dump --no-owner --no-privileges --inserts "$DATABASE" | grep -v '^\\' >"$folder/b.localhost.sql"
 
 for domain in a.localhost b.localhost; do
     mv "$folder/$domain/data" "$folder/data"
@@ -56,4 +77,4 @@ for domain in a.localhost b.localhost; do
 done
 for name in alice bob carol; do mv "$folder/people/$name/default" "$folder/$name"; done
 mv "$folder/people/alice.backup" "$folder/"
-rm -r "$folder/people" "$folder/overrides.toml" "$folder"/*/*.lock "$folder"/*/*-shm
+rm -rf "$folder/people" "$folder/overrides.toml" "$folder"/*/*.lock "$folder"/*/*-shm

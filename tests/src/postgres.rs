@@ -192,6 +192,17 @@ impl PostgresServer {
         self.run("psql", ["--no-psqlrc", "--tuples-only", "--no-align", "--command", text, "posthouse"]).await
     }
 
+    /// Loads a dump in plain SQL into the database `posthouse`, as its owner.
+    ///
+    /// # Errors
+    /// The dump cannot be read, or a statement fails.
+    pub async fn load(&self, dump: &Path) -> Result<()> {
+        // The user of the server may be unable to read the original.
+        fs::copy(dump, self.folder.path().join("dump.sql"))?;
+        let arguments = "--no-psqlrc --set ON_ERROR_STOP=1 --username posthouse --file dump.sql posthouse";
+        self.run("psql", arguments.split(' ')).await.map(drop)
+    }
+
     /// Makes commits wait for one standby whenever this server is the primary.
     ///
     /// # Errors

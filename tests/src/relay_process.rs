@@ -24,7 +24,7 @@ const READY: &str = "posthouse-relay ready ";
 pub struct RelayProcess {
     domain: String,
     folder: PathBuf,
-    program: PathBuf,
+    program: Mutex<PathBuf>,
     http: Proxy,
     peer_tcp: Proxy,
     peer_udp: Proxy,
@@ -62,7 +62,7 @@ impl RelayProcess {
         let relay = Self {
             domain: domain.to_owned(),
             folder: folder.to_owned(),
-            program: program.to_owned(),
+            program: Mutex::new(program.to_owned()),
             http: Proxy::tcp().await?,
             peer_tcp: Proxy::tcp().await?,
             peer_udp: Proxy::udp().await?,
@@ -88,6 +88,11 @@ impl RelayProcess {
             &postgres::secret_file(&self.folder)?.display().to_string(),
         );
         Ok(())
+    }
+
+    /// Makes all processes started from now on run another program, such as that of another version.
+    pub fn use_program(&self, program: &Path) {
+        program.clone_into(&mut self.program());
     }
 
     /// Returns the relay's domain.
@@ -224,7 +229,7 @@ impl RelayProcess {
         let mut child = self
             .command(&["serve"], log.into())
             .spawn()
-            .with_context(|| format!("starting {}", self.program.display()))?;
+            .with_context(|| format!("starting {}", self.program().display()))?;
         let guard = ProcessGuard::on(&child)?;
         let output = child.stdout.take().context("the process has no standard output")?;
         let mut lines = BufReader::new(output).lines();
@@ -293,12 +298,16 @@ impl RelayProcess {
         Ok(())
     }
 
+    fn program(&self) -> MutexGuard<'_, PathBuf> {
+        self.program.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn ready(&self) -> MutexGuard<'_, Ready> {
         self.ready.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn command(&self, args: &[&str], stderr: Stdio) -> Command {
-        let mut command = Command::new(&self.program);
+        let mut command = Command::new(&*self.program());
         command.args(args).arg("--config").arg(self.config()).current_dir(&self.folder);
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(stderr).kill_on_drop(true);
         for (name, _) in std::env::vars_os() {

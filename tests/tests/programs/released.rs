@@ -2,7 +2,7 @@
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
 use posthouse_tests::postgres::{PostgresServer, with_schema};
@@ -29,6 +29,40 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Returns the three people of a release, with copies of their vaults.
+fn people(network: &Network, released: &Path) -> Result<[CliUser; 3]> {
+    let person = |name: &str, domain: &str| -> Result<CliUser> {
+        let person = CliUser::new(network, &format!("{name}@{domain}"))?;
+        copy(&released.join(name), &person.profile())?;
+        person.set_passphrase(&format!("the passphrase of {name}"));
+        // The vaults contain the old addresses of the relays.
+        person.set_variable("POSTHOUSE_OVERRIDES", &network.overrides_file().display().to_string());
+        Ok(person)
+    };
+    Ok([person("alice", "a.localhost")?, person("bob", "a.localhost")?, person("carol", "b.localhost")?])
+}
+
+/// Continues the conversations of a release. Returns the group, and all its texts.
+async fn go_on(alice: &CliUser, bob: &CliUser, carol: &CliUser) -> Result<(Room, Vec<&'static str>)> {
+    // Bob wrote to Carol before the release, and she has not read the message yet.
+    carol.await_request(bob).await?;
+    carol.ok(&["accept", bob.alias()]).await?;
+    carol.expect_from(bob, &["are you there?"]).await?;
+
+    let rooms = alice.ok(&["rooms"]).await?;
+    let garden = rooms.iter().find(|room| room["name"] == "Garden").context("the group is gone")?;
+    let garden = Room::of(garden["room"].as_str().context("it has no id")?, "Garden");
+    let mut texts = vec!["the tulips are out", "at last", "and the beans?"];
+    for (who, text) in [(alice, "a new year"), (bob, "new programs"), (carol, "the same garden")] {
+        garden.say(who, text).await?;
+        texts.push(text);
+    }
+    for who in [alice, bob, carol] {
+        garden.expect_all(who, &texts).await?;
+    }
+    Ok((garden, texts))
 }
 
 #[tokio::test]
@@ -68,34 +102,8 @@ async fn group_goes_on(server: Option<&PostgresServer>) -> Result<()> {
         }
         relay.start().await?;
     }
-    let person = |name: &str, domain: &str| -> Result<CliUser> {
-        let person = CliUser::new(&network, &format!("{name}@{domain}"))?;
-        copy(&released.join(name), &person.profile())?;
-        person.set_passphrase(&format!("the passphrase of {name}"));
-        // The vaults contain the old addresses of the relays.
-        person.set_variable("POSTHOUSE_OVERRIDES", &network.overrides_file().display().to_string());
-        Ok(person)
-    };
-    let alice = person("alice", "a.localhost")?;
-    let bob = person("bob", "a.localhost")?;
-    let carol = person("carol", "b.localhost")?;
-
-    // Bob wrote to Carol before the release, and she has not read the message yet.
-    carol.await_request(&bob).await?;
-    carol.ok(&["accept", bob.alias()]).await?;
-    carol.expect_from(&bob, &["are you there?"]).await?;
-
-    let rooms = alice.ok(&["rooms"]).await?;
-    let garden = rooms.iter().find(|room| room["name"] == "Garden").context("the group is gone")?;
-    let garden = Room::of(garden["room"].as_str().context("it has no id")?, "Garden");
-    let mut texts = vec!["the tulips are out", "at last", "and the beans?"];
-    for (who, text) in [(&alice, "a new year"), (&bob, "new programs"), (&carol, "the same garden")] {
-        garden.say(who, text).await?;
-        texts.push(text);
-    }
-    for who in [&alice, &bob, &carol] {
-        garden.expect_all(who, &texts).await?;
-    }
+    let [alice, bob, carol] = people(&network, &released)?;
+    let (garden, texts) = go_on(&alice, &bob, &carol).await?;
 
     let found = bob.ok(&["search", "TULIP"]).await?;
     ensure!(found.len() == 1 && found[0]["text"] == "the tulips are out", "{found:?}");
@@ -136,5 +144,122 @@ async fn group_goes_on(server: Option<&PostgresServer>) -> Result<()> {
     let backup = released.join("alice.backup").display().to_string();
     let verified = alice.ok(&["backup", "verify", &backup]).await?;
     ensure!(verified.iter().any(|line| line["type"] == "backup"), "{verified:?}");
+    Ok(())
+}
+
+/// Saves a file of 24d84ff3, which contains its name.
+async fn has_file(network: &Network, person: &CliUser, from: &CliUser, name: &str) -> Result<()> {
+    let original = network.folder().join(name);
+    fs::write(&original, format!("{name}\n").repeat(3000))?;
+    save_and_compare(person, received(person, from, name).await?, &original).await
+}
+
+#[tokio::test]
+async fn files_and_a_database_of_24d84ff3_go_on() -> Result<()> {
+    let Some(server) = PostgresServer::start().await? else { return Ok(()) };
+    let released = Programs::workspace().join("tests/released/24d84ff3");
+    server.load(&released.join("b.localhost.sql")).await?;
+    let mut network = Network::new()?;
+    for (domain, database) in [("a.localhost", String::new()), ("b.localhost", server.url())] {
+        let relay = network.add(domain).await?;
+        copy(&released.join(domain), &relay.data())?;
+        relay.set_variable(KEEP.0, KEEP.1);
+        relay.use_postgres(&database)?;
+        relay.start().await?;
+    }
+    let [alice, bob, carol] = people(&network, &released)?;
+    go_on(&alice, &bob, &carol).await?;
+    has_file(&network, &carol, &alice, "harvest.txt").await?;
+    has_file(&network, &alice, &carol, "tools.txt").await?;
+    // Bob's device has its file without the relay.
+    network.relay("a.localhost").terminate().await?;
+    has_file(&network, &bob, &alice, "seeds.txt").await
+}
+
+#[tokio::test]
+async fn backups_of_24d84ff3_restore_a_relay_and_a_history() -> Result<()> {
+    let released = Programs::workspace().join("tests/released/24d84ff3");
+    let mut network = Network::new()?;
+    let backup = network.folder().join("backup");
+    copy(&released.join("a.localhost.backup"), &backup)?;
+    let relay = network.add("a.localhost").await?;
+    relay.set_variable(KEEP.0, KEEP.1);
+    relay.use_postgres("")?;
+    for command in ["verify", "restore"] {
+        relay.admin(&["backup", command, &backup.display().to_string()]).await?;
+    }
+    relay.start().await?;
+    let accounts = relay.admin(&["accounts", "list"]).await?;
+    ensure!(accounts.contains("alice") && accounts.contains("bob"), "{accounts}");
+
+    // Alice has lost her device, so her file comes from the restored relay.
+    let (alice, bob) =
+        (CliUser::new(&network, "alice@a.localhost")?, CliUser::new(&network, "bob@a.localhost")?);
+    let (words, backup) = (fs::read_to_string(released.join("alice.words"))?, released.join("alice.backup"));
+    let backup = backup.display().to_string();
+    let recover =
+        ["recover", alice.alias(), "--relay", alice.relay_url(), "--others", "keep", "--backup", &backup];
+    let recovered = alice.run_with_input(&recover, &words).await?;
+    ensure!(recovered.code == Some(0), "{recovered:?}");
+    let found = alice.ok(&["search", "beans"]).await?;
+    ensure!(found.len() == 1 && found[0]["text"] == "and the beans?", "{found:?}");
+    has_file(&network, &alice, &bob, "seeds.txt").await
+}
+
+/// An old and a new relay, each with a person who has the old program and one who has the new one.
+#[tokio::test]
+#[ignore = "needs the programs of a release in the folder POSTHOUSE_RELEASED: `.ci/run --long` builds them"]
+async fn released_programs_talk_with_these() -> Result<()> {
+    let old = PathBuf::from(std::env::var_os("POSTHOUSE_RELEASED").context("POSTHOUSE_RELEASED is not set")?);
+    let mut network = Network::new()?;
+    network.add("old.localhost").await?.use_program(&old.join("posthouse-relay"));
+    network.relay("old.localhost").start().await?;
+    network.start("new.localhost").await?;
+    let mut people = Vec::new();
+    for domain in ["old.localhost", "new.localhost"] {
+        for (name, program) in [("old", old.join("posthouse")), ("new", network.programs().client.clone())] {
+            let alias = format!("{name}@{domain}");
+            let (home, url) = (network.folder().join(&alias), network.relay(domain).http_url());
+            people.push(CliUser::register_from(&alias, home, program, &url).await?);
+        }
+    }
+    for (at, person) in people.iter().enumerate() {
+        for other in &people[..at] {
+            person.befriend(other).await?;
+        }
+    }
+    // Each of them founds a group, so that each relay is a hub for each program.
+    let mut rooms = Vec::new();
+    for (at, owner) in people.iter().enumerate() {
+        let others: Vec<_> = people.iter().filter(|other| other.alias() != owner.alias()).collect();
+        let room = Room::create(owner, &format!("Room {at}"), &[], &others).await?;
+        for other in &others {
+            room.await_member(other, owner.alias()).await?;
+            let name = format!("from-{at}.bin");
+            let file = random_file(&network, &name, 100_000)?;
+            owner.deliver(&["send", other.alias(), "--file", &file.display().to_string()]).await?;
+            save_and_compare(other, received(other, owner, &name).await?, &file).await?;
+        }
+        owner.ok(&["room", "promote", room.id(), others[0].alias(), "--owner"]).await?;
+        room.await_role(others[0], others[0].alias(), "owner").await?;
+        owner.ok(&["disappear", room.id(), "1h"]).await?;
+        owner.ok(&["room", "leave", room.id()]).await?;
+        room.await_gone(others[0], owner.alias()).await?;
+        others[0].ok(&["room", "rename", room.id(), "Ours"]).await?;
+        room.say(others[1], "before").await?;
+        for other in &others {
+            room.expect(other, &["before"]).await?;
+        }
+        rooms.push((room, others));
+    }
+    let relay = network.relay("old.localhost");
+    relay.use_program(&network.programs().relay);
+    relay.restart().await?;
+    for (room, members) in rooms {
+        room.say(members[2], "after the upgrade").await?;
+        for member in members {
+            room.expect(member, &["before", "after the upgrade"]).await?;
+        }
+    }
     Ok(())
 }
