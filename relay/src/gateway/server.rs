@@ -107,7 +107,7 @@ impl Gateway {
                 tracing::warn!(service = token.service, why, "a push service did not take a wake-up");
                 answer(503, after_ms.map(|ms| ms.div_ceil(1000)))
             }
-            Err(error) => {
+            Ok(WakeOutcome::Refused(error)) | Err(error) => {
                 tracing::warn!(service = token.service, error, "a push service cannot be reached");
                 answer(503, None)
             }

@@ -13,17 +13,20 @@ use url::{Host, Url};
 
 use super::web_push;
 use super::web_push::VapidKey;
+use crate::printable;
 
 /// Maximum time for an answer.
 const TIMEOUT: Duration = Duration::from_secs(20);
 /// Time for which a push service keeps a wake-up for a device that is off, seconds: 4 hours.
 const KEEP: &str = "14400";
-/// A newer wake-up replaces an older one with the same topic.
-const TOPIC: &str = "posthouse";
+/// A newer wake-up replaces an older one with the same topic. Apple decodes it as base64, so its length must fit that.
+const TOPIC: &str = "posthouse-up";
 /// Content of every wake-up. Some push services deliver no empty messages.
 const CONTENT: &[u8] = b"wake";
 /// Maximum size of the answer of a gateway, bytes.
 const MAX_ANSWER: usize = 64 * 1024;
+/// Maximum length of the reason that a push service gives, characters.
+const MAX_REASON: usize = 200;
 
 /// What became of a wake-up.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,6 +35,8 @@ pub enum WakeOutcome {
     Sent,
     /// The push service does not know the device any more.
     Gone,
+    /// The push service refuses the request, for this reason. It would refuse the same one again.
+    Refused(String),
     /// It can be tried again, after the time that the push service names, milliseconds.
     Later {
         /// The reason.
@@ -139,29 +144,39 @@ impl WakeSender {
         let url = self.check(endpoint)?;
         let authorization =
             self.key.authorization(&url, &self.contact, now).map_err(|error| error.to_string())?;
-        let mut request = self
-            .http
-            .post(url)
-            .header("ttl", KEEP)
-            .header("urgency", "high")
-            .header("topic", TOPIC)
-            .header("authorization", authorization);
-        request = match keys {
-            Some((key, secret)) => {
-                let body = web_push::encrypt(CONTENT, key, secret).map_err(|error| error.to_string())?;
-                request.header("content-encoding", "aes128gcm").body(body)
+        let post = |body: Vec<u8>| {
+            let mut request = self
+                .http
+                .post(url.clone())
+                .header("ttl", KEEP)
+                .header("urgency", "high")
+                .header("topic", TOPIC)
+                .header("authorization", &authorization)
+                // The library leaves it out for an empty body.
+                .header("content-length", body.len());
+            if keys.is_some() {
+                request = request.header("content-encoding", "aes128gcm");
             }
-            None => request.body(CONTENT),
+            request.body(body).send()
         };
-        let answer = request.send().await.map_err(|error| cause(&error))?;
+        let body = match keys {
+            Some((key, secret)) => {
+                web_push::encrypt(CONTENT, key, secret).map_err(|error| error.to_string())?
+            }
+            None => CONTENT.to_vec(),
+        };
+        let mut answer = post(body).await.map_err(|error| cause(&error))?;
+        // Mozilla's service takes no body that is not encrypted.
+        if keys.is_none() && answer.status() == reqwest::StatusCode::BAD_REQUEST {
+            answer = post(Vec::new()).await.map_err(|error| cause(&error))?;
+        }
+        let after_ms = retry_after(answer.headers(), now);
         // RFC 8030.
         Ok(match answer.status().as_u16() {
             200..300 => WakeOutcome::Sent,
             404 | 410 => WakeOutcome::Gone,
-            status => WakeOutcome::Later {
-                why: format!("the push service answers {status}"),
-                after_ms: retry_after(answer.headers(), now),
-            },
+            400 | 401 | 403 | 413 => WakeOutcome::Refused(reason(answer).await),
+            _ => WakeOutcome::Later { why: reason(answer).await, after_ms },
         })
     }
 
@@ -188,6 +203,16 @@ impl WakeSender {
             },
         })
     }
+}
+
+/// Returns what a push service says to a wake-up that it has not taken.
+async fn reason(answer: Response) -> String {
+    let status = answer.status().as_u16();
+    let body: serde_json::Value = bounded_json(answer).await.unwrap_or_default();
+    // The fields of Apple, Mozilla and ntfy.
+    let said = ["reason", "message", "error"].into_iter().find_map(|field| body[field].as_str());
+    let said: String = said.unwrap_or_default().chars().take(MAX_REASON).collect();
+    format!("the push service answers {status} {}", printable::line(&said)).trim_end().to_owned()
 }
 
 /// Reads a JSON answer of limited size.

@@ -340,7 +340,7 @@ impl Wakes {
         let label = match &outcome {
             WakeOutcome::Sent => "sent",
             WakeOutcome::Gone => "gone",
-            WakeOutcome::Later { .. } => "failed",
+            WakeOutcome::Later { .. } | WakeOutcome::Refused(_) => "failed",
         };
         metrics::counter!(WAKES, "outcome" => label).increment(1);
         match outcome {
@@ -366,7 +366,7 @@ impl Wakes {
                 device.state.tries += 1;
                 device.due = Some(again);
             }
-            WakeOutcome::Later { .. } | WakeOutcome::Sent => {
+            WakeOutcome::Later { .. } | WakeOutcome::Refused(_) | WakeOutcome::Sent => {
                 device.state = WakeState { sent: device.state.sent + 1, last: now, tries: 0 };
                 device.due = Some(wake::reminder(&device.settings, device.state));
             }
@@ -466,7 +466,9 @@ impl Wakes {
                 false,
                 format!("{host} does not know this device any more: register it there again"),
             ),
-            WakeOutcome::Later { why, .. } => hop(name, false, format!("{host}: {why}")),
+            WakeOutcome::Later { why, .. } | WakeOutcome::Refused(why) => {
+                hop(name, false, format!("{host}: {why}"))
+            }
         };
         Ok(WakeTestResponse { hops: vec![relay, service] })
     }

@@ -87,6 +87,7 @@ enum Answer {
     Bytes(Vec<u8>),
     Never,
     ForwardTo(SocketAddr),
+    Judged(fn(&Message) -> Answer),
 }
 
 fn answer(status: u16, retry_after: Option<&str>, body: &Value) -> Answer {
@@ -133,9 +134,10 @@ impl Mock {
                 if answers.len() > 1 { answers.pop_front()? } else { answers[0].clone() }
             };
             requests.send_modify(|all| all.push(request.clone()));
+            let answer = if let Answer::Judged(judge) = answer { judge(&request) } else { answer };
             let bytes = match answer {
                 Answer::Bytes(bytes) => bytes,
-                Answer::Never => continue,
+                Answer::Never | Answer::Judged(_) => continue,
                 Answer::ForwardTo(address) => {
                     let mut next = BufReader::new(TcpStream::connect(address).await.ok()?);
                     next.write_all(&request.bytes()).await.ok()?;
@@ -318,7 +320,7 @@ async fn web_push_wakes_once_and_learns_nothing() {
             "POST /up HTTP/1.1",
             "ttl: 14400",
             "urgency: high",
-            "topic: posthouse",
+            "topic: posthouse-up",
             "content-encoding: aes128gcm",
         ];
         request.assert_head(&service, &[&constant[..], &[user_agent(), &authorization]].concat());
@@ -423,6 +425,61 @@ async fn a_test_names_the_hop_that_fails() {
     relay.set_wake(&bob, &target).await.ok();
     failing("gateway", "there is no gateway at this URL").await;
     relay.close().await;
+}
+
+/// Apple's Web Push decodes the topic as base64, as measured in AltanS/collie, pull request 90.
+fn apple_web_push(request: &Message) -> Answer {
+    match request.header("topic").map(|topic| URL_SAFE_NO_PAD.decode(topic)) {
+        Some(Err(_)) => answer(400, None, &json!({ "reason": "BadWebPushTopic" })),
+        _ => answer(201, None, &json!({})),
+    }
+}
+
+/// Mozilla's service: `autoendpoint/src/extractors/notification_headers.rs` in autopush-rs.
+fn mozilla_web_push(request: &Message) -> Answer {
+    if request.body.is_empty() || request.header("content-encoding") == Some("aes128gcm") {
+        answer(201, None, &json!({}))
+    } else {
+        answer(400, None, &json!({ "error": "Bad Request", "message": "Missing Content-Encoding header" }))
+    }
+}
+
+/// Returns a target for Web Push with encryption.
+fn with_keys(service: &Mock) -> Value {
+    let device = PrivateKey::generate(&ECDH_P256).unwrap();
+    let mut target = service.target();
+    target["key"] = json!(Base64(device.compute_public_key().unwrap().as_ref().to_vec()));
+    target["secret"] = json!(Base64(SECRET.to_vec()));
+    target
+}
+
+#[tokio::test]
+async fn apple_and_mozilla_take_web_push() {
+    let relay = TestRelay::start().await;
+    let bob = relay.register("bob").await;
+    let apple = Mock::start([Answer::Judged(apple_web_push)]).await;
+    let mozilla = Mock::start([Answer::Judged(mozilla_web_push)]).await;
+    for target in [with_keys(&apple), with_keys(&mozilla), mozilla.target()] {
+        relay.set_wake(&bob, &target).await.ok();
+        let tested = relay.post("/v1/wake/test", Some(&bob.token), json!({})).await.ok();
+        assert_eq!(tested["hops"][1]["ok"], true, "{tested}");
+    }
+    assert_eq!(mozilla.requests()[2].header("content-length"), Some("0"));
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn a_refusal_of_a_push_service_is_not_repeated_and_a_test_shows_its_reason() {
+    let service = Mock::start([answer(403, None, &json!({ "reason": "BadJwtToken" }))]).await;
+    let mut scene = Scene::start().await;
+    let bob = scene.relay.register("bob").await;
+    scene.relay.set_wake(&bob, &with_keys(&service)).await.ok();
+    scene.relay.leave_card(&bob, &bob).await;
+    service.wait_for(1).await;
+    assert!(scene.minutes_until(&service, 2).await >= 10, "only a reminder follows");
+    let tested = scene.relay.post("/v1/wake/test", Some(&bob.token), json!({})).await.ok();
+    assert!(tested["hops"][1]["detail"].as_str().unwrap().ends_with("answers 403 BadJwtToken"), "{tested}");
+    scene.relay.close().await;
 }
 
 #[tokio::test]
