@@ -255,8 +255,8 @@ fn closed() -> ApiError {
     )
 }
 
-fn keyed(key: &[u8; 32], parts: &[&[u8]]) -> [u8; 32] {
-    let mut input = key.to_vec();
+fn keyed(key: &[u8], parts: &[&[u8]]) -> [u8; 32] {
+    let mut input = zeroize::Zeroizing::new(key.to_vec());
     for part in parts {
         input.extend_from_slice(&(part.len() as u64).to_be_bytes());
         input.extend_from_slice(part);

@@ -123,18 +123,6 @@ fn is_closed(sent: u64, entered: u64) -> bool {
 }
 
 impl Store {
-    /// Returns the secret key for the hashes of codes and addresses.
-    ///
-    /// # Errors
-    /// The database cannot be read.
-    pub async fn code_key(&self) -> Result<[u8; 32], StoreError> {
-        let row = Query::new("SELECT key FROM code_key")
-            .fetch_one(self.readers())
-            .await
-            .map_err(StoreError::sql("read the key for codes"))?;
-        row.fixed(0, |bytes| bytes.try_into().ok())
-    }
-
     /// Adds a code, and makes earlier ones of the account invalid.
     ///
     /// # Errors

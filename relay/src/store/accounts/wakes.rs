@@ -125,29 +125,6 @@ impl Store {
         .await
     }
 
-    /// Returns the key for push services. The first call stores `new`.
-    ///
-    /// # Errors
-    /// The database cannot be read or written.
-    pub async fn wake_key(&self, new: Vec<u8>) -> Result<Vec<u8>, StoreError> {
-        self.write(move |tx| {
-            Box::pin(async move {
-                let doing = "read the key for push services";
-                Query::new("INSERT INTO wake_key (one, key) VALUES (1, ?) ON CONFLICT DO NOTHING")
-                    .bind(new)
-                    .execute(tx.conn.tx().await?)
-                    .await
-                    .map_err(StoreError::sql(doing))?;
-                let row = Query::new("SELECT key FROM wake_key")
-                    .fetch_one(tx.conn.tx().await?)
-                    .await
-                    .map_err(StoreError::sql(doing))?;
-                row.blob(0)
-            })
-        })
-        .await
-    }
-
     /// Returns the rooms from which something waits that wakes a device: messages of other accounts, invitations and cards.
     ///
     /// # Errors

@@ -59,6 +59,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (22, "notices", include_str!("../../../migrations/0022_notices.sql")),
     (23, "wakes", include_str!("../../../migrations/0023_wakes.sql")),
     (24, "refused blobs", include_str!("../../../migrations/0024_refused_blobs.sql")),
+    (27, "store keys", include_str!("../../../migrations/0027_store_keys.sql")),
 ];
 
 /// An open store.
@@ -241,7 +242,7 @@ pub(crate) async fn take_over_queues(
 }
 
 /// Loads the key that encrypts this relay's message marks, and creates it on first use.
-pub(crate) async fn load_mark_key(conn: &mut Connection) -> Result<MarkKey, StoreError> {
+async fn load_mark_key(conn: &mut Connection) -> Result<MarkKey, StoreError> {
     let fresh: [u8; 32] = rand::random();
     let row = Query::new(
         "INSERT INTO mark_key (one, key) VALUES (1, ?) ON CONFLICT (one) DO UPDATE SET key = mark_key.key \

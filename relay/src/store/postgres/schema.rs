@@ -9,7 +9,10 @@ use crate::store::engine::error::StoreError;
 use crate::store::engine::query::{Connection, Query};
 
 /// The migrations, with the numbers of those for SQLite. Append new ones; never change an existing one.
-const MIGRATIONS: &[(i64, &str)] = &[(24, include_str!("../../../migrations/postgres/0024_first.sql"))];
+const MIGRATIONS: &[(i64, &str)] = &[
+    (24, include_str!("../../../migrations/postgres/0024_first.sql")),
+    (27, include_str!("../../../migrations/postgres/0027_store_keys.sql")),
+];
 /// The latest migration that this program knows.
 pub(crate) const VERSION: i64 = MIGRATIONS[MIGRATIONS.len() - 1].0;
 

@@ -3,6 +3,7 @@
 use futures::TryStreamExt as _;
 use sqlx::AssertSqlSafe;
 
+use super::store_keys;
 use crate::store::engine::columns::Row;
 use crate::store::engine::error::StoreError;
 use crate::store::engine::query::{Connection, Query, Value, without_nul};
@@ -23,7 +24,7 @@ pub(super) struct Table {
     key: String,
 }
 
-/// Returns the tables of a store on SQLite.
+/// Returns the tables of a store on SQLite, without those of its keys, which differ between the engines.
 pub(super) async fn list(sqlite: &mut Connection) -> Result<Vec<Table>, StoreError> {
     let text = "SELECT t.name, c.name, c.type, c.pk FROM sqlite_master t, pragma_table_info(t.name) c \
                 WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite%' AND t.name <> '_sqlx_migrations' ORDER BY t.name, c.pk";
@@ -41,6 +42,7 @@ pub(super) async fn list(sqlite: &mut Connection) -> Result<Vec<Table>, StoreErr
         table.columns.push((column, row.text(2)?.to_owned()));
         tables.push(table);
     }
+    tables.retain(|table| !store_keys::TABLES.contains(&table.name.as_str()));
     tables.sort_by_key(|table| DERIVED.contains(&table.name.as_str()));
     Ok(tables)
 }

@@ -4,11 +4,11 @@ use sqlx::ConnectOptions as _;
 use sqlx::postgres::PgPoolOptions;
 
 use super::lease::Lease;
-use super::schema;
+use super::{schema, store_keys};
 use crate::store::engine::commit::commit;
 use crate::store::engine::error::StoreError;
 use crate::store::engine::journal::Journal;
-use crate::store::engine::open::{Opened, load_mark_key, take_over_queues};
+use crate::store::engine::open::{Opened, take_over_queues};
 use crate::store::engine::query::{Connection, Query, Readers};
 
 /// Maximum number of connections for reading.
@@ -33,7 +33,7 @@ pub(crate) async fn open(lease: &Lease) -> Result<Opened, StoreError> {
     let generation = row.ok_or(StoreError::Fenced)?.row_id(0)?;
     schema::migrate(&mut writer).await?;
     let generation = take_over_queues(&mut writer, generation, &[]).await?;
-    let mark_key = load_mark_key(&mut writer).await?;
+    let mark_key = store_keys::take_over(&mut writer, lease.database()).await?;
     commit(&mut writer).await?;
     let pool = PgPoolOptions::new().max_connections(READERS).test_before_acquire(false);
     let pool =

@@ -9,7 +9,7 @@ use super::database::Postgres;
 use super::key_files::{self, KeyFiles};
 use super::lease::{RUNNING, check_active};
 use super::takeover::end_former_writer;
-use super::{schema, tables};
+use super::{schema, store_keys, tables};
 use crate::store::engine::commit::{commit, confirmed};
 use crate::store::engine::data_folder::open_private_file;
 use crate::store::engine::error::StoreError;
@@ -40,6 +40,7 @@ impl Postgres {
         schema::migrate(&mut to).await?;
         let mut from = connect_with(options(folder)).await?;
         let rows = tables::copy(&tables::list(&mut from).await?, &mut from, &mut to).await?;
+        let rows = rows + store_keys::copy(self, &mut from, &mut to).await?;
         // The file must be complete by itself, because it is renamed next.
         from.script("PRAGMA wal_checkpoint(TRUNCATE)").await.map_err(failed)?;
         from.close().await.map_err(failed)?;
@@ -106,6 +107,7 @@ impl Postgres {
         migrate_through(&mut to, schema::version(&mut from).await?).await?;
         to.script("BEGIN").await.map_err(failed)?;
         let rows = tables::copy(&tables::list(&mut to).await?, &mut from, &mut to).await?;
+        let rows = rows + store_keys::copy(self, &mut from, &mut to).await?;
         commit(&mut to).await?;
         to.close().await.map_err(failed)?;
         Ok((rows, files))

@@ -17,6 +17,7 @@ mod manifests;
 mod opening;
 mod postgres;
 mod slots;
+mod store_keys;
 mod submits;
 mod support;
 mod wakes;
