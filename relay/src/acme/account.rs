@@ -1,15 +1,18 @@
 //! The relay's account at the certificate authority.
 
-use instant_acme::{Account, AccountBuilder, AccountCredentials, NewAccount};
+use instant_acme::{Account, AccountBuilder, AccountCredentials, Error, ExternalAccountKey, NewAccount};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
+use super::client::AuthorityClient;
 use super::error::AcmeError;
 use crate::config::AcmeSettings;
 use crate::durable;
 
 /// The file with the account, in the folder for ACME.
 const FILE: &str = "account.json";
+/// The type of the problem with which an authority asks for external account binding (RFC 8555, section 6.7).
+const UNBOUND: &str = "urn:ietf:params:acme:error:externalAccountRequired";
 
 /// An account as it is stored.
 #[derive(Serialize, Deserialize)]
@@ -29,7 +32,15 @@ pub(super) async fn open(settings: &AcmeSettings) -> Result<Account, AcmeError> 
     let contact: Vec<&str> = contact.iter().map(String::as_str).collect();
     let new = NewAccount { contact: &contact, terms_of_service_agreed: true, only_return_existing: false };
     let directory = settings.directory.clone();
-    let (account, credentials) = builder(settings)?.create(&new, directory.clone(), None).await?;
+    let external = settings.external_account.as_ref();
+    let external = external.map(|account| ExternalAccountKey::new(account.id.clone(), &account.key));
+    let (account, credentials) =
+        match builder(settings)?.create(&new, directory.clone(), external.as_ref()).await {
+            Err(Error::Api(problem)) if problem.r#type.as_deref() == Some(UNBOUND) => {
+                return Err(AcmeError::Unbound);
+            }
+            created => created?,
+        };
     let stored = serde_json::to_vec(&StoredAccount { directory, credentials });
     let stored = Zeroizing::new(stored.map_err(|error| AcmeError::file(&path)(error.into()))?);
     durable::replace(&path, &stored, durable::PRIVATE).map_err(AcmeError::file(&path))?;
@@ -51,8 +62,5 @@ fn stored(settings: &AcmeSettings) -> Result<Option<StoredAccount>, AcmeError> {
 }
 
 fn builder(settings: &AcmeSettings) -> Result<AccountBuilder, AcmeError> {
-    Ok(match &settings.root {
-        Some(root) => Account::builder_with_root(root)?,
-        None => Account::builder()?,
-    })
+    Ok(Account::builder_with_http(Box::new(AuthorityClient::new(settings)?)))
 }

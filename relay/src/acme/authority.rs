@@ -1,37 +1,49 @@
-//! Tries whether the certificate authority can be reached, for `check`.
+//! Tries whether the certificate authority can be used, for `check`.
 
 use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::config::AcmeSettings;
+use super::account;
+use super::client::{AuthorityClient, cause};
+use super::error::BIND_ACCOUNT;
+use crate::config::{AcmeSettings, Problem};
 
 /// Maximum time for the answer.
 const TIMEOUT: Duration = Duration::from_secs(15);
 
-/// Fetches the directory of the authority.
+/// Fetches the directory of the authority, and checks that the relay can get an account there.
 ///
 /// # Errors
-/// What is wrong, in words.
-pub(crate) async fn reach(settings: &AcmeSettings) -> Result<(), String> {
-    let mut client = reqwest::Client::builder().timeout(TIMEOUT);
-    if let Some(root) = &settings.root {
-        let unreadable = |error: &dyn std::fmt::Display| format!("{}: {error}", root.display());
-        let pem = std::fs::read(root).map_err(|error| unreadable(&error))?;
-        let root = reqwest::Certificate::from_pem(&pem).map_err(|error| unreadable(&error))?;
-        client = client.tls_certs_only([root]);
+/// What is wrong, and what to do.
+pub(crate) async fn check(settings: &AcmeSettings) -> Result<(), Problem> {
+    let directory = directory(settings).await.map_err(|why| {
+        let what = format!("{} cannot be reached ({why})", settings.directory);
+        Problem::new("acme.authority", what, "let this machine connect to it, or correct the URL")
+    })?;
+    let has_account = account::directory(settings).is_ok_and(|at| at.as_ref() == Some(&settings.directory));
+    if directory["meta"]["externalAccountRequired"] == true
+        && settings.external_account.is_none()
+        && !has_account
+    {
+        return Err(Problem::new(
+            "acme.eab_kid",
+            "the authority requires external account binding",
+            BIND_ACCOUNT,
+        ));
     }
-    let client = client.build().map_err(|error| error.to_string())?;
-    let words = |error: reqwest::Error| {
-        let cause =
-            std::iter::successors(Some(&error as &dyn std::error::Error), |error| error.source()).last();
-        cause.map_or_else(|| error.to_string(), ToString::to_string)
-    };
-    let answer = client.get(&settings.directory).send().await.map_err(words)?;
-    let directory: Value = answer.json().await.map_err(words)?;
+    Ok(())
+}
+
+async fn directory(settings: &AcmeSettings) -> Result<Value, String> {
+    let AuthorityClient(client) = AuthorityClient::new(settings).map_err(|error| error.to_string())?;
+    let answer =
+        client.get(&settings.directory).timeout(TIMEOUT).send().await.map_err(|error| cause(&error))?;
+    let status = answer.status();
+    let directory: Value = answer.json().await.unwrap_or_default();
     if directory["newOrder"].is_string() {
-        Ok(())
+        Ok(directory)
     } else {
-        Err("it answers, but is no ACME directory".to_owned())
+        Err(format!("it answers {status}, but is no ACME directory"))
     }
 }

@@ -2,12 +2,19 @@
 
 use std::path::PathBuf;
 
+/// What to do if the authority wants external account binding.
+pub(super) const BIND_ACCOUNT: &str =
+    "set acme.eab_kid and acme.eab_key_file to the values from your account at the authority";
+
 /// Why there is no new certificate, and what to do about it.
 #[derive(Debug, thiserror::Error)]
 pub enum AcmeError {
     /// The authority cannot be reached, or refuses a request.
     #[error("the certificate authority: {0}")]
     Authority(#[from] instant_acme::Error),
+    /// The authority serves only those who have an account on its website.
+    #[error("the certificate authority requires external account binding; {BIND_ACCOUNT}")]
+    Unbound,
     /// The authority takes too long.
     #[error("the certificate authority has not answered for {0} minutes; run `posthouse-relay check`")]
     Timeout(u64),

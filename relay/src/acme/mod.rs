@@ -2,7 +2,7 @@
 //!
 //! - `renewal` decides when the relay needs a certificate, and asks again after a failure.
 //! - `order` gets one, and `account` keeps the relay's account at the authority. `issuer` remembers which authority it was.
-//! - `authority` and `probe` try both directions for `check`.
+//! - `authority` and `probe` try both directions for `check`. `client` carries all requests to the authority.
 //! - `challenges` answers the authority, which checks that the names lead to this relay: in the TLS handshake at port 443
 //!   (RFC 8737), or by plain HTTP at port 80 (`http`).
 //!
@@ -12,6 +12,7 @@ pub(crate) mod account;
 pub(crate) mod authority;
 pub(crate) mod certificate;
 pub(crate) mod challenges;
+pub(crate) mod client;
 pub(crate) mod error;
 pub(crate) mod http;
 pub(crate) mod issuer;

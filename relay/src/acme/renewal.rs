@@ -21,7 +21,7 @@ const MAX_WAIT: u64 = 12 * 60 * 60;
 const FIRST_RETRY: u64 = 5 * 60;
 /// Maximum delay after a failure, seconds.
 const MAX_RETRY: u64 = 6 * 60 * 60;
-/// Maximum time for one look with its renewal, minutes. The ACME library has no timeouts for its requests.
+/// Maximum time for one look with its renewal, minutes.
 const LOOK_MINUTES: u64 = 10;
 
 /// Keeps the certificate valid until `stop` is cancelled.
@@ -49,8 +49,8 @@ pub(crate) async fn run(
                 metrics::counter!(CERTIFICATE_RENEWALS, "result" => "failed").increment(1);
                 let wait = jitter(exponential(FIRST_RETRY, MAX_RETRY, failures), rand::random());
                 failures += 1;
-                tracing::error!(%error, "NO NEW CERTIFICATE; the previous one stays, and another attempt follows in {} minutes",
-                    wait.div_ceil(60));
+                tracing::error!(%error, "NO NEW CERTIFICATE; {}, and another attempt follows in {} minutes",
+                    consequence(&settings, now), wait.div_ceil(60));
                 wait
             }
         };
@@ -70,9 +70,16 @@ pub(super) async fn look(
     let path = settings.files().certificate;
     let current = CurrentCertificate::read(&path)?;
     let is_of_authority = issuer::is_configured(settings)?;
-    let account = account::open(settings).await?;
     let fits = is_of_authority && settings.names.iter().all(|name| current.names.contains(name));
-    let due = if fits && current.id.is_some() { due(&account, &current).await } else { now };
+    let is_usable = fits && current.id.is_some();
+    let account = match account::open(settings).await {
+        Err(error @ AcmeError::Authority(_)) if is_usable && now < current.two_thirds() => {
+            tracing::warn!(%error, "the certificate authority could not be asked whether it wants an early renewal");
+            return Ok(wait_until(current.two_thirds(), now));
+        }
+        opened => opened?,
+    };
+    let due = if is_usable { due(&account, &current).await } else { now };
     if now < due {
         return Ok(wait_until(due, now));
     }
@@ -82,6 +89,14 @@ pub(super) async fn look(
     metrics::counter!(CERTIFICATE_RENEWALS, "result" => "done").increment(1);
     // A private authority may issue certificates that live for some hours only.
     Ok(wait_until(CurrentCertificate::read(&path)?.two_thirds(), now).max(FIRST_RETRY))
+}
+
+/// Returns what a failed renewal means for clients.
+pub(super) fn consequence(settings: &AcmeSettings, now: i64) -> &'static str {
+    match CurrentCertificate::read(&settings.files().certificate) {
+        Ok(current) if current.id.is_some() && now < current.end => "the previous one stays",
+        _ => "clients cannot connect until the relay has a valid one",
+    }
 }
 
 /// Returns the seconds until the next look, for a renewal at `due`.

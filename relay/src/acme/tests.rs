@@ -99,6 +99,7 @@ impl Setup {
             names: vec!["a.example".into()],
             http_listen: None,
             root: Some(root),
+            external_account: None,
             folder: folder.path().to_owned(),
         };
         let script = Arc::new(Mutex::new(Script { url, ..Script::default() }));
@@ -157,6 +158,27 @@ async fn an_authority_that_refuses_or_limits_leaves_the_certificate_as_it_is() {
 }
 
 #[tokio::test]
+async fn an_outage_of_the_authority_is_a_failure_only_when_a_renewal_is_due_and_names_its_cause() {
+    let mut setup = Setup::new().await;
+    // Bound, and not listening.
+    let closed = tokio::net::TcpSocket::new_v4().unwrap();
+    closed.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    setup.settings.directory = format!("https://{}/dir", closed.local_addr().unwrap());
+    assert_eq!(setup.look(DAY).await.unwrap(), Some(12 * HOUR));
+    assert_eq!(setup.look(60 * DAY - HOUR).await.unwrap(), Some(HOUR));
+    let error = setup.look(60 * DAY).await.unwrap_err().to_string();
+    assert!(error.contains("refused"), "{error}");
+    assert_eq!(renewal::consequence(&setup.settings, BEGIN + 60 * DAY), "the previous one stays");
+    assert!(renewal::consequence(&setup.settings, BEGIN + 91 * DAY).contains("cannot connect"));
+
+    // A first start.
+    std::fs::remove_file(setup.settings.files().certificate).unwrap();
+    certificate::make_if_missing(&setup.settings).unwrap();
+    setup.look(-BEGIN).await.unwrap_err();
+    assert!(renewal::consequence(&setup.settings, 0).contains("cannot connect"));
+}
+
+#[tokio::test]
 async fn another_authority_replaces_the_certificate_at_once_also_after_a_failure() {
     let mut setup = Setup::new().await;
     // The folder has an account and a certificate, and no record of the issuer.
@@ -174,6 +196,7 @@ async fn an_authority_that_never_answers_is_asked_again_and_delays_no_shutdown()
     let mut setup = Setup::new().await;
     let silent = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     setup.settings.directory = format!("https://{}/dir", silent.local_addr().unwrap());
+    setup.settings.names.push("new.a.example".into());
     let start = |stop: &CancellationToken| {
         Box::pin(renewal::run(
             setup.settings.clone(),

@@ -3,9 +3,13 @@
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use posthouse_spec::Domain;
 use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
 
+use super::codes::Secret;
 use super::form::{Form, names_loopback};
 use super::tls::TlsFiles;
 
@@ -29,6 +33,25 @@ pub struct AcmeConfig {
     pub http_listen: Option<String>,
     /// A PEM file with the root certificate of a private authority.
     pub root: Option<PathBuf>,
+    /// The key id for external account binding.
+    pub eab_kid: Option<String>,
+    /// A file with the key for external account binding.
+    pub eab_key_file: Option<PathBuf>,
+}
+
+/// The operator's account at the authority, to which the relay's is bound (RFC 8555, section 7.3.4).
+#[derive(Clone, PartialEq, Eq)]
+pub struct ExternalAccount {
+    /// The id of the key.
+    pub id: String,
+    /// The key.
+    pub key: Zeroizing<Vec<u8>>,
+}
+
+impl std::fmt::Debug for ExternalAccount {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("ExternalAccount").field("id", &self.id).finish_non_exhaustive()
+    }
 }
 
 /// Certificates from a certificate authority.
@@ -44,6 +67,8 @@ pub struct AcmeSettings {
     pub http_listen: Option<SocketAddr>,
     /// A PEM file with the root certificate of a private authority.
     pub root: Option<PathBuf>,
+    /// The operator's account at an authority that wants one.
+    pub external_account: Option<ExternalAccount>,
     /// The folder for the account and the certificate.
     pub folder: PathBuf,
 }
@@ -109,8 +134,32 @@ impl AcmeConfig {
             names,
             http_listen,
             root: self.root.clone(),
+            external_account: self.external_account(form),
             folder: data.join(FOLDER),
         })
+    }
+
+    fn external_account(&self, form: &mut Form) -> Option<ExternalAccount> {
+        let (id, path) = match (&self.eab_kid, &self.eab_key_file) {
+            (Some(id), Some(path)) => (id, path),
+            (None, None) => return None,
+            _ => {
+                let fix = "set both acme.eab_kid and acme.eab_key_file";
+                form.wrong("acme.eab_kid", "external account binding needs an id and a key", fix);
+                return None;
+            }
+        };
+        let Secret(text) = Secret::read("acme.eab_key_file", path, form)?;
+        let Ok(key) = URL_SAFE_NO_PAD.decode(text.trim_end_matches('=')) else {
+            let what = format!("{} has no key in base64url", path.display());
+            form.wrong(
+                "acme.eab_key_file",
+                what,
+                "write only the HMAC key into it, as the authority shows it",
+            );
+            return None;
+        };
+        Some(ExternalAccount { id: id.trim().to_owned(), key: key.into() })
     }
 }
 
@@ -151,7 +200,16 @@ mod tests {
             names: names.iter().map(|name| (*name).to_owned()).collect(),
             ..AcmeConfig::default()
         };
+        let key = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&key, "hmac key: abc").unwrap();
+        let only_id = AcmeConfig { eab_kid: Some("k".into()), ..of(Some("letsencrypt"), &[]) };
         for (config, domain, word) in [
+            (
+                AcmeConfig { eab_key_file: Some(key.path().into()), ..only_id.clone() },
+                "a.example",
+                "base64url",
+            ),
+            (only_id, "a.example", "needs an id and a key"),
             (of(Some("lets encrypt"), &[]), "a.example", "no certificate authority"),
             (of(Some("letsencrypt"), &[]), "localhost", "only this machine knows"),
             (of(Some("letsencrypt"), &["a b"]), "a.example", "acme.names"),

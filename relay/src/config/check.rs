@@ -52,15 +52,8 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
     notes.extend(tls(&settings, now, &mut problems));
     overrides(&settings, &mut problems);
     media(&settings, &mut problems).await;
-    if let Some(acme) = &settings.acme
-        && let Err(error) = authority::reach(acme).await
-    {
-        let what = format!("{} cannot be reached ({error})", acme.directory);
-        problems.push(Problem::new(
-            "acme.authority",
-            what,
-            "let this machine connect to it, or correct the URL",
-        ));
+    if let Some(acme) = &settings.acme {
+        problems.extend(authority::check(acme).await.err());
     }
     enrolment(&settings, &mut problems).await;
     let running = data(&settings, now, &mut problems).await;

@@ -27,7 +27,7 @@ mod template;
 mod tls;
 mod written;
 
-pub use self::acme::{AcmeConfig, AcmeSettings};
+pub use self::acme::{AcmeConfig, AcmeSettings, ExternalAccount};
 pub use self::admin::AdminConfig;
 pub use self::circuits::CircuitsConfig;
 pub use self::cluster::{ClusterConfig, ClusterSettings, StoreConfig};

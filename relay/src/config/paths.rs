@@ -15,7 +15,8 @@ use crate::identity::manifest::ManifestError;
 use crate::store::Store;
 
 /// Keys that name files or folders. A value with `://` is no path.
-const FILES: [&str; 11] = [
+const FILES: [&str; 12] = [
+    "acme.eab_key_file",
     "acme.root",
     "codes.smtp_password_file",
     "codes.webhook_key_file",

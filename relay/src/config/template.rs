@@ -50,6 +50,7 @@ fn with_values(file: &Path, config: &Config) -> Result<String, toml::ser::Error>
     let mut config = config.clone();
     config.data = as_written(file, &config.data);
     let files = [
+        &mut config.acme.eab_key_file,
         &mut config.acme.root,
         &mut config.http.certificate,
         &mut config.http.key,

@@ -4,6 +4,8 @@ use std::fs;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
@@ -11,9 +13,10 @@ use posthouse_tests::{Network, ProcessGuard, RelayProcess, tools};
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
 use reqwest::{Certificate, Client};
 use serde_json::json;
-use tokio::io::AsyncReadExt as _;
+use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader, copy_bidirectional};
 use tokio::net::{TcpStream, UdpSocket};
 use tokio::process::{Child, Command};
+use tokio::task::JoinSet;
 use tokio::time::sleep;
 use tokio_util::task::AbortOnDropHandle;
 
@@ -59,6 +62,17 @@ pub(crate) struct Authority {
 
 impl Authority {
     pub(crate) async fn start(program: &Path, folder: &Path, tls_port: u16, http_port: u16) -> Result<Self> {
+        Self::start_with(program, folder, tls_port, http_port, None).await
+    }
+
+    /// Starts one that requires external account binding, if there is an id with its key.
+    async fn start_with(
+        program: &Path,
+        folder: &Path,
+        tls_port: u16,
+        http_port: u16,
+        binding: Option<(&str, &str)>,
+    ) -> Result<Self> {
         fs::create_dir_all(folder)?;
         let root = folder.join("root.pem");
         let mut params = CertificateParams::new(Vec::<String>::new())?;
@@ -86,6 +100,8 @@ impl Authority {
                 "privateKey": folder.join("key.pem"),
                 "httpPort": http_port,
                 "tlsPort": tls_port,
+                "externalAccountBindingRequired": binding.is_some(),
+                "externalAccountMACKeys": binding.map(|(id, key)| json!({ id: key })),
             } });
             fs::write(folder.join("config.json"), config.to_string())?;
             let log = fs::File::create(folder.join("log"))?;
@@ -147,6 +163,37 @@ async fn served(client: &Client, relay: &RelayProcess, name: &str) -> Result<()>
         .with_context(|| format!("no certificate for {name}:\n{}", log()))
 }
 
+/// Waits until the log tells of a failed renewal. Returns that line.
+async fn failure_in_log(relay: &RelayProcess) -> Result<String> {
+    let told = async {
+        loop {
+            let log = fs::read_to_string(relay.log())?;
+            let mut whole = log.split_inclusive('\n').filter(|line| line.ends_with('\n'));
+            if let Some(line) = whole.find(|line| line.contains("NO NEW CERTIFICATE")) {
+                return anyhow::Ok(line.to_owned());
+            }
+            sleep(Duration::from_millis(100)).await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, told).await.context("the log says nothing")?
+}
+
+/// A proxy for HTTPS that leads to one port of this machine, and counts its connections.
+async fn tunnel(listener: tokio::net::TcpListener, port: u16, count: Arc<AtomicUsize>) -> Result<()> {
+    let mut connections = JoinSet::new();
+    loop {
+        let mut client = BufReader::new(listener.accept().await?.0);
+        count.fetch_add(1, Ordering::Relaxed);
+        connections.spawn(async move {
+            let mut head = String::new();
+            while !head.ends_with("\r\n\r\n") && client.read_line(&mut head).await? > 0 {}
+            let mut server = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await?;
+            client.write_all(b"HTTP/1.1 200 OK\r\n\r\n").await?;
+            copy_bidirectional(&mut client, &mut server).await
+        });
+    }
+}
+
 async fn start_relay(network: &mut Network, authority: &Authority) -> Result<()> {
     let relay = network.relay("a.localhost");
     relay.set_variable("POSTHOUSE_ACME_AUTHORITY", &authority.url);
@@ -183,17 +230,45 @@ async fn a_relay_gets_its_certificate_and_keeps_it_when_the_authority_is_gone() 
     relay.set_variable("POSTHOUSE_ACME_NAMES", "[\"a.localhost\", \"new.a.localhost\"]");
     relay.restart().await?;
     served(&client, relay, "chat.a.localhost").await?;
-    let told = async || -> Result<()> {
-        while !fs::read_to_string(relay.log())?.contains("NO NEW CERTIFICATE") {
-            sleep(Duration::from_millis(100)).await;
-        }
-        Ok(())
-    };
-    tokio::time::timeout(PATIENCE, told()).await.context("the log says nothing")??;
+    let line = failure_in_log(relay).await?;
+    ensure!(line.contains("the previous one stays") && line.contains("refused"), "{line}");
     let check = relay.admin_output(&["check"]).await?;
     let said = String::from_utf8_lossy(&[check.stdout, check.stderr].concat()).into_owned();
     ensure!(!check.status.success() && said.contains("acme.authority"), "{said}");
     Ok(())
+}
+
+#[tokio::test]
+async fn an_authority_behind_a_proxy_may_require_external_account_binding() -> Result<()> {
+    let Some(program) = tools::require("pebble", INSTALL)? else { return Ok(()) };
+    let mut network = Network::new()?;
+    let port = network.add("a.localhost").await?.client_proxy().address().port();
+    let (id, key) = ("operator", "_-0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJ");
+    let authority =
+        Authority::start_with(&program, &network.folder().join("ca"), port, 1, Some((id, key))).await?;
+    let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
+    let relay = network.relay("a.localhost");
+    relay.set_variable("HTTPS_PROXY", &format!("http://{}", listener.local_addr()?));
+    relay.set_variable("NO_PROXY", "a.localhost");
+    let (target, tunnels) = (reqwest::Url::parse(&authority.url)?.port().context("a port")?, Arc::default());
+    let _proxy = AbortOnDropHandle::new(tokio::spawn(tunnel(listener, target, Arc::clone(&tunnels))));
+
+    start_relay(&mut network, &authority).await?;
+    let relay = network.relay("a.localhost");
+    let line = failure_in_log(relay).await?;
+    ensure!(line.contains("clients cannot connect") && line.contains("acme.eab_kid"), "{line}");
+    ensure!(tunnels.load(Ordering::Relaxed) > 0, "the proxy is not used");
+    let check = relay.admin_output(&["check"]).await?;
+    let said = String::from_utf8_lossy(&check.stdout);
+    ensure!(!check.status.success() && said.contains("acme.eab_kid"), "{said}");
+
+    let file = network.folder().join("eab-key");
+    fs::write(&file, format!("{key}\n"))?;
+    relay.set_variable("POSTHOUSE_ACME_EAB_KID", id);
+    relay.set_variable("POSTHOUSE_ACME_EAB_KEY_FILE", &file.to_string_lossy());
+    relay.restart().await?;
+    served(&authority.trusting_client().await?, relay, "a.localhost").await?;
+    relay.admin(&["check"]).await.map(drop)
 }
 
 #[tokio::test]
