@@ -1,6 +1,6 @@
 /**
  * A provider of OpenID Connect with the device flow, and a person who signs in there with a browser of 60 lines. Prints the provider's URL.
- * Reads lines: `URL` of a sign-in, and the name of the person or `-` for one who refuses. Answers each with `done` or the reason.
+ * Reads lines: `URL` and code of a sign-in, and the name of the person or `-` for one who refuses. Answers each with `done` or the reason.
  */
 import {createServer} from 'node:http';
 import {createInterface} from 'node:readline';
@@ -20,7 +20,6 @@ const provider = new Provider(issuer, {
   features: {deviceFlow: {enabled: true}, devInteractions: {enabled: true}},
   findAccount: (_, id) => ({accountId: id, claims: () => ({sub: id, preferred_username: id})}),
   claims: {openid: ['sub'], profile: ['preferred_username']},
-  conformIdTokenClaims: false,
 });
 server.on('request', provider.callback());
 process.stdout.write(`${issuer}\n`);
@@ -35,8 +34,8 @@ function formOf(html) {
   return {action: html.match(/<form[^>]*action="([^"]*)"/)?.[1], fields};
 }
 
-/** Signs in as a browser does: with cookies, redirects and forms. @param {string} start @param {string} name */
-async function signIn(start, name) {
+/** Signs in as a browser does: with cookies, redirects and forms. @param {string} start @param {string} code @param {string} name */
+async function signIn(start, code, name) {
   const cookies = new Map();
   let url = start;
   let options = {};
@@ -64,7 +63,7 @@ async function signIn(start, name) {
       continue;
     }
     if ('login' in fields) Object.assign(fields, {login: name, password: 'any'});
-    if ('user_code' in fields && !('confirm' in fields)) fields.confirm = 'yes';
+    if ('user_code' in fields && !('confirm' in fields)) fields.user_code = code;
     url = new URL(action, url).href;
     options = {method: 'POST', body: new URLSearchParams(fields).toString(), headers: {'content-type': 'application/x-www-form-urlencoded'}};
   }
@@ -72,7 +71,7 @@ async function signIn(start, name) {
 }
 
 for await (const line of createInterface({input: process.stdin})) {
-  const [url, name] = line.split(' ');
-  process.stdout.write(`${await signIn(url, name).catch(String)}\n`);
+  const [url, code, name] = line.split(' ');
+  process.stdout.write(`${await signIn(url, code, name).catch(String)}\n`);
 }
 server.close();

@@ -166,7 +166,7 @@ async fn prove(args: &RegisterArgs, person: &NewPerson) -> Result<(), Failure> {
 async fn sign_in(person: &NewPerson) -> Result<(), Failure> {
     let begun = person.sign_in().await?;
     tell(&format!(
-        "The relay is for people of an organisation. Sign in there with any browser:\n\n    {}\n\nThe page shows the code {}.",
+        "The relay is for people of an organisation. Sign in there with any browser:\n\n    {}\n\nEnter the code {} there.",
         posthouse_client::legible_line(&begun.url),
         posthouse_client::legible_line(&begun.code)
     ));

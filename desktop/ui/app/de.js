@@ -319,7 +319,7 @@ export default {
   'send.reading': '{name} wird gelesen',
   'settings': 'Einstellungen',
   'sign-in': 'Bei Ihrer Organisation anmelden',
-  'sign-in.about': 'Dieses Relay ist für die Leute einer Organisation. Melden Sie sich dort im Browser an; die Seite zeigt diesen Code:',
+  'sign-in.about': 'Dieses Relay ist für die Leute einer Organisation. Melden Sie sich dort im Browser an, und geben Sie diesen Code ein:',
   'sign-in.open': 'Anmelden',
   'star': 'Für Sie markieren',
   'starred': 'Von Ihnen markiert',

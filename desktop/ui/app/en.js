@@ -318,7 +318,7 @@ export default {
   'send.reading': 'Reading {name}',
   'settings': 'Settings',
   'sign-in': 'Sign in at your organisation',
-  'sign-in.about': 'This relay is for people of an organisation. Sign in there in your browser; its page shows this code:',
+  'sign-in.about': 'This relay is for people of an organisation. Sign in there in your browser, and enter this code:',
   'sign-in.open': 'Sign in',
   'star': 'Mark for yourself',
   'starred': 'Marked by you',

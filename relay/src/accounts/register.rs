@@ -153,7 +153,7 @@ impl Accounts {
         match self.0.registration {
             Registration::Open => Ok(Entry::default()),
             Registration::Invite => Ok(Entry { invite: invite()?, admission: false }),
-            Registration::Code if self.0.code_needs_invite => {
+            Registration::Code | Registration::SignIn if self.0.proof_needs_invite => {
                 Ok(Entry { invite: invite()?, admission: true })
             }
             Registration::Code | Registration::SignIn => Ok(Entry { invite: None, admission: true }),

@@ -42,8 +42,8 @@ pub(super) struct Inner {
     pub(super) network: Network,
     pub(super) ordering: OrderingKey,
     pub(super) registration: Registration,
-    /// Whether a registration by code needs an invite token, too.
-    pub(super) code_needs_invite: bool,
+    /// Whether a registration by code or sign-in needs an invite token, too.
+    pub(super) proof_needs_invite: bool,
     pub(super) clock: Clock,
     pub(super) challenges: Challenges,
     pub(super) limits: Limits,
@@ -78,7 +78,7 @@ impl Accounts {
         network: Network,
         ordering: OrderingKey,
         registration: Registration,
-        code_needs_invite: bool,
+        proof_needs_invite: bool,
         rates: Rates,
         clock: Clock,
     ) -> Self {
@@ -108,7 +108,7 @@ impl Accounts {
             network,
             ordering,
             registration,
-            code_needs_invite,
+            proof_needs_invite,
             clock,
             challenges,
             limits,

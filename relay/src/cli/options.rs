@@ -32,7 +32,7 @@ pub(super) struct Options {
     /// A TOML file that maps domains to the base URLs of their relays.
     #[arg(long, value_name = "FILE")]
     overrides: Option<PathBuf>,
-    /// Who may register: open, invite or closed.
+    /// Who may register: open, invite, code, sign-in or closed.
     #[arg(long, value_name = "WHO")]
     registration: Option<String>,
     /// The format of the log: text or json.

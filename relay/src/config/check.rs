@@ -16,8 +16,7 @@ use super::sources::{Loaded, in_utf8};
 use super::tls::PemPair;
 use crate::acme::{authority, probe};
 use crate::blobs::storage::{ChunkStorage, StorageConfig};
-use crate::enrolment::provider::Provider;
-use crate::enrolment::senders;
+use crate::enrolment::{provider, senders};
 use crate::federation::mailbags::MailbagKeys;
 use crate::identity::keys::Keys;
 use crate::identity::manifest;
@@ -55,7 +54,7 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
     if let Some(acme) = &settings.acme {
         problems.extend(authority::check(acme).await.err());
     }
-    enrolment(&settings, &mut problems).await;
+    enrolment(&settings, now, &mut problems, &mut notes).await;
     let running = data(&settings, now, &mut problems).await;
     if !running {
         ports(&settings, &mut problems);
@@ -294,21 +293,18 @@ async fn data(settings: &Settings, now: Millis, problems: &mut Vec<Problem>) -> 
 }
 
 /// Tries the mail server and the provider for new people.
-async fn enrolment(settings: &Settings, problems: &mut Vec<Problem>) {
-    if let Some(mail) = settings.codes.as_ref().and_then(|codes| codes.mail.as_ref())
-        && let Err(why) = senders::check_mail(mail, &settings.domain).await
-    {
-        let what = format!("the mail server {} cannot be used ({why})", mail.host);
-        problems.push(Problem::new("codes.smtp", what, "correct its address, the user or the password"));
+async fn enrolment(settings: &Settings, now: Millis, problems: &mut Vec<Problem>, notes: &mut Vec<Problem>) {
+    if let Some(codes) = &settings.codes {
+        notes.extend(codes.doubts());
+        if let Some(mail) = &codes.mail {
+            problems.extend(senders::check_mail(mail, &settings.domain).await.err());
+        }
     }
     if let Some(sign_in) = &settings.sign_in {
-        let found = match Provider::new(sign_in.clone()) {
-            Ok(provider) => provider.check().await,
-            Err(error) => Err(error),
-        };
-        if let Err(error) = found {
-            let fix = "correct the URL, or let this machine connect to it";
-            problems.push(Problem::new("sign_in.issuer", error.to_string(), fix));
+        notes.extend(sign_in.doubt());
+        match provider::check(sign_in, now).await {
+            Ok(note) => notes.extend(note),
+            Err(problem) => problems.push(problem),
         }
     }
 }

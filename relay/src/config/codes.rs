@@ -8,8 +8,10 @@ use url::Url;
 use zeroize::Zeroizing;
 
 use super::form::{Form, names_loopback};
+use super::problem::Problem;
 
-/// The ports of mail servers: TLS from the first byte, and STARTTLS.
+/// The ports of mail servers: without TLS, with TLS from the first byte, and with STARTTLS.
+const SMTP: u16 = 25;
 const SMTPS: u16 = 465;
 const SUBMISSION: u16 = 587;
 
@@ -23,6 +25,8 @@ pub struct CodesConfig {
     pub smtp: Option<String>,
     /// A file with its password.
     pub smtp_password_file: Option<PathBuf>,
+    /// Whether the connection to it is encrypted.
+    pub smtp_tls: bool,
     /// The sender of the mails.
     pub from: Option<String>,
     /// Domains of e-mail addresses that get codes; none means all.
@@ -47,6 +51,7 @@ impl Default for CodesConfig {
             invite: false,
             smtp: None,
             smtp_password_file: None,
+            smtp_tls: true,
             from: None,
             email_domains: Vec::new(),
             email_per_day: 1000,
@@ -96,7 +101,9 @@ pub enum MailTls {
     Always,
     /// After the command STARTTLS.
     StartTls,
-    /// Not at all: the server is on this machine.
+    /// After STARTTLS if the server offers it, with any certificate: the server is on this machine, and may offer its login only then.
+    IfOffered,
+    /// Not at all: the server is on this machine, or the operator trusts the network.
     None,
 }
 
@@ -143,6 +150,19 @@ pub struct CodeSettings {
     pub phone_per_day: u64,
 }
 
+impl CodeSettings {
+    /// Returns a note for each of the `email_domains` that no address can have.
+    pub(super) fn doubts(&self) -> Vec<Problem> {
+        let is_domain = |domain: &str| domain.chars().all(|c| c.is_alphanumeric() || ".-".contains(c));
+        let wrong = self.email_domains.iter().filter(|domain| !is_domain(domain) || domain.starts_with('.'));
+        let note = |domain: &String| {
+            let fix = "write each domain in full, such as \"a.example\"";
+            Problem::new("codes.email_domains", format!("no address has the domain `{domain}`"), fix)
+        };
+        wrong.map(note).collect()
+    }
+}
+
 impl CodesConfig {
     /// Checks every value, for a relay with this domain. Returns `None` if nothing can send a code.
     pub(super) fn settings(&self, domain: &str, form: &mut Form) -> Option<CodeSettings> {
@@ -175,7 +195,7 @@ impl CodesConfig {
             invite: self.invite,
             mail,
             gateway,
-            email_domains: self.email_domains.iter().map(|domain| domain.to_ascii_lowercase()).collect(),
+            email_domains: self.email_domains.iter().map(String::as_str).map(email_domain).collect(),
             email_per_day: self.email_per_day,
             phone_prefixes: self.phone_prefixes.clone(),
             phone_per_day: self.phone_per_day,
@@ -198,10 +218,17 @@ impl CodesConfig {
             );
             return None;
         }
-        let (tls, port) = match parsed.scheme() {
-            "smtps" => (MailTls::Always, SMTPS),
-            "smtp" if names_loopback(&host) => (MailTls::None, 25),
-            "smtp" => (MailTls::StartTls, SUBMISSION),
+        let (is_local, has_user) = (names_loopback(&host), !parsed.username().is_empty());
+        let (tls, port) = match (parsed.scheme(), self.smtp_tls) {
+            ("smtps", true) => (MailTls::Always, SMTPS),
+            ("smtp", true) if !is_local => (MailTls::StartTls, SUBMISSION),
+            ("smtp", true) if has_user => (MailTls::IfOffered, SMTP),
+            ("smtp", _) if is_local || !has_user => (MailTls::None, SMTP),
+            ("smtp" | "smtps", false) => {
+                let what = "a user on another machine, and smtps://, need TLS";
+                form.wrong("codes.smtp_tls", what, "remove this line, or write codes.smtp as smtp://HOST");
+                return None;
+            }
             _ => {
                 form.wrong("codes.smtp", "it is not the URL of a mail server", fix);
                 return None;
@@ -229,6 +256,8 @@ impl CodesConfig {
             let fix = "write it as posthouse@a.example, or \"Posthouse <posthouse@a.example>\"";
             form.wrong("codes.from", format!("`{from}` is no e-mail address"), fix);
         }
+        // Only a URL has brackets around an IPv6 address.
+        let host = host.trim_matches(['[', ']']).to_owned();
         Some(MailSettings { host, port: parsed.port().unwrap_or(port), tls, login, from })
     }
 
@@ -247,9 +276,57 @@ impl CodesConfig {
     }
 }
 
+/// Reads a domain of e-mail addresses, which people also write with the `@`.
+fn email_domain(written: &str) -> String {
+    written.trim().trim_start_matches('@').trim_end_matches('.').to_ascii_lowercase()
+}
+
 fn percent_decoded(text: &str) -> String {
     url::form_urlencoded::parse(format!("x={}", text.replace('+', "%2B")).as_bytes())
         .next()
         .map(|(_, value)| value.into_owned())
         .unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn domains_are_read_as_people_write_them_and_patterns_are_doubted() {
+        let email_domains = ["@A.Example", " b.example. ", "*.c.example"].map(str::to_owned).into();
+        let config = CodesConfig { email_domains, command: vec!["send".into()], ..CodesConfig::default() };
+        let settings = config.settings("a.example", &mut Form::default()).unwrap();
+        assert_eq!(settings.email_domains[..2], ["a.example", "b.example"]);
+        let doubts: Vec<_> = settings.doubts().into_iter().map(|doubt| doubt.what).collect();
+        assert_eq!(doubts, ["no address has the domain `*.c.example`"]);
+    }
+
+    #[test]
+    fn a_password_never_crosses_the_network_in_clear() {
+        let password = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&password, "a password").unwrap();
+        for (url, smtp_tls, expected) in [
+            ("smtps://u@mail.a.example", true, Some(("mail.a.example", 465, MailTls::Always))),
+            ("smtps://mail.a.example", false, None),
+            ("smtp://mail.a.example", true, Some(("mail.a.example", 587, MailTls::StartTls))),
+            ("smtp://mail.a.example", false, Some(("mail.a.example", 25, MailTls::None))),
+            ("smtp://u@mail.a.example", true, Some(("mail.a.example", 587, MailTls::StartTls))),
+            ("smtp://u@mail.a.example", false, None),
+            ("smtp://[::1]", true, Some(("::1", 25, MailTls::None))),
+            ("smtp://u@localhost:587", true, Some(("localhost", 587, MailTls::IfOffered))),
+            ("smtp://u@localhost", false, Some(("localhost", 25, MailTls::None))),
+        ] {
+            let smtp_password_file = url.contains('@').then(|| password.path().to_owned());
+            let config = CodesConfig { smtp_tls, smtp_password_file, ..CodesConfig::default() };
+            let mut form = Form::default();
+            let mail = config.mail(url, "a.example", &mut form);
+            assert_eq!(
+                mail.as_ref().map(|mail| (mail.host.as_str(), mail.port, mail.tls)),
+                expected,
+                "{url}"
+            );
+            assert_eq!(form.0.is_empty(), expected.is_some(), "{url}");
+        }
+    }
 }

@@ -368,6 +368,16 @@ impl Config {
 }
 
 impl Settings {
+    /// Returns whether a registration needs an invite token.
+    pub(crate) fn needs_invite(&self) -> bool {
+        match self.registration {
+            Registration::Invite => true,
+            Registration::Code => self.codes.as_ref().is_some_and(|codes| codes.invite),
+            Registration::SignIn => self.sign_in.as_ref().is_some_and(|sign_in| sign_in.invite),
+            Registration::Open | Registration::Closed => false,
+        }
+    }
+
     /// Whether the relay is for this machine alone, by its domain and its URL: then its operator is whoever asks from here.
     #[must_use]
     pub fn is_for_this_machine(&self) -> bool {

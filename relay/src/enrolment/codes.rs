@@ -59,9 +59,10 @@ impl Target {
         if text.len() > MAX_ADDRESS {
             return None;
         }
-        if text.contains('@') {
+        if let Some((name, domain)) = text.split_once('@') {
             let address: lettre::Address = text.parse().ok()?;
-            return Some(Self::Email(address.to_string()));
+            let is_plain = is_plain(name, "._+-'") && is_plain(domain, ".-");
+            return is_plain.then(|| Self::Email(address.to_string()));
         }
         let plain: String = text.chars().filter(|c| !" -()/.\u{a0}".contains(*c)).collect();
         let digits = plain.strip_prefix('+').or_else(|| plain.strip_prefix("00"))?;
@@ -231,7 +232,11 @@ impl Codes {
     fn target(&self, written: &str) -> ApiResult<Target> {
         let settings = &self.0.settings;
         let target = Target::read(written).ok_or_else(|| {
-            let why = "this is neither an e-mail address nor a phone number, which begins with + and the country code";
+            let why = if written.contains('@') {
+                "this is no plain e-mail address: before the @ it may have only letters, digits and . _ + - '"
+            } else {
+                "this is neither an e-mail address nor a phone number, which begins with + and the country code"
+            };
             ApiError::new(Refusal::Malformed, why)
         })?;
         let permitted = match &target {
@@ -246,6 +251,14 @@ impl Codes {
         };
         if permitted { Ok(target) } else { Err(closed()) }
     }
+}
+
+/// Checks that a part of an e-mail address has only letters, digits and these signs.
+///
+/// The standard permits more. But mail servers take `%`, `!` and quoted text as a route to another domain, and programs take
+/// other signs, or a `-` at the start, as commands.
+fn is_plain(part: &str, signs: &str) -> bool {
+    !part.starts_with('-') && part.chars().all(|c| c.is_alphanumeric() || signs.contains(c))
 }
 
 fn closed() -> ApiError {
@@ -278,6 +291,14 @@ mod tests {
             ("+49", None),
             ("+49 151 CALL ME", None),
             ("anna@", None),
+            ("o'brien+chat_1.x-y@a-b.example", Some(Target::Email("o'brien+chat_1.x-y@a-b.example".into()))),
+            ("jürgen@bücher.example", Some(Target::Email("jürgen@bücher.example".into()))),
+            ("eve%b.example@a.example", None),
+            ("b.example!eve@a.example", None),
+            ("\"eve@b.example\"@a.example", None),
+            ("-eve@a.example", None),
+            ("anna@[127.0.0.1]", None),
+            ("anna@a$b.example", None),
             ("anna@a.example\r\nBcc: all@a.example", None),
         ] {
             assert_eq!(Target::read(written), read, "{written:?}");

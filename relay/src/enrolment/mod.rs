@@ -4,6 +4,7 @@
 //! Either admits the id of one account, which its client has made before. Only that client can register it, so
 //! there is no proof to carry, and none to steal.
 
+mod claims;
 pub mod codes;
 pub mod provider;
 pub mod senders;

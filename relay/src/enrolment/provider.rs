@@ -1,21 +1,20 @@
 //! A provider of OpenID Connect, asked by the device flow (RFC 8628): the person signs in with any browser, and
 //! the relay asks the provider for the result.
 //!
-//! The relay gets the ID token from the provider itself, over TLS. So its content is checked, and no signature
-//! (OpenID Connect Core, section 3.1.3.7).
+//! Providers deviate from the standard in small ways. `tests/api/sign_in.rs` has each of them, with its source.
 
 use std::time::Duration;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use futures::StreamExt as _;
 use posthouse_spec::Millis;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Map, Value};
 use tokio::sync::OnceCell;
+use zeroize::Zeroizing;
 
-use crate::config::{Secret, SignInSettings};
+use super::claims::Claims;
+use crate::config::{Problem, Secret, SignInSettings};
+use crate::printable;
 
 /// Maximum time for an answer.
 const TIMEOUT: Duration = Duration::from_secs(15);
@@ -23,6 +22,10 @@ const TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_ANSWER: usize = 256 * 1024;
 /// Tolerated difference between the clocks, seconds.
 const MAX_SKEW: u64 = 300;
+/// Minimum time that a person needs for password and second factor, seconds.
+const MIN_LIFETIME: u64 = 300;
+/// Maximum length of the reason that a provider gives for an error, characters.
+const MAX_REASON: usize = 400;
 /// The grant type of the device flow.
 const DEVICE_GRANT: &str = "urn:ietf:params:oauth:grant-type:device_code";
 
@@ -35,6 +38,15 @@ pub enum ProviderError {
     /// Its answer cannot be used.
     #[error("the provider {0} gave an answer that cannot be used: {1}")]
     Unusable(String, String),
+    /// It does not know the relay, or does not let it use the device flow.
+    #[error("the provider {0} refuses the relay: {1}")]
+    Client(String, String),
+    /// It permits no more sign-ins at present.
+    #[error("the provider {0} limits the sign-ins of this relay, which all come from one address")]
+    Limited(String),
+    /// The person has signed in, and lacks one of the required claims.
+    #[error("the claim `{0}` of this sign-in does not have the value that the relay requires")]
+    NotPermitted(String),
     /// Its new ID token has expired, so one of the two clocks is wrong.
     #[error(
         "a new ID token of the provider {0} expired {1} seconds ago; set the clocks of both machines, best by NTP"
@@ -48,12 +60,21 @@ pub enum ProviderError {
     Expired,
 }
 
+impl ProviderError {
+    /// Returns whether it is useless to ask for the result again.
+    #[must_use]
+    pub fn ends_the_sign_in(&self) -> bool {
+        matches!(self, Self::Refused | Self::Expired | Self::NotPermitted(_) | Self::Clock(..))
+    }
+}
+
 /// Documented endpoints of a provider.
 #[derive(Debug, Clone, Deserialize)]
 struct Discovery {
     issuer: String,
     token_endpoint: String,
     device_authorization_endpoint: Option<String>,
+    userinfo_endpoint: Option<String>,
 }
 
 /// A sign-in that has begun.
@@ -61,12 +82,14 @@ struct Discovery {
 pub struct DeviceSignIn {
     /// What the relay asks for the result with.
     pub device_code: String,
-    /// What the person compares or types.
+    /// What the person types.
     pub user_code: String,
-    /// Where the person signs in.
-    pub verification_uri: String,
-    /// The same, with the code in it.
-    pub verification_uri_complete: Option<String>,
+    /// Where the person signs in. Not the link that has the code in it: whoever got that from a stranger would admit the
+    /// stranger's account with one click (RFC 8628, section 5.4).
+    #[serde(default, rename = "verification_uri")]
+    pub page: String,
+    /// Google's name for the page. It is no alias, because a provider may send both.
+    verification_url: Option<String>,
     /// Seconds until it expires.
     pub expires_in: u64,
     /// Minimum seconds between two questions for the result.
@@ -94,6 +117,56 @@ pub enum SignInState {
     },
 }
 
+/// The answer to a sign-in that is complete.
+#[derive(Deserialize)]
+struct Tokens {
+    id_token: String,
+    access_token: Option<String>,
+}
+
+/// An error answer (RFC 6749, section 5.2).
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Failure {
+    error: String,
+    error_description: Option<String>,
+    /// Where Google names its limit.
+    error_code: serde_json::Value,
+}
+
+/// Begins a sign-in and asks for its result, because some providers check the secret only then. Returns a note if people may fail.
+///
+/// # Errors
+/// The provider cannot be used.
+pub async fn check(settings: &SignInSettings, now: Millis) -> Result<Option<Problem>, Problem> {
+    let tried = async {
+        let provider = Provider::new(settings.clone())?;
+        let begun = provider.begin().await?;
+        provider.result(&begun.device_code, now).await.map(|_| begun.expires_in)
+    };
+    match tried.await {
+        Ok(lifetime) => Ok((lifetime < MIN_LIFETIME).then(|| {
+            let what = format!("the provider gives people only {lifetime} seconds to sign in");
+            Problem::new("sign_in.issuer", what, "let its device codes live for 10 minutes")
+        })),
+        Err(error @ ProviderError::Limited(_)) => {
+            Ok(Some(Problem::new("sign_in.issuer", error.to_string(), "raise that limit at the provider")))
+        }
+        Err(error @ ProviderError::Client(..)) => {
+            let fix =
+                "correct the id, the secret or sign_in.auth_in_form, and let this client use the device flow";
+            Err(Problem::new("sign_in.client_id", error.to_string(), fix))
+        }
+        Err(error) => {
+            let fix = match error {
+                ProviderError::Unreachable(..) => "correct the URL, or let this machine connect to it",
+                _ => "compare [sign_in] with the settings at the provider",
+            };
+            Err(Problem::new("sign_in.issuer", error.to_string(), fix))
+        }
+    }
+}
+
 /// A provider.
 pub struct Provider {
     settings: SignInSettings,
@@ -115,14 +188,6 @@ impl Provider {
         Ok(Self { settings, http, discovery: OnceCell::new() })
     }
 
-    /// Checks that the provider can be reached and supports the device flow.
-    ///
-    /// # Errors
-    /// It cannot be used.
-    pub async fn check(&self) -> Result<(), ProviderError> {
-        self.device_endpoint().await.map(drop)
-    }
-
     /// Begins a sign-in.
     ///
     /// # Errors
@@ -130,13 +195,15 @@ impl Provider {
     pub async fn begin(&self) -> Result<DeviceSignIn, ProviderError> {
         let endpoint = self.device_endpoint().await?;
         let (status, body) = self.post(&endpoint, &[("scope", &self.settings.scope)]).await?;
-        let begun: DeviceSignIn = match status {
-            200 => read(&body).map_err(|why| self.unusable(why))?,
-            _ => return Err(self.unusable(error_of(&body))),
-        };
-        if !begun.verification_uri.starts_with("https://") && !self.settings.issuer.starts_with("http://") {
-            return Err(self.unusable("its page is not served by HTTPS".into()));
+        if status != 200 {
+            return Err(self.failure(status, &body));
         }
+        let mut begun: DeviceSignIn = read(&body).map_err(|why| self.unusable(why))?;
+        if begun.page.is_empty() {
+            let page = begun.verification_url.take();
+            begun.page = page.ok_or_else(|| self.unusable("it has no `verification_uri`".into()))?;
+        }
+        self.require_https("page", &begun.page)?;
         Ok(begun)
     }
 
@@ -148,58 +215,77 @@ impl Provider {
         let endpoint = self.discovery().await?.token_endpoint.clone();
         let form = [("grant_type", DEVICE_GRANT), ("device_code", device_code)];
         let (status, body) = self.post(&endpoint, &form).await?;
-        if status != 200 {
-            return match error_of(&body).as_str() {
-                "authorization_pending" => Ok(SignInState::Waiting),
-                "slow_down" => Ok(SignInState::SlowDown),
-                "access_denied" => Err(ProviderError::Refused),
-                "expired_token" => Err(ProviderError::Expired),
-                other => Err(self.unusable(other.to_owned())),
-            };
+        let body = Zeroizing::new(body);
+        if status == 200 {
+            return self.person(read(&body).map_err(|why| self.unusable(why))?, now).await;
         }
-        #[derive(Deserialize)]
-        struct Tokens {
-            id_token: String,
-        }
-        let tokens: Tokens = read(&body).map_err(|why| self.unusable(why))?;
-        let (person, expires) = self.person(&tokens.id_token).map_err(|why| self.unusable(why))?;
-        match (now.0 / 1000).saturating_sub(expires) {
-            late if late > MAX_SKEW => Err(ProviderError::Clock(self.settings.issuer.clone(), late)),
-            _ => Ok(person),
+        match read::<Failure>(&body).unwrap_or_default().error.as_str() {
+            "authorization_pending" => Ok(SignInState::Waiting),
+            "slow_down" => Ok(SignInState::SlowDown),
+            // Entra ID has the second one, and Google the last two for people whom it does not admit.
+            "access_denied" | "authorization_declined" | "org_internal" | "admin_policy_enforced" => {
+                Err(ProviderError::Refused)
+            }
+            "expired_token" => Err(ProviderError::Expired),
+            _ if status == 429 => Ok(SignInState::SlowDown),
+            _ => Err(self.failure(status, &body)),
         }
     }
 
-    /// Reads an ID token, and checks that it is for this relay. Returns the person and the token's end, seconds since 1970.
-    fn person(&self, token: &str) -> Result<(SignInState, u64), String> {
-        let payload = token.split('.').nth(1).ok_or("the ID token is not a JWT")?;
-        let payload =
-            URL_SAFE_NO_PAD.decode(payload.trim_end_matches('=')).map_err(|error| error.to_string())?;
-        let claims: Map<String, Value> = read(&payload)?;
-        let text = |name: &str| claims.get(name).and_then(Value::as_str);
-        if text("iss") != Some(&self.settings.issuer) {
-            return Err(format!("the ID token is of {:?}", claims.get("iss")));
+    /// Returns the person who has signed in, if they may register.
+    async fn person(&self, tokens: Tokens, now: Millis) -> Result<SignInState, ProviderError> {
+        let (settings, access_token) = (&self.settings, tokens.access_token.map(Zeroizing::new));
+        let mut claims = Claims::of_token(&tokens.id_token, settings).map_err(|why| self.unusable(why))?;
+        let late = (now.0 / 1000).saturating_sub(claims.expires);
+        if late > MAX_SKEW {
+            return Err(ProviderError::Clock(settings.issuer.clone(), late));
         }
-        let own = Value::from(self.settings.client_id.clone());
-        let is_for_us = claims
-            .get("aud")
-            .is_some_and(|aud| *aud == own || aud.as_array().is_some_and(|all| all.contains(&own)));
-        if !is_for_us {
-            return Err("the ID token is for another client".into());
-        }
-        // The number may have a fraction.
-        let expires =
-            claims.get("exp").and_then(Value::as_f64).and_then(|exp| Duration::try_from_secs_f64(exp).ok());
-        let expires = expires.ok_or("the ID token has no `exp` claim")?.as_secs();
-        let subject = text("sub").filter(|subject| !subject.is_empty());
-        let subject = subject.ok_or("the ID token has no `sub` claim")?.to_owned();
-        let name = match &self.settings.name_claim {
-            Some(claim) => {
-                let name = text(claim).ok_or_else(|| format!("the ID token has no claim `{claim}`"))?;
-                Some(name.to_owned())
+        // By the standard, only UserInfo has the claims of a scope (OpenID Connect Core, section 5.4).
+        if !claims.are_complete(settings)
+            && let (Some(url), Some(token)) = (&self.discovery().await?.userinfo_endpoint, &access_token)
+        {
+            self.require_https("UserInfo", url)?;
+            let answer = self.http.get(url).bearer_auth(token.as_str()).send().await;
+            let (status, body) = self.body(answer.map_err(|error| self.unreachable(error))?).await?;
+            if status != 200 {
+                return Err(self.unusable(format!("UserInfo has the status {status}")));
             }
-            None => None,
-        };
-        Ok((SignInState::Done { subject, name }, expires))
+            let user_info = read(&body).map_err(|why| format!("UserInfo is not plain JSON ({why})"));
+            user_info.and_then(|user_info| claims.add(user_info)).map_err(|why| self.unusable(why))?;
+        }
+        if let Some(lacking) = settings.required_claims.iter().find(|claim| !claims.fulfil(claim)) {
+            return Err(ProviderError::NotPermitted(lacking.name.clone()));
+        }
+        let name = settings.name_claim.as_deref().map(|claim| {
+            let why = format!(
+                "neither the ID token nor UserInfo has the claim `{claim}`; add its scope to sign_in.scope"
+            );
+            claims.text(claim).map(str::to_owned).ok_or_else(|| self.unusable(why))
+        });
+        Ok(SignInState::Done { name: name.transpose()?, subject: claims.subject })
+    }
+
+    /// Refuses plain HTTP, unless the provider is on this machine.
+    fn require_https(&self, what: &str, url: &str) -> Result<(), ProviderError> {
+        if url.starts_with("https://") || self.settings.issuer.starts_with("http://") {
+            return Ok(());
+        }
+        Err(self.unusable(format!("its {what} is not served by HTTPS")))
+    }
+
+    /// Returns the error for an answer that is no success.
+    fn failure(&self, status: u16, body: &[u8]) -> ProviderError {
+        let Failure { error, error_description, error_code } = read(body).unwrap_or_default();
+        let issuer = self.settings.issuer.clone();
+        if status == 429 || error_code == "rate_limit_exceeded" {
+            return ProviderError::Limited(issuer);
+        }
+        let why = format!("{status} {error} {}", error_description.unwrap_or_default());
+        let why = printable::line(why.trim_end()).chars().take(MAX_REASON).collect();
+        match error.as_str() {
+            "invalid_client" | "unauthorized_client" => ProviderError::Client(issuer, why),
+            _ => ProviderError::Unusable(issuer, why),
+        }
     }
 
     async fn discovery(&self) -> Result<&Discovery, ProviderError> {
@@ -234,16 +320,27 @@ impl Provider {
     }
 
     async fn post(&self, url: &str, form: &[(&str, &str)]) -> Result<(u16, Vec<u8>), ProviderError> {
+        self.require_https("endpoint", url)?;
+        let SignInSettings { client_id, client_secret, auth_in_form, .. } = &self.settings;
+        let mut request = self.http.post(url).header("content-type", "application/x-www-form-urlencoded");
         let body = {
             let mut body = url::form_urlencoded::Serializer::new(String::new());
-            body.append_pair("client_id", &self.settings.client_id).extend_pairs(form).finish()
+            body.append_pair("client_id", client_id).extend_pairs(form);
+            // Never both ways, which some providers refuse (RFC 6749, section 2.3).
+            match client_secret {
+                Some(Secret(secret)) if *auth_in_form => {
+                    body.append_pair("client_secret", secret);
+                }
+                Some(Secret(secret)) => {
+                    let encoded = |text: &str| {
+                        url::form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>()
+                    };
+                    request = request.basic_auth(encoded(client_id), Some(encoded(secret)));
+                }
+                None => {}
+            }
+            body.finish()
         };
-        let mut request = self.http.post(url).header("content-type", "application/x-www-form-urlencoded");
-        if let Some(Secret(secret)) = &self.settings.client_secret {
-            let encoded =
-                |text: &str| url::form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
-            request = request.basic_auth(encoded(&self.settings.client_id), Some(encoded(secret)));
-        }
         let answer = request.body(body).send().await.map_err(|error| self.unreachable(error))?;
         self.body(answer).await
     }
@@ -278,15 +375,6 @@ fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, String> {
     serde_json::from_slice(body).map_err(|error| error.to_string())
 }
 
-/// Returns the code of an error answer.
-fn error_of(body: &[u8]) -> String {
-    #[derive(Deserialize)]
-    struct Failure {
-        error: String,
-    }
-    read::<Failure>(body).map_or_else(|_| "an error without a reason".to_owned(), |failure| failure.error)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -295,12 +383,15 @@ mod tests {
     async fn a_provider_that_never_answers_is_given_up() {
         let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let provider = Provider::new(SignInSettings {
+            invite: false,
             issuer: format!("http://{}", silent.local_addr().unwrap()),
             client_id: "posthouse".into(),
             client_secret: None,
+            auth_in_form: false,
             scope: "openid".into(),
             name_claim: None,
             name_domains: Vec::new(),
+            required_claims: Vec::new(),
         })
         .unwrap();
         let error = tokio::time::timeout(TIMEOUT * 10, provider.begin()).await.unwrap().unwrap_err();

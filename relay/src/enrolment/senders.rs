@@ -4,8 +4,9 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use hmac::{Hmac, KeyInit as _, Mac as _};
-use lettre::message::header::ContentType;
+use lettre::message::SinglePart;
 use lettre::transport::smtp::authentication::Credentials;
+use lettre::transport::smtp::client::{Tls, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
 use lettre::{AsyncSmtpTransport, AsyncTransport as _, Message, Tokio1Executor};
 use posthouse_spec::{Domain, Millis};
@@ -13,7 +14,8 @@ use serde::Serialize;
 use sha2::Sha256;
 use tokio::io::AsyncWriteExt as _;
 
-use crate::config::{Gateway, MailSettings, MailTls, Secret};
+use crate::config::{Gateway, MailSettings, MailTls, Problem, Secret};
+use crate::printable;
 
 /// Maximum time for a mail server or a webhook.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -23,6 +25,8 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(10);
 const TIME_HEADER: &str = "posthouse-time";
 /// Header with the signature: HMAC-SHA256 of the time, a dot and the body, in hexadecimal.
 const SIGNATURE_HEADER: &str = "posthouse-signature";
+/// The advice for a mail server that cannot be reached.
+const CORRECT_ADDRESS: &str = "correct its address: smtps:// usually has port 465, smtp:// has 587 or 25";
 
 /// A code for a person.
 #[derive(Debug, Clone, Serialize)]
@@ -79,6 +83,12 @@ fn mail_server(
     let builder = match settings.tls {
         MailTls::Always => Server::relay(&settings.host),
         MailTls::StartTls => Server::starttls_relay(&settings.host),
+        MailTls::IfOffered => {
+            // Hardly a certificate names this machine as `localhost`, and no TLS at all would do here, too.
+            let tls = TlsParameters::builder(settings.host.clone()).dangerous_accept_invalid_certs(true);
+            let tls = tls.dangerous_accept_invalid_hostnames(true);
+            tls.build().map(|tls| Server::builder_dangerous(&settings.host).tls(Tls::Opportunistic(tls)))
+        }
         MailTls::None => Ok(Server::builder_dangerous(&settings.host)),
     };
     let mut builder = builder.map_err(|error| SendError::Mail(error.to_string()))?;
@@ -92,13 +102,35 @@ fn mail_server(
 /// Connects to the mail server, and sends nothing.
 ///
 /// # Errors
-/// What is wrong, in words.
-pub async fn check_mail(settings: &MailSettings, domain: &Domain) -> Result<(), String> {
-    let server = mail_server(settings, domain).map_err(|error| error.to_string())?;
+/// What is wrong, and what to do.
+pub async fn check_mail(settings: &MailSettings, domain: &Domain) -> Result<(), Problem> {
+    let problem = |why: &str, fix: &str| {
+        let what = format!("the mail server {} cannot be used ({})", settings.host, printable::line(why));
+        Problem::new("codes.smtp", what, fix)
+    };
+    let server =
+        mail_server(settings, domain).map_err(|error| problem(&error.to_string(), CORRECT_ADDRESS))?;
     match tokio::time::timeout(TIMEOUT, server.test_connection()).await {
         Ok(Ok(true)) => Ok(()),
-        Ok(Ok(false)) | Err(_) => Err("it does not answer".to_owned()),
-        Ok(Err(error)) => Err(error.to_string()),
+        Ok(Ok(false)) | Err(_) => Err(problem("it does not answer", CORRECT_ADDRESS)),
+        Ok(Err(error)) => Err(problem(&error.to_string(), advice(&error))),
+    }
+}
+
+/// Returns what to do about an error of the mail server. The library tells most kinds apart only in its texts.
+fn advice(error: &lettre::transport::smtp::Error) -> &'static str {
+    let text = error.to_string();
+    if text.contains("invalid peer certificate") {
+        "use the name that its certificate has, and add a private authority to those that this system trusts"
+    } else if text.contains("STARTTLS is not supported") {
+        "switch on TLS at the server, or set codes.smtp_tls = false if you trust the network"
+    } else if text.contains("No compatible authentication") {
+        "let the server offer the login PLAIN or LOGIN, or remove the user"
+    } else if error.status().is_some_and(|code| code.to_string().starts_with("53")) {
+        // RFC 4954, section 6.
+        "correct the user or the password"
+    } else {
+        CORRECT_ADDRESS
     }
 }
 
@@ -114,8 +146,9 @@ pub async fn mail(settings: &MailSettings, message: &CodeMessage<'_>) -> Result<
         .from(from)
         .to(to)
         .subject(format!("{} is your code for {}", message.code, message.domain))
-        .header(ContentType::TEXT_PLAIN)
-        .body(message.text.clone())
+        // Gmail refuses mails without an id, and Postfix adds one only for clients on its own machine.
+        .message_id(Some(format!("<{}@{}>", hex::encode(rand::random::<[u8; 16]>()), message.domain)))
+        .singlepart(SinglePart::plain(message.text.clone()))
         .map_err(|error| failed(&error))?;
     let server = mail_server(settings, message.domain)?;
     match tokio::time::timeout(TIMEOUT, server.send(mail)).await {

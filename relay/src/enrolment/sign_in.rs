@@ -89,8 +89,7 @@ impl SignIn {
             }
             all.insert(account, pending);
         }
-        let url = begun.verification_uri_complete.unwrap_or(begun.verification_uri);
-        Ok(SignInResponse { url, code: begun.user_code, expires, interval_ms })
+        Ok(SignInResponse { url: begun.page, code: begun.user_code, expires, interval_ms })
     }
 
     /// Returns whether the person has signed in. The account can be registered then.
@@ -119,7 +118,7 @@ impl SignIn {
             }
             return Err(ApiError::new(
                 Refusal::NotFound,
-                "nobody is signing in for this account; begin again",
+                "the sign-in has expired, or was not begun; begin again",
             ));
         };
         if early {
@@ -137,8 +136,7 @@ impl SignIn {
             }
             Ok(SignInState::Done { subject, name }) => (subject, name),
             Err(error) => {
-                if matches!(error, ProviderError::Refused | ProviderError::Expired | ProviderError::Clock(..))
-                {
+                if error.ends_the_sign_in() {
                     pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&account);
                 }
                 return Err(failed(&error));
@@ -186,6 +184,18 @@ fn failed(error: &ProviderError) -> ApiError {
             ApiError::new(Refusal::Policy, "the sign-in was refused; begin again, or ask your organisation")
         }
         ProviderError::Expired => ApiError::new(Refusal::NotFound, "the sign-in has expired; begin again"),
+        ProviderError::NotPermitted(_) => {
+            tracing::warn!(%error, "a sign-in was refused");
+            let why = format!(
+                "{error}; sign in with the account of your organisation, or ask the operator of the relay"
+            );
+            ApiError::new(Refusal::Policy, why)
+        }
+        ProviderError::Limited(_) => {
+            tracing::error!(%error, "single sign-on fails");
+            let why = "your organisation's provider permits no more sign-ins at present; try again in an hour, and tell the operator of the relay";
+            ApiError::new(Refusal::Busy, why)
+        }
         ProviderError::Clock(..) => {
             tracing::error!(%error, "single sign-on fails");
             let why = "the clocks of the relay and of your organisation's sign-in differ; tell the operator of the relay";

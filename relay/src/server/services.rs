@@ -159,7 +159,7 @@ impl Services {
             self.network.clone(),
             ordering.clone(),
             settings.registration,
-            settings.codes.as_ref().is_some_and(|codes| codes.invite),
+            settings.needs_invite(),
             settings.rates,
             Arc::clone(clock),
         );
@@ -282,7 +282,6 @@ impl Services {
     fn enrolment(&self) -> Enrolment {
         let Settings { registration, codes, sign_in, .. } = &self.process.settings;
         let (store, clock) = (&self.store, &self.process.clock);
-        let code_needs_invite = codes.as_ref().is_some_and(|codes| codes.invite);
         let provider =
             sign_in.clone().map(|settings| SignIn::new(store.clone(), settings, Arc::clone(clock)));
         let sign_in = provider.and_then(|provider| {
@@ -293,11 +292,7 @@ impl Services {
         let codes = codes.clone().map(|settings| Codes::new(store.clone(), settings, Arc::clone(clock)));
         Enrolment {
             registration: registration.name(),
-            invite: match registration {
-                Registration::Invite => true,
-                Registration::Code => code_needs_invite,
-                _ => false,
-            },
+            invite: self.process.settings.needs_invite(),
             codes: codes.filter(|_| *registration == Registration::Code),
             sign_in: sign_in.filter(|_| *registration == Registration::SignIn),
         }

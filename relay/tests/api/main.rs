@@ -15,6 +15,7 @@ mod login;
 mod lookup;
 mod operator;
 mod rooms;
+mod sign_in;
 mod socket;
 mod test_relay;
 mod wake;

@@ -1,12 +1,13 @@
 //! Independent implementations against ours. This file tests a relay in JavaScript with js-libp2p,
 //! written from `spec/` alone (see `tests/interop`). `js_client` tests a client, and `openapi` a
-//! generated one. `sign_in` lets people sign in at a provider of OpenID Connect.
+//! generated one. `sign_in` lets people sign in at a provider of OpenID Connect, and `mail` sends codes to a mail server.
 //!
 //! A COSE library in Python, which knows nothing of Posthouse, checks the captured envelopes as
 //! well.
 
 mod js_client;
 mod js_relay;
+mod mail;
 mod openapi;
 mod remote_member;
 mod sign_in;

@@ -1,4 +1,5 @@
 //! Single sign-on with a real provider of OpenID Connect, `oidc-provider`, and a person who uses its pages.
+//! As the standard says, it gives the name of the person only at UserInfo.
 
 use std::fs;
 use std::process::Stdio;
@@ -36,8 +37,8 @@ impl Provider {
     }
 
     /// Signs a person in on the page of a sign-in. `-` refuses.
-    async fn sign_in(&mut self, page: &str, name: &str) -> Result<String> {
-        self.input.write_all(format!("{page} {name}\n").as_bytes()).await?;
+    async fn sign_in(&mut self, page: &str, code: &str, name: &str) -> Result<String> {
+        self.input.write_all(format!("{page} {code} {name}\n").as_bytes()).await?;
         self.output.next_line().await?.context("the browser answers")
     }
 }
@@ -52,10 +53,14 @@ async fn register(user: &CliUser, provider: &mut Provider, name: &str) -> Result
         .kill_on_drop(true)
         .spawn()?;
     let mut errors = BufReader::new(child.stderr.take().context("a pipe")?).lines();
-    let mut text = String::new();
+    let (mut text, mut page) = (String::new(), String::new());
     while let Some(line) = errors.next_line().await? {
         if line.trim().starts_with("http://") {
-            let answer = provider.sign_in(line.trim(), name).await?;
+            line.trim().clone_into(&mut page);
+        }
+        if let Some(code) = line.strip_prefix("Enter the code ").and_then(|rest| rest.split(' ').next()) {
+            ensure!(!page.contains(code), "the link signs in without the code");
+            let answer = provider.sign_in(&page, code, name).await?;
             ensure!(answer == if name == "-" { "refused" } else { "done" }, "{answer}");
         }
         text.push_str(&line);
@@ -68,12 +73,17 @@ async fn people_of_an_organisation_register_by_signing_in_there_once() -> Result
     let Some(mut provider) = Provider::start().await? else { return Ok(()) };
     let mut network = Network::new()?;
     let secret = network.folder().join("secret");
-    fs::write(&secret, "a secret with : and %\n")?;
+    fs::write(&secret, "another secret\n")?;
     let relay = network.add("a.localhost").await?;
     relay.set_variable("POSTHOUSE_REGISTRATION", "sign-in");
     relay.set_variable("POSTHOUSE_SIGN_IN_ISSUER", &provider.url);
     relay.set_variable("POSTHOUSE_SIGN_IN_NAME_CLAIM", "preferred_username");
     relay.set_variable("POSTHOUSE_SIGN_IN_CLIENT_SECRET_FILE", secret.to_str().context("a plain name")?);
+    let check = relay.admin_output(&["check"]).await?;
+    let said = String::from_utf8_lossy(&check.stdout);
+    ensure!(!check.status.success() && said.contains("invalid_client"), "{said}");
+    fs::write(&secret, "a secret with : and %\n")?;
+    relay.admin(&["check"]).await?;
     relay.start().await?;
 
     let anna = CliUser::new(&network, "anna@a.localhost")?;
