@@ -27,7 +27,7 @@ mod template;
 mod tls;
 mod written;
 
-pub use self::acme::{AcmeConfig, AcmeSettings};
+pub use self::acme::{AcmeConfig, AcmeSettings, ExternalAccount};
 pub use self::admin::AdminConfig;
 pub use self::circuits::CircuitsConfig;
 pub use self::cluster::{ClusterConfig, ClusterSettings, StoreConfig};
@@ -41,7 +41,8 @@ pub use self::problem::{Problem, Problems};
 pub use self::reload::{Differences, differences};
 pub use self::setting::Setting;
 pub use self::settings::{HttpSettings, LogFormat, Rates, Registration, Settings};
-pub use self::sign_in::{SignInConfig, SignInSettings};
+pub(crate) use self::sign_in::GOOGLE;
+pub use self::sign_in::{RequiredClaim, SignInConfig, SignInSettings};
 pub use self::sources::{Loaded, Origin, load};
 pub use self::template::{InitError, init};
 pub use self::tls::{PemPair, Tls, TlsFault, TlsFiles, Validity};
