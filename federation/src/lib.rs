@@ -43,6 +43,6 @@ pub use host::{
 pub use node::{
     Attempt, BlobAnswer, BlobDownload, Circuits, Clock, ConductStatus, ConnectionInfo, Federation, HelloInfo,
     Listening, LookUp, NatStatus, NewSessions, Node, NodeConfig, PeerStatus, ProbeReport, Reachability,
-    Repinned, ReservationStatus, RestoredLane, TestedAddress, Trust, probe_from_outside,
+    Repinned, ReservationStatus, RestoredLane, TestedAddress, Trust, peer_labels, probe_from_outside,
 };
 pub use policy::{Policy, Rule};

@@ -92,6 +92,8 @@ pub(super) async fn request(
     domain: &Domain,
     request: &BlobRequest,
 ) -> Result<BlobAnswer, PeerError> {
+    // First, so that a relay which the policy refuses gets no state.
+    connector.session(domain).await?;
     // The semaphore is never closed, so a permit is always granted.
     let permits = Arc::clone(&connector.peers.peer(domain).blobs);
     let Ok(permit) = permits.acquire_owned().await else {

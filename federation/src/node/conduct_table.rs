@@ -6,6 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use posthouse_spec::peer::hello::PeerRule;
 use posthouse_spec::{Domain, Millis};
 
+use super::peer_labels::peer_labels;
 use crate::conduct::{Conduct, Treatment};
 use crate::link::Violation;
 
@@ -134,11 +135,9 @@ impl Entry {
             Treatment::Slowed(_) => 1.0,
             Treatment::CutOff(_) => 2.0,
         };
-        metrics::gauge!(
-            "posthouse_peer_treatment",
-            "relay" => domain.to_string(), "peer" => domain.to_string()
-        )
-        .set(level);
+        if let Some(labels) = peer_labels(domain) {
+            metrics::gauge!("posthouse_peer_treatment", labels).set(level);
+        }
         let was_cut_off = matches!(before, Treatment::CutOff(_));
         match treatment {
             Treatment::Normal if was_cut_off => {

@@ -203,6 +203,7 @@ impl Connector {
                 (Err(error), None) => return Err(error),
             },
         };
+        self.peers.publish(domain);
         let failed = match self.dial_any(domain, &manifest, trusted, routes).await {
             Ok(reached) => return Ok(reached),
             Err(error) if fresh || matches!(error, PeerError::AtCapacity { .. }) => return Err(error),

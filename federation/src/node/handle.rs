@@ -85,6 +85,14 @@ impl Federation {
         self.directory.manifest(domain).await
     }
 
+    /// Checks whether the manifest of a relay is pinned, so that it need not be looked up.
+    ///
+    /// # Errors
+    /// The pinned manifest cannot be read.
+    pub async fn is_known(&self, domain: &Domain) -> Result<bool, PeerError> {
+        Ok(self.peers.is_connected(domain) || self.directory.pinned(domain).await?.is_some())
+    }
+
     /// Replaces the policy. Closes sessions with relays that are no longer permitted, and dials
     /// known relays that are newly permitted.
     pub fn set_policy(&self, policy: Policy) {

@@ -42,7 +42,7 @@ impl Federation {
     /// Checks whether there is a session with a relay.
     #[must_use]
     pub fn is_connected(&self, domain: &Domain) -> bool {
-        self.peers.peer(domain).session().is_some()
+        self.peers.is_connected(domain)
     }
 
     /// Returns the pinned manifest of a relay without a look-up.

@@ -19,9 +19,10 @@ use posthouse_crypto::Verified;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Domain, Millis};
 
-use self::peer::{CurrentSession, lock, peer_labels};
+use self::peer::{CurrentSession, lock};
 pub(crate) use self::peer::{Peer, Session, Watch, wait_for_session};
 use super::conduct_table::ConductTable;
+use super::peer_labels::peer_labels;
 use super::status::{ConnectionInfo, PeerStatus};
 use crate::behaviour::node_key_of;
 use crate::budget::PeerLimits;
@@ -71,7 +72,9 @@ pub(crate) struct Peers {
 }
 
 fn gauge_connected(domain: &Domain, connected: bool) {
-    metrics::gauge!("posthouse_peer_connected", peer_labels(domain)).set(f64::from(u8::from(connected)));
+    if let Some(labels) = peer_labels(domain) {
+        metrics::gauge!("posthouse_peer_connected", labels).set(f64::from(u8::from(connected)));
+    }
 }
 
 impl Peers {
@@ -90,6 +93,17 @@ impl Peers {
     /// Returns the state of a relay, which is created on first use.
     pub(crate) fn peer(&self, domain: &Domain) -> Arc<Peer> {
         lock(&self.table).peer(domain, self.limits)
+    }
+
+    /// Checks whether there is a session with a relay. Creates no state for it.
+    pub(crate) fn is_connected(&self, domain: &Domain) -> bool {
+        lock(&self.table).is_connected(domain)
+    }
+
+    /// Publishes whether a relay is connected. Its manifest must be pinned, so that made-up names get no series.
+    pub(crate) fn publish(&self, domain: &Domain) {
+        let table = lock(&self.table);
+        gauge_connected(domain, table.is_connected(domain));
     }
 
     pub(crate) fn add_connection(&self, connection: ConnectionId, peer: PeerId, inbound: bool, now: Millis) {
@@ -283,6 +297,10 @@ impl Peers {
 }
 
 impl Table {
+    fn is_connected(&self, domain: &Domain) -> bool {
+        self.peers.get(domain).is_some_and(|peer| peer.session().is_some())
+    }
+
     fn peer(&mut self, domain: &Domain, limits: PeerLimits) -> Arc<Peer> {
         if let Some(peer) = self.peers.get(domain) {
             return Arc::clone(peer);
@@ -293,7 +311,6 @@ impl Table {
         }
         let peer = Arc::new(Peer::new(limits));
         self.peers.insert(domain.clone(), Arc::clone(&peer));
-        gauge_connected(domain, false);
         peer
     }
 

@@ -14,6 +14,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::budget::{Budget, PeerLimits, RequestKind};
 use crate::error::PeerError;
+use crate::node::peer_labels::peer_labels;
 use crate::node::status::{ConnectionInfo, HelloInfo, PeerStatus, RestoredLane};
 use crate::retry::Backoff;
 
@@ -30,12 +31,6 @@ const MAX_EPHEMERALS: usize = 4;
 const MAX_LARGE_FRAMES: usize = 6;
 /// Maximum number of responses from one relay above that size that are read at once.
 const MAX_LARGE_ANSWERS: usize = 3;
-
-/// Returns the labels for metrics about another relay. Both labels have the same value: dashboards
-/// may use either of them, and sums are correct because there is only one series.
-pub(super) fn peer_labels(domain: &Domain) -> Vec<metrics::Label> {
-    ["relay", "peer"].map(|name| metrics::Label::new(name, domain.to_string())).into()
-}
 
 /// A connection on which both relays have completed hello.
 #[derive(Debug)]
@@ -186,7 +181,7 @@ impl Peer {
         lock(&self.state).backlog.insert(class, items);
         #[expect(clippy::cast_precision_loss, reason = "a gauge of 2^52 items is precise enough")]
         let items = items as f64;
-        let mut labels = peer_labels(domain);
+        let Some(mut labels) = peer_labels(domain) else { return };
         labels.push(metrics::Label::from_static_parts("class", class.name()));
         metrics::gauge!("posthouse_lane_backlog", labels).set(items);
     }
