@@ -123,6 +123,11 @@ fn check_judges_certificates() {
     };
     let (fine, text) = check(folder.path(), &config("cert.pem", "key.pem"));
     assert!(fine && !text.contains("trusted_proxies"), "{text}");
+    let (fine, text) = check(
+        folder.path(),
+        "[http]\nlisten = \"127.0.0.1:0\"\ntrusted_proxies = [\"private\"]\n[peers]\nlisten = \"127.0.0.1:0\"",
+    );
+    assert!(fine && text.contains("choose the address that limits count them by"), "{text}");
     let open = config("cert.pem", "key.pem").replace("127.0.0.1:0", "0.0.0.0:0");
     let (fine, text) = check(folder.path(), &open);
     assert!(fine && text.contains("choose the address that limits count them by"), "{text}");

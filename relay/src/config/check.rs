@@ -127,7 +127,7 @@ fn doubts(settings: &Settings) -> Vec<Problem> {
             "name the proxies alone",
         ));
     }
-    if http.tls.is_some() && !http.listen.ip().is_loopback() && http.trusted_proxies.trust_private() {
+    if http.trusted_proxies.trust_private() {
         doubts.push(Problem::new(
             "http.trusted_proxies",
             "every private address is trusted, so people in the same network can choose the address that limits count them by",

@@ -266,12 +266,19 @@ impl Config {
         if self.http.max_connections == 0 {
             form.wrong("http.max_connections", "0 connections serve nobody", "set it to 1 or more");
         }
-        let proxies = TrustedProxies::read(self.http.trusted_proxies.iter().map(String::as_str));
+        // Only a proxy on this machine reaches a loopback address. A private address in its header is that of a client.
+        let is_local = listen.is_some_and(|listen| listen.ip().is_loopback());
+        let proxies = self.http.trusted_proxies.iter().flat_map(|entry| match entry.as_str() {
+            "auto" if is_local => vec!["loopback"],
+            "auto" => vec!["loopback", "private"],
+            entry => vec![entry],
+        });
+        let proxies = TrustedProxies::read(proxies);
         let proxies = proxies.map_err(|wrong| {
             form.wrong(
                 "http.trusted_proxies",
                 format!("`{wrong}` is no address"),
-                "write addresses, ranges such as \"10.0.0.0/8\", \"loopback\" or \"private\"",
+                "write addresses, ranges such as \"10.0.0.0/8\", \"loopback\", \"private\" or \"auto\"",
             );
         });
         let listen = listen?;

@@ -187,7 +187,7 @@ impl Default for HttpConfig {
             certificate: None,
             key: None,
             metrics_token: None,
-            trusted_proxies: vec!["loopback".into(), "private".into()],
+            trusted_proxies: vec!["auto".into()],
             max_connections: 10_000,
         }
     }
