@@ -5,22 +5,32 @@ use std::sync::Arc;
 use axum::extract::FromRef;
 use metrics_exporter_prometheus::PrometheusHandle;
 pub use posthouse_federation::Clock;
+use posthouse_spec::AccountId;
+use posthouse_spec::limits::MAX_HTTP_BODY;
 
 use crate::accounts::Accounts;
 use crate::blobs::Blobs;
+use crate::budget::MemoryBudget;
 use crate::enrolment::Enrolment;
 use crate::federation::network::Network;
 use crate::hub::RoomService;
-use crate::rules::client_address::{AddressBlock, TrustedProxies};
+use crate::rules::client_address::TrustedProxies;
 use crate::rules::shares::Shares;
 use crate::sessions::SessionContext;
 use crate::store::Store;
 use crate::wake::Wakes;
 
+const MIB: usize = 1024 * 1024;
 /// Maximum number of bytes that one address may be sending in requests without a session.
-const OPEN_BODIES_OF_ONE: usize = 1024 * 1024;
+const OPEN_BODIES_OF_ONE: usize = MIB;
 /// Maximum number of bytes that all addresses together may be sending in such requests.
-const OPEN_BODIES_OF_ALL: usize = 64 * 1024 * 1024;
+const OPEN_BODIES_OF_ALL: usize = 32 * MIB;
+/// Maximum bytes of the JSON bodies of one account in memory: two of the largest. Its unread answers have the same limit.
+const JSON_OF_ONE: usize = 2 * MAX_HTTP_BODY;
+/// Maximum bytes of the JSON bodies of all accounts in memory. Unread answers have the same limit.
+const JSON_OF_ALL: usize = 64 * MIB;
+/// Maximum number of requests of one account that run at once.
+const REQUESTS_OF_ONE: usize = 128;
 
 /// The state of the API. Clones share it.
 #[derive(Clone)]
@@ -41,7 +51,7 @@ pub struct App {
     pub store: Store,
     /// The connection to other relays.
     pub network: Network,
-    /// Handling of requests without a session.
+    /// Limits for requests.
     pub reception: RequestIntake,
     /// Access to the metrics.
     pub operation: MetricsAccess,
@@ -49,20 +59,32 @@ pub struct App {
     pub clock: Clock,
 }
 
-/// Handling of requests without a session.
+/// Limits for requests, and who they are counted for.
 #[derive(Clone)]
 pub struct RequestIntake {
     /// Proxies whose information about the client's address is trusted.
     pub proxies: Arc<TrustedProxies>,
-    /// Bytes of bodies that are being received, by address.
-    pub bodies: Arc<Shares<AddressBlock>>,
+    /// Memory for small bodies without a session.
+    pub(crate) open_bodies: Arc<MemoryBudget>,
+    /// Memory for other JSON bodies.
+    pub(crate) bodies: Arc<MemoryBudget>,
+    /// Memory for answers that are not sent yet.
+    pub(crate) answers: Arc<MemoryBudget>,
+    /// Running requests by account.
+    pub(crate) requests: Arc<Shares<AccountId>>,
 }
 
 impl RequestIntake {
     /// Creates the state with the trusted proxies.
     #[must_use]
     pub fn behind(proxies: TrustedProxies) -> Self {
-        Self { proxies: Arc::new(proxies), bodies: Shares::new(OPEN_BODIES_OF_ONE, OPEN_BODIES_OF_ALL) }
+        Self {
+            proxies: Arc::new(proxies),
+            open_bodies: MemoryBudget::new(OPEN_BODIES_OF_ONE, OPEN_BODIES_OF_ALL),
+            bodies: MemoryBudget::new(JSON_OF_ONE, JSON_OF_ALL),
+            answers: MemoryBudget::new(JSON_OF_ONE, JSON_OF_ALL),
+            requests: Shares::for_each(REQUESTS_OF_ONE),
+        }
     }
 }
 

@@ -13,7 +13,7 @@
 //! is a program of its own.
 //!
 //! All three use [`hub`], which orders and applies changes of rooms, [`blobs`] for files, and [`store`], which makes
-//! everything durable. [`rules`] contains pure decisions without I/O. [`server`] starts and stops a
+//! everything durable. [`rules`] contains pure decisions without I/O, and [`budget`] divides memory among clients. [`server`] starts and stops a
 //! relay from its [`config`] and its [`identity`] (keys and manifests), and [`acme`] gets its certificate. With a store in
 //! PostgreSQL, only the owner runs all this, and [`nodes`] carries requests and sockets to it.
 
@@ -21,6 +21,7 @@ pub mod accounts;
 pub mod acme;
 pub mod app;
 pub mod blobs;
+pub mod budget;
 pub mod cli;
 pub mod config;
 pub mod durable;

@@ -57,8 +57,14 @@ impl Accounts {
     /// Blocks an account for another one, or removes the block.
     ///
     /// # Errors
-    /// The store fails.
+    /// The account has blocked too many others, or the store fails.
     pub async fn set_block(&self, by: &AccountId, account: &AccountId, blocked: bool) -> ApiResult<()> {
-        self.0.store.set_block(by, account, blocked).await.map_err(store_failed("storing a block"))
+        if self.0.store.set_block(by, account, blocked).await.map_err(store_failed("storing a block"))? {
+            return Ok(());
+        }
+        Err(ApiError::new(
+            Refusal::Quota,
+            "you have blocked the maximum number of accounts; unblock some first",
+        ))
     }
 }

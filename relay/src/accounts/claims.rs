@@ -47,6 +47,7 @@ impl Accounts {
         if claim.domain == *self.domain() {
             return self.claim_local(&claim).await;
         }
+        self.0.network.discover_peer(who.account, &claim.domain, self.now()).await?;
         let request = keys::ClaimRequest { claim: signed, claimant: record };
         match self.0.network.keys(&claim.domain, KeysRequest::Claim(request)).await? {
             KeysResponse::KeyPackages(packages) => Ok(packages),

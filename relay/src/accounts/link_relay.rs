@@ -19,10 +19,11 @@ use bytes::Bytes;
 use posthouse_crypto::sha256;
 use posthouse_spec::client::linking::Side;
 use posthouse_spec::limits::{LINK_LIFETIME_MS, LINK_WINDOW};
-use posthouse_spec::{LinkPlace, Millis};
+use posthouse_spec::{AccountId, LinkPlace, Millis};
 use tokio::sync::Notify;
 use tokio::time::{Instant, timeout_at};
 
+use crate::budget::Holder;
 use crate::rules::client_address::AddressBlock;
 use crate::rules::shares::{Share, Shares};
 
@@ -34,7 +35,7 @@ const MAX_CHANNELS_PER_ADDRESS: usize = 32;
 const MAX_FROM_NEW_DEVICE: usize = 16 * 1024;
 /// Maximum number of unread bytes in one direction of a channel.
 const MAX_UNREAD: usize = 1024 * 1024;
-/// Maximum number of unread bytes from existing devices of one address, on all channels.
+/// Maximum number of unread bytes from existing devices of one account or address, on all channels.
 const MAX_UNREAD_PER_ADDRESS: usize = 8 * 1024 * 1024;
 /// Maximum number of unread bytes from all existing devices. Devices with and without a session
 /// have this much each.
@@ -54,9 +55,9 @@ pub(super) struct LinkRelay {
     /// Open channels, counted by the address that opened them.
     opened: Arc<Shares<AddressBlock>>,
     /// Bytes that devices with a session have stored or are sending.
-    with_session: Arc<Shares<AddressBlock>>,
+    with_session: Arc<Shares<Holder>>,
     /// Bytes that devices without a session have stored or are sending.
-    without_session: Arc<Shares<AddressBlock>>,
+    without_session: Arc<Shares<Holder>>,
     requests: Arc<Shares<AddressBlock>>,
 }
 
@@ -76,17 +77,17 @@ pub struct LinkPosition {
 pub struct LinkClient {
     /// The network address.
     pub from: AddressBlock,
-    /// Whether the client proved a session at this relay.
-    pub has_session: bool,
+    /// The account, if the client proved a session at this relay.
+    pub account: Option<AccountId>,
 }
 
 /// Reserved space for a message that is being received.
-pub struct ReservedSpace(Option<Share<AddressBlock>>);
+pub struct ReservedSpace(Option<Share<Holder>>);
 
 /// A message and the space that it occupies.
 struct Message {
     bytes: Bytes,
-    _space: Option<Share<AddressBlock>>,
+    _space: Option<Share<Holder>>,
 }
 
 #[derive(Default)]
@@ -265,10 +266,13 @@ impl LinkRelay {
             // The channel itself has enough space for all messages of a new device.
             return Ok(ReservedSpace(None));
         }
-        let space = if client.has_session { &self.with_session } else { &self.without_session };
-        let taken = space.take(client.from, bytes).or_else(|| {
+        let (space, holder) = match client.account {
+            Some(account) => (&self.with_session, Holder::Account(account)),
+            None => (&self.without_session, Holder::Address(client.from)),
+        };
+        let taken = space.take(holder, bytes).or_else(|| {
             channels.remove_expired(now);
-            space.take(client.from, bytes)
+            space.take(holder, bytes)
         });
         taken.map(|share| ReservedSpace(Some(share))).ok_or(LinkRelayError::Full)
     }
@@ -363,7 +367,8 @@ mod tests {
     }
 
     fn client_at(host: u8, has_session: bool) -> LinkClient {
-        LinkClient { from: IpAddr::from([192, 0, 2, host]).into(), has_session }
+        let account = has_session.then_some(AccountId::new([host; 32]));
+        LinkClient { from: IpAddr::from([192, 0, 2, host]).into(), account }
     }
 
     impl LinkRelay {

@@ -30,6 +30,7 @@ impl Accounts {
             let manifest = self.0.network.manifest(&alias.domain).await?;
             return Ok(FoundAccount { record: self.local_record(&alias.name).await?, manifest });
         }
+        self.0.network.discover_peer(*by, &alias.domain, self.now()).await?;
         let answer = self.0.network.keys(&alias.domain, KeysRequest::Alias(alias.name.clone())).await?;
         let KeysResponse::Account(record) = answer else {
             return Err(unexpected_answer(&alias.domain, answer));
@@ -55,6 +56,7 @@ impl Accounts {
             let manifest = self.0.network.manifest(home).await?;
             return Ok(FoundAccount { record: self.record(account).await?, manifest });
         }
+        self.0.network.discover_peer(*by, home, self.now()).await?;
         let answer = self.0.network.keys(home, KeysRequest::Record(*account)).await?;
         let KeysResponse::Account(record) = answer else { return Err(unexpected_answer(home, answer)) };
         let alias = alias_of(&record).map_err(|fault| invalid_record(home, account, &fault))?;
@@ -73,6 +75,7 @@ impl Accounts {
     /// The relay cannot be reached or trusted.
     pub async fn relay_manifest(&self, by: &AccountId, domain: &Domain) -> ApiResult<Verified<Manifest>> {
         self.limit_claims(by)?;
+        self.0.network.discover(*by, domain, self.now()).await?;
         Ok(self.0.network.manifest(domain).await?)
     }
 
@@ -92,6 +95,8 @@ impl Accounts {
                 || ApiError::new(Refusal::NotFound, format!("this relay has no manifest {seq} in its chain"));
             return self.0.network.own_manifest_at(seq).await?.ok_or_else(none);
         }
+        // Links of the chain may be fetched even if the relay is known.
+        let _turn = self.0.network.look_up_turn(*by).await;
         Ok(self.0.network.manifest_at(domain, seq).await?)
     }
 

@@ -62,6 +62,7 @@ pub(super) struct Limits {
     pub(super) linkings: SharedRateLimiter<AddressBlock>,
     pub(super) link_messages: SharedRateLimiter<AddressBlock>,
     pub(super) claims: SharedRateLimiter<AccountId>,
+    pub(super) new_rooms: SharedRateLimiter<AccountId>,
     pub(super) reports: SharedRateLimiter<AccountId>,
     /// Events that were signed by a device of the account.
     pub(super) device_events: SharedRateLimiter<AccountId>,
@@ -92,6 +93,7 @@ impl Accounts {
                 rates.logins.saturating_mul(LINK_MESSAGES_FACTOR),
             ))),
             claims: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.claims))),
+            new_rooms: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.claims))),
             reports: SharedRateLimiter::new(Rate::per_hour(REPORTS_PER_HOUR)),
             device_events: SharedRateLimiter::new(Rate::per_hour(u64::from(DEVICE_EVENTS_PER_HOUR))),
             peers: SharedRateLimiter::new(Rate::per_minute(u64::from(
@@ -121,6 +123,15 @@ impl Accounts {
     #[must_use]
     pub fn domain(&self) -> &Domain {
         self.0.network.domain()
+    }
+
+    /// Counts a room that an account creates.
+    pub(crate) fn limit_new_rooms(&self, by: &AccountId) -> ApiResult<()> {
+        self.0
+            .limits
+            .new_rooms
+            .take(*by, self.now())
+            .map_err(|wait| ApiError::rate_limited("new rooms", wait))
     }
 
     pub(super) fn now(&self) -> Millis {

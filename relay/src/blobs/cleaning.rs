@@ -8,7 +8,7 @@ use posthouse_spec::BlobName;
 
 use super::admissions::Admission;
 use super::service::{Blobs, Inner, unavailable};
-use super::storage::StorageError;
+use super::storage::{ChunkKey, StorageError};
 use crate::accounts::service::store_failed;
 use crate::error::ApiResult;
 use crate::store::{DeletedBlob, StoreError};
@@ -53,14 +53,23 @@ impl Blobs {
         self.inner.storage.remove_leftovers(before).await?;
         let mut files = self.inner.storage.list();
         let mut known: HashSet<BlobName> = HashSet::new();
+        let mut listed = HashSet::new();
         while let Some(file) = files.try_next().await? {
             let blob = file.key.blob;
-            if file.modified >= before || known.contains(&blob) {
+            if listed.remove(&file.key) || file.modified >= before || known.contains(&blob) {
                 continue;
             }
-            if self.inner.store.blob(&blob).await?.is_some() {
-                known.insert(blob);
-                continue;
+            match self.inner.store.blob(&blob).await? {
+                // The row of a cached blob counts its chunks, and lists none.
+                Some(row) if row.chunks.is_empty() => {
+                    known.insert(blob);
+                    continue;
+                }
+                Some(row) if row.chunks.contains(&file.key.chunk) => {
+                    listed.extend(row.chunks.into_iter().map(|chunk| ChunkKey { blob, chunk }));
+                    continue;
+                }
+                _ => {}
             }
             tracing::info!(%blob, "a chunk without a file is deleted");
             self.delete_unless_known(&DeletedBlob { blob, chunks: vec![file.key.chunk] }).await?;
@@ -96,21 +105,12 @@ impl Blobs {
         }
     }
 
-    /// Deletes the chunks of a blob that was deleted from the store, unless a client has announced it
+    /// Deletes the chunks of a blob that was deleted from the store, unless a client has announced them
     /// again since.
     pub(super) async fn delete_unless_known(&self, gone: &DeletedBlob) -> Result<(), StoreError> {
         // Another deletion may concern other chunks only, so it cannot replace this one.
         let _deletion = self.begin_deletion(gone.blob).await;
-        if !self.is_known(&gone.blob).await? {
-            self.delete_chunks(gone).await;
-        }
-        Ok(())
-    }
-
-    /// Returns whether the chunks of a blob must stay.
-    pub(super) async fn is_known(&self, blob: &BlobName) -> Result<bool, StoreError> {
-        // In this order, because a complete upload is stored before it is forgotten here.
-        Ok(self.inner.small_uploads.contains(blob) || self.inner.store.blob(blob).await?.is_some())
+        self.delete_unlisted(gone).await
     }
 }
 

@@ -6,7 +6,7 @@
 //! - [`pull`] reads chunks from other relays and passes them on as they arrive. Several readers of
 //!   one chunk share one transfer, and a chunk whose hash is right is kept for the next ones.
 //! - [`cleaning`] deletes what nobody keeps any more, and `damage` what the storage has damaged.
-//!   `removal` deletes and refuses what the operator wants.
+//!   `unlisted` deletes chunks that no quota counts. `removal` deletes and refuses what the operator wants.
 //!
 //! The store, or `small_uploads`, knows a blob before its first chunk is written, and forgets it before its chunks are
 //! deleted. So after a crash there may be chunks without a blob, which the daily sweep removes, but no
@@ -31,6 +31,7 @@ pub mod storage;
 mod tests;
 pub(crate) mod traffic;
 mod transfers;
+mod unlisted;
 mod usage;
 
 pub use reading::{ChunkBody, ReadMode};

@@ -3,7 +3,7 @@
 //! A transfer runs in a task of its own and collects the chunk in memory. All clients that want the
 //! chunk read from there while it grows, so the first bytes do not wait for the last ones, and many
 //! readers cause one transfer. The last bytes wait until the hash is right. Once the chunk is cached, slow
-//! readers get the rest from the storage.
+//! readers get the rest from the storage. The account that has asked first is charged for the transfer.
 
 use std::io;
 use std::time::Duration;
@@ -16,17 +16,19 @@ use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::MAX_BLOB_CHUNK;
 use posthouse_spec::peer::BlobRequest;
-use posthouse_spec::{BlobName, Domain};
-use tokio::sync::{SemaphorePermit, watch};
+use posthouse_spec::{AccountId, BlobName, Domain};
+use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use super::reading::{ChunkBody, ReadMode};
-use super::service::Blobs;
+use super::service::{Blobs, expected_len};
 use super::sources::SourceAnswer;
 use super::storage::ChunkKey;
 use super::traffic::Traffic;
-use super::transfers::{End, Failure, Progress, TransferKey};
+use super::transfers::{End, Failure, Progress, RETURN, TransferKey};
+use crate::budget::{Claim, Holder, NoMemory};
 use crate::error::{ApiError, ApiResult};
-use crate::store::DeletedBlob;
+use crate::store::{BlobRow, DeletedBlob};
 
 /// Maximum number of attempts with one relay. Each continues where the previous one ended.
 const ATTEMPTS: usize = 3;
@@ -37,6 +39,7 @@ impl Blobs {
     /// Returns a chunk that one of the `sources` has, as it arrives.
     pub(super) async fn pull(
         &self,
+        account: AccountId,
         blob: BlobName,
         chunk: BlobName,
         token: &BlobToken,
@@ -44,11 +47,20 @@ impl Blobs {
         sources: Vec<Domain>,
     ) -> ApiResult<ChunkBody> {
         let key = (ChunkKey { blob, chunk }, token.hash());
-        let (mut progress, to_start) = self.inner.transfers.join(key);
-        if let Some(sender) = to_start {
-            tokio::spawn(self.clone().run(key, token.clone(), sources, sender));
+        let transfers = &self.inner.transfers;
+        let turn = transfers.turns.take(account).await;
+        let (mut progress, to_start) = transfers.join(key);
+        match to_start {
+            Some(sender) => {
+                let run = self.clone().run(account, key, token.clone(), sources, sender);
+                transfers.tasks.spawn(transfers.stop.clone().run_until_cancelled_owned(async move {
+                    run.await;
+                    drop(turn);
+                }));
+            }
+            None => drop(turn),
         }
-        // The sender ends only after it has set the end.
+        // The sender ends only after it has set the end, or when the relay stops.
         let begun = progress.wait_for(|progress| progress.len.is_some() || progress.end.is_some()).await;
         let begun = begun.map_err(|_| failed((Refusal::Busy, "the transfer was interrupted".to_owned())))?;
         let (len, restarts) = match (&begun.end, begun.len) {
@@ -62,9 +74,19 @@ impl Blobs {
         Ok(ChunkBody { len, bytes: reader.into_stream() })
     }
 
+    /// Ends all transfers when `stop` is cancelled, and waits for their tasks.
+    pub(crate) async fn end_transfers(self, stop: CancellationToken) {
+        stop.cancelled().await;
+        let transfers = &self.inner.transfers;
+        transfers.stop.cancel();
+        transfers.tasks.close();
+        transfers.tasks.wait().await;
+    }
+
     /// Transfers a chunk, and caches it.
     async fn run(
         self,
+        account: AccountId,
         key: TransferKey,
         token: BlobToken,
         sources: Vec<Domain>,
@@ -83,16 +105,19 @@ impl Blobs {
             });
             return;
         }
-        let mut permit = None;
+        let ended = CancellationToken::new();
+        let end = ended.clone();
+        let claim = transfers.memory.claim(Holder::Account(account), move || end.cancel());
         let transfer = async {
             transfers.backlog.until_short(&key.0.blob).await;
-            self.transfer(&key.0, &token, &sources, &progress, &mut permit).await
+            self.transfer(account, &key.0, &token, &sources, &progress, &claim).await
         };
         let arrived = tokio::select! {
             // A client may leave with the last byte. The chunk is complete then.
             biased;
             arrived = transfer => arrived,
-            () = running.until_abandoned() => return,
+            () = ended.cancelled() => Err(failure(&NoMemory.into())),
+            () = running.until_abandoned(RETURN) => return,
         };
         let end = match arrived {
             Err(why) => End::Failed(why),
@@ -104,12 +129,8 @@ impl Blobs {
                 if is_cached {
                     End::Cached
                 } else {
-                    // Other transfers need not wait for slow readers, unless these hold too much.
-                    let held = transfers.held.try_acquire();
-                    if held.is_ok() {
-                        drop(permit.take());
-                    }
-                    let _ = tokio::time::timeout(HOLD, running.until_abandoned()).await;
+                    let read = ended.run_until_cancelled(running.until_abandoned(Duration::ZERO));
+                    let _ = tokio::time::timeout(HOLD, read).await;
                     End::Failed((
                         Refusal::Busy,
                         "the file was read too slowly; continue where it ended".into(),
@@ -123,13 +144,14 @@ impl Blobs {
     }
 
     /// Reads a chunk from the first source that has it. Continues with the next one after a failure.
-    async fn transfer<'a>(
-        &'a self,
+    async fn transfer(
+        &self,
+        account: AccountId,
         key: &ChunkKey,
         token: &BlobToken,
         sources: &[Domain],
         progress: &watch::Sender<Progress>,
-        permit: &mut Option<SemaphorePermit<'a>>,
+        claim: &Claim,
     ) -> Result<Bytes, Failure> {
         let mut why = (Refusal::NotFound, "no relay was named that could have the file".to_owned());
         // The file is gone only if every relay says so.
@@ -139,10 +161,15 @@ impl Blobs {
             }
         };
         for source in sources {
+            if let Err(error) = self.inner.transfers.sources.find(account, source, (self.inner.clock)()).await
+            {
+                note(failure(&error));
+                continue;
+            }
             let mut is_mixed = progress.borrow().received > 0;
             for _ in 0..ATTEMPTS {
                 let before = progress.borrow().received;
-                match self.read_some(key, token, source, progress, permit).await {
+                match self.read_some(key, token, source, progress, claim).await {
                     Ok(is_whole) => {
                         let chunk = Bytes::from(progress.borrow().parts.concat());
                         if is_whole && chunk_name(&chunk) == key.chunk {
@@ -169,18 +196,15 @@ impl Blobs {
     }
 
     /// Reads from one relay until the chunk is complete. Returns `false` if it cannot be the chunk.
-    async fn read_some<'a>(
-        &'a self,
+    async fn read_some(
+        &self,
         key: &ChunkKey,
         token: &BlobToken,
         source: &Domain,
         progress: &watch::Sender<Progress>,
-        permit: &mut Option<SemaphorePermit<'a>>,
+        claim: &Claim,
     ) -> Result<bool, Failure> {
-        let unreachable = |error: posthouse_federation::PeerError| {
-            let error = ApiError::from(error);
-            (error.reason(), error.detail().to_owned())
-        };
+        let unreachable = |error: posthouse_federation::PeerError| failure(&error.into());
         let mut received = progress.borrow().received;
         let request = BlobRequest {
             blob: key.blob,
@@ -193,11 +217,6 @@ impl Blobs {
             SourceAnswer::Found { len, bytes } => (len, bytes),
             SourceAnswer::Refused(refusal) => return Err((refusal.reason, refusal.detail.to_string())),
         };
-        if permit.is_none() {
-            // Only now, so that those who wait for a slow relay do not stop the others. The semaphore is
-            // never closed, so a permit is always granted.
-            *permit = transfers.permits.acquire().await.ok();
-        }
         let known = progress.borrow().len.filter(|_| received > 0);
         if len > MAX_BLOB_CHUNK as u64 || known.is_some_and(|known| known != len) {
             return Ok(false);
@@ -212,6 +231,8 @@ impl Blobs {
             if part.is_empty() || received > len {
                 return Ok(false);
             }
+            let needed = progress.borrow().memory_with(&part);
+            claim.grow_to(needed).map_err(|full| failure(&full.into()))?;
             progress.send_modify(|progress| progress.add(part));
         }
         Ok(true)
@@ -220,7 +241,14 @@ impl Blobs {
     /// Keeps a chunk for the next readers, if there is space. A failure costs them a transfer, no more.
     async fn cache(&self, (key, token): &TransferKey, chunk: Bytes) -> bool {
         let inner = &self.inner;
-        let bytes = chunk.len() as u64;
+        let len = chunk.len();
+        // The row of a blob that an account keeps counts only the chunks that it lists.
+        let Ok(row) = inner.store.blob(&key.blob).await else { return false };
+        let is_counted = |row: &BlobRow| row.chunks.is_empty() || expected_len(row, &key.chunk) == Some(len);
+        if !row.as_ref().is_none_or(is_counted) {
+            return false;
+        }
+        let bytes = len as u64;
         let writing = inner.reservations.total().saturating_add(bytes);
         let admission = inner.admissions.begin(bytes);
         if !matches!(self.make_space(Some(&admission), writing).await, Ok(true)) {
@@ -237,13 +265,20 @@ impl Blobs {
         if let Err(error) = &stored {
             tracing::warn!(%error, "a chunk of another relay could not be cached");
         }
-        // The blob may have been deleted or refused while the chunk was written.
+        // The blob may have been deleted, refused or announced while the chunk was written.
+        if matches!(inner.store.blob(&key.blob).await, Ok(Some(row)) if is_counted(&row)) {
+            return stored.is_ok();
+        }
         let written = DeletedBlob { blob: key.blob, chunks: vec![key.chunk] };
         if let Err(error) = self.delete_unless_known(&written).await {
             tracing::warn!(%error, "a cached chunk could not be checked; the daily sweep does it");
         }
-        stored.is_ok()
+        false
     }
+}
+
+fn failure(error: &ApiError) -> Failure {
+    (error.reason(), error.detail().to_owned())
 }
 
 fn failed((reason, detail): Failure) -> ApiError {

@@ -1,18 +1,21 @@
 //! Reads chunks for clients and for other relays.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use futures::stream::BoxStream;
 use futures::{StreamExt as _, TryStreamExt as _};
 use posthouse_crypto::BlobToken;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::MAX_BLOB_CHUNK;
-use posthouse_spec::{BlobName, Domain};
+use posthouse_spec::{AccountId, BlobName, Domain};
 use url::Url;
 
 use super::service::{Blobs, LIST, expected_len, unavailable};
 use super::storage::ChunkKey;
 use super::traffic::Traffic;
 use crate::accounts::service::store_failed;
+use crate::budget::Turn;
 use crate::error::{ApiError, ApiResult};
 
 /// A chunk, or a part of it, for a reader.
@@ -21,6 +24,18 @@ pub struct ChunkBody {
     pub len: u64,
     /// The bytes from the requested position on.
     pub bytes: BoxStream<'static, Result<Bytes, std::io::Error>>,
+}
+
+/// A part of a download. The download counts for its account until the connection has sent the last one.
+struct UnsentPart {
+    bytes: Bytes,
+    _turn: Arc<Turn>,
+}
+
+impl AsRef<[u8]> for UnsentPart {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
 }
 
 /// How a stored chunk is read.
@@ -54,17 +69,23 @@ impl Blobs {
     /// The token is wrong, or no relay has the chunk.
     pub async fn get(
         &self,
+        reader: AccountId,
         blob: BlobName,
         chunk: BlobName,
         token: &BlobToken,
         mode: ReadMode,
         from: &[Domain],
     ) -> ApiResult<ChunkBody> {
+        let turn = Arc::new(self.inner.downloads.take(reader).await);
         let mut body = match self.own_chunk(blob, chunk, token, mode).await? {
             Some(body) => body,
-            None => self.pull(blob, chunk, token, mode.offset(), self.other_relays(from)?).await?,
+            None => self.pull(reader, blob, chunk, token, mode.offset(), self.other_relays(from)?).await?,
         };
-        body.bytes = body.bytes.inspect_ok(|part| Traffic::Downloaded.count(part.len())).boxed();
+        let send = move |bytes: Bytes| {
+            Traffic::Downloaded.count(bytes.len());
+            Bytes::from_owner(UnsentPart { bytes, _turn: Arc::clone(&turn) })
+        };
+        body.bytes = body.bytes.map_ok(send).boxed();
         Ok(body)
     }
 

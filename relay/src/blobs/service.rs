@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bytes::{Bytes, BytesMut};
+use bytes::Bytes;
 use futures::{Stream, StreamExt as _};
 use posthouse_crypto::{BlobToken, chunk_name};
 use posthouse_federation::Clock;
@@ -11,9 +11,10 @@ use posthouse_federation::rate_limit::Rate;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{BlobAnnouncement, BlobStatus, MediaLimits};
+use posthouse_spec::limits::MAX_BLOB_CHUNK;
 use posthouse_spec::{AccountId, BlobName, Millis};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
 
 use super::admissions::Admissions;
 use super::deletion::{Deletion, Deletions};
@@ -25,18 +26,19 @@ use super::storage::{ChunkKey, ChunkStorage, StorageError, threads};
 use super::traffic::Traffic;
 use super::transfers::Transfers;
 use crate::accounts::service::store_failed;
+use crate::budget::{Claim, Holder, MemoryBudget, NoMemory, Turns};
 use crate::error::{ApiError, ApiResult};
 use crate::federation::network::Network;
 use crate::rules::rate_limit::SharedRateLimiter;
-use crate::rules::shares::Shares;
+use crate::rules::shares::{Share, Shares};
 use crate::store::{BlobQuota, BlobRow, DeletedBlob, KeepOutcome, NewBlob, Store, StoreError};
 
-/// Maximum number of chunks that are received at once. Each is in memory until it is stored.
-const MAX_UPLOADS: usize = 64;
-/// Maximum number of chunks of one account that are received, or wait for that, at once. A client sends 4.
+/// Maximum number of chunks of one account that are received or stored at once. A client sends 4.
 const MAX_UPLOADS_OF_ONE: usize = 8;
-/// Maximum number of chunks of all accounts that are received, or wait for that, at once.
-const MAX_WAITING_UPLOADS: usize = 1024;
+/// Maximum bytes of the chunks of all accounts that are received or stored.
+const MAX_UPLOAD_MEMORY: usize = 128 * 1024 * 1024;
+/// Maximum number of chunks that one account downloads at once. Each has an open file and a buffer. Further ones wait.
+const MAX_DOWNLOADS_OF_ONE: usize = 32;
 /// Time after which a client may try again if it sends too many chunks at once, milliseconds.
 const UPLOAD_WAIT_MS: u64 = 1000;
 /// Bytes of a chunk that must arrive within [`MIN_UPLOAD_TIME`], unless it ends before.
@@ -66,7 +68,8 @@ pub(super) struct Inner {
     pub(super) reservations: Reservations,
     pub(super) transfers: Transfers,
     pub(super) small_uploads: SmallUploads,
-    uploads: Arc<Semaphore>,
+    pub(super) downloads: Turns,
+    upload_memory: Arc<MemoryBudget>,
     upload_shares: Arc<Shares<AccountId>>,
     announcements: SharedRateLimiter<AccountId>,
 }
@@ -102,8 +105,9 @@ impl Blobs {
             reservations: Reservations::default(),
             transfers: Transfers::new(sources),
             small_uploads: SmallUploads::default(),
-            uploads: Arc::new(Semaphore::new(MAX_UPLOADS)),
-            upload_shares: Shares::new(MAX_UPLOADS_OF_ONE, MAX_WAITING_UPLOADS),
+            downloads: Turns::new(MAX_DOWNLOADS_OF_ONE),
+            upload_memory: MemoryBudget::new(MAX_UPLOADS_OF_ONE * MAX_BLOB_CHUNK, MAX_UPLOAD_MEMORY),
+            upload_shares: Shares::for_each(MAX_UPLOADS_OF_ONE),
             announcements,
         };
         Self { inner: Arc::new(inner) }
@@ -146,7 +150,10 @@ impl Blobs {
         }
         let now = clock();
         let until = now.after(UNFINISHED_MS);
-        if small_uploads.get(&account, &new.blob, until).is_some_and(|upload| upload.is(&new)) {
+        if let Some(upload) = small_uploads.get(&account, &new.blob, until) {
+            if !upload.is(&new) {
+                kept(KeepOutcome::Different)?;
+            }
             return self.finish_small(account, new).await;
         }
         let mut space = None;
@@ -195,6 +202,11 @@ impl Blobs {
         if let Some((reservation, _admission)) = space {
             reservation.keep();
         }
+        if row.is_some_and(|row| row.chunks.is_empty()) {
+            // The blob was cached. From now on only the announced chunks are counted.
+            let cached = DeletedBlob { blob, chunks: Vec::new() };
+            self.delete_unless_known(&cached).await.map_err(store_failed(LIST))?;
+        }
         // A deletion that has begun before the blob was stored again still deletes its chunks.
         deletions.wait(&blob).await;
         let missing = self.missing(&blob).await?;
@@ -232,10 +244,8 @@ impl Blobs {
         let outcome = store.announce_blob(account, new, until, self.quota(&account).await?).await;
         let outcome = outcome.map_err(store_failed(LIST))?;
         let upload = small_uploads.end(&account, &blob);
-        if let (Some(refused), false) = (upload, matches!(outcome, KeepOutcome::Kept(_)))
-            && !self.is_known(&blob).await.map_err(store_failed(LIST))?
-        {
-            self.delete_chunks(&refused).await;
+        if let (Some(refused), false) = (upload, matches!(outcome, KeepOutcome::Kept(_))) {
+            self.delete_unlisted(&refused).await.map_err(store_failed(LIST))?;
         }
         Ok(BlobStatus { missing, expires: kept(outcome)? })
     }
@@ -270,10 +280,8 @@ impl Blobs {
         let Inner { store, small_uploads, .. } = &*self.inner;
         let unfinished = small_uploads.end(&account, &blob);
         let gone = store.give_up_blob(account, blob).await?;
-        if let Some(gone) = gone.or(unfinished)
-            && !self.is_known(&blob).await?
-        {
-            self.delete_chunks(&gone).await;
+        for gone in [gone, unfinished].into_iter().flatten() {
+            self.delete_unlisted(&gone).await?;
         }
         drop(deletion);
         Ok(())
@@ -301,11 +309,9 @@ impl Blobs {
         chunk: BlobName,
         body: impl Stream<Item = Result<Bytes, E>>,
     ) -> ApiResult<()> {
-        let Inner { store, clock, uploads, upload_shares, small_uploads, .. } = &*self.inner;
+        let Inner { store, clock, upload_memory, upload_shares, small_uploads, .. } = &*self.inner;
         let share = upload_shares.take(account, 1);
-        let _share = share.ok_or_else(|| ApiError::rate_limited("uploads at once", UPLOAD_WAIT_MS))?;
-        // The semaphore is never closed, so a permit is always granted.
-        let permit = Arc::clone(uploads).acquire_owned().await.ok();
+        let share = share.ok_or_else(|| ApiError::rate_limited("uploads at once", UPLOAD_WAIT_MS))?;
         let now = clock();
         let (row, lease) = match small_uploads.get(&account, &blob, now.after(UNFINISHED_MS)) {
             Some(row) => (row, None),
@@ -328,14 +334,19 @@ impl Blobs {
             tracing::warn!("a part of a file is refused: the disk is nearly full");
             return Err(full());
         }
-        let bytes = receive(body, expected).await?;
+        let ended = CancellationToken::new();
+        let end = ended.clone();
+        let claim = upload_memory.claim(Holder::Account(account), move || end.cancel());
+        let bytes = ended.run_until_cancelled(receive(body, expected, &claim)).await.ok_or(NoMemory)??;
+        claim.protect()?;
         let hashed = threads::run(move || (chunk_name(&bytes), bytes)).await;
         let (name, bytes) = hashed.map_err(|error| ApiError::internal("hashing a chunk", &error))?;
         if name != chunk {
             return Err(ApiError::malformed("the chunk", "its SHA-256 is not its name; upload it again"));
         }
-        // In a task, because a client that cancels an upload also ends this request. The permit limits the tasks.
-        let stored = tokio::spawn(self.clone().store_chunk(account, ChunkKey { blob, chunk }, bytes, permit));
+        // In a task, because a client that cancels an upload also ends this request. The share limits the tasks.
+        let storing = self.clone().store_chunk(account, ChunkKey { blob, chunk }, bytes, (share, claim));
+        let stored = self.inner.transfers.tasks.spawn(storing);
         stored.await.map_err(|error| ApiError::internal("storing a chunk", &error))?
     }
 
@@ -345,15 +356,21 @@ impl Blobs {
         account: AccountId,
         key: ChunkKey,
         bytes: Bytes,
-        _permit: Option<OwnedSemaphorePermit>,
+        _held: (Share<AccountId>, Claim),
     ) -> ApiResult<()> {
         let Inner { store, storage, clock, deletions, reservations, small_uploads, .. } = &*self.inner;
         let (blob, len) = (key.blob, bytes.len());
         deletions.wait(&blob).await;
         storage.put(&key, bytes, store.has_unsettled()).await.map_err(|error| unavailable(&error))?;
         // A deletion forgets the blob first. So either it finds this chunk, or this check fails.
-        let is_wanted = small_uploads.get(&account, &blob, clock().after(UNFINISHED_MS)).is_some()
-            || store.blob_lease(&account, &blob).await.map_err(store_failed(LIST))?.is_some();
+        let row = match small_uploads.get(&account, &blob, clock().after(UNFINISHED_MS)) {
+            None if store.blob_lease(&account, &blob).await.map_err(store_failed(LIST))?.is_some() => {
+                store.blob(&blob).await.map_err(store_failed(LIST))?
+            }
+            row => row,
+        };
+        // The blob may have been announced again, with other chunks.
+        let is_wanted = row.is_some_and(|row| expected_len(&row, &key.chunk) == Some(len));
         if !is_wanted {
             let written = DeletedBlob { blob, chunks: vec![key.chunk] };
             self.delete_unless_known(&written).await.map_err(store_failed(LIST))?;
@@ -436,9 +453,10 @@ fn checked(announcement: &BlobAnnouncement) -> ApiResult<NewBlob> {
 pub(super) async fn receive<E: std::fmt::Display>(
     body: impl Stream<Item = Result<Bytes, E>>,
     expected: usize,
+    claim: &Claim,
 ) -> ApiResult<Bytes> {
     tokio::pin!(body);
-    let mut received = BytesMut::with_capacity(expected);
+    let mut received = Vec::new();
     let (mut counted, mut deadline) = (0, Instant::now() + MIN_UPLOAD_TIME);
     loop {
         if received.len() - counted >= MIN_UPLOAD {
@@ -446,7 +464,9 @@ pub(super) async fn receive<E: std::fmt::Display>(
         }
         let part = tokio::time::timeout_at(deadline, body.next());
         match part.await.map_err(|_| ApiError::request_timeout())? {
-            Some(Ok(part)) if received.len() + part.len() <= expected => received.extend_from_slice(&part),
+            Some(Ok(part)) if received.len() + part.len() <= expected => {
+                claim.append(&mut received, &part, expected)?
+            }
             Some(Ok(_)) => {
                 return Err(ApiError::new(
                     Refusal::TooLarge,
@@ -454,7 +474,7 @@ pub(super) async fn receive<E: std::fmt::Display>(
                 ));
             }
             Some(Err(error)) => return Err(ApiError::malformed("the body", error)),
-            None if received.len() == expected => return Ok(received.freeze()),
+            None if received.len() == expected => return Ok(received.into()),
             None => {
                 let why = format!("it ended after {} of {expected} bytes; upload it again", received.len());
                 return Err(ApiError::malformed("the chunk", why));

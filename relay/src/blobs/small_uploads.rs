@@ -3,7 +3,7 @@
 //! They are in memory only, so that a small file costs one transaction instead of two. After a restart a client
 //! announces its file again, and the storage still has the chunks that have arrived.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use posthouse_spec::{AccountId, BlobName, Millis};
@@ -44,15 +44,19 @@ struct Usage {
 }
 
 impl SmallUploads {
-    /// Adds an upload, or keeps it `until` a later time. Returns false if the file is not small, or if there are too many uploads.
+    /// Adds an upload, or keeps it `until` a later time. Returns false if the file is not small, if there are too many uploads, or if
+    /// the account uploads another file under this name.
     pub(super) fn begin(&self, account: AccountId, new: &NewBlob, until: Millis) -> bool {
         let mut state = self.state();
+        // It may have been announced twice at once.
+        if let Some(upload) = state.uploads.get_mut(&(new.blob, account)) {
+            upload.until = until;
+            return upload.row.is(new);
+        }
         let usage = state.accounts.get(&account).copied().unwrap_or_default();
         if new.bytes > MAX_BYTES || usage.uploads >= MAX_OF_ONE || state.uploads.len() >= MAX_UPLOADS {
             return false;
         }
-        // It may have been announced twice at once, or with another length.
-        state.remove(&(new.blob, account));
         let upload = Upload { row: BlobRow::from(new), bytes: new.bytes, until };
         state.uploads.insert((new.blob, account), upload);
         state.bytes += new.bytes;
@@ -85,10 +89,12 @@ impl SmallUploads {
         self.state().bytes
     }
 
-    /// Returns whether any account uploads a file.
-    pub(super) fn contains(&self, blob: &BlobName) -> bool {
+    /// Returns the chunks that the uploads of a file by all accounts list.
+    pub(super) fn chunks_of(&self, blob: &BlobName) -> HashSet<BlobName> {
         let (first, last) = (AccountId::new([0; 32]), AccountId::new([u8::MAX; 32]));
-        self.state().uploads.range((*blob, first)..=(*blob, last)).next().is_some()
+        let state = self.state();
+        let uploads = state.uploads.range((*blob, first)..=(*blob, last));
+        uploads.flat_map(|(_, upload)| upload.row.chunks.iter().copied()).collect()
     }
 
     /// Removes an upload that is complete, or was given up. Returns what it was.
@@ -155,18 +161,18 @@ mod tests {
         }
         assert!(uploads.begin(bob, &small, NOW));
         assert_eq!(uploads.bytes_of(&alice), 1000);
-        for bytes in [2000, 1000] {
-            assert!(uploads.begin(alice, &NewBlob { bytes, ..small.clone() }, NOW));
-            assert_eq!((uploads.bytes_of(&alice), uploads.bytes()), (bytes, bytes + 1000));
-        }
+        assert!(!uploads.begin(alice, &file(1, 2000), NOW));
+        assert_eq!((uploads.bytes_of(&alice), uploads.bytes()), (1000, 2000));
         assert!(uploads.get(&alice, &small.blob, NOW).unwrap().is(&small));
 
         assert_eq!(uploads.end(&alice, &small.blob).unwrap().chunks, [small.blob]);
-        assert!(uploads.get(&alice, &small.blob, NOW).is_none() && uploads.contains(&small.blob));
+        assert!(
+            uploads.get(&alice, &small.blob, NOW).is_none() && !uploads.chunks_of(&small.blob).is_empty()
+        );
         assert!(uploads.get(&bob, &small.blob, NOW.after(1)).is_some());
         assert!(uploads.take_expired(NOW.after(1)).is_empty());
         assert_eq!(uploads.take_expired(NOW.after(2)).len(), 1);
-        assert!(!uploads.contains(&small.blob) && uploads.state().accounts.is_empty());
+        assert!(uploads.chunks_of(&small.blob).is_empty() && uploads.state().accounts.is_empty());
         assert_eq!(uploads.bytes(), 0);
     }
 

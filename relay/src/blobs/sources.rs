@@ -5,14 +5,18 @@ use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::stream::{self, BoxStream};
 use posthouse_federation::{BlobAnswer, PeerError};
-use posthouse_spec::Domain;
 use posthouse_spec::peer::blob::{BlobRefusal, BlobRequest};
+use posthouse_spec::{AccountId, Domain, Millis};
 
+use crate::error::ApiResult;
 use crate::federation::network::Network;
 
 /// Relays from which chunks are read.
 #[async_trait]
 pub(super) trait Sources: Send + Sync {
+    /// Looks a relay up for an account, unless it is known.
+    async fn find(&self, by: AccountId, relay: &Domain, now: Millis) -> ApiResult<()>;
+
     /// Requests a chunk from a relay.
     async fn request(&self, relay: &Domain, request: &BlobRequest) -> Result<SourceAnswer, PeerError>;
 }
@@ -32,6 +36,10 @@ pub(super) enum SourceAnswer {
 
 #[async_trait]
 impl Sources for Network {
+    async fn find(&self, by: AccountId, relay: &Domain, now: Millis) -> ApiResult<()> {
+        self.discover_peer(by, relay, now).await
+    }
+
     async fn request(&self, relay: &Domain, request: &BlobRequest) -> Result<SourceAnswer, PeerError> {
         Ok(match self.blob(relay, request).await? {
             BlobAnswer::Found(download) => {

@@ -22,8 +22,9 @@ use posthouse_spec::{AccountId, BlobName, Domain, Millis};
 
 use super::service::receive;
 use super::sources::{SourceAnswer, Sources};
-use super::storage::ChunkStorage;
+use super::storage::{ChunkKey, ChunkStorage};
 use super::{BlobSettings, Blobs, ReadMode};
+use crate::budget::{Holder, MemoryBudget};
 use crate::error::ApiResult;
 use crate::store::{KeepOutcome, NewBlob, RefusedBlob, Store, StoreCallbacks};
 
@@ -62,6 +63,10 @@ struct Others(Arc<Mutex<HashMap<Domain, Answer>>>);
 
 #[async_trait]
 impl Sources for Others {
+    async fn find(&self, _: AccountId, _: &Domain, _: Millis) -> ApiResult<()> {
+        Ok(())
+    }
+
     async fn request(&self, relay: &Domain, request: &BlobRequest) -> Result<SourceAnswer, PeerError> {
         let answer = self.0.lock().unwrap()[relay](request);
         match answer {
@@ -147,8 +152,12 @@ impl World {
 
     /// Reads a file from this relay, or from others.
     async fn read(&self, file: &TestFile, from: &[&str]) -> Result<Bytes, String> {
+        self.read_as(ALICE, file, from).await
+    }
+
+    async fn read_as(&self, reader: AccountId, file: &TestFile, from: &[&str]) -> Result<Bytes, String> {
         let from: Vec<Domain> = from.iter().map(|relay| relay.parse().unwrap()).collect();
-        let body = self.blobs.get(file.name, file.name, &file.token, ReadMode::Checked, &from).await;
+        let body = self.blobs.get(reader, file.name, file.name, &file.token, ReadMode::Checked, &from).await;
         let body = body.map_err(|error| error.reason().name().to_owned())?;
         let parts: Vec<Bytes> = body.bytes.try_collect().await.map_err(|error| error.to_string())?;
         Ok(parts.concat().into())
@@ -319,8 +328,9 @@ async fn an_upload_may_be_slow_but_not_endless() {
             Ok::<_, io::Error>(Bytes::from(vec![0; bytes]))
         })
     };
-    assert_eq!(receive(sending(1024).take(500), 500 * 1024).await.unwrap().len(), 500 * 1024);
-    assert_eq!(receive(sending(100), 500 * 1024).await.unwrap_err().reason(), Refusal::Busy);
+    let claim = MemoryBudget::new(1 << 20, 1 << 20).claim(Holder::Account(ALICE), || ());
+    assert_eq!(receive(sending(1024).take(500), 500 * 1024, &claim).await.unwrap().len(), 500 * 1024);
+    assert_eq!(receive(sending(100), 500 * 1024, &claim).await.unwrap_err().reason(), Refusal::Busy);
 }
 
 #[tokio::test]
@@ -338,23 +348,150 @@ async fn a_long_upload_keeps_its_chunks() {
 #[tokio::test]
 async fn a_slow_relay_does_not_stop_downloads_from_others() {
     let world = World::new().await;
-    let file = TestFile::new(200, 300 * KIB);
+    let file = TestFile::new(255, 300 * KIB);
     file.give_to(&world.others, "b.example");
-    world.others.set("slow.example", |_| None);
-    let slow: Vec<TestFile> = (0..100).map(|seed| TestFile::new(seed, 4 * KIB)).collect();
-    let mut waiting: Vec<_> = slow.iter().map(|file| Box::pin(world.read(file, &["slow.example"]))).collect();
-    until(async || {
-        for reader in &mut waiting {
-            assert!(futures::poll!(reader).is_pending());
-        }
-        world.blobs.inner.transfers.running().len() == 100
-    })
-    .await;
+    world.others.set("silent.example", |_| None);
+    world.others.set("slow.example", |_| {
+        let bytes = stream::iter([Ok(Bytes::from_static(b"1"))]).chain(stream::pending()).boxed();
+        Some(Ok(SourceAnswer::Found { len: 4 * KIB, bytes }))
+    });
+    // Ten accounts want twenty chunks each, and get sixteen transfers each.
+    let slow: Vec<TestFile> = (0..200).map(|seed| TestFile::new(seed, 4 * KIB)).collect();
+    let read = |(n, file)| {
+        let from: &[&str] = if n % 2 == 0 { &["slow.example"] } else { &["silent.example"] };
+        world.read_as(AccountId::new([10 + n / 20; 32]), file, from)
+    };
+    let mut waiting = Box::pin(futures::future::join_all((0u8..).zip(&slow).map(read)));
+    tokio::select! {
+        _ = &mut waiting => panic!("the chunks never arrive"),
+        () = until(async || world.blobs.inner.transfers.running().len() >= 160) => {}
+    }
     let read = tokio::time::timeout(Duration::from_secs(10), world.read(&file, &["b.example"]));
-    assert_eq!(read.await.unwrap(), Ok(file.chunk.clone()));
+    tokio::select! {
+        _ = &mut waiting => panic!("the chunks never arrive"),
+        read = read => assert_eq!(read.unwrap(), Ok(file.chunk.clone())),
+    }
+    assert!(world.blobs.inner.transfers.running().len() <= 161);
     // A transfer ends with its last reader.
     drop(waiting);
     until(async || world.blobs.inner.transfers.running().is_empty()).await;
+}
+
+#[tokio::test]
+async fn transfers_end_with_the_relay() {
+    let world = World::new().await;
+    let (file, stop) = (TestFile::new(1, 4 * KIB), tokio_util::sync::CancellationToken::new());
+    world.others.set("silent.example", |_| None);
+    let (read, ()) = tokio::join!(world.read(&file, &["silent.example"]), async {
+        until(async || !world.blobs.inner.transfers.running().is_empty()).await;
+        stop.cancel();
+        world.blobs.clone().end_transfers(stop).await;
+    });
+    assert_eq!(read, Err("busy".to_owned()));
+}
+
+#[tokio::test]
+async fn a_relay_cannot_fill_the_memory_with_tiny_parts() {
+    let world = World::new().await;
+    world.others.set("b.example", |request| {
+        let bytes = stream::repeat_with(|| Ok(Bytes::from_static(b"1"))).boxed();
+        if request.offset == 0 {
+            Some(Ok(SourceAnswer::Found { len: 1024 * KIB, bytes }))
+        } else {
+            lacks(request)
+        }
+    });
+    let read = world.read(&TestFile::new(1, 4 * KIB), &["b.example"]).await;
+    assert!(read.as_ref().is_err_and(|why| why == "busy" || why.contains("unfinished")), "{read:?}");
+}
+
+#[tokio::test]
+async fn unread_downloads_of_an_account_delay_only_its_own() {
+    let world = World::new().await;
+    let file = TestFile::new(1, 4 * KIB);
+    world.announce(&file).await.unwrap();
+    world.put(&file).await.unwrap();
+    world.announce(&file).await.unwrap();
+    let mut unsent = Vec::new();
+    for _ in 0..32 {
+        let body = world.blobs.get(ALICE, file.name, file.name, &file.token, ReadMode::Checked, &[]).await;
+        unsent.push(body.unwrap().bytes.next().await);
+    }
+    let mut next = Box::pin(world.read(&file, &[]));
+    for _ in 0..10 {
+        assert!(futures::poll!(&mut next).is_pending());
+        world.read_as(BOB, &file, &[]).await.unwrap();
+    }
+    unsent.pop();
+    next.await.unwrap();
+}
+
+/// Announces a file under the name and token of `first`, with the length of a large one. Its other chunks never arrive.
+async fn announce_large(world: &World, first: &TestFile) {
+    let shape = BlobShape::of_content(9 * 1024 * KIB).unwrap();
+    let mut chunks = first.name.as_bytes().to_vec();
+    chunks.resize(shape.chunks() * BlobName::LEN, 7);
+    let (blob, token, length) = (first.name, first.token.hash(), shape.content());
+    let new = NewBlob { blob, token, length, bytes: shape.sealed_total(), chunks };
+    let quota = world.blobs.quota(&BOB).await.unwrap();
+    let outcome = world.blobs.inner.store.announce_blob(BOB, new, NOW.after(1), quota).await;
+    assert!(matches!(outcome, Ok(KeepOutcome::Kept(_))));
+}
+
+/// Reads the chunk of `other` from another relay, as a chunk of `file`.
+async fn fetch_as_part_of(world: &World, file: &TestFile, other: &TestFile) {
+    other.give_to(&world.others, "b.example");
+    let from = ["b.example".parse().unwrap()];
+    let body = world.blobs.get(ALICE, file.name, other.name, &file.token, ReadMode::Checked, &from).await;
+    let parts: Vec<Bytes> = body.unwrap().bytes.try_collect().await.unwrap();
+    assert_eq!(parts.concat(), other.chunk);
+    until(async || world.blobs.inner.transfers.running().is_empty()).await;
+}
+
+#[tokio::test]
+async fn a_fetched_chunk_is_not_stored_under_a_file_that_does_not_count_it() {
+    let world = World::new().await;
+    let [file, other] = [1, 2].map(|seed| TestFile::new(seed, 100 * KIB));
+    announce_large(&world, &file).await;
+    // The first one is not listed. The second one is, but with a much smaller length.
+    for fetched in [&other, &file] {
+        fetch_as_part_of(&world, &file, fetched).await;
+        assert_eq!(world.free(), DISK);
+    }
+}
+
+#[tokio::test]
+async fn cached_chunks_are_deleted_when_their_file_is_announced_without_them() {
+    let world = World::new().await;
+    let [file, other] = [1, 2].map(|seed| TestFile::new(seed, 100 * KIB));
+    fetch_as_part_of(&world, &file, &other).await;
+    assert!(world.free() < DISK);
+    world.announce(&file).await.unwrap();
+    assert_eq!(world.free(), DISK);
+}
+
+#[tokio::test]
+async fn the_file_of_another_account_keeps_no_chunks_that_it_does_not_list() {
+    let world = World::new().await;
+    let (file, inner) = (TestFile::new(1, 100 * KIB), &world.blobs.inner);
+    announce_large(&world, &file).await;
+    let (other, before) = (TestFile::new(2, 100 * KIB), std::time::SystemTime::UNIX_EPOCH);
+    let key = |chunk| ChunkKey { blob: file.name, chunk };
+    let chunks = [file.name, other.name].iter().flat_map(|name| *name.as_bytes()).collect();
+    let small = NewBlob { blob: file.name, token: file.token.hash(), length: 4 * KIB, bytes: 1, chunks };
+    assert!(inner.small_uploads.begin(ALICE, &small, NOW));
+    inner.storage.put(&key(file.name), file.chunk.clone(), false).await.unwrap();
+    inner.storage.put(&key(other.name), other.chunk.clone(), false).await.unwrap();
+    world.blobs.give_up(ALICE, file.name).await.unwrap();
+    assert_eq!(inner.storage.chunks_of(&file.name).await.unwrap(), [file.name]);
+
+    // What a crash or an earlier version has left.
+    inner.storage.put(&key(other.name), other.chunk.clone(), false).await.unwrap();
+    for chunk in fs::read_dir(world.folder.path().join("media").join(&file.name.to_string()[..2])).unwrap() {
+        fs::File::open(chunk.unwrap().path()).unwrap().set_modified(before).unwrap();
+    }
+    world.blobs.sweep().await.unwrap();
+    assert_eq!(inner.storage.chunks_of(&file.name).await.unwrap(), [file.name]);
 }
 
 #[tokio::test]
@@ -373,7 +510,7 @@ async fn a_slow_reader_holds_no_cached_chunk_in_memory() {
     });
     let from = ["b.example".parse().unwrap()];
     let mut body =
-        world.blobs.get(file.name, file.name, &file.token, ReadMode::From(100), &from).await.unwrap();
+        world.blobs.get(ALICE, file.name, file.name, &file.token, ReadMode::From(100), &from).await.unwrap();
     let mut received = body.bytes.next().await.unwrap().unwrap().to_vec();
     until(async || Arc::strong_count(&in_memory) == 2).await;
     while let Some(part) = body.bytes.next().await {
@@ -568,7 +705,8 @@ async fn many_readers_cause_one_transfer() {
     }
     until(async || world.blobs.inner.transfers.running().is_empty()).await;
     // A reader that has looked into the storage just before the transfer ended.
-    let late = world.blobs.pull(file.name, file.name, &file.token, 0, vec!["b.example".parse().unwrap()]);
+    let late =
+        world.blobs.pull(ALICE, file.name, file.name, &file.token, 0, vec!["b.example".parse().unwrap()]);
     let parts: Vec<Bytes> = late.await.unwrap().bytes.try_collect().await.unwrap();
     assert_eq!((Bytes::from(parts.concat()), requests.load(Ordering::Relaxed)), (file.chunk, 1));
 }

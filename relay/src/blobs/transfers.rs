@@ -1,25 +1,32 @@
 //! The transfers from other relays that are running.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use bytes::Bytes;
 use posthouse_spec::BlobTokenHash;
 use posthouse_spec::client::Refusal;
-use tokio::sync::{Semaphore, watch};
+use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
 
 use super::cache_backlog::CacheBacklog;
 use super::sources::Sources;
 use super::storage::ChunkKey;
+use crate::budget::{MemoryBudget, Turns};
 
 /// Time for which a transfer goes on without a reader: a client whose connection broke comes back and continues.
 pub(super) const RETURN: Duration =
     if cfg!(test) { Duration::from_millis(100) } else { Duration::from_secs(10) };
-/// Maximum number of chunks that are read from other relays at once. Each is in memory.
-const MAX_TRANSFERS: usize = 64;
-/// Maximum number of chunks that were read, cannot be cached, and stay in memory for slow readers.
-const MAX_HELD: usize = 192;
+/// Maximum number of chunks that are read from other relays for one account at once. Further ones wait.
+const MAX_OF_ONE: usize = 16;
+/// Maximum bytes of the transfers of one account. A chunk counts twice, because its parts are copied into one piece.
+const MEMORY_OF_ONE: usize = 40 * 1024 * 1024;
+/// Maximum bytes of all transfers.
+const MEMORY_OF_ALL: usize = 256 * 1024 * 1024;
+/// Bytes that a part needs beside its content. Without them, a relay could fill the memory with tiny parts.
+const PART_OVERHEAD: usize = 128;
 
 /// Identifies a transfer. Only readers with the same token share one.
 pub(super) type TransferKey = (ChunkKey, BlobTokenHash);
@@ -30,8 +37,12 @@ pub(super) type Failure = (Refusal, String);
 pub(super) struct Transfers {
     pub(super) sources: Box<dyn Sources>,
     running: Mutex<HashMap<TransferKey, watch::Sender<Progress>>>,
-    pub(super) permits: Semaphore,
-    pub(super) held: Semaphore,
+    pub(super) turns: Turns,
+    pub(super) memory: Arc<MemoryBudget>,
+    /// The tasks of transfers, and those that store uploaded chunks.
+    pub(super) tasks: TaskTracker,
+    /// Ends all transfers.
+    pub(super) stop: CancellationToken,
     pub(super) backlog: CacheBacklog,
 }
 
@@ -66,6 +77,12 @@ impl Progress {
         self.parts.push(part);
     }
 
+    /// Returns the memory that the transfer needs with one more part, bytes.
+    pub(super) fn memory_with(&self, part: &Bytes) -> usize {
+        let received = usize::try_from(self.received).unwrap_or(MEMORY_OF_ALL);
+        2 * (received + part.len()) + PART_OVERHEAD * (self.parts.len() + 1)
+    }
+
     /// Forgets what has arrived, because it is wrong.
     pub(super) fn restart(&mut self) {
         *self = Self { restarts: self.restarts + 1, ..Self::default() };
@@ -87,8 +104,15 @@ pub(super) struct Running<'a> {
 
 impl Transfers {
     pub(super) fn new(sources: Box<dyn Sources>) -> Self {
-        let (permits, held) = (Semaphore::new(MAX_TRANSFERS), Semaphore::new(MAX_HELD));
-        Self { sources, running: Mutex::default(), permits, held, backlog: CacheBacklog::default() }
+        Self {
+            sources,
+            running: Mutex::default(),
+            turns: Turns::new(MAX_OF_ONE),
+            memory: MemoryBudget::new(MEMORY_OF_ONE, MEMORY_OF_ALL),
+            tasks: TaskTracker::new(),
+            stop: CancellationToken::new(),
+            backlog: CacheBacklog::default(),
+        }
     }
 
     /// Joins the transfer of a chunk. Returns the other end, too, if it has to be started.
@@ -116,11 +140,11 @@ impl Transfers {
 }
 
 impl Running<'_> {
-    /// Waits until nobody has read the chunk for a while. Nobody can join the transfer after that.
-    pub(super) async fn until_abandoned(&self) {
+    /// Waits until nobody has read the chunk for the time `idle`. Nobody can join the transfer after that.
+    pub(super) async fn until_abandoned(&self, idle: Duration) {
         loop {
             self.progress.closed().await;
-            tokio::time::sleep(RETURN).await;
+            tokio::time::sleep(idle).await;
             let mut running = self.of.running();
             // A reader may have joined since.
             if self.progress.receiver_count() == 0 {

@@ -8,19 +8,25 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use posthouse_crypto::{Verified, follow};
+use posthouse_federation::rate_limit::Rate;
 use posthouse_federation::{BlobAnswer, Federation, LaneId, PeerError};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::peer::ephemeral::EphemeralItem;
 use posthouse_spec::peer::{BlobRequest, KeysRequest, KeysResponse, RoomRequest, RoomResponse};
-use posthouse_spec::{AccountId, Domain, ManifestSeq, account};
+use posthouse_spec::{AccountId, Domain, ManifestSeq, Millis, account};
 use tokio::sync::watch;
 
+use crate::budget::{Turn, Turns};
+use crate::error::{ApiError, ApiResult};
 use crate::hub::{HubLink, LinkError, ManifestLookup};
 use crate::identity::manifest_chain::ManifestChain;
+use crate::rules::rate_limit::SharedRateLimiter;
 
 /// Maximum time that a request waits while the federation node is replaced.
 const REPLACEMENT_TIMEOUT: Duration = Duration::from_secs(10);
+/// Maximum number of unknown relays that are looked up for one account at once: a quarter of what discovery does at once.
+const LOOK_UPS_OF_ONE: usize = 4;
 
 /// The relay's own manifest and its federation node. Clones share them.
 #[derive(Clone)]
@@ -29,6 +35,8 @@ pub struct Network {
     chain: Option<ManifestChain>,
     own: Arc<RwLock<Option<Verified<Manifest>>>>,
     node: Arc<watch::Sender<NodeState>>,
+    look_up_rate: Option<Arc<SharedRateLimiter<AccountId>>>,
+    look_up_turns: Arc<Turns>,
 }
 
 /// State of the federation node.
@@ -52,6 +60,8 @@ impl Network {
             chain: None,
             own: Arc::default(),
             node: Arc::new(watch::Sender::new(NodeState::Starting)),
+            look_up_rate: None,
+            look_up_turns: Arc::new(Turns::new(LOOK_UPS_OF_ONE)),
         }
     }
 
@@ -59,6 +69,13 @@ impl Network {
     #[must_use]
     pub fn with_chain(self, chain: ManifestChain) -> Self {
         Self { chain: Some(chain), ..self }
+    }
+
+    /// Limits how many unknown relays are looked up for one account in a minute.
+    #[must_use]
+    pub fn with_look_ups_per_minute(self, look_ups: u32) -> Self {
+        let rate = SharedRateLimiter::new(Rate::per_minute(look_ups.into()));
+        Self { look_up_rate: Some(Arc::new(rate)), ..self }
     }
 
     /// The relay's domain.
@@ -122,6 +139,36 @@ impl Network {
             Some(own) if *domain == self.domain => Ok(own),
             _ => self.wait_for_federation(domain).await?.manifest(domain).await,
         }
+    }
+
+    /// Looks up and pins a relay that a client has named, unless it is known. The account is charged for the look-up.
+    pub(crate) async fn discover(&self, by: AccountId, domain: &Domain, now: Millis) -> ApiResult<()> {
+        if *domain == self.domain {
+            return Ok(());
+        }
+        let federation = self.wait_for_federation(domain).await?;
+        if federation.is_known(domain).await? {
+            return Ok(());
+        }
+        if let Some(rate) = &self.look_up_rate {
+            rate.take(by, now).map_err(|wait| ApiError::rate_limited("look-ups of unknown relays", wait))?;
+        }
+        let _turn = self.look_up_turn(by).await;
+        federation.manifest(domain).await?;
+        Ok(())
+    }
+
+    /// Does the same before a request to that relay. Does nothing if the policy will refuse the request.
+    pub(crate) async fn discover_peer(&self, by: AccountId, domain: &Domain, now: Millis) -> ApiResult<()> {
+        if !self.wait_for_federation(domain).await?.permits(domain) {
+            return Ok(());
+        }
+        self.discover(by, domain, now).await
+    }
+
+    /// Waits until a manifest may be fetched for an account.
+    pub(crate) async fn look_up_turn(&self, by: AccountId) -> Turn {
+        self.look_up_turns.take(by).await
     }
 
     /// Fetches the manifest of a relay again, because the relay may have replaced its keys.

@@ -6,8 +6,10 @@ use std::ops::Deref;
 use axum::extract::FromRequestParts;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
+use posthouse_spec::AccountId;
 use posthouse_spec::client::Refusal;
 
+use super::usage::Usage;
 use crate::app::App;
 use crate::error::ApiError;
 use crate::rules::mailbox::MailboxKey;
@@ -24,8 +26,8 @@ impl Deref for Caller {
     }
 }
 
-/// Extracts whether a request has a valid session, for endpoints that do not require one.
-pub(super) struct HasSession(pub(super) bool);
+/// Extracts the account of a request that has a valid session, for endpoints that do not require one.
+pub(super) struct OptionalCaller(pub(super) Option<AccountId>);
 
 /// Returns the bearer token of a request.
 pub(super) fn bearer(parts: &Parts) -> Option<&str> {
@@ -44,17 +46,24 @@ impl FromRequestParts<App> for Caller {
                 "no session token; log in and send it as `Authorization: Bearer TOKEN`",
             )
         })?;
-        app.accounts.session(token).await.map(Self)
+        let session = app.accounts.session(token).await?;
+        admit(parts, app, session.who.account)?;
+        Ok(Self(session))
     }
 }
 
-impl FromRequestParts<App> for HasSession {
+impl FromRequestParts<App> for OptionalCaller {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, ApiError> {
-        match bearer(parts) {
-            Some(token) => Ok(Self(app.accounts.session(token).await.is_ok())),
-            None => Ok(Self(false)),
-        }
+        let Some(token) = bearer(parts) else { return Ok(Self(None)) };
+        let Ok(session) = app.accounts.session(token).await else { return Ok(Self(None)) };
+        admit(parts, app, session.who.account)?;
+        Ok(Self(Some(session.who.account)))
     }
+}
+
+/// Counts a request for its account. What a node asks on behalf of a client is not counted.
+fn admit(parts: &Parts, app: &App, account: AccountId) -> Result<(), ApiError> {
+    parts.extensions.get::<Usage>().map_or(Ok(()), |usage| usage.admit(&app.reception, account))
 }

@@ -11,16 +11,19 @@ use posthouse_crypto::BlobToken;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{BLOB_TOKEN_HEADER, BlobAnnouncement, BlobStatus};
 use posthouse_spec::client::schema::Binary;
+use posthouse_spec::limits::MAX_BLOB_CHUNKS;
 use posthouse_spec::{BlobName, Domain};
 use serde::Deserialize;
 
 use super::auth::Caller;
-use super::body::{JsonBody, PathParam, QueryParams};
+use super::body::{JsonBody, PathParam, QueryParams, body_with};
 use crate::blobs::{Blobs, ReadMode};
 use crate::error::{ApiError, ApiResult};
 
 /// Maximum number of relays that a request may name as sources.
 const MAX_SOURCES: usize = 16;
+/// Maximum size of the body of an announcement, bytes: the names of all chunks, and that of their list.
+const MAX_ANNOUNCEMENT_BODY: usize = body_with((MAX_BLOB_CHUNKS + 1) * BlobName::LEN);
 
 /// Extracts the token that permits reading a blob.
 pub(super) struct ReadToken(BlobToken);
@@ -51,7 +54,7 @@ impl<S: Send + Sync> FromRequestParts<S> for ReadToken {
 pub(super) async fn announce(
     State(blobs): State<Blobs>,
     caller: Caller,
-    JsonBody(announcement): JsonBody<BlobAnnouncement>,
+    JsonBody(announcement): JsonBody<BlobAnnouncement, MAX_ANNOUNCEMENT_BODY>,
 ) -> ApiResult<Json<BlobStatus>> {
     Ok(Json(blobs.announce(caller.account, &announcement).await?))
 }
@@ -153,7 +156,7 @@ impl Sources {
 )]
 pub(super) async fn get(
     State(blobs): State<Blobs>,
-    _caller: Caller,
+    caller: Caller,
     PathParam((blob, chunk)): PathParam<(BlobName, BlobName)>,
     QueryParams(sources): QueryParams<Sources>,
     ReadToken(token): ReadToken,
@@ -167,7 +170,7 @@ pub(super) async fn get(
     let offset = first_byte(&headers);
     let begin = offset.unwrap_or(0);
     let mode = if sources.unchecked { ReadMode::From(begin) } else { ReadMode::checked_from(begin) };
-    let found = blobs.get(blob, chunk, &token, mode, &sources.domains()?).await?;
+    let found = blobs.get(caller.account, blob, chunk, &token, mode, &sources.domains()?).await?;
     if begin > 0 && begin >= found.len {
         return Err(ApiError::new(Refusal::Malformed, format!("the chunk has {} bytes only", found.len)));
     }

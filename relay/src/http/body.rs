@@ -1,14 +1,13 @@
 //! Extractors for JSON bodies, path parameters and queries. Their errors have the format of this
 //! API.
 //!
-//! With a session, a body may have the size that the route allows. Without one, it must be small
-//! and arrive quickly, and the number of bytes that one address may be sending at the same time is
-//! limited.
+//! Each route names the maximum size of its body, and every body is charged to a budget of memory. Without a session, a body must
+//! be small and arrive quickly.
 
 use std::time::Duration;
 
 use axum::Json;
-use axum::body::HttpBody as _;
+use axum::body::{Body, HttpBody as _};
 use axum::extract::rejection::JsonRejection;
 use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request};
 use axum::http::StatusCode;
@@ -18,12 +17,15 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::MAX_HTTP_BODY;
 use serde::de::DeserializeOwned;
 
-use super::client_address::RemoteAddress;
+use super::usage::Usage;
 use crate::app::{App, RequestIntake};
+use crate::budget::Claim;
 use crate::error::{ApiError, ApiResult};
-use crate::rules::client_address::{AddressBlock, ClientAddress};
-use crate::rules::shares::Share;
 
+/// Maximum size of a body with a session if its route names no other, bytes.
+const MAX_SMALL_BODY: usize = 64 * 1024;
+/// Bytes for which a body without a session is charged at least. This limits the number of such requests.
+const MIN_CHARGE: usize = 1024;
 /// Maximum size of the bodies of a login, bytes.
 pub(super) const MAX_LOGIN_BODY: usize = 4 * 1024;
 /// Maximum size of a body with an account event, bytes. The event is base64-encoded in it.
@@ -39,18 +41,19 @@ const SLOWEST_RATE: usize = 16 * 1024;
 /// Maximum time for any body to arrive.
 const MAX_BODY_TIME: Duration = Duration::from_secs(60);
 
-/// Extracts a JSON body from a request with a session.
-pub(super) struct JsonBody<T>(pub(super) T);
+/// Returns the maximum size of a body that contains this many bytes in base64, and a few other fields.
+pub(super) const fn body_with(bytes: usize) -> usize {
+    bytes.div_ceil(3) * 4 + 4096
+}
 
-impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for JsonBody<T> {
+/// Extracts a JSON body of at most `MAX` bytes from a request with a session.
+pub(super) struct JsonBody<T, const MAX: usize = MAX_SMALL_BODY>(pub(super) T);
+
+impl<T: DeserializeOwned, const MAX: usize> FromRequest<App> for JsonBody<T, MAX> {
     type Rejection = ApiError;
 
-    async fn from_request(request: Request, state: &S) -> Result<Self, ApiError> {
-        match tokio::time::timeout(MAX_BODY_TIME, Json::<T>::from_request(request, state)).await {
-            Ok(Ok(Json(body))) => Ok(Self(body)),
-            Ok(Err(rejection)) => Err(refused(&rejection)),
-            Err(_) => Err(ApiError::request_timeout()),
-        }
+    async fn from_request(request: Request, app: &App) -> Result<Self, ApiError> {
+        read_charged(&app.reception, request, MAX).await.map(Self)
     }
 }
 
@@ -61,43 +64,55 @@ impl<T: DeserializeOwned, const MAX: usize> FromRequest<App> for AnonymousBody<T
     type Rejection = ApiError;
 
     async fn from_request(request: Request, app: &App) -> Result<Self, ApiError> {
-        let (mut parts, body) = request.into_parts();
-        let RemoteAddress(from) = RemoteAddress::from_request_parts(&mut parts, app).await?;
-        let _share = reserve_body(&app.reception, from, expected_size(&body, MAX))?;
-        read_json(Request::from_parts(parts, body), MAX).await.map(Self)
+        read_anonymous(&app.reception, request, MAX).await.map(Self)
     }
 }
 
-/// Reserves bytes for a body that is about to be received.
-pub(super) fn reserve_body(
-    reception: &RequestIntake,
-    from: ClientAddress,
-    bytes: usize,
-) -> ApiResult<Share<AddressBlock>> {
-    reception.bodies.take(from.block(), bytes).ok_or_else(|| {
-        let why = "too many requests from your address are still being received; try again in a few seconds";
-        ApiError::new(Refusal::Busy, why)
-    })
+/// Reads a JSON body of at most `max` bytes. It is charged as it arrives, and until the request is answered.
+pub(super) async fn read_charged<T: DeserializeOwned>(
+    intake: &RequestIntake,
+    request: Request,
+    max: usize,
+) -> ApiResult<T> {
+    let usage = Usage::of(request.extensions())?;
+    let claim = usage.claim(&intake.bodies);
+    let value = read_json(request, max, MAX_BODY_TIME, &claim).await?;
+    usage.keep(claim);
+    Ok(value)
+}
+
+/// Reads a small JSON body of at most `max` bytes from anybody. It is charged in advance.
+pub(super) async fn read_anonymous<T: DeserializeOwned>(
+    intake: &RequestIntake,
+    request: Request,
+    max: usize,
+) -> ApiResult<T> {
+    let claim = Usage::of(request.extensions())?.claim(&intake.open_bodies);
+    claim.grow_to(expected_size(request.body(), max).max(MIN_CHARGE))?;
+    read_json(request, max, BODY_TIMEOUT + Duration::from_secs((max / SLOWEST_RATE) as u64), &claim).await
 }
 
 /// Returns the expected size of a body in bytes: its `Content-Length`, but at most `max`.
-pub(super) fn expected_size(body: &axum::body::Body, max: usize) -> usize {
+pub(super) fn expected_size(body: &Body, max: usize) -> usize {
     let said = body.size_hint().upper().and_then(|said| usize::try_from(said).ok());
     said.map_or(max, |said| said.min(max))
 }
 
-/// Reads a JSON body of at most `max` bytes from a request without a session, within the time
-/// limit.
-pub(super) async fn read_json<T: DeserializeOwned>(request: Request, max: usize) -> ApiResult<T> {
+async fn read_json<T: DeserializeOwned>(
+    request: Request,
+    max: usize,
+    timeout: Duration,
+    claim: &Claim,
+) -> ApiResult<T> {
     let (parts, body) = request.into_parts();
-    let timeout = (BODY_TIMEOUT + Duration::from_secs((max / SLOWEST_RATE) as u64)).min(MAX_BODY_TIME);
-    let read = tokio::time::timeout(timeout, collect(body, max)).await;
+    let read = tokio::time::timeout(timeout, collect(body, max, claim)).await;
     let bytes = read.map_err(|_| ApiError::request_timeout())??;
-    let JsonBody(value) = JsonBody::from_request(Request::from_parts(parts, bytes.into()), &()).await?;
-    Ok(value)
+    let parsed = Json::<T>::from_request(Request::from_parts(parts, bytes.into()), &()).await;
+    parsed.map(|Json(value)| value).map_err(|rejection| refused(&rejection))
 }
 
-async fn collect(body: axum::body::Body, max: usize) -> ApiResult<Vec<u8>> {
+async fn collect(body: Body, max: usize, claim: &Claim) -> ApiResult<Vec<u8>> {
+    let expected = expected_size(&body, max);
     let (mut pieces, mut bytes) = (body.into_data_stream(), Vec::new());
     while let Some(piece) = pieces.next().await {
         let piece = piece.map_err(|broken| ApiError::malformed("the body", broken))?;
@@ -112,7 +127,7 @@ async fn collect(body: axum::body::Body, max: usize) -> ApiResult<Vec<u8>> {
             }
             return Err(too_large());
         }
-        bytes.extend_from_slice(&piece);
+        claim.append(&mut bytes, &piece, expected)?;
     }
     Ok(bytes)
 }
@@ -123,7 +138,6 @@ fn too_large() -> ApiError {
 
 fn refused(rejection: &JsonRejection) -> ApiError {
     match rejection.status() {
-        StatusCode::PAYLOAD_TOO_LARGE => too_large(),
         StatusCode::UNSUPPORTED_MEDIA_TYPE => ApiError::unsupported_media(),
         _ => ApiError::malformed("the JSON body", rejection.body_text()),
     }

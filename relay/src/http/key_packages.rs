@@ -3,12 +3,16 @@
 use axum::Json;
 use axum::extract::State;
 use posthouse_spec::client::http::{Base64, ClaimRequest, ClaimResponse, KeyPackageCounts, KeyPackageUpload};
+use posthouse_spec::limits::{MAX_KEY_PACKAGE, MAX_UPLOAD};
 
 use super::auth::Caller;
-use super::body::JsonBody;
+use super::body::{JsonBody, body_with};
 use crate::accounts::Accounts;
 use crate::error::ApiResult;
 use crate::store::KeyPackageStock;
+
+/// Maximum size of the body of an upload, bytes: all its key packages, and the one of last resort.
+const MAX_UPLOAD_BODY: usize = body_with((MAX_UPLOAD + 1) * MAX_KEY_PACKAGE);
 
 /// Stores key packages, either all or none.
 #[utoipa::path(
@@ -19,7 +23,7 @@ use crate::store::KeyPackageStock;
 pub(super) async fn upload(
     State(accounts): State<Accounts>,
     caller: Caller,
-    JsonBody(request): JsonBody<KeyPackageUpload>,
+    JsonBody(request): JsonBody<KeyPackageUpload, MAX_UPLOAD_BODY>,
 ) -> ApiResult<Json<KeyPackageCounts>> {
     Ok(Json(counted(accounts.upload(*caller, request).await?)))
 }

@@ -10,8 +10,8 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, LinkingCleared, LinkingFound, LinkingLeft, LinkingMessage};
 use posthouse_spec::client::linking::Side;
 
-use super::auth::HasSession;
-use super::body::{PathParam, expected_size, read_json, reserve_body};
+use super::auth::OptionalCaller;
+use super::body::{PathParam, expected_size, read_anonymous, read_charged};
 use super::client_address::RemoteAddress;
 use crate::accounts::{Accounts, LinkClient, LinkPosition};
 use crate::app::RequestIntake;
@@ -43,22 +43,22 @@ pub(super) async fn send(
     State(sockets): State<Arc<SessionContext>>,
     State(reception): State<RequestIntake>,
     RemoteAddress(from): RemoteAddress,
-    HasSession(has_session): HasSession,
+    OptionalCaller(account): OptionalCaller,
     PathParam((place, side, number)): PathParam<(LinkPlace, Side, usize)>,
     request: Request,
 ) -> ApiResult<Json<LinkingLeft>> {
     let (position, client) =
-        (LinkPosition { place, side, number }, LinkClient { from: from.block(), has_session });
+        (LinkPosition { place, side, number }, LinkClient { from: from.block(), account });
     let max = match side {
         Side::New => MAX_NEW_BODY,
         Side::Old => MAX_OLD_BODY,
     };
     let bytes = expected_size(request.body(), max);
     let space = accounts.reserve_link_message(position, client, bytes)?;
-    // The space for a message of an existing device is already reserved.
-    let share = (side == Side::New).then(|| reserve_body(&reception, from, bytes)).transpose()?;
-    let LinkingMessage { message } = read_json(request, max).await?;
-    drop(share);
+    let LinkingMessage { message } = match side {
+        Side::New => read_anonymous(&reception, request, max).await?,
+        Side::Old => read_charged(&reception, request, max).await?,
+    };
     let left = accounts.send_link_message(position, message.0, space);
     let expires = unless_stopped(&sockets, left).await?;
     Ok(Json(LinkingLeft { expires }))
@@ -82,7 +82,7 @@ pub(super) async fn receive(
     RemoteAddress(from): RemoteAddress,
     PathParam((place, side, number)): PathParam<(LinkPlace, Side, usize)>,
 ) -> ApiResult<Json<LinkingFound>> {
-    let client = LinkClient { from: from.block(), has_session: false };
+    let client = LinkClient { from: from.block(), account: None };
     let found = accounts.receive_link_message(LinkPosition { place, side, number }, client);
     let found = unless_stopped(&sockets, found).await?;
     Ok(Json(LinkingFound { message: found.map(|bytes| Base64(bytes.to_vec())) }))

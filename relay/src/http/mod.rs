@@ -23,13 +23,13 @@ mod refusals;
 mod rooms;
 mod sessions;
 mod socket;
+mod usage;
 mod wake;
 
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
-use axum::middleware::{from_fn, map_response};
+use axum::middleware::{from_fn, from_fn_with_state, map_response};
 use axum::routing::{get, post};
-use posthouse_spec::limits::MAX_HTTP_BODY;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -37,15 +37,15 @@ use crate::app::{App, MetricsAccess};
 use crate::error::unify_body;
 use crate::sessions::tunnel;
 
-/// Maximum size of a small body, bytes.
-const MAX_SMALL_BODY: usize = 64 * 1024;
-
 /// Returns the router of the whole API.
 pub fn router(app: App) -> Router {
     let (router, document) = endpoints().split_for_parts();
     router
         .merge(openapi::router(document))
         .merge(join::router())
+        // The extractors limit the size of bodies.
+        .layer(DefaultBodyLimit::disable())
+        .layer(from_fn_with_state(app.reception.clone(), usage::track))
         .layer(map_response(unify_body))
         .layer(from_fn(deadline::count))
         .with_state(app)
@@ -84,9 +84,7 @@ fn endpoints() -> OpenApiRouter<App> {
         .routes(routes!(accounts::find_name))
         .routes(routes!(accounts::delete))
         .routes(routes!(linking::send, linking::receive))
-        .routes(routes!(linking::close))
-        // Their extractors limit the size of the body.
-        .layer(DefaultBodyLimit::disable());
+        .routes(routes!(linking::close));
     let small = OpenApiRouter::default()
         .routes(routes!(accounts::whoami))
         .routes(routes!(accounts::devices))
@@ -106,20 +104,17 @@ fn endpoints() -> OpenApiRouter<App> {
         .routes(routes!(manifests::earlier_manifest))
         .routes(routes!(operation::alive))
         .routes(routes!(operation::ready))
-        .routes(routes!(operation::metrics))
-        .layer(DefaultBodyLimit::max(MAX_SMALL_BODY));
+        .routes(routes!(operation::metrics));
     let large = OpenApiRouter::default()
         .routes(routes!(key_packages::upload, key_packages::counts))
         .routes(routes!(notices::report))
         .routes(routes!(rooms::create, rooms::show))
         .routes(routes!(rooms::entrance))
-        .routes(routes!(rooms::commit, rooms::missed_commits))
-        .layer(DefaultBodyLimit::max(MAX_HTTP_BODY));
+        .routes(routes!(rooms::commit, rooms::missed_commits));
     // A slow connection may take long for a chunk; it is given up only when nothing arrives.
     let files = OpenApiRouter::default()
         .routes(routes!(blobs::announce))
         .routes(routes!(blobs::keep, blobs::give_up))
-        .routes(routes!(blobs::put, blobs::get))
-        .layer(DefaultBodyLimit::max(MAX_HTTP_BODY));
+        .routes(routes!(blobs::put, blobs::get));
     open.merge(small).merge(large).layer(from_fn(deadline::deadline)).merge(files)
 }

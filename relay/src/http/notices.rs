@@ -11,6 +11,9 @@ use super::body::{JsonBody, PathParam};
 use crate::accounts::Accounts;
 use crate::error::ApiResult;
 
+/// Maximum size of the body of a report, bytes. Its messages have at most half of it, but a client may escape more characters.
+const MAX_REPORT_BODY: usize = 256 * 1024;
+
 /// Returns what the operator has to say to this device, and what it has not shown yet.
 #[utoipa::path(
     get, path = "/v1/notices", operation_id = "notices", security(("session" = [])),
@@ -48,7 +51,7 @@ pub(super) async fn shown(
 pub(super) async fn report(
     State(accounts): State<Accounts>,
     caller: Caller,
-    JsonBody(request): JsonBody<ReportRequest>,
+    JsonBody(request): JsonBody<ReportRequest, MAX_REPORT_BODY>,
 ) -> ApiResult<Json<ReportResponse>> {
     accounts.report(&caller.account, &request).await?;
     Ok(Json(ReportResponse { received: true }))

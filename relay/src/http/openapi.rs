@@ -1,10 +1,9 @@
 //! The OpenAPI document, generated from the handlers: `/openapi.json`.
 
-use std::sync::Arc;
-
 use axum::Router;
 use axum::http::header::CONTENT_TYPE;
 use axum::routing::get;
+use bytes::Bytes;
 use posthouse_spec::client::schema;
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityScheme};
 use utoipa::openapi::{Components, Info, OpenApi};
@@ -42,15 +41,13 @@ pub(super) fn complete(mut document: OpenApi) -> OpenApi {
 
 pub(super) fn router(document: OpenApi) -> Router<App> {
     // Encoded once, because the document does not change.
-    let text: Arc<str> = match complete(document).to_json() {
+    let text: Bytes = match complete(document).to_json() {
         Ok(text) => text.into(),
         Err(error) => {
             tracing::error!(%error, "the OpenAPI document could not be encoded");
             "{}".into()
         }
     };
-    Router::new().route(
-        "/openapi.json",
-        get(move || async move { ([(CONTENT_TYPE, "application/json")], text.to_string()) }),
-    )
+    Router::new()
+        .route("/openapi.json", get(move || async move { ([(CONTENT_TYPE, "application/json")], text) }))
 }

@@ -51,6 +51,7 @@ fn specific_refusals(operation: &str) -> &'static [&'static [Refusal]] {
         "relay_manifest" => &[PEER_ERRORS, &[RateLimited, NotFound]],
         "uploadKeyPackages" => &[&[UnknownAccount, InvalidSignature, ClockSkew]],
         "claimKeyPackages" => &[PEER_ERRORS, &[RateLimited, UnknownAccount, InvalidSignature, ClockSkew]],
+        "block" => &[&[Quota]],
         "report" => &[&[RateLimited, Quota]],
         "setWake" => &[&[TooLarge, RateLimited]],
         "testWake" => &[&[RateLimited]],
@@ -93,6 +94,7 @@ pub(super) fn describe(operation: &mut Operation) {
     may(StatusCode::REQUEST_TIMEOUT, Refusal::Busy);
     if operation.security.is_some() {
         may(status(Refusal::Unauthenticated), Refusal::Unauthenticated);
+        may(status(Refusal::RateLimited), Refusal::RateLimited);
     }
     if operation.request_body.is_some() {
         may(status(Refusal::TooLarge), Refusal::TooLarge);

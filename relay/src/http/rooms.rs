@@ -6,16 +6,20 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{
     Base64, CommitRequest, CommitResponse, CommitsResponse, EntranceResponse, RoomCreate, RoomResponse,
 };
+use posthouse_spec::limits::{MAX_HANDSHAKE, MAX_HTTP_BODY};
 use posthouse_spec::room::CommitUpload;
 use posthouse_spec::{Epoch, RoomId};
 use serde::Deserialize;
 
 use super::auth::Caller;
-use super::body::{JsonBody, PathParam, QueryParams};
-use crate::accounts::store_failed;
+use super::body::{JsonBody, PathParam, QueryParams, body_with};
+use crate::accounts::{Accounts, store_failed};
 use crate::app::Clock;
 use crate::error::{ApiError, ApiResult};
 use crate::hub::{RoomInfo, RoomRefused, RoomService};
+
+/// Maximum size of the body that creates a room, bytes.
+const MAX_CREATION_BODY: usize = body_with(MAX_HANDSHAKE);
 
 /// Creates a room with this relay as its hub.
 ///
@@ -27,12 +31,14 @@ use crate::hub::{RoomInfo, RoomRefused, RoomService};
     responses((status = 200, description = "The room exists.", body = RoomResponse))
 )]
 pub(super) async fn create(
+    State(accounts): State<Accounts>,
     State(rooms): State<RoomService>,
     State(clock): State<Clock>,
     caller: Caller,
     PathParam(room): PathParam<RoomId>,
-    JsonBody(request): JsonBody<RoomCreate>,
+    JsonBody(request): JsonBody<RoomCreate, MAX_CREATION_BODY>,
 ) -> ApiResult<Json<RoomResponse>> {
+    accounts.limit_new_rooms(&caller.account)?;
     let info = rooms.found(clock(), *caller, room, &request.group_info.0).await.map_err(refused)?;
     Ok(Json(room_response(info)))
 }
@@ -72,7 +78,7 @@ pub(super) async fn commit(
     State(clock): State<Clock>,
     caller: Caller,
     PathParam(room): PathParam<RoomId>,
-    JsonBody(request): JsonBody<CommitRequest>,
+    JsonBody(request): JsonBody<CommitRequest, MAX_HTTP_BODY>,
 ) -> ApiResult<Json<CommitResponse>> {
     let upload: CommitUpload =
         request.upload.read().map_err(|fault| ApiError::malformed("the commit upload", fault))?;

@@ -29,7 +29,7 @@ pub(crate) const DRAIN: Duration = Duration::from_millis(250);
 /// Maximum connections of other nodes, including those in their handshake.
 const MAX_LINKS: usize = 1024;
 /// Bytes of one stream that may wait at its receiver.
-const STREAM_WINDOW: u32 = 256 * 1024;
+pub(super) const STREAM_WINDOW: u32 = 256 * 1024;
 /// The same for all streams: the maximum of HTTP/2, so that slow clients do not block others.
 const LINK_WINDOW: u32 = (1 << 31) - 1;
 /// Maximum size of the headers of a request, bytes. It is above what a client may send.

@@ -2,7 +2,8 @@
 //!
 //! `owner` is a node's way to the owner, in the same process or over a `link`, which `tls` protects. `forward` sends
 //! HTTP requests that way. `socket` does so with WebSocket connections, and keeps them open when the owner changes:
-//! `resume` knows what the next one must be told. `downloads` serves files without the owner.
+//! `resume` knows what the next one must be told. `downloads` serves files without the owner, and `unread` limits
+//! the answers that wait for slow clients.
 
 pub(crate) mod downloads;
 pub(crate) mod forward;
@@ -11,3 +12,4 @@ pub(crate) mod owner;
 mod resume;
 pub(crate) mod socket;
 pub(crate) mod tls;
+pub(crate) mod unread;

@@ -6,9 +6,10 @@
 //! The client can write anything further left, so those entries are ignored.
 
 use std::fmt;
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::str::FromStr;
 
+use axum::extract::{ConnectInfo, Request};
 use axum::http::HeaderMap;
 use posthouse_federation::rate_limit::subnet;
 
@@ -107,6 +108,14 @@ impl TrustedProxies {
             (found, other) => found.or(other).unwrap_or(ip),
         };
         ClientAddress { ip: found, is_forwarded }
+    }
+
+    /// Returns the key for limits of the client of a request. All requests without a connection have the same one.
+    #[must_use]
+    pub fn block_of(&self, request: &Request) -> AddressBlock {
+        let connection = request.extensions().get::<ConnectInfo<SocketAddr>>();
+        let ip = connection.map_or(Ipv4Addr::UNSPECIFIED.into(), |connection| connection.ip());
+        self.client(ip, request.headers()).block()
     }
 
     /// Returns the first address that is not a trusted proxy, starting with the nearest entry.

@@ -33,6 +33,12 @@ impl<K: Eq + Hash + Clone> Shares<K> {
         Arc::new(Self { each, all, held: Mutex::new(Held { by_key: HashMap::new(), all: 0 }) })
     }
 
+    /// Creates a limit for each key alone, so that no key can exclude another one.
+    #[must_use]
+    pub fn for_each(each: usize) -> Arc<Self> {
+        Self::new(each, usize::MAX)
+    }
+
     /// Takes an amount for a key. Returns `None` if a limit would be exceeded.
     #[must_use]
     pub fn take(self: &Arc<Self>, key: K, amount: usize) -> Option<Share<K>> {

@@ -19,7 +19,7 @@ use crate::metrics::{OWNER, TAKEOVERS};
 use crate::nodes::owner::{Owner, OwnerRoutes, Port, Route};
 use crate::nodes::socket::Sockets;
 use crate::nodes::tls::NodeTls;
-use crate::nodes::{downloads, forward, link};
+use crate::nodes::{downloads, forward, link, unread};
 use crate::operator::ready::Ready;
 use crate::operator::{control, key_files};
 use crate::store::{Candidate, Lease, LeaseHolder, Postgres, Store, StoreError};
@@ -138,7 +138,7 @@ impl ClusterNode {
             clients = clients.merge(downloads::router(&self.owner, self.storage.clone()));
         }
         Routers {
-            clients,
+            clients: unread::limited(clients, Arc::clone(&self.process.metrics.proxies)),
             admin: forward(Port::Admin),
             control: forward(Port::Control)
                 .merge(control::server::router_of_process(Arc::clone(&self.process.config))),

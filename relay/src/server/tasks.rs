@@ -70,6 +70,7 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
         }
     }));
 
+    tasks.spawn(app.blobs.clone().end_transfers(stop.clone()));
     let blobs = app.blobs.clone();
     tasks.spawn(every(SWEEP, stop.clone(), move || {
         let blobs = blobs.clone();
@@ -190,8 +191,9 @@ async fn read_lags(store: &Store, now: Millis) {
     for lane in lanes {
         let waited = lane.oldest.map_or(0, |at| now.0.saturating_sub(at.0) / 1000);
         let seconds = f64::from(u32::try_from(waited).unwrap_or(u32::MAX));
-        let (relay, peer) = (lane.peer.to_string(), lane.peer.to_string());
-        metrics::gauge!(LANE_OLDEST, "relay" => relay, "peer" => peer, "class" => lane.class.name())
-            .set(seconds);
+        if let Some(mut labels) = posthouse_federation::peer_labels(&lane.peer) {
+            labels.push(metrics::Label::new("class", lane.class.name()));
+            metrics::gauge!(LANE_OLDEST, labels).set(seconds);
+        }
     }
 }

@@ -29,7 +29,7 @@ const READ_BUFFER: usize = 2 * 1024;
 const WRITE_BUFFER: usize = 32 * 1024;
 /// Maximum size of a received message, bytes. It is larger than a frame may be, so that the client
 /// gets an error that names the rule.
-const MAX_UP_MESSAGE: usize = 1024 * 1024;
+const MAX_UP_MESSAGE: usize = 128 * 1024;
 
 /// Sets the buffers and limits of a client's WebSocket.
 pub fn with_limits(upgrade: WebSocketUpgrade) -> WebSocketUpgrade {

@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use foldhash::HashMap;
 use posthouse_spec::client::socket::EphemeralPush;
+use posthouse_spec::limits::MAX_DEVICES;
 use posthouse_spec::{AccountId, DeviceId};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
@@ -20,6 +21,8 @@ use crate::rules::shares::{Share, Shares};
 /// Maximum number of connections of a device before `Hello`. Some may be left over from a failed
 /// network.
 const MAX_BEFORE_HELLO: usize = 8;
+/// Maximum number of connections of an account, including those that begin or end.
+const MAX_OF_ACCOUNT: usize = 2 * MAX_DEVICES;
 
 /// The connected devices. Clones share the registry.
 #[derive(Clone)]
@@ -31,6 +34,7 @@ pub(super) struct Inner {
     max_connections: u32,
     /// Connections before `Hello`, by device.
     before_hello: Arc<Shares<MailboxKey>>,
+    of_accounts: Arc<Shares<AccountId>>,
     next: AtomicU64,
     watcher: OnceLock<ConnectionCallbacks>,
     pub(super) stop: CancellationToken,
@@ -65,6 +69,7 @@ pub struct ConnectionPermit {
     before_hello: Option<Box<Share<MailboxKey>>>,
     /// Whether a node continues a connection that was open before.
     pub(crate) is_resumed: bool,
+    _share: Share<AccountId>,
     _permit: OwnedSemaphorePermit,
     _task: TaskTrackerToken,
 }
@@ -141,6 +146,7 @@ impl Sessions {
             permits: Arc::new(Semaphore::new(max_connections as usize)),
             max_connections,
             before_hello: Shares::new(MAX_BEFORE_HELLO, max_connections as usize),
+            of_accounts: Shares::for_each(MAX_OF_ACCOUNT),
             next: AtomicU64::new(0),
             watcher: OnceLock::new(),
             stop,
@@ -166,14 +172,16 @@ impl Sessions {
         }
     }
 
-    /// Admits a connection of a device. Returns `None` if the relay or the device has too many.
+    /// Admits a connection of a device. Returns `None` if the relay, the account or the device has too many.
     #[must_use]
     pub fn admit(&self, who: MailboxKey) -> Option<ConnectionPermit> {
         let before_hello = Some(Box::new(self.0.before_hello.take(who, 1)?));
+        let share = self.0.of_accounts.take(who.account, 1)?;
         let permit = Arc::clone(&self.0.permits).try_acquire_owned().ok()?;
         Some(ConnectionPermit {
             before_hello,
             is_resumed: false,
+            _share: share,
             _permit: permit,
             _task: self.0.tasks.token(),
         })
@@ -337,6 +345,18 @@ mod tests {
         let third = sessions.register(who, true, false).unwrap();
         sessions.0.stop.cancel();
         assert_eq!(third.wait_for_close().now_or_never(), Some(CloseReason::ShuttingDown));
+    }
+
+    #[test]
+    fn one_account_cannot_take_all_places() {
+        let sessions = Sessions::new(100, CancellationToken::new(), TaskTracker::new());
+        let admit = |account: u8, device: u8| {
+            let (account, device) = (AccountId::new([account; 32]), DeviceId::new([device; 32]));
+            sessions.admit(MailboxKey { account, device })
+        };
+        let permits: Vec<_> = (0..100).filter_map(|n| admit(1, n % 32)).collect();
+        assert_eq!(permits.len(), MAX_OF_ACCOUNT);
+        assert!(admit(2, 0).is_some());
     }
 
     #[test]

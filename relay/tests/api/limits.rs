@@ -7,7 +7,7 @@ use std::time::Duration;
 use posthouse_relay::config::Config;
 use posthouse_spec::client::http::Base64;
 use serde_json::{Value, json};
-use tokio::io::AsyncWriteExt as _;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpSocket, TcpStream};
 
 use crate::test_relay::{ApiResponse, TestAccount, TestRelay};
@@ -181,6 +181,28 @@ async fn a_body_without_a_session_is_small_and_few_are_under_way() {
     drop(halves);
     let again = async { while relay.ask(at(2), None).await.status != 200 {} };
     tokio::time::timeout(PATIENCE, again).await.unwrap();
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn an_account_has_only_so_many_requests_at_once() {
+    let relay = TestRelay::start().await;
+    let (alice, bob) = (relay.register("alice").await, relay.register("bob").await);
+    let (mut halves, token) = (Vec::new(), &alice.token);
+    let head = format!(
+        "PUT /v1/wake HTTP/1.1\r\nhost: a\r\nauthorization: Bearer {token}\r\ncontent-length: 9\r\n\r\n"
+    );
+    for _ in 0..129 {
+        let mut stream = connect(&relay, 1).await;
+        stream.write_all(head.as_bytes()).await.unwrap();
+        halves.push(stream);
+    }
+    // When one of them is refused, the relay has all others.
+    let answers = halves.iter_mut().map(|stream| Box::pin(stream.read_u8()));
+    tokio::time::timeout(PATIENCE, futures::future::select_all(answers)).await.unwrap().0.unwrap();
+    relay.get("/v1/account", Some(token)).await.assert_error(429, "rate-limited");
+    relay.get("/v1/account", Some(&bob.token)).await.ok();
+    drop(halves);
     relay.close().await;
 }
 

@@ -7,8 +7,12 @@ use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
 
+/// Maximum number of accounts that one account blocks.
+const MAX_BLOCKS: u64 = if cfg!(test) { 16 } else { 10_000 };
+
 impl Store {
-    /// Blocks or unblocks an account for `by`. Unblocking delivers the withheld invitations.
+    /// Blocks or unblocks an account for `by`. Unblocking delivers the withheld invitations. Returns `false` if `by` has
+    /// blocked too many others.
     ///
     /// # Errors
     /// The database cannot be written.
@@ -17,7 +21,7 @@ impl Store {
         by: &AccountId,
         account: &AccountId,
         blocked: bool,
-    ) -> Result<(), StoreError> {
+    ) -> Result<bool, StoreError> {
         let (by, account) = (*by, *account);
         let text = if blocked {
             "INSERT INTO blocks (by_account, account) VALUES (?,?) ON CONFLICT DO NOTHING"
@@ -26,6 +30,18 @@ impl Store {
         };
         self.write(move |tx| {
             Box::pin(async move {
+                if blocked {
+                    let others =
+                        Query::new("SELECT count(*) FROM blocks WHERE by_account = ? AND account <> ?")
+                            .bind(by.as_bytes().as_slice())
+                            .bind(account.as_bytes().as_slice())
+                            .fetch_one(tx.conn.tx().await?)
+                            .await
+                            .map_err(StoreError::sql("count blocks"))?;
+                    if others.number(0)? >= MAX_BLOCKS {
+                        return Ok(false);
+                    }
+                }
                 Query::new(text)
                     .bind(by.as_bytes().as_slice())
                     .bind(account.as_bytes().as_slice())
@@ -37,7 +53,7 @@ impl Store {
                 }
                 // Cached rooms contain the effect of blocks.
                 tx.caches.rooms.clear();
-                Ok(())
+                Ok(true)
             })
         })
         .await

@@ -32,6 +32,18 @@ async fn a_card_reaches_an_account_here_and_the_lane_to_another_relay() {
 }
 
 #[tokio::test]
+async fn an_account_blocks_only_so_many_others() {
+    let world = World::with_room().await;
+    let (alice, other) = (world.alice.who.account, |n| posthouse_spec::AccountId::new([n; 32]));
+    for n in 100..116 {
+        assert!(world.store.set_block(&alice, &other(n), true).await.unwrap());
+    }
+    assert!(!world.store.set_block(&alice, &other(116), true).await.unwrap());
+    assert!(world.store.set_block(&alice, &other(100), true).await.unwrap(), "a repetition is no new block");
+    assert!(world.store.set_block(&world.anna.who.account, &other(116), true).await.unwrap());
+}
+
+#[tokio::test]
 async fn cards_have_their_own_quota() {
     let world = World::with_room().await;
     assert_eq!(world.submit(&world.anna, 1, b"before").await, SubmitOutcome::Accepted);

@@ -42,7 +42,7 @@ pub(crate) struct TestDevice {
     key: SigningKey,
     pub(crate) account: Account,
     pub(crate) keys: Keys,
-    token: String,
+    pub(super) token: String,
     socket: Option<Socket>,
     acked: MailboxSeq,
 }

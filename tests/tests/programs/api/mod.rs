@@ -1,6 +1,7 @@
 //! The API between client and relay without our client: key packages, rooms, commits and the
 //! socket, on one relay and between two.
 
+mod bounds;
 mod close_codes;
 pub(super) mod device;
 mod takeover;

@@ -123,7 +123,7 @@ impl Service {
     async fn read(&self, file: &TestFile, at: usize, offset: usize) -> Result<Vec<u8>> {
         let body = self
             .blobs
-            .get(file.name, file.chunks[at].0, &file.token, ReadMode::checked_from(offset as u64), &[])
+            .get(ALICE, file.name, file.chunks[at].0, &file.token, ReadMode::checked_from(offset as u64), &[])
             .await;
         let parts: Vec<Bytes> = body.map_err(failed)?.bytes.try_collect().await?;
         Ok(parts.concat())
