@@ -143,6 +143,7 @@ impl Store {
             own: domain.clone(),
             quota: quotas.mailbox,
             outbox_quota: quotas.outbox,
+            lane_reserves: Default::default(),
             mark_key: opened.mark_key,
             caches: Default::default(),
             pending: Default::default(),

@@ -72,7 +72,7 @@ impl Tx {
     ) -> Result<CardOutcome, StoreError> {
         let body: Bytes = Item::Card(item).to_cbor().into();
         let lane = LaneId { peer, class: LaneClass::Messages };
-        let quota = self.outbox_quota;
+        let quota = self.outbox_quota.without_reserve();
         if !quota.admits(self.lane(&lane).await?.backlog(), body.len() as u64) {
             return Ok(CardOutcome::Full);
         }

@@ -22,7 +22,7 @@ use super::recent_queue::RecentQueues;
 use super::record::{CursorRow, DeviceRow, LaneRow, Record, delete_unreferenced, empty_mailboxes};
 use super::unsettled::{MAX_BYTES, Unsettled};
 use crate::rules::mailbox::MailboxKey;
-use crate::rules::quota::Quota;
+use crate::rules::quota::{LaneReserves, Quota};
 use crate::store::queues::acks::PendingAcks;
 use crate::store::queues::items::{ItemKind, NewItem};
 use crate::store::types::{LaneId, LaneIncarnation};
@@ -53,6 +53,8 @@ pub(crate) struct Tx {
     pub(crate) quota: Quota,
     /// Limits the messages that wait for one other relay.
     pub(crate) outbox_quota: Quota,
+    /// In memory only. A failed transaction leaves it a little too high, and a start resets it.
+    pub(crate) lane_reserves: LaneReserves,
     /// Encrypts the marks of this relay's messages.
     pub(crate) mark_key: MarkKey,
     pub(crate) caches: Caches,

@@ -160,7 +160,7 @@ impl Tx {
             }
         }
         let full = local.len() - open.len();
-        let (relays, behind) = self.split_by_quota(plan.relays, bytes).await?;
+        let (relays, behind) = self.split_by_quota(plan.relays, sender, bytes).await?;
         if open.is_empty() && relays.is_empty() {
             return Ok(full == 0 && behind.is_empty());
         }
@@ -191,6 +191,7 @@ impl Tx {
     async fn split_by_quota(
         &mut self,
         relays: Vec<Domain>,
+        sender: &AccountId,
         bytes: u64,
     ) -> Result<(Vec<Domain>, Vec<Domain>), StoreError> {
         let quota = self.outbox_quota;
@@ -198,12 +199,12 @@ impl Tx {
         for peer in relays {
             let lane = LaneId { peer, class: LaneClass::Messages };
             let mut entry = *self.lane(&lane).await?;
-            if entry.stale && !quota.admits(entry.backlog(), bytes) {
+            if entry.stale && !quota.without_reserve().admits(entry.backlog(), bytes) {
                 // Acknowledged items still count until the tables are written.
                 self.flush().await?;
                 entry = *self.lane(&lane).await?;
             }
-            let admits = quota.admits(entry.backlog(), bytes);
+            let admits = self.lane_reserves.admit(quota, &lane.peer, entry.backlog(), sender, bytes);
             if admits { &mut open } else { &mut behind }.push(lane.peer);
         }
         Ok((open, behind))

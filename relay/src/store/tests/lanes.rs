@@ -220,6 +220,21 @@ async fn waiting_items_are_counted_in_every_incarnation() {
 }
 
 #[tokio::test]
+async fn one_account_cannot_fill_the_lane_to_an_unreachable_relay() {
+    let outbox = Quota { items: 1000, bytes: 48 * 1024 * 1024 };
+    let world = World::with_quotas(Quotas { outbox, ..Quotas::default() }).await;
+    let body = vec![7; 64 * 1024];
+    for numbers in (1..=768).collect::<Vec<u64>>().chunks(128) {
+        let run = numbers.iter().map(|number| submit(Epoch(0), *number, &body)).collect();
+        world.store.submit_all(NOW, world.alice.who, run).await.await.unwrap();
+    }
+    // Nine tenths are 691 messages, and her part of the reserve has 64.
+    assert_eq!(world.count("outbox").await, 691 + 64);
+    assert_eq!(world.submit(&world.anna, 1, &body).await, SubmitOutcome::Accepted);
+    assert_eq!(world.count("outbox").await, 691 + 64 + 1);
+}
+
+#[tokio::test]
 async fn items_for_an_unreachable_relay_are_limited() {
     let mut world =
         World::with_quotas(Quotas { outbox: Quota { items: 3, bytes: 20 }, ..Quotas::default() }).await;
