@@ -103,6 +103,7 @@ pub use model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 pub use model::room_summary::RoomRules;
 pub use model::room_summary::RoomState;
 pub use model::room_summary::RoomSummary;
+pub use model::shown_name::ShownName;
 pub use profile::{Profile, Unlock};
 pub use text::address::{address, new_address};
 pub use text::encoding::{NotText, decoded, is_utf16};

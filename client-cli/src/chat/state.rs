@@ -522,8 +522,7 @@ impl State {
         }
         let is_loud = message.muted_until.is_none_or(|until| until <= now) || message.mentioned;
         if message.unread && is_loud && message.kind != MessageKind::Room && !(is_open && self.is_reading()) {
-            let sender = message.sender_name.as_deref().map(clean);
-            let sender = sender.or_else(|| message.sender.as_ref().map(ToString::to_string));
+            let sender = message.shown_sender().map(|name| name.to_string());
             let room = message.room_name.as_deref().map(|name| format!(" in {}", clean(name)));
             self.news = Some(format!("{}{}", sender.unwrap_or_default(), room.unwrap_or_default()));
         }

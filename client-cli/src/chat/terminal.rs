@@ -88,13 +88,19 @@ impl Screen {
     pub(crate) fn announce(&self, who: &str) {
         let sequence = match self.notify {
             Notify::Bell => "\x07".to_owned(),
-            Notify::Desktop => format!("\x1b]9;{}\x07", legible_line(who)),
+            Notify::Desktop => notification(who),
             Notify::Off => return,
         };
         let mut out = stdout();
         // Drawing reports a terminal that is gone.
         let _ = out.write_all(sequence.as_bytes()).and_then(|()| out.flush());
     }
+}
+
+/// Returns the sequence for a notification of the desktop. It begins with a fixed word, because some terminals take a
+/// leading `4;` or `9;` for a command.
+fn notification(who: &str) -> String {
+    format!("\x1b]9;Posthouse: {}\x07", legible_line(who))
 }
 
 impl Drop for Screen {
@@ -130,6 +136,11 @@ fn is_unicode(variable: impl Fn(&str) -> Option<String>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_name_is_never_the_start_of_a_command() {
+        assert_eq!(notification("4;1;50\x07"), "\x1b]9;Posthouse: 4;1;50\u{fffd}\x07");
+    }
 
     #[test]
     fn the_locale_says_what_the_terminal_shows() {

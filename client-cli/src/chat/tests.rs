@@ -211,6 +211,18 @@ fn another_chat_is_counted_and_announced() {
 }
 
 #[test]
+fn a_name_that_the_sender_chose_has_the_address_beside_it() {
+    let direct = json!({ "peer": "bob@b.example", "sender_name": "The boss" });
+    let mut state = opened((80, 12), vec![message(1, &direct)]);
+    assert!(screen(&state, MONO).contains("The boss bob@b.example"), "{}", screen(&state, MONO));
+    for (name, told) in [("The boss", "The boss (bob@b.example)"), ("boss@a.example", "bob@b.example")] {
+        let fields = json!({ "room": format!("{:064x}", 2), "room_name": "Choir", "unread": true, "sender_name": name });
+        state.on_line(Line::Message(Box::new(message(9, &fields))), NOW);
+        assert_eq!(state.take_news(), Some(format!("{told} in Choir")));
+    }
+}
+
+#[test]
 fn whoever_reads_earlier_messages_stays_there_when_others_arrive() {
     let messages = |range: std::ops::Range<u64>| {
         range.map(|local| message(local, &json!({ "text": format!("number {local}") }))).collect::<Vec<_>>()

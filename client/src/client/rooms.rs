@@ -13,6 +13,7 @@ use crate::model::room::{NewRoom, PictureChange, ProfileChange, RoomMember, Room
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 use crate::model::room_summary::RoomRules;
 use crate::model::room_summary::RoomState;
+use crate::model::shown_name::Names;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{after_commit, closed, create, decisions, leaving, profile};
 use crate::vault::files::large_pictures::{self, PictureOwner};
@@ -103,10 +104,14 @@ impl Client {
         let owner = &self.0.owner;
         let shown = listed.into_iter().map(|listed| {
             let own = listed.row.account == owner.account.id();
+            let alias = if own { Some(owner.alias.clone()) } else { listed.alias };
+            let (given, chosen) = (listed.given_name.as_deref(), listed.chosen_name.as_deref());
             RoomMember {
-                alias: if own { Some(owner.alias.clone()) } else { listed.alias },
+                shown: Names { given, chosen, alias: alias.as_ref(), account: Some(&listed.row.account) }
+                    .shown(),
+                alias,
                 account: listed.row.account,
-                name: listed.name,
+                name: listed.given_name.or(listed.chosen_name),
                 role: listed.row.role,
                 home: listed.row.home,
                 devices: listed.row.devices,

@@ -9,6 +9,7 @@ use strum::{EnumString, IntoStaticStr};
 use super::file::Attachment;
 use super::reaction::{Quote, Reaction};
 use super::room::{MessageKind, RoomEvent};
+use super::shown_name::{Names, ShownName};
 use crate::error::ClientError;
 use crate::text::address::address;
 
@@ -114,9 +115,13 @@ pub struct Message {
     /// Delivery of an own message. Absent if the recipients do not send receipts, and in events and exports.
     #[serde(default)]
     pub receipts: Option<ReceiptCounts>,
-    /// Name of the author: the one given by this account, or else by themselves.
+    /// Name of the author: the one given by this account, or else by themselves. To display it, use
+    /// [`Message::shown_sender`].
     #[serde(default)]
     pub sender_name: Option<String>,
+    /// What the author is called on a screen.
+    #[serde(default)]
+    pub sender_shown: Option<ShownName>,
     /// Time until which the conversation is muted.
     #[serde(default)]
     pub muted_until: Option<Millis>,
@@ -156,6 +161,14 @@ pub struct Message {
 }
 
 impl Message {
+    /// Returns what the author is called on a screen, also for a message that an earlier version has passed on.
+    #[must_use]
+    pub fn shown_sender(&self) -> Option<ShownName> {
+        let (alias, account) = (self.sender.as_ref(), self.account.as_ref());
+        let names = Names { given: None, chosen: self.sender_name.as_deref(), alias, account };
+        self.sender_shown.clone().or_else(|| names.shown())
+    }
+
     /// Returns the time to display: when it was written, or else when it arrived.
     #[must_use]
     pub fn time(&self) -> Millis {

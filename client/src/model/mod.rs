@@ -15,3 +15,4 @@ pub(crate) mod room;
 pub(crate) mod room_change;
 pub(crate) mod room_summary;
 pub(crate) mod serde_names;
+pub(crate) mod shown_name;

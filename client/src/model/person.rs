@@ -7,6 +7,7 @@ use posthouse_spec::{AccountId, Alias, DeviceId, Domain, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
 use super::serde_names;
+use super::shown_name::ShownName;
 
 /// Relation of this account to another one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,6 +54,9 @@ pub struct Person {
     pub note: Option<String>,
     /// Name from the person's own profile.
     pub own_name: Option<String>,
+    /// What the person is called on a screen.
+    #[serde(default)]
+    pub shown: Option<ShownName>,
     /// Status text from the person's own profile.
     pub status: Option<String>,
     /// Evidence for the person's identity.

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
 use super::serde_names;
+use super::shown_name::ShownName;
 
 /// Parameters of a new room.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,6 +35,9 @@ pub struct RoomMember {
     /// Name that the user gave the member, or the name from the member's own profile.
     #[serde(default)]
     pub name: Option<String>,
+    /// What the member is called on a screen.
+    #[serde(default)]
+    pub shown: Option<ShownName>,
     /// Role in the room.
     #[serde(serialize_with = "serde_names::as_text", deserialize_with = "serde_names::role")]
     pub role: Role,

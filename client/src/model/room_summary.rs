@@ -50,7 +50,7 @@ pub struct RoomSummary {
     pub state: RoomState,
     /// The other person of a direct room.
     pub peer: Option<PeerRef>,
-    /// Name, if it has one. For a direct room, the name of the other person.
+    /// Name, if it has one. For a direct room, the name that the user gave the other person.
     pub name: Option<String>,
     /// Number of members.
     pub members: u64,

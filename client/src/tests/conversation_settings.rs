@@ -13,6 +13,7 @@ use crate::model::message::Conversation;
 use crate::model::message::Page;
 use crate::vault::account::records;
 use crate::vault::account::records::Record;
+use crate::vault::rooms::profiles::{self, RoomProfileRow};
 use crate::{ContactStatus, ConversationFlag, Label, ProfileChange};
 
 /// Lets all started timers expire.
@@ -118,14 +119,33 @@ async fn a_profile_is_said_once_to_whom_one_writes() {
     carry(&world, &alice, &bob).await;
     let profile = bob.client.profile_of(Some(alice.alias())).await.expect("a profile");
     assert_eq!((profile.name.as_str(), profile.status.as_str()), ("Alice in the garden", "busy"));
+    let called = async || history(&bob, &alice).await[0].sender_shown.clone().expect("known").to_string();
+    assert_eq!(called().await, format!("Alice in the garden ({})", alice.alias()));
     // Bob's private name for her takes precedence. Removing the contact deletes it.
     let listed = bob.client.label(alice.alias(), Label::Name, "Al").await.expect("named");
     assert_eq!((listed.name.as_deref(), listed.standing), (Some("Al"), ContactStatus::Contact));
     assert_eq!(history(&bob, &alice).await[0].sender_name.as_deref(), Some("Al"));
+    assert_eq!(
+        (called().await, listed.shown.map(|shown| shown.to_string())),
+        ("Al".into(), Some("Al".into()))
+    );
     assert_eq!(bob.client.rooms().await.expect("rooms")[0].name.as_deref(), Some("Al"));
     let gone = bob.client.remove_contact(alice.alias()).await.expect("removed");
     assert_eq!((gone.name, gone.standing), (None, ContactStatus::Known));
     assert!(bob.client.contacts().await.expect("contacts").is_empty());
+}
+
+#[tokio::test]
+async fn the_other_person_does_not_name_a_direct_chat() {
+    let (_world, _alice, bob) = letters(&["hello"]).await;
+    let room = bob.client.rooms().await.expect("rooms")[0].room;
+    let id = posthouse_spec::MessageId::from_slice(&[1; 32]).expect("an id");
+    let row =
+        RoomProfileRow { version: 1, id, name: "The boss".into(), description: String::new(), picture: None };
+    let mut tx = bob.context().vault.begin().await.expect("a transaction");
+    profiles::put(tx.db().expect("db"), &room, &row).await.expect("written");
+    tx.commit().await.expect("durable");
+    assert_eq!(bob.client.rooms().await.expect("rooms")[0].name, None);
 }
 
 #[tokio::test]

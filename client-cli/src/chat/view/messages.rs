@@ -97,9 +97,6 @@ fn centred(text: &str, theme: Theme, width: usize) -> Line<'static> {
 
 /// Returns the author and the time.
 fn heading(message: &Message, theme: Theme) -> Line<'static> {
-    let alias = message.sender.as_ref().map(ToString::to_string);
-    let alias = alias.or_else(|| message.account.as_ref().map(ToString::to_string));
-    let alias = alias.unwrap_or_else(|| "somebody".to_owned());
     let time = Moment::here(message.time()).time();
     let bold = |style: Style| style.add_modifier(Modifier::BOLD);
     if message.direction == Direction::Out {
@@ -110,11 +107,9 @@ fn heading(message: &Message, theme: Theme) -> Line<'static> {
     }
     let colour = message.account.as_ref().map_or(0, |account| usize::from(account.as_bytes()[0]));
     let style = bold(theme.colour(COLOURS[colour % COLOURS.len()]));
-    // A name may be self-chosen, so the address stands beside it.
-    let (name, address) = match &message.sender_name {
-        Some(name) if message.peer.is_none() => (clean(name), format!("{alias} ")),
-        Some(name) => (clean(name), String::new()),
-        None => (alias, String::new()),
+    let (name, address) = match message.shown_sender() {
+        Some(shown) => (shown.name, shown.address.map(|address| format!("{address} ")).unwrap_or_default()),
+        None => ("somebody".to_owned(), String::new()),
     };
     Line::from(vec![
         Span::styled(format!("  {name} "), style),

@@ -103,9 +103,11 @@ fn who(message: &Message) -> String {
         (Direction::Out, None) => "you".to_owned(),
         (Direction::In, _) => {
             let alias = name(message.sender.as_ref(), message.account.as_ref());
-            // A name may be self-chosen, so it never stands alone.
-            let known = message.sender_name.as_deref().map(|name| format!("{} ({alias})", clean(name)));
-            known.unwrap_or(alias)
+            // Commands take the address, so it also stands beside a name that the user gave.
+            match message.shown_sender() {
+                Some(shown) if shown.name != alias => format!("{} ({alias})", shown.name),
+                _ => alias,
+            }
         }
     }
 }

@@ -12,6 +12,7 @@ use crate::model::message::Message;
 use crate::model::message::MessageState;
 use crate::model::reaction::Quote;
 use crate::model::room::MessageKind;
+use crate::model::shown_name::Names;
 use crate::vault::db::columns::{
     enum_by_name, id, int, json, json_column, number, optional_id, optional_name, optional_number,
 };
@@ -28,8 +29,8 @@ macro_rules! select {
                      ELSE coalesce(s.alias, m.by_alias) END AS sender_alias,
                  m.sent, m.received, m.text, m.state, m.reason, m.unread, m.rank, m.moment, m.kind, m.news, i.name AS room_name,
                  m.mentioned, m.details, m.edited, m.deleted, m.about, m.timer, m.expires,
-                 coalesce((SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))),
-                     (SELECT nullif(name, '') FROM profiles WHERE account = m.account)) AS sender_name,
+                 (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))) AS given_name,
+                 (SELECT nullif(name, '') FROM profiles WHERE account = m.account) AS chosen_name,
                  (SELECT json_extract(value, '$') FROM records
                      WHERE name = 'muted/' || lower(hex(coalesce(m.peer, m.room)))) AS muted_until,
                  m.id IS NOT NULL AND EXISTS (SELECT 1 FROM facts f WHERE f.conversation = coalesce(m.peer, m.room)
@@ -68,6 +69,10 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
     let outgoing = number(row, "outgoing")? == 1;
     let rank = number(row, "rank")?;
     let details: Details = json(row, "details")?.unwrap_or_default();
+    let sender = optional_name(row, "sender_alias")?;
+    let account = optional_id(row, "account", AccountId::from_slice)?;
+    let (given, chosen) = (row.try_get("given_name")?, row.try_get("chosen_name")?);
+    let sender_shown = Names { given, chosen, alias: sender.as_ref(), account: account.as_ref() }.shown();
     Ok(Message {
         local: number(row, "local")?,
         id: optional_id(row, "id", MessageId::from_slice)?,
@@ -75,8 +80,8 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         room_name: row.try_get("room_name")?,
         peer: optional_name(row, "peer_alias")?,
         peer_account: optional_id(row, "peer", AccountId::from_slice)?,
-        sender: optional_name(row, "sender_alias")?,
-        account: optional_id(row, "account", AccountId::from_slice)?,
+        sender,
+        account,
         direction: if outgoing { Direction::Out } else { Direction::In },
         sent: Millis(number(row, "sent")?),
         received: optional_number(row, "received")?.map(Millis),
@@ -89,7 +94,8 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         kind: enum_by_name(row, "kind", MessageKind::from_name)?,
         news: system_messages::news(row)?,
         receipts: None,
-        sender_name: row.try_get("sender_name")?,
+        sender_name: given.or(chosen).map(str::to_owned),
+        sender_shown,
         muted_until: optional_number(row, "muted_until")?.map(Millis),
         answers: quoted(row)?,
         reactions: json(row, "reactions")?.unwrap_or_default(),

@@ -7,6 +7,7 @@ use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::model::person::{ContactStatus, Person, Proof};
+use crate::model::shown_name::Names;
 use crate::vault::db::columns::{id, number, optional_name};
 
 macro_rules! select {
@@ -37,13 +38,16 @@ fn read(row: &SqliteRow) -> Result<Person, VaultError> {
         Some("different") => Proof::Contradicted,
         _ => Proof::NotCompared,
     };
+    let (alias, account) = (optional_name(row, "alias")?, id(row, "account", AccountId::from_slice)?);
+    let (given, chosen) = (row.try_get("name")?, row.try_get("own_name")?);
     Ok(Person {
-        alias: optional_name(row, "alias")?,
-        account: id(row, "account", AccountId::from_slice)?,
+        shown: Names { given, chosen, alias: alias.as_ref(), account: Some(&account) }.shown(),
+        alias,
+        account,
         standing,
-        name: row.try_get("name")?,
+        name: given.map(str::to_owned),
         note: row.try_get("note")?,
-        own_name: row.try_get("own_name")?,
+        own_name: chosen.map(str::to_owned),
         status: row.try_get("status")?,
         proof,
     })

@@ -26,8 +26,10 @@ pub(crate) struct MemberRow {
 pub(crate) struct ListedMember {
     pub(crate) row: MemberRow,
     pub(crate) alias: Option<Alias>,
-    /// Name that the user gave to the account, or else the one in its profile.
-    pub(crate) name: Option<String>,
+    /// Name that the user gave to the account.
+    pub(crate) given_name: Option<String>,
+    /// Name in the account's profile.
+    pub(crate) chosen_name: Option<String>,
     /// Whether the member wants to leave.
     pub(crate) leaving: bool,
     /// Reason why the account's chain could not be fetched.
@@ -70,8 +72,8 @@ pub(crate) async fn replace(
 pub(crate) async fn list(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<ListedMember>, VaultError> {
     let rows = sqlx::query(
         "SELECT m.*, c.alias AS alias, w.reason AS why, l.account IS NOT NULL AS leaving,
-             coalesce((SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))),
-                 (SELECT nullif(name, '') FROM profiles WHERE account = m.account)) AS called
+             (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))) AS given_name,
+             (SELECT nullif(name, '') FROM profiles WHERE account = m.account) AS chosen_name
          FROM members m
          LEFT JOIN contacts c ON c.account = m.account
          LEFT JOIN wanted_chains w ON w.account = m.account
@@ -86,7 +88,8 @@ pub(crate) async fn list(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec
             Ok(ListedMember {
                 row: read(row)?,
                 alias: optional_name(row, "alias")?,
-                name: row.try_get("called")?,
+                given_name: row.try_get("given_name")?,
+                chosen_name: row.try_get("chosen_name")?,
                 leaving: number(row, "leaving")? == 1,
                 reason: row.try_get("why")?,
             })

@@ -261,12 +261,13 @@ pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(
     Ok(())
 }
 
-/// Selects rooms except the device room, the last used one first.
+/// Selects rooms except the device room, the last used one first. Only the user names a direct room: a name that the other
+/// person sends would look like one that the user gave them.
 macro_rules! listed {
     ($condition:literal) => {
         concat!(
             "SELECT rooms.*, contacts.alias AS alias,
-             coalesce((SELECT name FROM room_infos i WHERE i.room = rooms.room),
+             coalesce((SELECT name FROM room_infos i WHERE i.room = rooms.room AND rooms.peer IS NULL),
                  (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(rooms.peer)))) AS name,
              (SELECT json_extract(value, '$') FROM records
                  WHERE name = 'muted/' || lower(hex(coalesce(rooms.peer, rooms.room)))) AS muted_until,

@@ -1,0 +1,100 @@
+//! What a person is called on a screen. Anybody can choose any name, so such a name never stands alone.
+
+use std::fmt;
+
+use posthouse_spec::{AccountId, Alias};
+use serde::{Deserialize, Serialize};
+
+use crate::text::folding::folded;
+use crate::text::printable::legible_line;
+
+/// Maximum length of a self-chosen name, characters. A longer one could push the address out of sight.
+const MAX_CHOSEN: usize = 40;
+
+/// What a person is called on a screen. Show both parts; [`Display`](fmt::Display) does.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ShownName {
+    /// The name that the user gave the person, or else the person's own, or else the address. One line, safe to display.
+    pub name: String,
+    /// The address, if the person has chosen `name`: the alias, or the account while that is unknown.
+    pub address: Option<String>,
+}
+
+/// All that a person can be called by.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Names<'a> {
+    /// The name that the user gave them.
+    pub(crate) given: Option<&'a str>,
+    /// The name in their profile.
+    pub(crate) chosen: Option<&'a str>,
+    pub(crate) alias: Option<&'a Alias>,
+    pub(crate) account: Option<&'a AccountId>,
+}
+
+impl Names<'_> {
+    /// Decides what is shown. `None` if nothing tells who the person is.
+    pub(crate) fn shown(self) -> Option<ShownName> {
+        let address =
+            self.alias.map(ToString::to_string).or_else(|| self.account.map(ToString::to_string))?;
+        if let Some(name) = self.given.map(legible_line).filter(|name| !name.trim().is_empty()) {
+            return Some(ShownName { name, address: None });
+        }
+        Some(match self.chosen.and_then(harmless) {
+            Some(name) => ShownName { name, address: Some(address) },
+            None => ShownName { name: address, address: None },
+        })
+    }
+}
+
+/// Returns a self-chosen name as a short line. `None` if it is invisible, or could be taken for an address.
+fn harmless(chosen: &str) -> Option<String> {
+    let name = legible_line(chosen).split_whitespace().collect::<Vec<_>>().join(" ");
+    let plain = folded(&name);
+    if plain.trim().is_empty() || plain.contains('@') {
+        return None;
+    }
+    if name.chars().count() <= MAX_CHOSEN {
+        return Some(name);
+    }
+    Some(name.chars().take(MAX_CHOSEN - 1).chain(['…']).collect())
+}
+
+impl fmt::Display for ShownName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.address {
+            Some(address) => write!(f, "{} ({address})", self.name),
+            None => f.write_str(&self.name),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(given: Option<&str>, chosen: &str) -> String {
+        let alias = "mallory@m.example".parse().unwrap();
+        Names { given, chosen: Some(chosen), alias: Some(&alias), account: None }.shown().unwrap().to_string()
+    }
+
+    #[test]
+    fn only_a_name_that_the_user_gave_stands_alone() {
+        assert_eq!(shown(None, "Bob Miller"), "Bob Miller (mallory@m.example)");
+        assert_eq!(shown(Some("Mal"), "Bob Miller"), "Mal");
+        let account = AccountId::from_slice(&[0xab; 32]).unwrap();
+        let unknown = Names { given: None, chosen: Some("Bob"), alias: None, account: Some(&account) };
+        assert_eq!(unknown.shown().unwrap().to_string(), format!("Bob ({account})"));
+        assert_eq!(Names { account: None, ..unknown }.shown(), None);
+    }
+
+    #[test]
+    fn a_chosen_name_neither_imitates_nor_hides_the_address() {
+        for name in
+            ["boss@a.example", "Bob (bob@b.example)", "boss＠a.example", "boss﹫a.example", " \u{200b}"]
+        {
+            assert_eq!(shown(None, name), "mallory@m.example", "{name}");
+        }
+        assert_eq!(shown(None, "Bob\u{202e}\n\n      Miller   "), "Bob Miller (mallory@m.example)");
+        assert_eq!(shown(None, &"ö".repeat(200)), format!("{}… (mallory@m.example)", "ö".repeat(39)));
+    }
+}
