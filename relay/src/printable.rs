@@ -1,4 +1,4 @@
-//! Sanitises text from other relays, such as refusals, for terminals and logs.
+//! Sanitises text from other relays and from people, such as refusals and reports, for terminals and logs.
 
 /// Returns the text as a single line without control characters.
 #[must_use]

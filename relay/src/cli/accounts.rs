@@ -15,6 +15,7 @@ use crate::operator::administration::accounts::{
     AccountDetail, AccountExport, AccountSummary, DeletionInfo, DeletionResult, QuotaRequest,
     SuspensionRequest,
 };
+use crate::printable;
 use crate::store::{FORMER_STORE, KEEP_FORMER_DAYS};
 
 #[derive(Debug, Subcommand)]
@@ -236,7 +237,11 @@ fn format_text(detail: &AccountDetail) -> String {
     );
     // Writing to a `String` cannot fail.
     if let Some(suspended) = &entry.suspended {
-        let reason = suspended.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
+        let reason = suspended
+            .reason
+            .as_ref()
+            .map(|reason| format!(": {}", printable::line(reason)))
+            .unwrap_or_default();
         let _ = write!(text, "\n  suspended since {}{reason}", utc(suspended.since));
     }
     if let Some(deleted) = &entry.deleted {

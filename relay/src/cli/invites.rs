@@ -11,6 +11,7 @@ use super::access::{path, with_relay};
 use super::options::OutputOptions;
 use super::peers::when::utc;
 use crate::operator::administration::{InviteSummary, NewInvite, NewInviteRequest};
+use crate::printable;
 
 /// `invite`
 #[derive(Debug, Args)]
@@ -97,7 +98,7 @@ fn table(all: &[InviteSummary]) -> String {
         return "no invite is open; `posthouse-relay invite --link` makes one".to_owned();
     }
     let line = |invite: &InviteSummary| {
-        let note = invite.note.as_deref().unwrap_or_default();
+        let note = printable::line(invite.note.as_deref().unwrap_or_default());
         format!("{:12}  {:>4}  {}  {note}", invite.id, invite.uses_left, utc(invite.expires))
     };
     let head = format!("{:12}  {:>4}  {:20}  NOTE", "ID", "USES", "EXPIRES");

@@ -14,6 +14,7 @@ use super::peers::when::utc;
 use super::terminal::confirm;
 use crate::operator::administration::accounts::AccountDetail;
 use crate::operator::administration::media::{DeletedFiles, FileRefusalRequest, MediaAccount, MediaFile};
+use crate::printable;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum MediaCommand {
@@ -199,7 +200,8 @@ fn format_text(file: &MediaFile) -> String {
     let (name, size) = (&file.file, bytes::text(file.bytes));
     let state = match (&file.refused, file.bytes, file.accounts) {
         (Some(refused), ..) => {
-            let note = refused.note.as_ref().map(|note| format!(": {note}")).unwrap_or_default();
+            let note =
+                refused.note.as_ref().map(|note| format!(": {}", printable::line(note))).unwrap_or_default();
             format!("refused since {}{note}", utc(refused.since))
         }
         (None, 0, _) => "not here".to_owned(),
@@ -213,7 +215,7 @@ fn format_text(file: &MediaFile) -> String {
 fn refused(all: &[MediaFile]) -> String {
     let line = |file: &MediaFile| {
         let refusal = file.refused.as_ref();
-        let note = refusal.and_then(|refusal| refusal.note.as_deref()).unwrap_or_default();
+        let note = printable::line(refusal.and_then(|refusal| refusal.note.as_deref()).unwrap_or_default());
         format!("{}  {}  {note}", file.file, refusal.map(|refusal| utc(refusal.since)).unwrap_or_default())
     };
     match all {

@@ -10,6 +10,7 @@ use super::access::with_relay;
 use super::options::OutputOptions;
 use super::peers::when::utc;
 use crate::operator::administration::notices::{NewNotice, NoticeSummary, ReportSummary};
+use crate::printable;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum NoticesCommand {
@@ -90,7 +91,12 @@ pub(super) async fn notices(command: NoticesCommand) -> anyhow::Result<ExitCode>
             common.print(&found, |found| {
                 let line = |notice: &NoticeSummary| {
                     let to = notice.to.as_deref().unwrap_or("everybody");
-                    format!("{:>4}  {}  {to}: {}", notice.id, utc(notice.created), notice.text)
+                    format!(
+                        "{:>4}  {}  {to}: {}",
+                        notice.id,
+                        utc(notice.created),
+                        printable::line(&notice.text)
+                    )
                 };
                 match found.as_slice() {
                     [] => "there is no notice".to_owned(),
@@ -137,11 +143,11 @@ pub(super) async fn reports(command: ReportsCommand) -> anyhow::Result<ExitCode>
 }
 
 fn head(report: &ReportSummary) -> String {
-    let about = report.about.as_deref().unwrap_or(&report.about_account);
+    let about = printable::line(report.about.as_deref().unwrap_or(&report.about_account));
     let by = report.by.as_deref().unwrap_or("a deleted account");
     let closed = if report.closed.is_some() { "  (closed)" } else { "" };
-    let why = report.why.as_ref().map(|why| format!(": {why}")).unwrap_or_default();
-    format!("{:>4}  {}  {by} reports {about}{why}{closed}", report.id, utc(report.created))
+    let why = report.why.as_ref().map(|why| format!(": {}", printable::line(why))).unwrap_or_default();
+    format!("{:>4}  {}  {by} reports {about}{closed}{why}", report.id, utc(report.created))
 }
 
 fn format_text(report: &ReportSummary) -> String {
@@ -152,4 +158,26 @@ fn format_text(report: &ReportSummary) -> String {
     }
     text.push_str("\nNothing proves that these messages are genuine: the relay cannot read any.");
     text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_report_is_one_line_whatever_its_author_wrote() {
+        let forged = "\n   2  2026-01-01 00:00:00Z  carol@a.example reports dave@a.example";
+        let report = ReportSummary {
+            id: 1,
+            created: 0,
+            by: Some("mallory@a.example".into()),
+            about: Some(format!("bob@a.example{forged}")),
+            about_account: "ab".repeat(32),
+            why: Some(format!("spam{forged}")),
+            messages: Vec::new(),
+            closed: None,
+        };
+        assert_eq!(head(&report).lines().count(), 1, "{}", head(&report));
+        assert_eq!(format_text(&report).lines().count(), 3, "{}", format_text(&report));
+    }
 }

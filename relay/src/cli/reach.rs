@@ -7,6 +7,7 @@ use super::options::Options;
 use super::terminal::print_line;
 use crate::config::check;
 use crate::operator::control::{ControlClient, ReachReport};
+use crate::printable;
 
 /// Requests the report from the running relay and prints it.
 pub(super) async fn reach(options: &Options, json: bool) -> anyhow::Result<ExitCode> {
@@ -33,7 +34,7 @@ fn format_text(reach: &ReachReport) -> String {
     for test in &reach.tested {
         let what = if test.reachable { "reached" } else { "NOT reached" };
         let whose = if test.announced { "announced" } else { "observed by others, not announced" };
-        let _ = write!(text, "\n  {}  {what} ({whose})", test.address);
+        let _ = write!(text, "\n  {}  {what} ({whose})", printable::line(&test.address));
     }
     for through in &reach.through {
         let _ = match (&through.since, &through.trouble) {

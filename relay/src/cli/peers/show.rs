@@ -9,6 +9,7 @@ use super::when::{age, utc};
 use crate::operator::peers::facts::{
     OperatorRule, PardonResult, PeerConduct, PeerDetail, PeerState, PinnedManifest, RuleChange,
 };
+use crate::printable;
 
 /// Formats the result of a changed rule.
 pub(super) fn changed(changed: &RuleChange) -> String {
@@ -161,6 +162,6 @@ struct TextLines(String);
 impl TextLines {
     fn line(&mut self, name: &str, value: &str) {
         // Writing to a `String` cannot fail.
-        let _ = writeln!(self.0, "{name:12}  {value}");
+        let _ = writeln!(self.0, "{name:12}  {}", printable::line(value));
     }
 }
