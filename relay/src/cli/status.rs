@@ -81,7 +81,8 @@ pub(super) async fn log(common: &OutputOptions, limit: u32) -> anyhow::Result<Ex
                 (false, true) => "  (result unknown)",
                 (false, false) => "  (refused)",
             };
-            format!("{}  {:12}  {}{outcome}", utc(entry.at), entry.who, entry.request)
+            let detail = entry.detail.as_ref().map(|detail| format!(": {detail}")).unwrap_or_default();
+            format!("{}  {:12}  {}{detail}{outcome}", utc(entry.at), entry.who, entry.request)
         };
         match found.as_slice() {
             [] => "nothing was changed yet".to_owned(),

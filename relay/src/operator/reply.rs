@@ -1,9 +1,9 @@
 //! Results and errors of the operator's requests.
 
-use axum::Json;
 use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -12,6 +12,18 @@ const MAX_ERROR: usize = 64 * 1024;
 
 /// The result of a handler.
 pub type Reply<T> = Result<Json<T>, ControlFailure>;
+
+/// The result of a handler that tells the log of administration what the path does not.
+pub(super) type Logged<T> = Result<(Extension<LogDetail>, Json<T>), ControlFailure>;
+
+/// What a request has set or made. It contains no secret, and nothing about a person: that would outlive their account.
+#[derive(Debug, Clone)]
+pub(super) struct LogDetail(pub(super) String);
+
+/// Returns an answer with a detail for the log.
+pub(super) fn logged<T>(detail: String, answer: T) -> (Extension<LogDetail>, Json<T>) {
+    (Extension(LogDetail(detail)), Json(answer))
+}
 
 /// The reason why a request failed, with what to do. The operator gets all details.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, thiserror::Error)]

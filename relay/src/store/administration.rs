@@ -37,8 +37,10 @@ pub struct AuditEntry {
     pub who: String,
     /// The HTTP method.
     pub method: String,
-    /// The path.
+    /// The path. It contains no space.
     pub path: String,
+    /// What was set or made. It is stored behind the path, after a space.
+    pub detail: Option<String>,
     /// The HTTP status of the answer. `None` while the request runs, and if it was interrupted.
     pub status: Option<u16>,
 }
@@ -136,7 +138,7 @@ impl Store {
                 .bind(sql(entry.at.0))
                 .bind(entry.who)
                 .bind(entry.method)
-                .bind(entry.path)
+                .bind(entry.path + &suffix(entry.detail))
                 .bind(entry.status.unwrap_or(NO_STATUS))
                 .fetch_one(tx.conn.tx().await?)
                 .await
@@ -152,15 +154,21 @@ impl Store {
         .await
     }
 
-    /// Adds the HTTP status of the answer to an entry of the log of administration.
+    /// Adds the HTTP status of the answer, and a detail, to an entry of the log of administration.
     ///
     /// # Errors
     /// The database cannot be written.
-    pub async fn finish_audit_entry(&self, id: i64, status: u16) -> Result<(), StoreError> {
+    pub async fn finish_audit_entry(
+        &self,
+        id: i64,
+        status: u16,
+        detail: Option<String>,
+    ) -> Result<(), StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
-                Query::new("UPDATE audit SET status = ? WHERE id = ?")
+                Query::new("UPDATE audit SET status = ?, path = path || ? WHERE id = ?")
                     .bind(status)
+                    .bind(suffix(detail))
                     .bind(id)
                     .execute(tx.conn.tx().await?)
                     .await
@@ -183,11 +191,15 @@ impl Store {
             .map_err(StoreError::sql("read the log of administration"))?;
         let entry = |row: &Row| {
             let text = |column| row.text_or_null(column).map(Option::unwrap_or_default);
+            let stored = text(3)?;
+            let (path, detail) =
+                stored.split_once(' ').map_or((&*stored, None), |(path, detail)| (path, Some(detail)));
             Ok(AuditEntry {
                 at: Millis(row.number(0)?),
                 who: text(1)?,
                 method: text(2)?,
-                path: text(3)?,
+                path: path.to_owned(),
+                detail: detail.map(str::to_owned),
                 status: u16::try_from(row.number(4)?).ok().filter(|status| *status != NO_STATUS),
             })
         };
@@ -225,6 +237,11 @@ impl Tx {
         }
         Ok(())
     }
+}
+
+/// Returns what is stored behind the path.
+fn suffix(detail: Option<String>) -> String {
+    detail.map(|detail| format!(" {detail}")).unwrap_or_default()
 }
 
 /// Returns the path without the account, if it contains one of `names` and the request is not its deletion.

@@ -103,6 +103,61 @@ async fn an_export_needs_the_scope_write_is_logged_and_has_no_secret() {
 }
 
 #[tokio::test]
+async fn the_log_names_the_account_however_it_was_spelt_and_says_what_was_set() {
+    let relay = TestRelay::administrated().await;
+    let id = relay.register("alice").await.account.id();
+    let token = relay.token("anna", "write", None).await;
+    let ask = async |method, path: &str, body| relay.admin(method, path, &token, body).await;
+    let newest = async || {
+        let entry = ask(Method::GET, "/log", json!(null)).await.ok()[0].clone();
+        format!("{} | {}", entry["request"].as_str().unwrap(), entry["detail"].as_str().unwrap_or_default())
+    };
+    assert_eq!(newest().await, "POST /tokens | token anna, scope write");
+    for name in [format!("{}alice", "%20".repeat(70)), "%41lice%40a.localhost".to_owned(), id.to_string()] {
+        ask(Method::GET, &format!("/accounts/{name}/export"), json!(null)).await.ok();
+        assert_eq!(newest().await, "GET /accounts/alice/export | ", "{name}");
+    }
+    let too_long = format!("/accounts/{}alice", "%20".repeat(400));
+    assert_eq!(ask(Method::DELETE, &too_long, json!(null)).await.status, 414);
+
+    ask(Method::PUT, "/accounts/alice/quota", json!({ "files_quota": 5 })).await.ok();
+    assert_eq!(newest().await, "PUT /accounts/alice/quota | 5 bytes");
+    ask(Method::PUT, "/peers/%62.localhost/rule", json!({ "rule": "deny" })).await.ok();
+    assert_eq!(newest().await, "PUT /peers/b.localhost/rule | deny");
+    ask(Method::POST, "/notices", json!({ "text": "Hello", "to": "alice" })).await.ok();
+    assert_eq!(newest().await, "POST /notices | notice 1, to one account");
+    let invite = ask(Method::POST, "/invites", json!({ "uses": 2 })).await.ok();
+    let invite = invite["id"].as_str().unwrap();
+    assert_eq!(newest().await, format!("POST /invites | invite {invite}, uses 2, days 7"));
+    assert_eq!(ask(Method::DELETE, "/tokens/a%0Ab%20c", json!(null)).await.status, 404);
+    assert_eq!(newest().await, "DELETE /tokens/a%0Ab%20c | ");
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn a_misspelt_field_is_refused_by_its_name() {
+    let relay = TestRelay::administrated().await;
+    relay.register("alice").await;
+    let refusal = format!("/media/{}/refusal", "ab".repeat(32));
+    for (method, path, mut body, misspelt) in [
+        (Method::POST, "/invites", json!({}), "expire_days"),
+        (Method::POST, "/tokens", json!({ "name": "anna", "scope": "read" }), "expire_days"),
+        (Method::POST, "/notices", json!({ "text": "for you alone" }), "too"),
+        (Method::PUT, "/accounts/alice/quota", json!({}), "quota"),
+        (Method::PUT, "/accounts/alice/suspension", json!({}), "why"),
+        (Method::PUT, &refusal, json!({}), "notes"),
+        (Method::PUT, "/peers/b.localhost/rule", json!({ "rule": "deny" }), "days"),
+        (Method::POST, "/keys/rotate", json!({ "which": "node", "now": false }), "at_once"),
+    ] {
+        body[misspelt] = json!(1);
+        let error = relay.local(method, path, body).await.unwrap_err();
+        assert!(error.contains(&format!("unknown field `{misspelt}`, expected")), "{path}: {error}");
+    }
+    assert_eq!(relay.local(Method::GET, "/invites", json!(null)).await.unwrap(), json!([]));
+    relay.close().await;
+}
+
+#[tokio::test]
 async fn two_administrators_change_one_account_at_once() {
     let relay = TestRelay::administrated().await;
     let (anna, ben) = (relay.token("anna", "write", None).await, relay.token("ben", "write", None).await);

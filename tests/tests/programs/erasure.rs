@@ -153,7 +153,7 @@ async fn only_the_record_of_the_deletion_remains_of_a_person() -> Result<()> {
     }
     let log: Vec<Value> = serde_json::from_str(&relay.admin(&["log", "--json"]).await?)?;
     let requests: Vec<&str> = log.iter().filter_map(|entry| entry["request"].as_str()).collect();
-    ensure!(requests[0] == format!("DELETE /accounts/{NAME}%40a.localhost"), "{requests:?}");
+    ensure!(requests[0] == format!("DELETE /accounts/{NAME}"), "{requests:?}");
     ensure!(requests[1..] == ["PUT /accounts/(deleted)/quota"; 3], "{requests:?}");
     let successor = CliUser::with_home(&network, person.alias(), "successor")?;
     let refused = successor.run(&["register", person.alias(), "--relay", person.relay_url()]).await?;

@@ -14,7 +14,7 @@ use utoipa_axum::routes;
 
 use super::state::Administration;
 use crate::operator::backup::REPLACED;
-use crate::operator::reply::{ControlFailure, Reply};
+use crate::operator::reply::{ControlFailure, Logged, Reply, logged};
 use crate::store::{
     AccountCount, AccountFilter, DeleteOutcome, Deletion, STORE_FILE, StoreError, Suspension,
 };
@@ -122,6 +122,7 @@ pub struct AccountQuery {
 
 /// The request to suspend an account.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct SuspensionRequest {
     /// The reason, which the owner can read.
     #[serde(default)]
@@ -130,6 +131,7 @@ pub struct SuspensionRequest {
 
 /// The request to limit the files of an account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct QuotaRequest {
     /// Bytes of files that the account may keep. Without it, the value of the configuration applies.
     pub files_quota: Option<u64>,
@@ -414,10 +416,11 @@ async fn set_quota(
     State(admin): State<Administration>,
     Path(name): Path<String>,
     Json(QuotaRequest { files_quota }): Json<QuotaRequest>,
-) -> Reply<AccountSummary> {
+) -> Logged<AccountSummary> {
     let account = admin.living(&name).await?;
     admin.store.set_media_quota(&account, files_quota).await.map_err(ControlFailure::failed)?;
-    admin.changed(account).await
+    let Json(entry) = admin.changed(account).await?;
+    Ok(logged(files_quota.map_or_else(|| "the default".to_owned(), |bytes| format!("{bytes} bytes")), entry))
 }
 
 /// Returns everything that the relay stores about an account, for its owner.

@@ -1,18 +1,21 @@
 //! Records every request that may change something, or exports an account.
 
 use axum::extract::{Request, State};
-use axum::http::Method;
+use axum::http::{Method, StatusCode};
 use axum::middleware::Next;
 use axum::response::{IntoResponse as _, Response};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use super::state::Administration;
-use crate::operator::reply::ControlFailure;
+use crate::operator::reply::{ControlFailure, LogDetail};
 use crate::store::AuditEntry;
 
 /// Who commands on the relay's machine are in the log.
 const LOCAL: &str = "local";
-/// Maximum length of a path in the log, characters.
-const MAX_PATH: usize = 200;
+/// Maximum length of a path, bytes. The longest name of a token fits, also if all of it is encoded.
+const MAX_PATH: usize = 1024;
+/// What is encoded in the paths of the log: all that names, domains and ids do not contain.
+const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'@');
 
 /// The name of the token of a request, as an extension of the request.
 #[derive(Debug, Clone)]
@@ -31,12 +34,16 @@ pub(crate) async fn record(State(admin): State<Administration>, request: Request
     if !is_privileged(&request) {
         return next.run(request).await;
     }
-    let method = request.method().to_string();
-    let path = request.uri().path().chars().take(MAX_PATH).collect();
+    let (method, path) = (request.method().to_string(), request.uri().path());
+    if path.len() > MAX_PATH {
+        let why = format!("nothing was done: a path may have at most {MAX_PATH} bytes");
+        return ControlFailure::denied(StatusCode::URI_TOO_LONG, why).into_response();
+    }
+    let path = plain_path(&admin, path).await;
     let token = request.extensions().get::<AdminName>().map(|name| name.0.clone());
     let is_local = token.is_none();
     let who = token.unwrap_or_else(|| LOCAL.to_owned());
-    let entry = AuditEntry { at: (admin.clock)(), who, method, path, status: None };
+    let entry = AuditEntry { at: (admin.clock)(), who, method, path, detail: None, status: None };
     let id = match admin.store.add_audit_entry(entry).await {
         Ok(id) => id,
         // The operator must be able to act while the store fails, for example to reload the configuration.
@@ -51,10 +58,25 @@ pub(crate) async fn record(State(admin): State<Administration>, request: Request
         }
     };
     let response = next.run(request).await;
-    if let Err(error) = admin.store.finish_audit_entry(id, response.status().as_u16()).await {
+    let detail = response.extensions().get::<LogDetail>().map(|detail| detail.0.clone());
+    if let Err(error) = admin.store.finish_audit_entry(id, response.status().as_u16(), detail).await {
         tracing::warn!(%error, "the result of a request could not be written to the log of administration");
     }
     response
+}
+
+/// Returns a path in one spelling, however the request has spelt it. An account stands there with its name.
+async fn plain_path(admin: &Administration, path: &str) -> String {
+    let mut segments: Vec<String> =
+        path.split('/').map(|part| percent_decode_str(part).decode_utf8_lossy().trim().to_owned()).collect();
+    if let [_, folder, which, ..] = &mut segments[..]
+        && folder == "accounts"
+        && let Ok((_, account)) = admin.account(which).await
+        && let Some((name, _)) = account.alias.split_once('@')
+    {
+        *which = name.to_owned();
+    }
+    segments.iter().map(|part| utf8_percent_encode(part, ENCODED).to_string()).collect::<Vec<_>>().join("/")
 }
 
 #[cfg(test)]

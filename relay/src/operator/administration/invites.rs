@@ -13,7 +13,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::state::Administration;
-use crate::operator::reply::{ControlFailure, Reply};
+use crate::operator::reply::{ControlFailure, Logged, Reply, logged};
 use crate::store::InviteRow;
 
 /// Length of a token before encoding, bytes.
@@ -29,7 +29,7 @@ const ID: usize = 6;
 
 /// The request to make an invite.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
+#[serde(default, deny_unknown_fields)]
 pub struct NewInviteRequest {
     /// Number of accounts that can be registered with it.
     pub uses: u32,
@@ -110,7 +110,7 @@ async fn list(State(admin): State<Administration>) -> Reply<Vec<InviteSummary>> 
 async fn create(
     State(admin): State<Administration>,
     Json(request): Json<NewInviteRequest>,
-) -> Reply<NewInvite> {
+) -> Logged<NewInvite> {
     if request.uses == 0 || !(1..=MAX_DAYS).contains(&request.expires_days) {
         let why = format!("an invite needs at least 1 use, and 1 to {MAX_DAYS} days");
         return Err(ControlFailure::refused(why));
@@ -130,7 +130,8 @@ async fn create(
     admin.store.add_invite(row).await.map_err(ControlFailure::failed)?;
     let (relay_url, domain) = (admin.client_url.to_string(), admin.store.domain().clone());
     let link = RegistrationLink { relay_url, domain, token: token.clone() }.to_string();
-    Ok(Json(NewInvite { token, link, summary }))
+    let detail = format!("invite {}, uses {}, days {}", summary.id, request.uses, request.expires_days);
+    Ok(logged(detail, NewInvite { token, link, summary }))
 }
 
 /// Withdraws an invite. Accounts that were registered with it stay.
@@ -139,7 +140,7 @@ async fn create(
     params(("id" = String, Path, description = "the id, or the start of it")),
     responses((status = 200, description = "The invite cannot be used any more.", body = InviteSummary))
 )]
-async fn withdraw(State(admin): State<Administration>, Path(id): Path<String>) -> Reply<InviteSummary> {
+async fn withdraw(State(admin): State<Administration>, Path(id): Path<String>) -> Logged<InviteSummary> {
     let rows = admin.store.invites((admin.clock)()).await.map_err(ControlFailure::failed)?;
     let id = id.trim().to_ascii_lowercase();
     let mut found =
@@ -149,7 +150,8 @@ async fn withdraw(State(admin): State<Administration>, Path(id): Path<String>) -
         return Err(ControlFailure::unknown(why));
     };
     admin.store.withdraw_invite(row.token_hash).await.map_err(ControlFailure::failed)?;
-    Ok(Json(row.into()))
+    let summary = InviteSummary::from(row);
+    Ok(logged(format!("invite {}", summary.id), summary))
 }
 
 /// Creates a token. It never starts with `-`, so that it can be typed after `--invite`.

@@ -23,6 +23,9 @@ pub struct LogEntry {
     pub who: String,
     /// What was to be done: the HTTP method, and the path.
     pub request: String,
+    /// What was set or made, if the path does not tell it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
     /// Whether it was done.
     pub done: bool,
     /// Whether the result is unknown: the request still runs, or was interrupted. It may have had an effect.
@@ -58,6 +61,7 @@ async fn log(State(admin): State<Administration>, Query(query): Query<LogQuery>)
         at: entry.at.0,
         who: entry.who,
         request: format!("{} {}", entry.method, entry.path),
+        detail: entry.detail,
         done: entry.status.is_some_and(|status| (200..300).contains(&status)),
         unfinished: entry.status.is_none(),
     };

@@ -59,6 +59,7 @@ pub struct FileRefusal {
 
 /// The request to refuse a file.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct FileRefusalRequest {
     /// A remark, which only operators see.
     #[serde(default)]

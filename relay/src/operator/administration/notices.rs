@@ -9,7 +9,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::state::Administration;
-use crate::operator::reply::{ControlFailure, Reply};
+use crate::operator::reply::{ControlFailure, Logged, Reply, logged};
 use crate::store::{NoticeRow, ReportRow};
 
 /// Maximum length of a notice, bytes.
@@ -21,6 +21,7 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// The request to tell people something.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct NewNotice {
     /// The text.
     pub text: String,
@@ -144,7 +145,7 @@ async fn list_notices(State(admin): State<Administration>) -> Reply<Vec<NoticeSu
     post, path = "/notices", operation_id = "notify", request_body = NewNotice,
     responses((status = 200, description = "The notice.", body = NoticeSummary))
 )]
-async fn notify(State(admin): State<Administration>, Json(new): Json<NewNotice>) -> Reply<NoticeSummary> {
+async fn notify(State(admin): State<Administration>, Json(new): Json<NewNotice>) -> Logged<NoticeSummary> {
     let text = new.text.trim().to_owned();
     if text.is_empty() || text.len() > MAX_NOTICE {
         return Err(ControlFailure::refused(format!("a notice has 1 to {MAX_NOTICE} bytes")));
@@ -161,7 +162,9 @@ async fn notify(State(admin): State<Administration>, Json(new): Json<NewNotice>)
     let mut row =
         NoticeRow { id: 0, created, expires: created.after(u64::from(days) * DAY_MS), account, text };
     row.id = admin.store.add_notice(row.clone()).await.map_err(ControlFailure::failed)?;
-    admin.notice(row).await.map(Json)
+    let detail =
+        format!("notice {}, to {}", row.id, if account.is_some() { "one account" } else { "everybody" });
+    Ok(logged(detail, admin.notice(row).await?))
 }
 
 /// Withdraws a notice. Devices that have shown it keep showing it.

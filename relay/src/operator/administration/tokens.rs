@@ -12,7 +12,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::state::Administration;
-use crate::operator::reply::{ControlFailure, Reply};
+use crate::operator::reply::{ControlFailure, Logged, Reply, logged};
 use crate::store::AdminToken;
 
 /// Start of each token, so that tools which look for leaked secrets find it.
@@ -34,6 +34,7 @@ pub enum Scope {
 
 /// The request to make a token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct NewTokenRequest {
     /// A name for the log of administration: who or what uses the token.
     pub name: String,
@@ -103,7 +104,7 @@ async fn list(State(admin): State<Administration>) -> Reply<Vec<TokenSummary>> {
 async fn create(
     State(admin): State<Administration>,
     Json(request): Json<NewTokenRequest>,
-) -> Reply<NewToken> {
+) -> Logged<NewToken> {
     let name = request.name.trim().to_owned();
     let is_plain = |c: char| c.is_alphanumeric() || ['-', '_', '.', '@'].contains(&c);
     if name.is_empty() || name == "local" || name.chars().count() > MAX_NAME || !name.chars().all(is_plain) {
@@ -128,7 +129,8 @@ async fn create(
             format!("there is a token {} already: withdraw it first, or choose another name", summary.name);
         return Err(ControlFailure::refused(why));
     }
-    Ok(Json(NewToken { token, summary }))
+    let scope = if summary.scope == Scope::Write { "write" } else { "read" };
+    Ok(logged(format!("token {}, scope {scope}", summary.name), NewToken { token, summary }))
 }
 
 /// Withdraws a token. It is refused from now on.

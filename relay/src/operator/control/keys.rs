@@ -10,10 +10,11 @@ use utoipa_axum::routes;
 use super::state::ControlState;
 use crate::identity::keys::{KeyReplacement, KeyRole, KeysReport, Overlap};
 use crate::operator::key_rotation::MailbagKeyReplacement;
-use crate::operator::reply::{ControlFailure, Reply};
+use crate::operator::reply::{ControlFailure, Logged, Reply, logged};
 
 /// The request to replace a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct KeyRotation {
     /// The role of the key.
     pub which: KeyRole,
@@ -45,8 +46,9 @@ async fn list(State(relay): State<ControlState>) -> Reply<KeysReport> {
 async fn rotate(
     State(relay): State<ControlState>,
     Json(rotation): Json<KeyRotation>,
-) -> Reply<KeyReplacement> {
-    relay.keyring.rotate(rotation.which, rotation.overlap()).await.map(Json).map_err(ControlFailure::failed)
+) -> Logged<KeyReplacement> {
+    let replaced = relay.keyring.rotate(rotation.which, rotation.overlap()).await;
+    Ok(logged(rotation.which.to_string(), replaced.map_err(ControlFailure::failed)?))
 }
 
 /// Replaces the key to which mailbags for this relay are encrypted.

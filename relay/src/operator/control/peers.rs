@@ -12,10 +12,11 @@ use utoipa_axum::routes;
 use super::state::ControlState;
 use crate::operator::peers::facts::{PardonResult, PeerDetail, PeerSummary, RuleChange};
 use crate::operator::peers::gather::PeerReports;
-use crate::operator::reply::{ControlFailure, Reply};
+use crate::operator::reply::{ControlFailure, Logged, Reply, logged};
 
 /// The request to set a rule.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct NewRule {
     /// `allow` or `deny`.
     pub rule: String,
@@ -79,12 +80,13 @@ async fn rule(
     State(relay): State<ControlState>,
     Path(domain): Path<String>,
     Json(new): Json<NewRule>,
-) -> Reply<RuleChange> {
+) -> Logged<RuleChange> {
     let domain = other(&relay, &domain)?;
     let rule = Rule::of(&new.rule)
         .ok_or_else(|| ControlFailure::refused(format!("`{}` is neither allow nor deny", new.rule)))?;
     relay.rules.set((relay.app.clock)(), &domain, rule).await.map_err(ControlFailure::failed)?;
-    relay.peer_reports().changed(&domain).await.map(Json).map_err(ControlFailure::failed)
+    let changed = relay.peer_reports().changed(&domain).await.map_err(ControlFailure::failed)?;
+    Ok(logged(rule.name().to_owned(), changed))
 }
 
 /// Removes the rule for another relay.

@@ -3,19 +3,22 @@
 
 use std::sync::Arc;
 
-use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderName, WWW_AUTHENTICATE};
 use axum::http::{HeaderValue, StatusCode};
 use axum::middleware::{Next, from_fn_with_state, map_response};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
+use axum::{Extension, Json, Router};
 use posthouse_crypto::sha256;
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::{Components, Info, OpenApi, Server};
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
 
 use super::state::ControlState;
 use super::table;
+use crate::operator::administration::tokens::TokenSummary;
 use crate::operator::administration::{AdminName, Administration, is_privileged};
 use crate::operator::reply::ControlFailure;
 
@@ -44,7 +47,7 @@ const PAGE: &[(&str, &str, &str)] = &[
 
 /// Returns the router of the port for administration.
 pub fn router(relay: ControlState) -> Router {
-    let (routes, document) = table::routes().split_for_parts();
+    let (routes, document) = routes().split_for_parts();
     let api = table::complete(routes, &relay)
         .layer(from_fn_with_state(relay.administration.clone(), authorize))
         .with_state(relay);
@@ -63,7 +66,20 @@ pub fn router(relay: ControlState) -> Router {
 /// Returns the OpenAPI document.
 #[must_use]
 pub fn document() -> OpenApi {
-    complete(table::routes().into_openapi())
+    complete(routes().into_openapi())
+}
+
+fn routes() -> OpenApiRouter<ControlState> {
+    table::routes().routes(routes!(own_token))
+}
+
+/// Shows the token of this request: its name, and what it permits.
+#[utoipa::path(
+    get, path = "/token", operation_id = "showOwnToken",
+    responses((status = 200, description = "The token.", body = TokenSummary))
+)]
+async fn own_token(Extension(token): Extension<TokenSummary>) -> Json<TokenSummary> {
+    Json(token)
 }
 
 fn complete(mut document: OpenApi) -> OpenApi {
@@ -94,8 +110,9 @@ async fn authorize(State(admin): State<Administration>, mut request: Request, ne
     let token = bearer(&request).map(str::to_owned);
     let writes = is_privileged(&request);
     match permit(&admin, token.as_deref(), writes).await {
-        Ok(name) => {
-            request.extensions_mut().insert(AdminName(name));
+        Ok(token) => {
+            request.extensions_mut().insert(AdminName(token.name.clone()));
+            request.extensions_mut().insert(token);
             next.run(request).await
         }
         Err(refusal) => {
@@ -115,8 +132,12 @@ fn bearer(request: &Request) -> Option<&str> {
     scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
 }
 
-/// Returns the name of a token if it permits a request.
-async fn permit(admin: &Administration, token: Option<&str>, writes: bool) -> Result<String, ControlFailure> {
+/// Returns a token if it permits a request.
+async fn permit(
+    admin: &Administration,
+    token: Option<&str>,
+    writes: bool,
+) -> Result<TokenSummary, ControlFailure> {
     let unauthorized = |why: &str| ControlFailure::denied(StatusCode::UNAUTHORIZED, why);
     let token = token.ok_or_else(|| {
         unauthorized("send a token of `posthouse-relay tokens create` as `Authorization: Bearer TOKEN`")
@@ -135,5 +156,5 @@ async fn permit(admin: &Administration, token: Option<&str>, writes: bool) -> Re
         let why = "this token may neither change nor export anything; make one with `--scope write`";
         return Err(ControlFailure::denied(StatusCode::FORBIDDEN, why));
     }
-    Ok(token.name)
+    Ok(token.into())
 }
