@@ -1,6 +1,7 @@
 // @ts-check
 /**
- * The page for administrators. It uses the same API as `posthouse-relay` and other programs (`/openapi.json`).
+ * The page for administrators. It uses the same API as `posthouse-relay` and other programs (`openapi.json`).
+ * All addresses are relative, so that a proxy can serve the page below a path.
  * The token stays in the memory of this tab. Text always becomes a text node, never HTML.
  */
 
@@ -8,7 +9,7 @@
 /** @typedef {{id: string, note?: string, uses_left: number, created: number, expires: number}} Invite */
 /** @typedef {{what: string, fix: string}} Alarm */
 /** @typedef {{domain: string, state: {is: string}, rule?: {rule: string}, backlog: {items: number, oldest_ms?: number}[], last_error?: string}} Peer */
-/** @typedef {{at: number, who: string, request: string, done: boolean, unfinished: boolean}} LogEntry */
+/** @typedef {{at: number, who: string, request: string, detail?: string, done: boolean, unfinished: boolean}} LogEntry */
 /** @typedef {Node | string | number | null | undefined | false} Child */
 /** What a page shows. @typedef {Promise<(Child | Child[])[]>} Content */
 
@@ -19,7 +20,10 @@ const GIB = 2 ** 30;
 const page = /** @type {HTMLElement} */ (document.getElementById('page'));
 const pages = /** @type {HTMLElement} */ (document.getElementById('pages'));
 const title = /** @type {HTMLElement} */ (document.getElementById('title'));
+const reader = /** @type {HTMLElement} */ (document.getElementById('reader'));
 let token = '';
+/** Whether the token may change anything. If not, the page offers no change. */
+let mayWrite = false;
 /** Counts the pages that were opened, so that a late answer does not replace a newer page. */
 let turn = 0;
 
@@ -49,12 +53,15 @@ function h(tag, props = {}, ...children) {
  * @returns {Promise<any>}
  */
 async function call(method, path, body) {
-  const response = await fetch(`/api${path}`, {
+  const response = await fetch(`api${path}`, {
     method,
     headers: {authorization: `Bearer ${token}`, ...(body === undefined ? {} : {'content-type': 'application/json'})},
     body: body === undefined ? undefined : JSON.stringify(body),
   });
-  const answer = await response.json();
+  // A proxy answers in its own way while the relay is down.
+  const answer = await response.json().catch(() => {
+    throw new Error(`The relay does not answer (status ${response.status}). Try again in a moment.`);
+  });
   if (response.status === 401) signIn(answer.error);
   if (!response.ok) throw new Error(answer.error);
   return answer;
@@ -71,27 +78,51 @@ function size(bytes) {
   return `${(bytes / 2 ** (10 * unit)).toLocaleString([], {maximumFractionDigits: 1})} ${units[unit]}`;
 }
 
+/**
+ * Returns a text of the relay, with what stands between backticks as code.
+ * @param {string} text
+ */
+const withCode = (text) => text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? part : h('code', {}, part)));
+
 /** @param {unknown} error */
-const trouble = (error) => h('p', {class: 'trouble', role: 'alert'}, error instanceof Error ? error.message : String(error));
+const trouble = (error) => h('p', {class: 'trouble', role: 'alert'}, withCode(error instanceof Error ? error.message : String(error)));
 
 /**
- * Creates a button that shows why its action failed.
+ * Runs the action of a button, and shows why it failed. Meanwhile the button is disabled, and with it the Enter key of its form.
+ * @param {HTMLButtonElement} pressed
+ * @param {() => Promise<any>} action
+ */
+async function act(pressed, action) {
+  pressed.disabled = true;
+  page.querySelector('.trouble')?.remove();
+  try {
+    await action();
+  } catch (error) {
+    // After a refused token, the question for another one says why.
+    if (!page.querySelector('.trouble')) page.prepend(trouble(error));
+    page.querySelector('.trouble')?.scrollIntoView({block: 'nearest'});
+  }
+  pressed.disabled = false;
+}
+
+/**
+ * Ignores the second click of a double click. The relay can answer so fast that it hits the button of the next page.
+ * @param {MouseEvent} event
+ */
+function onlyFirstClick(event) {
+  if (event.detail < 2 || !(event.target instanceof HTMLButtonElement)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+/**
  * @param {string} text
  * @param {() => Promise<any>} action
  * @param {string} [kind]
  */
 function button(text, action, kind) {
-  const run = async (/** @type {Event} */ event) => {
-    const pressed = /** @type {HTMLButtonElement} */ (event.currentTarget);
-    pressed.disabled = true;
-    try {
-      await action();
-    } catch (error) {
-      page.prepend(trouble(error));
-    }
-    pressed.disabled = false;
-  };
-  return h('button', {type: 'button', class: kind, onclick: run}, text);
+  const element = /** @type {HTMLButtonElement} */ (h('button', {type: 'button', class: kind, onclick: () => act(element, action)}, text));
+  return element;
 }
 
 /**
@@ -102,29 +133,28 @@ function button(text, action, kind) {
  */
 function form(fields, action, run) {
   const inputs = Object.entries(fields).map(([name, {label, ...props}]) => h('label', {}, label, h('input', {name, autocomplete: 'off', ...props})));
+  const send = /** @type {HTMLButtonElement} */ (h('button', {class: 'main'}, action));
   const submit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     const values = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget))));
-    try {
-      await run(values);
-    } catch (error) {
-      page.prepend(trouble(error));
-    }
+    await act(send, () => run(values));
   };
-  return h('form', {onsubmit: submit}, inputs, h('button', {class: 'main'}, action));
+  return h('form', {onsubmit: submit}, inputs, send);
 }
 
 /**
- * @param {(string | [string])[]} heads A head in a list stands over numbers.
+ * Creates a table. On a narrow screen each row is a card, and each cell has its head beside it.
+ * @param {(string | [string])[]} heads A head in a list stands over numbers. Cells after the last head hold buttons that change something.
  * @param {Child[][]} rows
  */
 function table(heads, rows) {
   const kinds = heads.map((head) => (Array.isArray(head) ? 'number' : undefined));
+  const cell = (/** @type {Child} */ content, /** @type {number} */ at) => (at < heads.length ? h('td', {class: kinds[at], 'data-head': String(heads[at])}, content) : mayWrite && h('td', {class: 'actions'}, content));
   return h(
     'table',
     {},
-    h('thead', {}, h('tr', {}, heads.map((head, at) => h('th', {class: kinds[at], scope: 'col'}, String(head))))),
-    h('tbody', {}, rows.map((row) => h('tr', {}, row.map((cell, at) => h('td', {class: kinds[at]}, cell))))),
+    h('thead', {}, h('tr', {}, heads.map((head, at) => h('th', {class: kinds[at], scope: 'col'}, String(head))), mayWrite && rows[0].length > heads.length && h('td'))),
+    h('tbody', {}, rows.map((row) => h('tr', {}, row.map(cell)))),
   );
 }
 
@@ -140,7 +170,7 @@ async function overview() {
     ['files', size(numbers.files_bytes)], ['free on the disk', size(numbers.free_bytes)], ['last backup', time(numbers.last_backup)], ['version', numbers.version],
   ];
   return [
-    alarms.length === 0 ? h('p', {class: 'fine'}, 'Everything is in order.') : alarms.map(({what, fix}) => h('p', {class: 'alarm'}, h('b', {}, what), h('br'), fix)),
+    alarms.length === 0 ? h('p', {class: 'fine'}, 'Everything is in order.') : alarms.map(({what, fix}) => h('p', {class: 'alarm'}, h('b', {}, withCode(what)), h('br'), withCode(fix))),
     h('dl', {class: 'numbers'}, shown.map(([name, value]) => h('div', {}, h('dt', {}, name), h('dd', {}, value)))),
   ].flat();
 }
@@ -159,13 +189,15 @@ async function people(search = '', after = '') {
     };
     const remove = async () => {
       const typed = prompt(`Delete ${account.alias} and everything that the relay stores for them? This cannot be undone. Type the address to delete it:`);
-      if (typed?.trim() === account.alias) await change('DELETE', path);
+      if (typed === null) return;
+      if (typed.trim().toLowerCase() !== account.alias) throw new Error(`Nothing was deleted: you typed "${typed}", and the address is ${account.alias}.`);
+      await change('DELETE', path);
     };
     const limit = async () => {
-      const typed = prompt(`GiB of files that ${account.alias} may keep. Leave it empty for the relay's default:`, account.files_quota ? String(account.files_quota / GIB) : '');
+      const typed = prompt(`GiB of files that ${account.alias} may keep. Leave it empty for the relay's default:`, account.files_quota === undefined ? '' : String(account.files_quota / GIB));
       if (typed === null) return;
       const value = Number(typed.replace(',', '.'));
-      if (!(value >= 0)) throw new Error(`"${typed}" is no number.`);
+      if (!Number.isFinite(value) || value < 0) throw new Error(`"${typed}" is no number.`);
       await change('PUT', `${path}/quota`, {files_quota: typed.trim() === '' ? null : Math.round(value * GIB)});
     };
     const state = account.deleted ? `deleted by the ${account.deleted.by}` : account.suspended ? `suspended${account.suspended.reason ? `: ${account.suspended.reason}` : ''}` : '';
@@ -174,14 +206,25 @@ async function people(search = '', after = '') {
       button('Files', limit),
       button('Delete', remove, 'danger'),
     ];
-    return [h('span', {}, account.alias, state && h('span', {class: 'quiet'}, ` (${state})`)), account.devices, account.waiting, size(account.files_bytes), day(account.active), h('span', {}, actions)];
+    const files = account.files_quota === undefined ? size(account.files_bytes) : `${size(account.files_bytes)} of ${size(account.files_quota)}`;
+    return [h('span', {}, account.alias, state && h('span', {class: 'quiet'}, ` (${state})`)), account.devices, account.waiting, files, day(account.active), h('span', {}, actions)];
   });
   const last = found.at(-1);
   return [
     form({search: {label: 'Name', value: search, type: 'search'}}, 'Search', async ({search}) => show(() => people(search))),
-    rows.length === 0 ? h('p', {}, 'There is nobody of this name.') : table(['address', ['devices'], ['waiting'], ['files'], 'last seen', ''], rows),
+    rows.length === 0 ? h('p', {}, 'There is nobody of this name.') : table(['address', ['devices'], ['waiting'], ['files'], 'last seen'], rows),
     last && found.length === ACCOUNTS && button('More', async () => show(() => people(search, last.alias.split('@')[0]))),
   ];
+}
+
+/** Shows the link of a new invite. @param {string} link */
+function newLink(link) {
+  const copy = button('Copy', async () => {
+    await navigator.clipboard.writeText(link);
+    copy.textContent = 'Copied';
+  });
+  // Browsers offer the clipboard only with TLS or on loopback.
+  return h('p', {class: 'made'}, 'Send this link to the new person. It is shown only once:', h('code', {}, link), isSecureContext && copy);
 }
 
 /** Lists the invites, and makes new ones. @param {{link: string}} [made] @returns {Content} */
@@ -192,14 +235,14 @@ async function invites(made) {
     const invite = await call('POST', '/invites', {uses: Number(uses), expires_days: Number(days), note});
     await show(() => invites(invite));
   };
-  const rows = found.map(({id, note, uses_left, expires}) => [note || id, uses_left, time(expires), button('Withdraw', async () => {
+  const rows = found.map(({id, note, uses_left, expires}) => [h('span', {}, note, note && ' ', h('span', {class: 'quiet'}, id)), uses_left, time(expires), button('Withdraw', async () => {
     await call('DELETE', `/invites/${id}`);
     await show(invites);
   })]);
   return [
-    form({note: {label: 'For whom'}, uses: {label: 'People', type: 'number', min: 1, value: 1}, days: {label: 'Days', type: 'number', min: 1, max: 3650, value: 7}}, 'Invite', create),
-    made && h('p', {class: 'made'}, 'Send this link to the new person. It is shown only once:', h('code', {}, made.link)),
-    rows.length === 0 ? h('p', {}, 'No invitation is open.') : table(['invitation', ['people left'], 'expires', ''], rows),
+    mayWrite && form({note: {label: 'For whom'}, uses: {label: 'People', type: 'number', min: 1, value: 1}, days: {label: 'Days', type: 'number', min: 1, max: 3650, value: 7}}, 'Invite', create),
+    made && newLink(made.link),
+    rows.length === 0 ? h('p', {}, 'No invitation is open.') : table(['invitation', ['people left'], 'expires'], rows),
   ];
 }
 
@@ -216,10 +259,10 @@ async function messages() {
   const told = notices.map((notice) => [time(notice.created), notice.to ?? 'everybody', notice.text, button('Withdraw', () => call('DELETE', `/notices/${notice.id}`).then(again))]);
   return [
     h('h2', {}, 'Reports'),
-    said.length === 0 ? h('p', {}, 'Nobody has reported anybody.') : table(['time', 'by', 'about', 'reason, and messages that the relay cannot check', ''], said),
+    said.length === 0 ? h('p', {}, 'Nobody has reported anybody.') : table(['time', 'by', 'about', 'reason, and messages that the relay cannot check'], said),
     h('h2', {}, 'Notices'),
-    form({text: {label: 'Text', required: true, size: 50, maxlength: 2000}, to: {label: 'To (everybody, if empty)'}}, 'Send', ({text, to}) => call('POST', '/notices', {text, to: to.trim() || null}).then(again)),
-    told.length > 0 && table(['time', 'to', 'text', ''], told),
+    mayWrite && form({text: {label: 'Text', required: true, size: 50, maxlength: 2000}, to: {label: 'To (everybody, if empty)'}}, 'Send', ({text, to}) => call('POST', '/notices', {text, to: to.trim() || null}).then(again)),
+    told.length > 0 && table(['time', 'to', 'text'], told),
   ];
 }
 
@@ -237,15 +280,15 @@ async function relays() {
     return button(peer.rule ? `Remove the rule (${peer.rule.rule})` : 'Deny', set);
   };
   const rows = found.map((peer) => [peer.domain, peer.state.is.replaceAll('-', ' '), peer.backlog.reduce((sum, lane) => sum + lane.items, 0), peer.last_error, rule(peer)]);
-  return [rows.length === 0 ? h('p', {}, 'This relay knows no other relay yet.') : table(['relay', 'state', ['waiting'], 'last error', ''], rows)];
+  return [rows.length === 0 ? h('p', {}, 'This relay knows no other relay yet.') : table(['relay', 'state', ['waiting'], 'last error'], rows)];
 }
 
 /** Shows what administrators have changed. @returns {Content} */
 async function log() {
   /** @type {LogEntry[]} */
   const found = await call('GET', '/log');
-  const rows = found.map(({at, who, request, done, unfinished}) => [time(at), who, request, done ? 'done' : unfinished ? 'result unknown' : 'refused']);
-  return [rows.length === 0 ? h('p', {}, 'Nothing was changed yet.') : table(['time', 'who', 'request', ''], rows)];
+  const rows = found.map(({at, who, request, detail, done, unfinished}) => [time(at), who, h('span', {}, request, detail && h('span', {class: 'quiet'}, ` ${detail}`)), done ? 'done' : unfinished ? 'result unknown' : 'refused']);
+  return [rows.length === 0 ? h('p', {}, 'Nothing was changed yet.') : table(['time', 'who', 'request', 'result'], rows)];
 }
 
 /** @type {Record<string, () => Content>} */
@@ -273,11 +316,15 @@ function signIn(why) {
   token = '';
   turn += 1;
   pages.replaceChildren();
+  reader.textContent = '';
   page.replaceChildren(
     h('p', {}, 'On the machine of the relay, type: ', h('code', {}, 'posthouse-relay tokens create NAME --scope write')),
     why ? trouble(why) : '',
     form({token: {label: 'Token', type: 'password', required: true, size: 40}}, 'Sign in', async (values) => {
       token = values.token.trim();
+      const own = await call('GET', '/token');
+      mayWrite = own.scope === 'write';
+      reader.textContent = mayWrite ? '' : `${own.name} may only read`;
       pages.replaceChildren(...Object.keys(PAGES).map((name) => h('button', {type: 'button', onclick: () => open(name)}, name)), h('button', {type: 'button', onclick: () => signIn()}, 'Sign out'));
       await open('Overview');
     }),
@@ -285,4 +332,5 @@ function signIn(why) {
   page.querySelector('input')?.focus();
 }
 
+page.addEventListener('click', onlyFirstClick, {capture: true});
 signIn();
