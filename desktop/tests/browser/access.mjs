@@ -106,7 +106,7 @@ await play(async (cast) => {
 
   console.log('what a screen reader is told');
   const snapshot = await page.locator('body').ariaSnapshot();
-  for (const part of ['navigation "Chats"', 'button "New chat"', 'listbox "Chats"', 'option /Bob Birke', 'main "Bob Birke"', 'list "Messages"', 'textbox "Write a message"']) {
+  for (const part of ['navigation "Chats"', 'button "New chat"', 'listbox "Chats"', 'option /Bob Birke', `main "\u2068Bob Birke\u2069 (\u2066${bob.alias}\u2069)"`, 'list "Messages"', 'textbox "Write a message"']) {
     const [role, name] = part.includes('/') ? part.split(' /') : [part, ''];
     if (!snapshot.includes(role) || !snapshot.includes(name)) throw new Error(`${part} is missing in\n${snapshot}`);
   }

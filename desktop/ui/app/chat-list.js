@@ -7,6 +7,7 @@ import {on} from './connection.js';
 import {h, keep} from './dom.js';
 import {eventText} from './event.js';
 import {icon} from './icons.js';
+import {nameElement, nameText, senderOf} from './name.js';
 import {t} from './texts.js';
 import {short} from './time.js';
 
@@ -37,7 +38,7 @@ function preview(chat) {
   if (chat.draft.trim()) return [h('span.draft', {}, t('chats.draft')), ' ', chat.draft];
   if (!chat.last) return [chat.alias ?? ''];
   const last = chat.last;
-  const who = last.kind === 'room' ? '' : last.direction === 'out' ? t('chats.you') : chat.kind === 'direct' ? '' : `${last.sender_name ?? last.sender ?? ''}: `;
+  const who = last.kind === 'room' ? '' : last.direction === 'out' ? t('chats.you') : chat.kind === 'direct' ? '' : `${nameText(senderOf(last))}: `;
   return [who, summary(last)];
 }
 
@@ -99,8 +100,8 @@ export function chatList({open, openRequest}) {
     const chat = /** @type {Chat} */ (row.chat);
     const isUnread = chat.unread > 0 || chat.marked;
     return h(`div.chat-row${isUnread ? '.unread' : ''}${selected === row.key ? '.selected' : ''}`, props, [
-      avatar(chat.key, chat.title),
-      h('span.chat-name', {}, h('bdi', {}, chat.title)),
+      avatar(chat.key, chat.shown.name),
+      h('span.chat-name', {}, nameElement(chat.shown)),
       chat.last && h('time.chat-time', {}, short(timeOf(chat.last))),
       h('span.chat-preview', {dir: 'auto'}, preview(chat)),
       h('span.chat-marks', {}, [

@@ -3,15 +3,18 @@
 
 import {call, emit, on} from './connection.js';
 import {later} from './dom.js';
+import {nameText, plainName, senderOf} from './name.js';
 import {t} from './texts.js';
 
 /** @typedef {import('./types.js').Message} Message */
 /** @typedef {import('./types.js').Room} Room */
+/** @typedef {import('./types.js').ShownName} ShownName */
 
 /**
  * @typedef {object} Chat
  * @property {string} key The conversation as methods take it: an alias, or the id of a room.
- * @property {string} title
+ * @property {ShownName} shown What the person or the group is called.
+ * @property {string} title The same, for a sentence.
  * @property {string | null} alias
  * @property {string | null} account
  * @property {Room['kind']} kind
@@ -37,7 +40,7 @@ let byKey = new Map();
 export let requests = [];
 /** @type {import('./types.js').Identity | null} */
 export let me = null;
-/** What people are called, by alias. @type {Map<string, string>} */
+/** What people are called, by alias. @type {Map<string, ShownName | null | undefined>} */
 let names = new Map();
 /** Aliases by account. @type {Map<string, string>} */
 let aliases = new Map();
@@ -49,10 +52,10 @@ export let hasUnseenWords = false;
 export let online = false;
 
 /**
- * Returns what a person is called: by this account, by themselves, or by address.
+ * Returns what a person is called: by this account, by themselves with the address, or by address.
  * @param {string | null | undefined} alias
  */
-export const nameOf = (alias) => names.get(alias ?? '') || alias || '';
+export const nameOf = (alias) => nameText(names.get(alias ?? '') ?? plainName(alias ?? ''));
 
 /** @param {string} account */
 export const nameOfAccount = (account) => nameOf(aliases.get(account)) || account.slice(0, 8);
@@ -69,9 +72,11 @@ export const keyOf = (message) => message.peer ?? message.room ?? '';
 /** @param {Room} room @returns {Chat} */
 function chatOf(room) {
   const alias = room.peer?.alias ?? null;
+  const shown = names.get(alias ?? '') ?? plainName(room.peer ? alias ?? room.peer.account.slice(0, 8) : room.name?.trim() || t('chats.unnamed'));
   return {
     key: alias ?? room.room,
-    title: room.name?.trim() || names.get(alias ?? '') || alias || room.peer?.account.slice(0, 8) || t('chats.unnamed'),
+    shown,
+    title: nameText(shown),
     alias,
     account: room.peer?.account ?? null,
     kind: room.kind,
@@ -103,7 +108,7 @@ async function allRooms() {
 /** Reads all chats. Several direct rooms with one person are one chat. */
 export async function loadChats() {
   const [rooms, asked, known] = await Promise.all([allRooms(), call('requests', {offline: true}), call('contact_list', {})]);
-  names = new Map(known.people.map((/** @type {import('./types.js').Person} */ person) => [person.alias, person.name || person.own_name || '']));
+  names = new Map(known.people.map((/** @type {import('./types.js').Person} */ person) => [person.alias, person.shown]));
   aliases = new Map(known.people.map((/** @type {import('./types.js').Person} */ person) => [person.account, person.alias]));
   const found = new Map();
   for (const room of rooms) {
@@ -140,13 +145,12 @@ export const findChat = (key) => byKey.get(key);
 /**
  * Returns the chat with a person, who may not have written yet.
  * @param {string} alias
- * @param {string} [name]
  */
-export function chatWith(alias, name) {
+export function chatWith(alias) {
   const known = byKey.get(alias);
   if (known) return known;
   const chat = chatOf({
-    room: '', kind: 'direct', state: 'active', reason: null, peer: {alias, account: ''}, name: name ?? null, members: 2, unread: 0,
+    room: '', kind: 'direct', state: 'active', reason: null, peer: {alias, account: ''}, name: null, members: 2, unread: 0,
     last: null, last_seen: null, muted_until: null, archived: false, marked_unread: false, draft: null,
   });
   chat.rooms = [];
@@ -176,7 +180,7 @@ export function touch(message) {
   if (message.unread && message.direction === 'in') chat.unread += 1;
   if (message.room && typing.get(message.room)?.has(message.account ?? '')) noteTyping({...message, typing: false});
   // Somebody has changed their name.
-  if (message.sender_name && message.direction === 'in' && message.sender_name !== nameOf(message.sender)) reload();
+  if (names.has(message.sender ?? '') && nameText(senderOf(message)) !== nameOf(message.sender)) reload();
   if (!chat.archived) chats = [chat, ...chats.filter((other) => other !== chat)];
   changed();
 }

@@ -8,6 +8,7 @@ import {emojiPicker, findEmoji} from './emoji.js';
 import {errorText} from './error.js';
 import {handOver, isCancelled, pendingRows} from './hand-over.js';
 import {icon} from './icons.js';
+import {nameText, senderOf} from './name.js';
 import {t} from './texts.js';
 import {duration, size} from './time.js';
 
@@ -75,7 +76,7 @@ export function composer(chat, conversation) {
     context.hidden = !message;
     if (!message) return;
     const cancel = h('button.icon-button', {type: 'button', 'aria-label': t('cancel'), onclick: () => stop()}, icon('close'));
-    fill(context, icon(about.edit ? 'edit' : 'reply'), h('span', {}, h('strong', {}, about.edit ? t('edit') : t('reply.to', {name: message.sender_name ?? message.sender ?? t('you')})), h('span', {dir: 'auto'}, message.text || t('file'))), cancel);
+    fill(context, icon(about.edit ? 'edit' : 'reply'), h('span', {}, h('strong', {}, about.edit ? t('edit') : t('reply.to', {name: nameText(senderOf(message)) || t('you')})), h('span', {dir: 'auto'}, message.text || t('file'))), cancel);
   }
 
   /** Ends a reply or a change. */

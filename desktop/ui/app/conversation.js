@@ -10,6 +10,7 @@ import {composer} from './composer.js';
 import {FREQUENT, emojiPicker} from './emoji.js';
 import {icon} from './icons.js';
 import {messageList} from './messages.js';
+import {nameElement, nameText, senderOf} from './name.js';
 import {t} from './texts.js';
 import {full, short} from './time.js';
 
@@ -26,7 +27,8 @@ function subtitle(chat) {
   if (!online) return t('chat.offline');
   if (chat.kind !== 'direct') return t('group.members', {n: chat.members});
   if (chat.isHere) return t('chat.online');
-  return chat.lastSeen ? t('chat.seen', {time: short(chat.lastSeen)}) : chat.alias ?? '';
+  if (chat.lastSeen) return t('chat.seen', {time: short(chat.lastSeen)});
+  return chat.shown.address ? '' : chat.alias ?? '';
 }
 
 /** @param {Chat} chat */
@@ -57,7 +59,7 @@ function forward(message) {
     fill(list, found.map((chat) => h('button.choice', {type: 'button', onclick: () => {
       box.close();
       void attempt(() => call('forward', {message: message.local, to: chat.key, timeout_ms: 1}).then(() => note(t('forwarded.to', {name: chat.title}))));
-    }}, avatar(chat.key, chat.title, 'small'), h('bdi', {}, chat.title))));
+    }}, avatar(chat.key, chat.shown.name, 'small'), nameElement(chat.shown))));
   };
   search.oninput = show;
   const box = dialog(t('forward'), search, list);
@@ -106,7 +108,7 @@ export function conversation(chat, app) {
 
   function showHead() {
     element.setAttribute('aria-label', chat.title);
-    fill(title, avatar(chat.key, chat.title), h('span.names', {}, h('bdi.name', {}, chat.title), h('span.subtitle', {}, subtitle(chat))));
+    fill(title, avatar(chat.key, chat.shown.name), h('span.names', {}, h('span.name', {}, nameElement(chat.shown)), h('span.subtitle', {}, subtitle(chat))));
     const why = trouble(chat);
     warning.hidden = !why;
     warning.textContent = why;
@@ -210,7 +212,7 @@ export function conversation(chat, app) {
     }),
     on('online-changed', showHead),
     on('message', (message) => {
-      if ((message.peer ?? message.room) === chat.key && message.direction === 'in') announce(`${message.sender_name ?? message.sender}: ${message.text ?? t('file')}`);
+      if ((message.peer ?? message.room) === chat.key && message.direction === 'in') announce(`${nameText(senderOf(message))}: ${message.text ?? t('file')}`);
     }),
   ];
   showHead();

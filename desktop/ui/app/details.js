@@ -10,6 +10,7 @@ import {append, fill, h} from './dom.js';
 import {face} from './face.js';
 import {fileTrouble} from './file-trouble.js';
 import {icon, qrCode} from './icons.js';
+import {nameElement, nameText, plainName} from './name.js';
 import {peoplePicker} from './new-chat.js';
 import {t} from './texts.js';
 import {duration, full, short, size} from './time.js';
@@ -130,7 +131,7 @@ async function person(chat, {again, close, open}) {
   /** @type {import('./types.js').Person | undefined} */
   const known = people.find((/** @type {any} */ one) => one.alias === alias);
   return [
-    face({key: alias, name: chat.title, picture: profile.picture}, h('h2', {}, h('bdi', {}, chat.title)), h('p.quiet', {dir: 'ltr'}, alias), profile.status && h('p', {dir: 'auto'}, profile.status), known?.note && h('p.quiet', {dir: 'auto'}, known.note)),
+    face({key: alias, name: chat.shown.name, picture: profile.picture}, h('h2', {}, h('bdi', {}, chat.shown.name)), h('p.quiet', {dir: 'ltr'}, alias), profile.status && h('p', {dir: 'auto'}, profile.status), known?.note && h('p.quiet', {dir: 'auto'}, known.note)),
     row('lock', t('safety'), () => verify(alias)),
     row('edit', t('contact.name'), async () => {
       const name = await askText({title: t('contact.name'), label: t('contact.name.about'), value: known?.name ?? '', action: t('save')});
@@ -156,6 +157,9 @@ async function person(chat, {again, close, open}) {
   ];
 }
 
+/** @param {Member} member */
+const nameOfMember = (member) => member.shown ?? plainName(member.alias ?? member.account);
+
 /** @param {string} room @param {Member} member @param {Element} at @param {() => void} again @param {string} own @param {(key: string) => void} open */
 function memberMenu(room, member, at, again, own, open) {
   const change = (/** @type {string} */ method, /** @type {Record<string, any>} */ params = {}) => void attempt(async () => {
@@ -165,7 +169,7 @@ function memberMenu(room, member, at, again, own, open) {
   });
   const rules = own === 'owner' || (own === 'admin' && member.role === 'member');
   menu(at, [
-    Boolean(member.alias) && {label: t('write.to', {name: member.name ?? member.alias}), icon: 'send', run: () => open(member.alias)},
+    Boolean(member.alias) && {label: t('write.to', {name: nameText(nameOfMember(member))}), icon: 'send', run: () => open(member.alias)},
     own === 'owner' && member.role === 'member' && {label: t('role.make.admin'), icon: 'star', run: () => change('room_promote')},
     own === 'owner' && member.role !== 'owner' && {label: t('role.make.owner'), icon: 'star', run: () => change('room_promote', {owner: true})},
     own === 'owner' && member.role !== 'member' && {label: t('role.make.member'), icon: 'person', run: () => change('room_demote')},
@@ -243,8 +247,8 @@ async function group(chat, {again, close, open}) {
       h('button.button.main', {type: 'button', onclick: () => void attempt(() => call('room_admit', {room, members: [alias], timeout_ms: 8000}).then(again))}, t('admit')),
     ]))),
     h('section', {}, h('h3', {}, t('group.members', {n: people.length})), people.map((member) => {
-      const name = member.own ? t('you') : member.name ?? member.alias ?? member.account.slice(0, 8);
-      const button = h('button.choice', {type: 'button', disabled: member.own}, avatar(member.alias ?? member.account, name, 'small'), h('bdi', {}, name), h('small', {}, roles[member.role]));
+      const shown = member.own ? plainName(t('you')) : nameOfMember(member);
+      const button = h('button.choice', {type: 'button', disabled: member.own}, avatar(member.alias ?? member.account, shown.name, 'small'), nameElement(shown), h('small', {}, roles[member.role]));
       button.onclick = () => memberMenu(room, member, button, again, own, open);
       return button;
     })),

@@ -7,6 +7,7 @@ import {me, timeOf} from './chats.js';
 import {h} from './dom.js';
 import {eventText} from './event.js';
 import {icon} from './icons.js';
+import {nameElement, nameText, senderOf} from './name.js';
 import {t} from './texts.js';
 import {clock, day, full, isSameDay} from './time.js';
 
@@ -151,7 +152,7 @@ function quote({answers}, actions) {
  * @param {Message} message
  */
 function label(message) {
-  const who = message.direction === 'out' ? t('you') : message.sender_name ?? message.sender ?? '';
+  const who = message.direction === 'out' ? t('you') : nameText(senderOf(message));
   const files = (message.files ?? []).map((file) => (file.voice ? t('file.voice') : file.name)).join(', ');
   return [who, message.deleted ? t('message.deleted') : message.text?.slice(0, MAX_TEXT), files, clock(timeOf(message))].filter(Boolean).join(', ');
 }
@@ -182,9 +183,9 @@ export function messageElement(message, {isNewDay, isFirst, isFirstUnread, isGro
     return h('li.entry', {tabindex: -1}, lines, h('p.event', {dir: 'auto', title: full(timeOf(message))}, eventText(message)));
   }
   const isOwn = message.direction === 'out';
-  const name = message.sender_name ?? message.sender ?? '';
+  const sender = senderOf(message);
   const bubble = h('div.bubble', {}, [
-    isGroup && !isOwn && isFirst && h('button.who', {type: 'button', tabindex: -1, onclick: () => message.sender && actions.person(message.sender)}, h('bdi', {}, name)),
+    isGroup && !isOwn && isFirst && h('button.who', {type: 'button', tabindex: -1, onclick: () => message.sender && actions.person(message.sender)}, nameElement(sender)),
     message.forwarded && h('span.forwarded', {}, icon('forward'), t('message.forwarded')),
     quote(message, actions),
     !message.deleted && attachments(message),
@@ -204,7 +205,7 @@ export function messageElement(message, {isNewDay, isFirst, isFirstUnread, isGro
   const more = h('button.icon-button.message-more', {type: 'button', tabindex: -1, 'aria-label': t('message.actions')}, icon('down'));
   more.onclick = () => actions.menu(message, more);
   const element = h(`li.entry.message${isOwn ? '.own' : ''}${isFirst ? '.first' : ''}${message.mentioned ? '.mentioned' : ''}`, {tabindex: -1, 'aria-label': label(message)}, lines,
-    h('div.line', {}, isGroup && !isOwn && h('span.beside', {}, isFirst && avatar(message.sender ?? '?', name, 'small')), bubble, more));
+    h('div.line', {}, isGroup && !isOwn && h('span.beside', {}, isFirst && avatar(message.sender ?? '?', sender.name, 'small')), bubble, more));
   element.addEventListener('contextmenu', (event) => {
     if (/** @type {Element} */ (event.target).closest('a') || getSelection()?.toString()) return;
     event.preventDefault();

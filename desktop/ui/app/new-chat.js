@@ -7,6 +7,7 @@ import {call} from './connection.js';
 import {askText, attempt, dialog, note} from './dialog.js';
 import {fill, h} from './dom.js';
 import {icon} from './icons.js';
+import {nameElement, nameText, plainName} from './name.js';
 import {t} from './texts.js';
 
 const ADDRESS = /^[^\s@]+@[^\s@]+$/;
@@ -16,28 +17,28 @@ const ADDRESS = /^[^\s@]+@[^\s@]+$/;
  * @param {string[]} [without]
  */
 export function peoplePicker(without = []) {
-  /** @type {Map<string, string>} */
+  /** @type {Map<string, import('./types.js').ShownName>} */
   const chosen = new Map();
   const input = /** @type {HTMLInputElement} */ (h('input', {type: 'search', placeholder: t('people.find'), 'aria-label': t('people.find')}));
   const tags = h('div.tags', {});
   const list = h('div.choices', {});
-  const known = chats.flatMap(({alias, title}) => (alias && !without.includes(alias) ? [{alias, title}] : []));
+  const known = chats.flatMap(({alias, shown}) => (alias && !without.includes(alias) ? [{alias, shown}] : []));
 
   const show = () => {
     const word = input.value.trim().toLocaleLowerCase();
-    const found = known.filter(({alias, title}) => `${alias} ${title}`.toLocaleLowerCase().includes(word) && !chosen.has(alias)).slice(0, 40);
+    const found = known.filter(({alias, shown}) => `${alias} ${shown.name}`.toLocaleLowerCase().includes(word) && !chosen.has(alias)).slice(0, 40);
     const typed = input.value.trim();
-    if (ADDRESS.test(typed) && !found.some(({alias}) => alias === typed)) found.unshift({alias: typed, title: typed});
-    fill(tags, [...chosen].map(([alias, title]) => h('button.tag', {type: 'button', 'aria-label': t('remove.named', {name: title}), onclick: () => {
+    if (ADDRESS.test(typed) && !found.some(({alias}) => alias === typed)) found.unshift({alias: typed, shown: plainName(typed)});
+    fill(tags, [...chosen].map(([alias, shown]) => h('button.tag', {type: 'button', 'aria-label': t('remove.named', {name: nameText(shown)}), onclick: () => {
       chosen.delete(alias);
       show();
-    }}, h('bdi', {}, title), icon('close'))));
-    fill(list, found.map(({alias, title}) => h('button.choice', {type: 'button', onclick: () => {
-      chosen.set(alias, title);
+    }}, nameElement(shown), icon('close'))));
+    fill(list, found.map(({alias, shown}) => h('button.choice', {type: 'button', onclick: () => {
+      chosen.set(alias, shown);
       input.value = '';
       show();
       input.focus();
-    }}, avatar(alias, title, 'small'), h('bdi', {}, title), title !== alias && h('small', {}, alias))));
+    }}, avatar(alias, shown.name, 'small'), h('bdi', {}, shown.name), shown.name !== alias && h('small', {}, alias))));
   };
   input.oninput = show;
   input.onkeydown = (event) => {

@@ -6,6 +6,7 @@ import {chats, findChat, keyOf, timeOf} from './chats.js';
 import {call} from './connection.js';
 import {dialog} from './dialog.js';
 import {fill, h, later} from './dom.js';
+import {nameElement, plainName, senderOf} from './name.js';
 import {t} from './texts.js';
 import {short} from './time.js';
 
@@ -54,7 +55,7 @@ export function openSearch({open, write}, inChat) {
     const text = input.value.trim();
     const word = text.toLocaleLowerCase();
     const found = inChat || !text ? [] : chats.filter((chat) => `${chat.title} ${chat.key}`.toLocaleLowerCase().includes(word)).slice(0, CHATS);
-    const people = found.map((chat) => h('button.result', {type: 'button', role: 'option', onclick: choose(() => open(chat.key))}, avatar(chat.key, chat.title, 'small'), h('bdi', {}, chat.title), chat.alias !== chat.title && h('small', {}, chat.alias)));
+    const people = found.map((chat) => h('button.result', {type: 'button', role: 'option', onclick: choose(() => open(chat.key))}, avatar(chat.key, chat.shown.name, 'small'), h('bdi', {}, chat.shown.name), chat.alias !== chat.shown.name && h('small', {}, chat.alias)));
     if (!inChat && ADDRESS.test(text) && !findChat(text)) {
       people.push(h('button.result', {type: 'button', role: 'option', onclick: choose(() => write(text))}, avatar(text, text, 'small'), t('search.write', {name: text})));
     }
@@ -71,7 +72,7 @@ export function openSearch({open, write}, inChat) {
     fill(results, people.length > 0 && h('h3', {}, t('search.chats')), people, messages.length > 0 && h('h3', {}, t('messages')), messages.map((/** @type {import('./types.js').Message} */ message) => {
       const chat = findChat(keyOf(message));
       return h('button.result.message-result', {type: 'button', role: 'option', onclick: choose(() => open(keyOf(message), message.local))}, [
-        h('span.result-head', {}, h('bdi', {}, inChat ? message.sender_name ?? message.sender : chat?.title ?? message.room_name ?? keyOf(message)), h('time', {}, short(timeOf(message)))),
+        h('span.result-head', {}, nameElement(inChat ? senderOf(message) : chat?.shown ?? plainName(message.peer ?? message.room_name ?? keyOf(message))), h('time', {}, short(timeOf(message)))),
         h('span.result-text', {dir: 'auto'}, excerpt(message.text ?? message.files?.[0]?.name ?? '', words)),
       ]);
     }), text !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')));

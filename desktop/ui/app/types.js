@@ -17,6 +17,8 @@
  * @property {number} [expires]
  */
 
+/** @typedef {{name: string, address: string | null}} ShownName */
+
 /** @typedef {{reaction: string, alias: string | null, account: string}} Reaction */
 
 /**
@@ -28,7 +30,7 @@
  * @property {string | null} peer
  * @property {string | null} [peer_account]
  * @property {string | null} sender
- * @property {string | null} [sender_name]
+ * @property {ShownName | null} [sender_shown]
  * @property {string | null} account
  * @property {'in' | 'out'} direction
  * @property {number} sent
@@ -73,7 +75,7 @@
  * @property {string | null} draft
  */
 
-/** @typedef {{alias: string, account: string, name: string | null, role: 'member' | 'admin' | 'owner', home: string, devices: number, own: boolean, leaving: boolean}} Member */
+/** @typedef {{alias: string, account: string, shown?: ShownName | null, role: 'member' | 'admin' | 'owner', home: string, devices: number, own: boolean, leaving: boolean}} Member */
 
 /** @typedef {Room & {description: string, has_picture: boolean, picture?: string, rules: {write: string, add: string, change: string, banned: {alias: string | null, account: string}[]} | null, people: Member[], changes: Record<string, any>[]}} RoomDetails */
 
@@ -88,7 +90,7 @@
 
 /** @typedef {{alias: string, account: string, room: string, kind: string, received: number, verified: boolean, waiting: number, people: any[]}} ContactRequest */
 
-/** @typedef {{alias: string, account: string, standing: string, name: string | null, note: string | null, own_name: string | null, status: string | null, proof: string}} Person */
+/** @typedef {{alias: string, account: string, standing: string, name: string | null, note: string | null, shown?: ShownName | null, status: string | null, proof: string}} Person */
 
 /** @typedef {{alias: string, account: string, device: string, domain: string, relay_url: string, restored: number | null, revoked?: number | null}} Identity */
 
