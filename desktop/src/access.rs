@@ -1,9 +1,9 @@
 //! Who may use the server: the pages that this program has opened, and nobody else.
 //!
 //! Every request must name this server exactly, so that no other page reaches it, not even by a name that
-//! resolves to loopback. A page proves itself with a ticket, which was in the address that its browser was started
-//! with. Other users can see this address, so a ticket works once and for a short time; the page exchanges it for a
-//! session, which never leaves the page and the program. There are no cookies: browsers send them to every port.
+//! resolves to loopback. A page proves itself with a ticket in its address. Browsers keep addresses, so a ticket
+//! works once and for a short time; the page exchanges it for a session, which never leaves the page and the program.
+//! There are no cookies: browsers send them to every port.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -18,6 +18,8 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 pub(crate) const HOST_NAME: &str = "posthouse.localhost";
 /// Time in which a ticket must be used.
 const TICKET_LIFETIME: Duration = Duration::from_secs(30);
+/// What stands between the tickets of an address.
+const SEPARATOR: &str = ".";
 /// Maximum number of sessions. The oldest one ends when there are more.
 const MAX_SESSIONS: usize = 64;
 
@@ -33,7 +35,7 @@ pub(crate) struct Session {
 /// What opens a page once.
 struct Ticket {
     made: Instant,
-    /// An invite link or a chat that the page shows. It is not in the address, which other users of the machine can see.
+    /// An invite link or a chat that the page shows. It is not in the address, which the browser keeps.
     show: Option<String>,
 }
 
@@ -72,9 +74,17 @@ impl Access {
         format!("{}/#{ticket}", self.origin)
     }
 
-    /// Exchanges a ticket for a session. Returns also what the page shows.
-    pub(crate) fn redeem(&self, ticket: &str) -> Option<(Session, Option<String>)> {
-        let Ticket { made, show } = lock(&self.tickets).remove(ticket)?;
+    /// Returns an address with a new ticket, followed by those that are not used yet. It replaces an earlier address, which a
+    /// browser that is still starting may not have read, so it must open both pages.
+    pub(crate) fn address_for_all(&self, show: Option<&str>) -> String {
+        let earlier: String = lock(&self.tickets).keys().flat_map(|ticket| [SEPARATOR, ticket]).collect();
+        self.address(show) + &earlier
+    }
+
+    /// Exchanges the first unused ticket of an address for a session. Returns also what the page shows.
+    pub(crate) fn redeem(&self, tickets: &str) -> Option<(Session, Option<String>)> {
+        let Ticket { made, show } =
+            tickets.split(SEPARATOR).find_map(|ticket| lock(&self.tickets).remove(ticket))?;
         if made.elapsed() >= TICKET_LIFETIME {
             return None;
         }
@@ -98,7 +108,7 @@ impl Access {
     }
 
     /// Returns whether the request comes from a page of this server, or opens one.
-    pub(crate) fn is_own(&self, method: &Method, headers: &HeaderMap) -> bool {
+    pub(crate) fn is_own(&self, method: &Method, path: &str, headers: &HeaderMap) -> bool {
         let value = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or("?"));
         if value(HOST.as_str()) != Some(&self.host) {
             return false;
@@ -108,7 +118,9 @@ impl Access {
         let is_same_site = value("sec-fetch-site").is_none_or(|site| matches!(site, "same-origin" | "none"));
         let is_upgrade = headers.contains_key("upgrade");
         let needs_origin = *method != Method::GET || is_upgrade;
-        is_same_site && is_same_origin.unwrap_or(!needs_origin)
+        // The window comes from a file, which is another site. Without a ticket the page shows nothing.
+        let opens_page = *method == Method::GET && path == "/" && value("sec-fetch-dest") == Some("document");
+        (is_same_site || opens_page) && is_same_origin.unwrap_or(!needs_origin)
     }
 
     /// Returns whether the request is from a second start of the program.
@@ -153,10 +165,20 @@ mod tests {
     }
 
     #[test]
+    fn two_windows_that_start_at_once_both_open() {
+        let access = access();
+        access.address_for_all(Some("first"));
+        let address = access.address_for_all(Some("second"));
+        let open = || access.redeem(address.split_once('#').unwrap().1).and_then(|(_, show)| show);
+        assert_eq!([open(), open(), open()], [Some("second".into()), Some("first".into()), None]);
+    }
+
+    #[test]
     fn only_requests_that_name_this_server_exactly_are_answered() {
         let access = access();
         let own = ("host", "posthouse.localhost:6489");
-        let may = |method: Method, pairs: &[(&'static str, &str)]| access.is_own(&method, &headers(pairs));
+        let may =
+            |method: Method, pairs: &[(&'static str, &str)]| access.is_own(&method, "/", &headers(pairs));
         assert!(may(Method::GET, &[own]));
         assert!(may(Method::GET, &[own, ("sec-fetch-site", "none")]));
         let origin = ("origin", "http://posthouse.localhost:6489");
@@ -177,6 +199,12 @@ mod tests {
         }
         assert!(!may(Method::GET, &[own, ("sec-fetch-site", "cross-site")]));
         assert!(!may(Method::GET, &[own, ("sec-fetch-site", "same-site")]));
+        let from_file = [own, ("sec-fetch-site", "cross-site"), ("sec-fetch-dest", "document")];
+        assert!(
+            may(Method::GET, &from_file)
+                && !access.is_own(&Method::GET, "/files/a/1/1", &headers(&from_file))
+        );
+        assert!(!may(Method::GET, &[own, ("sec-fetch-site", "cross-site"), ("sec-fetch-dest", "iframe")]));
         assert!(!may(Method::POST, &[own]) && !may(Method::GET, &[own, ("upgrade", "websocket")]));
     }
 

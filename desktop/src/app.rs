@@ -79,10 +79,10 @@ impl App {
     /// Opens a window. `show` is an invite link, or the address of a chat.
     ///
     /// # Errors
-    /// No browser was found; the message contains the address.
+    /// No browser was found; the message names a file that opens the page.
     pub(crate) async fn show_window(&self, show: Option<&str>) -> Result<()> {
-        let (address, profile) = (self.address(show), self.profile.clone());
-        tokio::task::spawn_blocking(move || window::open(&address, &profile)).await?
+        let (app, show) = (self.clone(), show.map(str::to_owned));
+        tokio::task::spawn_blocking(move || window::open(&app.access, show.as_deref(), &app.profile)).await?
     }
 
     /// Closes the vault when nobody has looked at a window for the time in the settings.

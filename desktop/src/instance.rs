@@ -1,9 +1,9 @@
 //! One running program for each profile. A second start asks the first one for a window.
 
-use std::fs::File;
+use std::fs::{DirBuilder, File};
 use std::io::Write as _;
 use std::net::{Ipv4Addr, SocketAddr};
-use std::os::unix::fs::OpenOptionsExt as _;
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -57,6 +57,12 @@ pub(crate) fn folder(profile: &Profile) -> PathBuf {
     profile.dir().join("desktop")
 }
 
+/// Creates a folder, and those above it, that only their owner can enter.
+pub(crate) fn create_private(folder: &Path) -> Result<()> {
+    let created = DirBuilder::new().recursive(true).mode(0o700).create(folder);
+    created.with_context(|| format!("cannot create {}", folder.display()))
+}
+
 /// Writes a file that only its owner can read.
 pub(crate) fn write_private(path: &Path, text: &str) -> Result<()> {
     let new = path.with_extension("new");
@@ -70,13 +76,13 @@ pub(crate) fn write_private(path: &Path, text: &str) -> Result<()> {
 }
 
 impl Instance {
-    /// Asks the running program for what is wanted, or becomes it.
+    /// Asks the running program for what is wanted, if anything is, or becomes it.
     ///
     /// # Errors
     /// The profile's folder cannot be written, or the running program does not answer.
-    pub(crate) async fn find(profile: &Profile, wanted: &Wanted) -> Result<Found> {
+    pub(crate) async fn find(profile: &Profile, wanted: Option<&Wanted>) -> Result<Found> {
         let folder = folder(profile);
-        std::fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
+        create_private(&folder)?;
         let (path, lock) = (folder.join("instance.json"), folder.join("lock"));
         let lock = File::options()
             .write(true)
@@ -88,6 +94,7 @@ impl Instance {
         let known: Option<InstanceAddress> =
             std::fs::read(&path).ok().and_then(|text| serde_json::from_slice(&text).ok());
         if rustix::fs::flock(&lock, rustix::fs::FlockOperation::NonBlockingLockExclusive).is_err() {
+            let Some(wanted) = wanted else { return Ok(Found::Running { address: None }) };
             let place = known.context("the program is starting: try again")?;
             return Ok(Found::Running { address: ask(&place, wanted).await? });
         }
@@ -99,6 +106,7 @@ impl Instance {
             Some(listener) => listener,
             None => free_port().await.context("cannot listen on 127.0.0.1")?,
         };
+        listener.check().await?;
         let place = InstanceAddress { port: listener.port()?, secret: random_token() };
         write_private(&path, &serde_json::to_string(&place)?)?;
         Ok(Found::Started(Self { listener, port: place.port, secret: place.secret, _lock: lock }))

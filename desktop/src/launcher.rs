@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result};
 use posthouse_client::Profile;
 
+use crate::window;
+
 /// The icon, for the menu and notifications.
 const ICON: &str = include_str!("../ui/icon.svg");
 
@@ -37,10 +39,11 @@ fn entry(program: &Path, profile: &Profile, arguments: &str) -> String {
         quoted(&home),
         quoted(&name)
     );
+    let class = window::wayland_name(profile).unwrap_or_else(|| "posthouse".to_owned());
     format!(
         "[Desktop Entry]\nType=Application\nName=Posthouse\nComment=Encrypted chat\nIcon=posthouse\nExec={command}\n\
 Terminal=false\nCategories=Network;InstantMessaging;\nMimeType=x-scheme-handler/posthouse;\n\
-StartupWMClass=chrome-posthouse.localhost__-Default\n"
+StartupWMClass={class}\n"
     )
 }
 

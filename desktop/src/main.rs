@@ -8,6 +8,7 @@
 mod access;
 mod account;
 mod app;
+mod browser;
 mod connections;
 mod files;
 mod instance;
@@ -116,7 +117,8 @@ fn print_generated(options: &Options) -> std::io::Result<()> {
 async fn run(options: Options) -> Result<()> {
     let profile = Profile::locate(options.home.as_deref(), &options.profile)?;
     let wanted = instance::Wanted { link: options.link, window: !options.no_window && !options.background };
-    let instance = match Instance::find(&profile, &wanted).await? {
+    // What a start with the desktop prints ends up in a log, so it asks for no address.
+    let instance = match Instance::find(&profile, (!options.background).then_some(&wanted)).await? {
         Found::Running { address } => {
             // Also if no browser was found for a window.
             if let Some(address) = address {
@@ -133,7 +135,7 @@ async fn run(options: Options) -> Result<()> {
     tray::spawn(app.clone());
     let locking = tokio::spawn(app.clone().lock_when_unused());
     if wanted.window {
-        // The address in the message works, so the program goes on.
+        // The file in the message works, so the program goes on.
         if let Err(error) = app.show_window(wanted.link.as_deref()).await {
             app::tell(&error.to_string());
         }

@@ -1,11 +1,13 @@
 //! Notifications of new messages, while nobody looks at a window.
 
-use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::collections::VecDeque;
 
-use notify_rust::Notification;
+use notify_rust::{Notification, NotificationHandle, NotificationResponse};
+use posthouse_client::ShownName;
+use serde::Deserialize as _;
 use serde_json::Value;
 use tokio::runtime::Handle;
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
 use crate::app::App;
@@ -13,6 +15,8 @@ use crate::settings::{Notifications, Texts};
 
 /// Longest shown beginning of a text, characters.
 const MAX_TEXT: usize = 200;
+/// Maximum number of chats whose notification can be replaced and clicked. Each has a thread and a connection.
+const MAX_CHATS: usize = 32;
 
 /// Title and text of a notification.
 #[derive(Debug, PartialEq, Eq)]
@@ -25,7 +29,7 @@ struct Shown {
 pub(crate) fn spawn(app: App) -> JoinHandle<()> {
     tokio::spawn(async move {
         let mut opened = app.account.watch();
-        let open = OpenNotifications::default();
+        let mut open = OpenNotifications::default();
         loop {
             let Ok(service) = opened.wait_for(Option::is_some).await.map(|service| service.clone()) else {
                 return;
@@ -39,7 +43,7 @@ pub(crate) fn spawn(app: App) -> JoinHandle<()> {
                 }
                 let settings = app.settings.values();
                 if let Some(shown) = describe(&event, settings.notifications, &settings.texts) {
-                    show(&app, &event, &shown, &settings.texts, &open);
+                    open.show(&app, &event, &shown, &settings.texts);
                 }
             }
             if opened.wait_for(Option::is_none).await.is_err() {
@@ -52,7 +56,8 @@ pub(crate) fn spawn(app: App) -> JoinHandle<()> {
 /// Returns what is shown of an event.
 fn describe(event: &Value, wanted: Notifications, texts: &Texts) -> Option<Shown> {
     let text = |name: &str| event[name].as_str().filter(|text| !text.is_empty());
-    let who = text("sender_name").or_else(|| text("sender")).or_else(|| text("alias"))?;
+    let name = ShownName::deserialize(&event["sender_shown"]).ok().map(|name| name.to_string());
+    let who = name.as_deref().or_else(|| text("sender")).or_else(|| text("alias"))?;
     let is_muted = !event["muted_until"].is_null() && event["mentioned"] != true;
     let (title, body) = match event["type"].as_str()? {
         "message" if event["direction"] == "in" && event["unread"] == true && !is_muted => {
@@ -77,34 +82,81 @@ fn plain(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
-/// Numbers of the notifications that are on the screen, by chat. A newer message replaces the older one.
-type OpenNotifications = Arc<Mutex<HashMap<String, u32>>>;
+/// The newest notification of each chat, the chat that was used last at the end. A newer message replaces the older one.
+#[derive(Default)]
+struct OpenNotifications(VecDeque<(String, watch::Sender<Notification>)>);
 
-fn show(app: &App, event: &Value, shown: &Shown, texts: &Texts, open: &OpenNotifications) {
-    let mut notification = Notification::new();
-    notification.appname("Posthouse").icon("posthouse").summary(&shown.title).body(&plain(&shown.text));
-    notification.action("default", &texts.open);
-    let chat = event["peer"].as_str().or_else(|| event["room"].as_str()).unwrap_or_default().to_owned();
-    let (app, open, runtime) = (app.clone(), Arc::clone(open), Handle::current());
-    // Waits for a click, or until the notification is closed.
-    std::thread::spawn(move || {
-        let mut known = open.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(number) = known.get(&chat) {
-            // The thread of the first one still waits.
-            let _ = notification.id(*number).show();
-            return;
+impl OpenNotifications {
+    fn show(&mut self, app: &App, event: &Value, shown: &Shown, texts: &Texts) {
+        let mut notification = Notification::new();
+        notification.appname("Posthouse").icon("posthouse").summary(&shown.title).body(&plain(&shown.text));
+        notification.action("default", &texts.open);
+        let chat = event["peer"].as_str().or_else(|| event["room"].as_str()).unwrap_or_default().to_owned();
+        let known = self.0.iter().position(|(known, _)| *known == chat).and_then(|at| self.0.remove(at));
+        let newest = match known {
+            Some((_, newest)) if !newest.is_closed() => newest,
+            _ => {
+                let (newest, shown) = watch::channel(Notification::new());
+                let (app, chat, runtime) = (app.clone(), chat.clone(), Handle::current());
+                std::thread::spawn(move || follow(&app, &chat, shown, &runtime));
+                newest
+            }
+        };
+        newest.send_replace(notification);
+        self.0.push_back((chat, newest));
+        if self.0.len() > MAX_CHATS {
+            self.0.pop_front();
         }
-        // Without a notification server there is nothing to show it.
-        let Ok(handle) = notification.show() else { return };
-        known.insert(chat.clone(), handle.id());
-        drop(known);
+    }
+}
+
+/// Shows the notifications of one chat, and opens the chat at a click. Blocks until the sender is dropped.
+fn follow(app: &App, chat: &str, mut newest: watch::Receiver<Notification>, runtime: &Handle) {
+    let mut shown: Option<NotificationHandle> = None;
+    loop {
         let mut is_clicked = false;
-        handle.wait_for_action(|action| is_clicked = action == "default");
-        open.lock().unwrap_or_else(PoisonError::into_inner).remove(&chat);
+        let answered = async {
+            match &shown {
+                Some(handle) => {
+                    handle
+                        .wait_for_action_async(|how| {
+                            is_clicked = matches!(how, NotificationResponse::Default)
+                        })
+                        .await;
+                }
+                None => std::future::pending().await,
+            }
+        };
+        let changed = runtime.block_on(async {
+            tokio::select! {
+                changed = newest.changed() => Some(changed),
+                () = answered => None,
+            }
+        });
+        shown = match changed {
+            Some(Ok(())) => {
+                let notification = newest.borrow_and_update().clone();
+                replace(shown, &notification)
+            }
+            Some(Err(_)) => return,
+            None => None,
+        };
         if is_clicked {
-            runtime.spawn(async move { app.raise(&chat).await });
+            runtime.block_on(app.raise(chat));
         }
-    });
+    }
+}
+
+/// Shows a notification in the place of another one. GNOME lets only the connection that made a notification replace it, and
+/// the handle has that connection.
+fn replace(shown: Option<NotificationHandle>, notification: &Notification) -> Option<NotificationHandle> {
+    if let Some(mut handle) = shown {
+        *handle = notification.clone();
+        if handle.update().is_ok() {
+            return Some(handle);
+        }
+    }
+    notification.show().inspect_err(|error| tracing::info!(%error, "cannot show a notification")).ok()
 }
 
 #[cfg(test)]
@@ -117,13 +169,17 @@ mod tests {
     fn a_notification_shows_what_is_wanted() {
         let mut event = json!({
             "type": "message", "direction": "in", "unread": true, "sender": "bob@b.example", "sender_name": "Bob",
+            "sender_shown": { "name": "Bob", "address": "bob@b.example" },
             "peer": "bob@b.example", "room_name": null, "text": "Hello", "muted_until": null,
         });
         let show = |event: &Value, wanted| {
             describe(event, wanted, &Texts::default()).map(|shown| (shown.title, shown.text))
         };
-        assert_eq!(show(&event, Notifications::Text), Some(("Bob".into(), "Hello".into())));
-        assert_eq!(show(&event, Notifications::Sender), Some(("Bob".into(), "New message".into())));
+        assert_eq!(show(&event, Notifications::Text), Some(("Bob (bob@b.example)".into(), "Hello".into())));
+        assert_eq!(
+            show(&event, Notifications::Sender),
+            Some(("Bob (bob@b.example)".into(), "New message".into()))
+        );
         assert_eq!(show(&event, Notifications::Hidden), Some(("Posthouse".into(), "New message".into())));
         assert_eq!(show(&event, Notifications::Off), None);
         event["muted_until"] = json!(1);

@@ -58,7 +58,7 @@ pub(crate) async fn serve(listener: OwnConnections, app: App) -> Result<()> {
 }
 
 async fn guard(State(app): State<App>, request: Request, next: Next) -> Response {
-    if app.access.is_own(request.method(), request.headers()) {
+    if app.access.is_own(request.method(), request.uri().path(), request.headers()) {
         next.run(request).await
     } else {
         (StatusCode::FORBIDDEN, "This address is only for the page of Posthouse.").into_response()

@@ -1,29 +1,23 @@
 //! Opens the page in a window of the browser that is installed.
+//!
+//! All users of the machine can read a command line, so the ticket is not there. The browser is started with a file that only
+//! this user can read, and that leads to the page.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::{Mutex, PoisonError};
 
-use anyhow::{Result, bail};
-use posthouse_cli::{find_program, open_with_default, start_program};
+use anyhow::{Context as _, Result, bail};
+use posthouse_cli::{open_with_default, start_program};
 use posthouse_client::Profile;
+use reqwest::Url;
 
-use crate::instance::folder;
+use crate::access::Access;
+use crate::browser::{self, Browser};
+use crate::instance::{create_private, write_private};
 
-/// Environment variable with the browser to use.
-const BROWSER: &str = "POSTHOUSE_BROWSER";
-/// Browsers that open an address in a window of its own, best known first.
-const BROWSERS: &[&str] = &[
-    "google-chrome-stable",
-    "google-chrome",
-    "chromium",
-    "chromium-browser",
-    "microsoft-edge-stable",
-    "microsoft-edge",
-    "brave-browser",
-    "brave",
-    "vivaldi-stable",
-    "vivaldi",
-];
+/// The file that leads to the page. Its path stays the same, because the browser remembers size and place of the window by it.
+const START_FILE: &str = "open.html";
 /// The window has data of its own, so that no extension reads messages. It contacts nobody but this program.
 const OPTIONS: &[&str] = &[
     "--no-first-run",
@@ -32,45 +26,63 @@ const OPTIONS: &[&str] = &[
     "--disable-component-update",
     "--disable-sync",
     "--disable-extensions",
+    // Under X11, desktops find the entry `posthouse.desktop` and its icon by this.
+    "--class=posthouse",
 ];
 
-/// Opens the address in a window of its own, or else in the default browser. Blocks for a moment.
+/// Opens the page in a window of its own, or else in the default browser. Blocks for a moment.
 ///
 /// # Errors
-/// No browser was found. The message says which to install, and contains the address.
-pub(crate) fn open(address: &str, profile: &Profile) -> Result<()> {
-    let wanted = std::env::var_os(BROWSER).map(PathBuf::from);
-    let browsers = BROWSERS.iter().filter_map(|name| find_program(name));
-    for browser in wanted.into_iter().chain(browsers) {
-        let mut command = Command::new(&browser);
-        let data = data_folder(&browser, profile);
+/// The file cannot be written, or no browser was found. The message contains no ticket, so it may be logged.
+pub(crate) fn open(access: &Access, show: Option<&str>, profile: &Profile) -> Result<()> {
+    for Browser { program, folder } in browser::installed(profile) {
+        let start = write_start_file(&folder, access, show)?;
+        let mut command = Command::new(program);
         command
-            .arg(format!("--app={address}"))
-            .arg(format!("--user-data-dir={}", data.display()))
+            .arg(format!("--app={start}"))
+            .arg(format!("--user-data-dir={}", folder.display()))
             .args(OPTIONS);
         if start_program(command) {
             return Ok(());
         }
     }
-    if open_with_default(address) {
+    let start = write_start_file(&browser::folder_of_default(profile), access, show)?;
+    if open_with_default(start.as_str()) {
         return Ok(());
     }
     bail!(
-        "no browser was found. Install Chromium, or open this address in a browser on this machine within 30 seconds:\n{address}"
+        "no browser was found. Install Chromium, or open this address in a browser on this machine within 30 seconds:\n{start}"
     )
 }
 
-/// Returns the folder for the data of the window. A browser from a snap can only write to its own folder.
-fn data_folder(browser: &Path, profile: &Profile) -> PathBuf {
-    let is_snap =
-        browser.starts_with("/snap") || browser.canonicalize().is_ok_and(|path| path.ends_with("snap"));
-    let home = std::env::var_os("HOME").map(PathBuf::from).filter(|_| is_snap);
-    match home {
-        Some(home) => {
-            home.join("snap/chromium/common/posthouse").join(profile.dir().file_name().unwrap_or_default())
-        }
-        None => folder(profile).join("browser"),
-    }
+/// Returns the name that Chromium gives the window under Wayland, where no option sets it: it is made of the first address.
+pub(crate) fn wayland_name(profile: &Profile) -> Option<String> {
+    let (_, address) = start_file(&browser::installed(profile).next()?.folder).ok()?;
+    Some(format!("chrome-_{}-Default", address.path().replace('/', "_")))
+}
+
+/// Returns path and address of the file that leads to the page.
+fn start_file(folder: &Path) -> Result<(PathBuf, Url)> {
+    let path = std::path::absolute(folder.join(START_FILE))?;
+    let address =
+        Url::from_file_path(&path).ok().with_context(|| format!("{} has no address", path.display()))?;
+    Ok((path, address))
+}
+
+/// Writes the file with a new ticket, and returns its address.
+fn write_start_file(folder: &Path, access: &Access, show: Option<&str>) -> Result<Url> {
+    // The file with the newest ticket must be the one that stays.
+    static WRITING: Mutex<()> = Mutex::new(());
+    let _writing = WRITING.lock().unwrap_or_else(PoisonError::into_inner);
+    let (path, address) = start_file(folder)?;
+    let page = access.address_for_all(show);
+    create_private(folder)?;
+    let text = format!(
+        "<!doctype html>\n<meta name=\"color-scheme\" content=\"light dark\">\n\
+         <meta http-equiv=\"refresh\" content=\"0; url={page}\">\n<title>Posthouse</title>\n"
+    );
+    write_private(&path, &text)?;
+    Ok(address)
 }
 
 /// Opens a page of the web in the default browser, where the person is logged in, and away from the messages.

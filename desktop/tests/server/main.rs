@@ -1,12 +1,15 @@
 //! The program without a browser: who is let in, what is served, and that its socket is the JSON-RPC of `posthouse rpc`.
 
+mod session_bus;
+
 use std::collections::BTreeSet;
+use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 use anyhow::{Context as _, Result, ensure};
 use futures::{SinkExt as _, StreamExt as _};
-use posthouse_tests::{CliUser, FileSearch, Network};
+use posthouse_tests::{CliUser, FileSearch, Network, tools, until};
 use reqwest::header::{AUTHORIZATION, HOST, HeaderMap, HeaderName, HeaderValue, ORIGIN};
 use reqwest::{Client, Method, StatusCode};
 use serde_json::{Value, json};
@@ -26,19 +29,26 @@ struct Program {
     _child: Child,
 }
 
+/// Returns the command for the program. It finds no desktop, and only the browsers in the folder `bin` of its home.
+fn command(home: &Path) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_posthouse-desktop"));
+    command.arg("--home").arg(home).env("HOME", home).env("PATH", home.join("bin"));
+    command.env("DBUS_SESSION_BUS_ADDRESS", "").env("XDG_DATA_DIRS", home.join("snapd/desktop"));
+    command.env_remove("POSTHOUSE_KEY_FILE").env_remove("POSTHOUSE_PROFILE").env_remove("POSTHOUSE_BROWSER");
+    command
+}
+
 impl Program {
     async fn start(home: &Path, key_file: Option<&Path>) -> Result<Self> {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_posthouse-desktop"));
-        command
-            .arg("--no-window")
-            .arg("--home")
-            .arg(home)
-            .env("DBUS_SESSION_BUS_ADDRESS", "")
-            .env("HOME", home);
-        command.env_remove("POSTHOUSE_KEY_FILE").env_remove("POSTHOUSE_PROFILE");
+        let mut command = command(home);
         if let Some(file) = key_file {
             command.arg("--key-file").arg(file);
         }
+        Self::run(command).await
+    }
+
+    async fn run(mut command: Command) -> Result<Self> {
+        command.arg("--no-window");
         let mut child = command.stdout(Stdio::piped()).kill_on_drop(true).spawn()?;
         let output = child.stdout.take().context("the program has a standard output")?;
         let address = BufReader::new(output).lines().next_line().await?.context("no address was printed")?;
@@ -165,6 +175,103 @@ async fn strangers_are_refused() -> Result<()> {
         "a ticket works once"
     );
     ensure!(program.socket(&json!({ "session": session["session"] })).await?.next().await?.is_some());
+    Ok(())
+}
+
+#[tokio::test]
+async fn another_user_of_the_machine_is_refused_at_every_address() -> Result<()> {
+    const NOBODY: u32 = 65534;
+    if !rustix::process::getuid().is_root() {
+        tools::not_permitted("running a program as another user", "Run the test as root.");
+        return Ok(());
+    }
+    let Some(bash) = tools::require("bash", "apt-get install bash")? else { return Ok(()) };
+    let home = TempDir::new()?;
+    let program = Program::start(home.path(), None).await?;
+    let port: u16 = program.port().parse()?;
+    for ip in ["127.0.0.1", "::1", "::ffff:127.0.0.1"] {
+        if ip.contains(':') && TcpStream::connect((ip, port)).await.is_err() {
+            tools::not_permitted(&format!("connecting to {ip}"), "Switch IPv6 on.");
+            continue;
+        }
+        let request = format!("GET / HTTP/1.1\\r\\nHost: {}\\r\\n\\r\\n", program.host);
+        let script = format!(
+            "exec 3<>/dev/tcp/{ip}/{port} && printf '{request}' >&3 && read -r line <&3 && echo $line"
+        );
+        for (user, is_served) in [(0, true), (NOBODY, false)] {
+            let answer =
+                Command::new(&bash).args(["-c", &script]).current_dir("/").uid(user).output().await?;
+            ensure!(
+                answer.stdout.starts_with(b"HTTP/1.1 200") == is_served,
+                "user {user} at {ip}: {answer:?}"
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Writes a shell script into the folder `bin` of a home.
+fn install(home: &Path, name: &str, script: &str) -> Result<()> {
+    let path = home.join("bin").join(name);
+    std::fs::create_dir_all(home.join("bin"))?;
+    std::fs::write(&path, format!("#!/bin/sh\n{script}\n"))?;
+    Ok(std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755))?)
+}
+
+#[tokio::test]
+async fn the_ticket_reaches_each_kind_of_browser_in_a_private_file() -> Result<()> {
+    const NOTE_ARGUMENTS: &str = r#"echo "$@" >"$HOME/arguments""#;
+    let home = TempDir::new()?;
+    let home = home.path();
+    let program = Program::start(home, None).await?;
+    let opens_from = async |folder: &str| -> Result<()> {
+        ensure!(command(home).output().await?.status.success());
+        let noted = async || {
+            Ok(std::fs::read_to_string(home.join("arguments")).ok().filter(|text| text.ends_with('\n')))
+        };
+        let arguments = until("the start of the browser", noted).await?;
+        std::fs::remove_file(home.join("arguments"))?;
+        let file = home.join(folder).join("open.html");
+        ensure!(
+            arguments.contains(&format!("file://{}", file.display())) && !arguments.contains('#'),
+            "{arguments}"
+        );
+        ensure!(file.metadata()?.permissions().mode() & 0o777 == 0o600);
+        let text = std::fs::read_to_string(file)?;
+        let ticket = text.split('#').nth(1).and_then(|rest| rest.split('"').next()).context("no ticket")?;
+        ensure!(program.socket(&json!({ "ticket": ticket })).await?.next().await?.is_some(), "{text}");
+        Ok(())
+    };
+
+    let said = String::from_utf8(command(home).output().await?.stdout)?;
+    ensure!(
+        said.contains("no browser was found") && said.contains("file://") && !said.contains('#'),
+        "{said}"
+    );
+
+    // Each of these is preferred to those before it. The names and links are those that snapd makes.
+    install(home, "xdg-open", NOTE_ARGUMENTS)?;
+    opens_from("default/desktop/browser").await?;
+    install(home, "xdg-mime", "echo firefox_firefox.desktop")?;
+    std::fs::create_dir_all(home.join("snapd/desktop/applications"))?;
+    std::fs::write(home.join("snapd/desktop/applications/firefox_firefox.desktop"), "")?;
+    opens_from("snap/firefox/common/posthouse/default").await?;
+    install(home, "snap", NOTE_ARGUMENTS)?;
+    symlink("snap", home.join("bin/vivaldi.vivaldi-stable"))?;
+    opens_from("snap/vivaldi/common/posthouse/default").await?;
+    symlink(home.join("bin/snap"), home.join("bin/brave"))?;
+    symlink("brave", home.join("bin/brave-browser"))?;
+    opens_from("snap/brave/common/posthouse/default").await?;
+    install(home, "chromium", NOTE_ARGUMENTS)?;
+    opens_from("default/desktop/browser").await
+}
+
+#[tokio::test]
+async fn a_second_start_in_the_background_prints_no_ticket() -> Result<()> {
+    let home = TempDir::new()?;
+    let _program = Program::start(home.path(), None).await?;
+    let output = command(home.path()).arg("--background").output().await?;
+    ensure!(output.status.success() && output.stdout.is_empty() && output.stderr.is_empty(), "{output:?}");
     Ok(())
 }
 
