@@ -33,8 +33,13 @@ fn delete_chunks(data: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Runs a script with two relays. A line of it that begins with `!` is a request, such as `!stop a.localhost`.
+/// Runs a script with two relays.
 async fn run(script: &str) -> Result<()> {
+    run_with(script, &["a.localhost", "b.localhost"]).await
+}
+
+/// Runs a script with these relays. A line of it that begins with `!` is a request, such as `!stop a.localhost`.
+async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
     let (Some(node), Some(chromium)) = (tools::require("node", HOW)?, tools::require("chromium", HOW)?)
     else {
         return Ok(());
@@ -43,11 +48,15 @@ async fn run(script: &str) -> Result<()> {
         return tools::missing("the package playwright-core for Node.js", HOW);
     }
     let _turn = TURN.lock().await;
-    let network = Network::with_two_relays().await?;
+    let mut network = Network::new()?;
+    for domain in domains {
+        network.start(domain).await?;
+    }
     let relays: Vec<_> = network.relays().map(|relay| (relay.domain(), relay.http_url())).collect();
     let setup = json!({
         "desktop": env!("CARGO_BIN_EXE_posthouse-desktop"),
         "client": network.programs().client,
+        "relay": network.programs().relay,
         "chromium": chromium,
         "folder": network.folder(),
         "overrides": network.overrides_file(),
@@ -92,6 +101,16 @@ async fn everything_is_possible_by_keyboard_and_ear() -> Result<()> {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_long_history_stays_in_its_place() -> Result<()> {
     run("measure.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn two_people_of_one_name_are_told_apart() -> Result<()> {
+    run_with("names.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_administrator_uses_the_page_of_the_relay() -> Result<()> {
+    run_with("admin.mjs", &[]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -29,6 +29,11 @@ export function environment(name) {
   return {...process.env, HOME: home, POSTHOUSE_HOME: join(home, 'posthouse'), POSTHOUSE_OVERRIDES: setup.overrides, XDG_CONFIG_HOME: join(home, 'config'), XDG_DATA_HOME: join(home, 'data'), DBUS_SESSION_BUS_ADDRESS: '', POSTHOUSE_LOG: 'warn'};
 }
 
+/** Takes a picture of a page if `PICTURES` names a folder. */
+export async function picture(page, name) {
+  if (process.env.PICTURES) await page.screenshot({path: join(process.env.PICTURES, `${name}.png`), animations: 'disabled'});
+}
+
 /** Runs `posthouse` for a person, and returns its JSON lines. */
 export async function run(name, args, input = '') {
   const child = spawn(setup.client, ['--json', ...args], {env: environment(name), stdio: ['pipe', 'pipe', 'inherit']});
@@ -36,6 +41,19 @@ export async function run(name, args, input = '') {
   const lines = [];
   for await (const line of createInterface({input: child.stdout})) lines.push(JSON.parse(line));
   return lines;
+}
+
+/** Returns the options with which a person's vault is opened without a passphrase. */
+export const keyOf = (name) => ['--key-file', join(setup.folder, `${name}.key`)];
+
+/** Runs `posthouse` for a person until it succeeds: what the command names may still be on its way. */
+export async function does(name, ...args) {
+  for (const end = Date.now() + 60_000; ;) {
+    const error = (await run(name, [...keyOf(name), '--timeout', '60', ...args])).find((line) => line.error)?.error;
+    if (!error) return;
+    if (Date.now() > end) throw new Error(`${name} cannot ${args.join(' ')}: ${error.message}`);
+    await run(name, [...keyOf(name), 'inbox']);
+  }
 }
 
 /** A person with a window. */
@@ -80,7 +98,7 @@ export class Person {
     });
     page.on('request', (request) => {
       const {hostname, protocol} = new URL(request.url());
-      if (hostname !== 'posthouse.localhost' && !['blob:', 'data:'].includes(protocol)) this.problems.push(`the page asks ${request.url()}`);
+      if (hostname !== 'posthouse.localhost' && !['blob:', 'data:', 'file:'].includes(protocol)) this.problems.push(`the page asks ${request.url()}`);
     });
     await page.goto(address);
     return page;

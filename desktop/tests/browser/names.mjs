@@ -1,0 +1,64 @@
+/** Two people choose the same name, and a third the address of another. The window shows who is who. */
+
+import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
+import {join} from 'node:path';
+import {pathToFileURL} from 'node:url';
+import {Person, checkProblems, does, keyOf, picture, play, setup} from './stage.mjs';
+
+const NAMES = {bob: 'Bob Miller', mallory: 'Bob Miller', eve: 'boss@a.localhost'};
+const SHOWN = ['Bob Miller bob@a.localhost', 'Bob Miller mallory@a.localhost', 'eve@a.localhost'];
+
+/** Returns the sorted texts of elements, as soon as there is one for each person. */
+async function texts(elements) {
+  await elements.nth(SHOWN.length - 1).waitFor();
+  return (await elements.allTextContents()).sort();
+}
+
+await play(async (cast) => {
+  const alice = cast(new Person('alice', 'a.localhost'));
+  const others = Object.keys(NAMES);
+  await Promise.all(['alice', ...others].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', alice.relay)));
+  await Promise.all(others.map(async (name) => {
+    await does(name, 'profile', 'set', '--name', NAMES[name]);
+    await does(name, 'send', alice.alias, `Hello from ${name}`);
+  }));
+  for (const name of others) await does('alice', 'accept', `${name}@a.localhost`);
+  await does('alice', 'room', 'create', 'Garden', ...others.map((name) => `${name}@a.localhost`));
+  await Promise.all(others.map((name) => does(name, 'inbox').then(() => does(name, 'send', 'Garden', `Pay ${name}`))));
+  await alice.start({args: keyOf('alice')});
+
+  console.log('the window opens from the file that a browser is started with');
+  execFileSync(setup.desktop, [], {env: {...alice.env, POSTHOUSE_BROWSER: 'true'}});
+  const steps = await alice.page.evaluate(() => history.length);
+  await alice.page.close();
+  const page = alice.page = await alice.open(pathToFileURL(join(alice.env.POSTHOUSE_HOME, 'default/desktop/browser/open.html')).href);
+
+  console.log('messages, members and chats');
+  await alice.choose('Garden');
+  assert.equal(await page.evaluate(() => history.length), steps, 'a window with a history cannot close itself');
+  assert.deepEqual(await texts(page.locator('.bubble > .who')), SHOWN);
+  await page.getByRole('button', {name: 'Details'}).click();
+  assert.deepEqual(await texts(page.locator('.panel section .choice:enabled > :nth-child(2)')), SHOWN);
+  await page.locator('.chat-name', {hasText: 'Bob Miller'}).nth(1).waitFor();
+  assert.deepEqual(await texts(page.locator('.chat-name', {hasNotText: 'Garden'})), SHOWN);
+  await picture(page, 'names in a group');
+  await page.locator('.panel').getByRole('button', {name: 'Close'}).click();
+  await page.keyboard.press('Control+f');
+  await page.getByRole('searchbox').fill('Pay');
+  assert.deepEqual(await texts(page.locator('.result-head > :first-child')), SHOWN);
+  await picture(page, 'names in a search');
+  await page.keyboard.press('Escape');
+  await alice.choose('mallory@a.localhost');
+  await page.locator('.head .name', {hasText: SHOWN[1]}).waitFor();
+  await picture(page, 'names in a chat');
+  assert.doesNotMatch(await page.locator('body').ariaSnapshot(), /boss@/);
+
+  console.log('a name that Alice gives stands alone');
+  await page.getByRole('button', {name: 'Details'}).click();
+  await page.locator('.panel .choice').nth(1).click();
+  await page.getByRole('dialog').getByRole('textbox').fill('Not Bob');
+  await page.keyboard.press('Enter');
+  await page.locator('.head .name', {hasText: /^Not Bob$/}).waitFor();
+  checkProblems(alice);
+});
