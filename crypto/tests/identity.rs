@@ -330,6 +330,16 @@ fn a_record_ties_alias_account_and_chain_together() {
 }
 
 #[test]
+fn only_the_home_relay_binds_an_account() {
+    let (account, recovery, phone) = person(10);
+    let (relay, alias) = (key(60), "x@m.example".parse::<Alias>().expect("an alias"));
+    let foreign = verify_record(&record(&account, &alias, &phone, &relay), None, &relay.public());
+    assert!(matches!(foreign, Err(IdentityError::OtherHome { .. })), "{foreign:?}");
+    let moved = extended(&account, set_home(&account, &recovery, alias.domain.clone(), NOW));
+    verify_record(&record(&moved, &alias, &phone, &relay), None, &relay.public()).expect("its home now");
+}
+
+#[test]
 fn a_record_outlives_the_device_that_claimed_the_alias() {
     let (account, recovery, phone) = person(10);
     let account = extended(&account, add_device(&account, &phone, device(&key(20)), NOW));

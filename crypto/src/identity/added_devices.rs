@@ -1,6 +1,6 @@
-//! Devices that another device has added. They are suspicious if that device was stolen.
+//! Who added a device, and when it was revoked. Devices that a stolen one has added are suspicious.
 
-use posthouse_spec::{ChainSeq, DeviceId, PublicKey};
+use posthouse_spec::{ChainSeq, DeviceId, Millis, PublicKey};
 
 use super::account::{Account, DeviceHistory};
 
@@ -43,6 +43,21 @@ impl Account {
     pub fn revoked_since(&self, seq: ChainSeq) -> Vec<DeviceId> {
         let gone = self.history.iter().filter(|entry| entry.revoked_at.is_some_and(|revoked| revoked > seq));
         gone.map(|entry| entry.keys.device).collect()
+    }
+
+    /// Returns the time in the event that revoked a device. Its signer chose that time. `None` if
+    /// the device was not revoked.
+    #[must_use]
+    pub fn revocation_time(&self, device: &DeviceId) -> Option<Millis> {
+        let seq = self.history_of(&(*device).into())?.revoked_at?;
+        let event = self.chain().get(usize::try_from(seq.0).ok()?)?;
+        Some(event.peek().ok()?.created)
+    }
+
+    /// Checks whether a device was added with the recovery key, after the first device.
+    #[must_use]
+    pub fn was_recovered(&self, device: &DeviceId) -> bool {
+        self.origin(device).is_some_and(|(seq, by)| seq > ChainSeq(0) && self.recovery_keys().contains(&by))
     }
 
     fn history_of(&self, key: &PublicKey) -> Option<&DeviceHistory> {

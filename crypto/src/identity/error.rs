@@ -1,7 +1,7 @@
 //! Errors of accounts and their records.
 
 use posthouse_spec::account::ChainFault;
-use posthouse_spec::{Alias, ChainSeq};
+use posthouse_spec::{Alias, ChainSeq, Domain};
 
 use crate::sign::VerifyError;
 
@@ -33,6 +33,14 @@ pub enum IdentityError {
     /// The claim is for another account than the chain.
     #[error("other-account: the alias {0} is bound to another account than that of the chain")]
     OtherAccount(Alias),
+    /// The alias is of another relay than the one that the chain names as home.
+    #[error("other-home: the alias {alias} is bound to an account whose home is {home}")]
+    OtherHome {
+        /// The alias in the record.
+        alias: Alias,
+        /// The account's home relay.
+        home: Domain,
+    },
     /// The request to delete the account, or the relay's confirmation, is invalid.
     #[error("the confirmation that the account is deleted is invalid: {0}")]
     Deletion(VerifyError),

@@ -18,8 +18,23 @@ pub struct KnownAccount {
     pub bound: Millis,
 }
 
+impl KnownAccount {
+    /// Combines an alias with an account.
+    ///
+    /// # Errors
+    /// The alias is not of the account's home relay. Any other relay could bind the account with
+    /// the key of a revoked device, and then speak for it.
+    pub fn at_home(alias: Alias, account: Account, bound: Millis) -> Result<Self, IdentityError> {
+        if alias.domain != *account.home() {
+            return Err(IdentityError::OtherHome { alias, home: account.home().clone() });
+        }
+        Ok(Self { alias, account, bound })
+    }
+}
+
 /// Verifies every part of a record: the binding by the relay's ordering key, the claim in it by a
-/// device of the account, and the chain. All must be for the same alias and account.
+/// device of the account, and the chain. All must be for the same alias and account, and the chain
+/// must name the alias's relay as home.
 ///
 /// The device that signed the claim may have been revoked since. The relay has confirmed that the
 /// claim was valid when it was bound.
@@ -42,5 +57,5 @@ pub fn verify_record(
     if claim.account != account.id() {
         return Err(IdentityError::OtherAccount(claim.alias.clone()));
     }
-    Ok(KnownAccount { alias: claim.alias.clone(), bound: binding.bound, account })
+    KnownAccount::at_home(claim.alias.clone(), account, binding.bound)
 }

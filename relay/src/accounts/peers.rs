@@ -49,7 +49,7 @@ impl Accounts {
             ApiError::new(Refusal::InvalidSignature, format!("the claimant's record is invalid: {fault}"))
         })?;
         // A relay may claim only for its own users.
-        if claimant.alias.domain != *from || claimant.account.home() != from {
+        if claimant.alias.domain != *from {
             return Err(ApiError::new(
                 Refusal::InvalidSignature,
                 format!("{} is not registered at {from}, which sent the claim", claimant.alias),

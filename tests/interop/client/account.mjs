@@ -44,7 +44,7 @@ export function person(alias, record, ordering) {
   const signer = open(binding.claim).kid
   const claim = fromBytes(aliasClaim, verify(LABELS.aliasClaim, binding.claim, signer))
   const holds = claim.alias === alias && same(claim.account, id) && had.some((device) => same(device, signer))
-  if (!holds) throw new Error(`the account record of ${alias} is invalid`)
+  if (!holds || !alias.endsWith(`@${home}`)) throw new Error(`the account record of ${alias} is invalid`)
   return { alias, id, home, devices }
 }
 

@@ -342,7 +342,7 @@ impl Room {
         result
     }
 
-    fn reload(&mut self, keys: &Keys) -> Result<(), RoomError> {
+    pub(super) fn reload(&mut self, keys: &Keys) -> Result<(), RoomError> {
         *self = Self::load(keys, &self.id)?;
         Ok(())
     }

@@ -6,7 +6,7 @@ use posthouse_spec::account::LeafClaim;
 use posthouse_spec::content::{pad, padded_len, unpad};
 use posthouse_spec::limits::MAX_BODY;
 use posthouse_spec::policy::Member;
-use posthouse_spec::{Epoch, Signed};
+use posthouse_spec::{Domain, Epoch, Signed};
 
 use super::Keys;
 use super::leaf::to_bytes;
@@ -97,6 +97,35 @@ impl Room {
             ProcessedMessageContent::OwnPrivateMessage => Err(RoomError::OwnMessage),
             _ => Err(RoomError::Malformed { expected: "an encrypted message" }),
         }
+    }
+
+    /// Decrypts a message as [`Room::open`], if `origin`, the relay from which it came, is the home
+    /// relay in its sender's leaf. Only that relay knows whether the device may still send.
+    ///
+    /// # Errors
+    /// Those of [`Room::open`]. A message from another relay does not open, and its key is kept.
+    /// Otherwise a relay could suppress a message by passing it on before its true origin does.
+    pub fn open_from(
+        &mut self,
+        keys: &mut Keys,
+        origin: &Domain,
+        body: &[u8],
+    ) -> Result<DecryptedMessage, RoomError> {
+        let mut is_spent = false;
+        let opened = keys.transaction(|keys| {
+            let opened = self.open(keys, body)?;
+            is_spent = true;
+            if opened.sender.home == *origin {
+                return Ok(opened);
+            }
+            let why = format!("its sender is a device of {}, but it came from {origin}", opened.sender.home);
+            Err(RoomError::DoesNotOpen(why))
+        });
+        if opened.is_err() && is_spent {
+            // The group in memory has deleted the key.
+            self.reload(keys)?;
+        }
+        opened
     }
 
     /// Returns the member whose leaf sent a message. MLS has authenticated the credential, and its
