@@ -13,8 +13,8 @@ use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::envelope::{Item, WelcomeItem};
 use posthouse_spec::limits::SNAPSHOT_INTERVAL;
-use posthouse_spec::policy::{Committer, PolicyRule};
-use posthouse_spec::room::{CommitClaim, CommitUpload, Decided, Decision, WelcomeBundle};
+use posthouse_spec::policy::{Change, Committer, PolicyRule};
+use posthouse_spec::room::{CommitClaim, CommitUpload, Decided, Decision, Role, WelcomeBundle};
 use posthouse_spec::{
     AccountId, Ballot, Cbor, DeviceId, Domain, Epoch, KeyPackageHash, ManifestSeq, Millis, RoomId,
 };
@@ -98,14 +98,15 @@ impl RoomService {
         let proofs = match validated.change.adds.is_empty() {
             true => None,
             false => {
-                self.ensure_active(&validated.change.adds).await?;
+                check_newcomer_roles(&observer, &validated.change)?;
                 let found = self.find_proofs(&unproven).await?;
                 if found.len() < by_account(&unproven).len() {
                     let why = "no proof that is short enough shows to which account a new device belongs";
                     return refuse(Refusal::Policy, format!("{}: {why}", PolicyRule::UnprovenDevice));
                 }
                 let brought = upload.proofs.iter().flat_map(|proofs| proofs.iter().cloned());
-                let proofs = brought.chain(found).collect();
+                let proofs: Vec<_> = brought.chain(found).collect();
+                self.ensure_active(&validated.change.adds, &proofs).await?;
                 Some(List::new(proofs).map_err(|e| RoomRefused::new(Refusal::Malformed, e.to_string()))?)
             }
         };
@@ -184,6 +185,30 @@ impl RoomService {
             place: None,
         };
         Ok((advance, observer))
+    }
+}
+
+/// Refuses an account that would enter the room with the role of an earlier membership, unless an
+/// owner adds it, who could give it that role anyway. This is no rule of the policy, because
+/// programs of all versions must agree on the commits that a hub has decided.
+fn check_newcomer_roles(before: &Observer, change: &Change) -> Result<(), RoomRefused> {
+    let (Committer::Member(by) | Committer::External(by)) = &change.committer;
+    let context = before.context();
+    if context.role(&by.account) == Role::Owner {
+        return Ok(());
+    }
+    let present: BTreeSet<AccountId> = before.members().iter().map(|leaf| leaf.member.account).collect();
+    let mut newcomers = change.adds.iter().filter(|add| !present.contains(&add.account));
+    match newcomers.find(|add| context.role(&add.account) > Role::Member) {
+        Some(add) => refuse(
+            Refusal::Policy,
+            format!(
+                "{}: account {} still has a role from an earlier membership; ask an owner to add it",
+                PolicyRule::MayNotAdd,
+                add.account
+            ),
+        ),
+        None => Ok(()),
     }
 }
 

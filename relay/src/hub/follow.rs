@@ -121,7 +121,9 @@ impl RoomService {
                 tracing::warn!(room = %received.room, %fault,
                     "a new device is accepted without proof, because its home relay is unreachable");
             }
-            Err(fault @ ProofFault::ForeignDevice { .. }) => return Err(invalid(&fault)),
+            Err(fault @ (ProofFault::ForeignDevice { .. } | ProofFault::OtherHome { .. })) => {
+                return Err(invalid(&fault));
+            }
             Err(ProofFault::Store(error)) => return Err(error.into()),
         }
         let applied = blocking(move || apply_commit(validated)).await?.map_err(|error| invalid(&error))?;

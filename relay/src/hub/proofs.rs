@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::{FutureExt as _, StreamExt as _, stream};
-use posthouse_crypto::{Account, ProvenDevices};
-use posthouse_spec::account::DeviceProof;
+use posthouse_crypto::{Account, ProvenDevices, account_id};
+use posthouse_spec::account::{DeviceProof, EventBody};
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::MAX_LEAVES;
@@ -35,6 +35,12 @@ pub(super) enum ProofFault {
         rule = PolicyRule::UnprovenDevice
     )]
     ForeignDevice { account: AccountId, device: DeviceId, home: Domain },
+    /// The device's leaf names a relay that is not the account's home.
+    #[error(
+        "{rule}: a new device of account {account} names {named} as its relay, but the account's home is {home}",
+        rule = PolicyRule::OtherHome
+    )]
+    OtherHome { account: AccountId, named: Domain, home: Domain },
     /// The home relay of the account is unreachable.
     #[error("{home} cannot confirm now whether a new device belongs to its account: {why}")]
     Unreachable { home: Domain, why: String },
@@ -46,7 +52,9 @@ pub(super) enum ProofFault {
 impl From<ProofFault> for RoomRefused {
     fn from(fault: ProofFault) -> Self {
         match fault {
-            ProofFault::ForeignDevice { .. } => Self::new(Refusal::Policy, fault.to_string()),
+            ProofFault::ForeignDevice { .. } | ProofFault::OtherHome { .. } => {
+                Self::new(Refusal::Policy, fault.to_string())
+            }
             ProofFault::Unreachable { .. } => Self::new(Refusal::RelayUnreachable, fault.to_string()),
             ProofFault::Store(error) => error.into(),
         }
@@ -70,17 +78,32 @@ impl RoomService {
         Ok(proofs)
     }
 
-    /// Refuses devices that were revoked or that their home relay does not know. A proof does not
-    /// show revocations. If a relay does not answer in time, the proof alone is accepted.
-    pub(super) async fn ensure_active(&self, adds: &[Member]) -> Result<(), ProofFault> {
-        let accounts = by_account(adds).into_iter();
-        let asked: Vec<_> = accounts
-            .map(|((id, home), devices)| self.clone().are_active(*id, home.clone(), devices).boxed())
-            .collect();
+    /// Refuses devices that were revoked, or whose leaves name another relay than their account's
+    /// home. A proof shows neither revocations nor moves.
+    ///
+    /// If the relay that an account's Genesis names does not answer in time, the proof alone is
+    /// accepted. Any other relay must show a chain that makes it the home.
+    pub(super) async fn ensure_active(
+        &self,
+        adds: &[Member],
+        proofs: &[DeviceProof],
+    ) -> Result<(), ProofFault> {
+        let first_homes: BTreeMap<AccountId, Domain> = proofs.iter().filter_map(first_home).collect();
+        let mut asked = Vec::new();
+        for ((id, home), devices) in by_account(adds) {
+            let answer = self.clone().are_active(*id, home.clone(), devices).boxed();
+            if first_homes.get(id) == Some(home) {
+                asked.push(answer);
+            } else {
+                answer.await?;
+            }
+        }
         let mut answers = stream::iter(asked).buffer_unordered(MAX_REQUESTS);
         let all = async {
             while let Some(answer) = answers.next().await {
-                answer?;
+                if !matches!(answer, Err(ProofFault::Unreachable { .. })) {
+                    answer?;
+                }
             }
             Ok(())
         };
@@ -88,10 +111,12 @@ impl RoomService {
     }
 
     async fn are_active(self, id: AccountId, home: Domain, devices: Vec<DeviceId>) -> Result<(), ProofFault> {
-        let account = match self.account(&id, &home).await {
-            Err(ProofFault::Unreachable { .. }) => return Ok(()),
-            account => account?,
-        };
+        let account = self.account(&id, &home).await?;
+        if let Some(account) = &account
+            && *account.home() != home
+        {
+            return Err(ProofFault::OtherHome { account: id, named: home, home: account.home().clone() });
+        }
         for device in devices {
             if !account.as_ref().is_some_and(|account| account.is_active(&device)) {
                 return Err(ProofFault::ForeignDevice { account: id, device, home });
@@ -100,7 +125,7 @@ impl RoomService {
         Ok(())
     }
 
-    /// Returns the account as its home relay knows it, or `None` if it does not exist.
+    /// Returns the account as the relay that a leaf names shows it, or `None` if it does not exist.
     async fn account(&self, id: &AccountId, home: &Domain) -> Result<Option<Arc<Account>>, ProofFault> {
         if *home == self.inner.own {
             return Ok(self.inner.store.account(id).await?);
@@ -114,6 +139,13 @@ impl RoomService {
         let Some(chain) = chain else { return Ok(None) };
         Ok(self.inner.store.remote_account(id, chain.to_vec()).await.map(Arc::new))
     }
+}
+
+/// Returns the account of a proof, and the home relay in its Genesis.
+fn first_home(proof: &DeviceProof) -> Option<(AccountId, Domain)> {
+    let first = proof.events.first()?;
+    let EventBody::Genesis(genesis) = first.peek().ok()?.body else { return None };
+    Some((account_id(first), genesis.home))
 }
 
 pub(super) fn by_account(members: &[Member]) -> BTreeMap<(&AccountId, &Domain), Vec<DeviceId>> {
