@@ -72,6 +72,7 @@ impl Client {
         }
         for request in asking.iter().filter(|request| request.account == account) {
             records::clear(tx.db()?, &format!("refused/{}", request.room), clock::now()).await?;
+            requests::set_consented(tx.db()?, &request.room).await?;
         }
         requests::reopen(tx.db()?, &account).await?;
         contacts::consent(tx.db()?, &account).await?;

@@ -1,5 +1,6 @@
 //! Verification of relays by their manifests, and of people by their account records. Everything
-//! that a relay reports is checked against the pinned state first.
+//! that a relay reports is checked against the pinned state first. A look-up returns the best known
+//! chain of an account, and only from the relay that this chain names as home.
 
 use posthouse_crypto::identity::{Deleted, verify_deleted};
 use posthouse_crypto::{Account, KnownAccount, Verified, event_hash, safety_number, verify_record};
@@ -19,7 +20,7 @@ use crate::error::ClientError;
 use crate::vault::account::owner::Owner;
 use crate::vault::account::{owner, records};
 use crate::vault::people::contacts::Contact;
-use crate::vault::people::{contacts, relays};
+use crate::vault::people::{contacts, relays, revocations};
 
 /// Marks a request without a body.
 const NOTHING: Option<&()> = None;
@@ -104,7 +105,24 @@ pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAcc
         answer.manifest.read().map_err(|fault| untrusted(format!("their relay's manifest: {fault}")))?;
     let manifest = follow_relay(context, &alias.domain, &manifest).await?;
     let record: AccountRecord = answer.record.read().map_err(|fault| untrusted(fault.to_string()))?;
-    verify_record(&record, Some(alias), &manifest.ordering).map_err(|fault| untrusted(fault.to_string()))
+    let found = verify_record(&record, Some(alias), &manifest.ordering)
+        .map_err(|fault| untrusted(fault.to_string()))?;
+    let account = best_chain(context, found.account).await?;
+    KnownAccount::at_home(found.alias, account, found.bound).map_err(|fault| untrusted(fault.to_string()))
+}
+
+/// Returns the pinned chain of an account if the fetched one is only its beginning. A relay could
+/// otherwise bring a revoked device back. A chain that contradicts the pinned one is returned, and
+/// refused when it is stored.
+async fn best_chain(context: &Context, fetched: Account) -> Result<Account, ClientError> {
+    let pinned = if fetched.id() == context.owner.account.id() {
+        Some(Account::clone(&context.owner.account.now()))
+    } else {
+        let contact = contacts::by_account(context.vault.read().await?.db()?, &fetched.id()).await?;
+        contact.map(|contact| contact.account)
+    };
+    let is_better = |pinned: &Account| pinned.seq() > fetched.seq() && have_common_history(pinned, &fetched);
+    Ok(pinned.filter(is_better).unwrap_or(fetched))
 }
 
 /// Result of looking up an account by its id.
@@ -140,6 +158,9 @@ pub(crate) async fn find_account(
     if known.alias.domain != *home {
         return Err(untrusted(format!("{} is not an alias of that relay", known.alias)));
     }
+    let best = best_chain(context, known.account).await?;
+    let known = KnownAccount::at_home(known.alias, best, known.bound)
+        .map_err(|fault| untrusted(fault.to_string()))?;
     let deleted = verify_deleted(&record, &known.account, &manifest.ordering)
         .map_err(|fault| untrusted(fault.to_string()))?;
     Ok(FoundAccount { known, deleted })
@@ -147,14 +168,14 @@ pub(crate) async fn find_account(
 
 /// Stores the account of a room member. Membership in a room never changes which account an alias
 /// stands for: if the alias is pinned to another account, the member is stored without an alias; if
-/// the member already has another alias, that one stays.
+/// the member already has another alias at its home relay, that one stays.
 pub(crate) async fn update_member(
     db: &mut SqliteConnection,
     known: &KnownAccount,
 ) -> Result<(), ClientError> {
     let before = contacts::by_account(&mut *db, &known.account.id()).await?;
     let named = before.as_ref().and_then(|before| before.alias.as_ref());
-    if named.is_some_and(|named| *named != known.alias) {
+    if named.is_some_and(|named| *named != known.alias && named.domain == *known.account.home()) {
         check_common_history(before.as_ref(), known)?;
         return Ok(contacts::learn_without_alias(db, known, clock::now()).await?);
     }
@@ -230,6 +251,7 @@ pub(crate) async fn update_own_account(
         });
     }
     if found.seq() > before.seq() {
+        revocations::notice(&mut *db, found, before.seq(), clock::now()).await?;
         owner::set_chain(db, found).await?;
         // Updated before the commit: if the commit fails, the longer chain is fetched again, and it
         // is valid in any case.

@@ -143,8 +143,8 @@ pub struct Request {
     pub waiting: u64,
     /// Reason why the alias could not be confirmed or the room not joined yet.
     pub reason: Option<String>,
-    /// Whether the invitation claims that another device of this account is in the room. Then it may be a
-    /// room that this account was in. Nothing proves that.
+    /// Whether this device was recovered, and the invitation claims that another device of this account was
+    /// in the room before. Then it may be a room that this account was in. Nothing proves that.
     #[serde(default)]
     pub own_device: bool,
     /// Known people who are in the room, according to the invitation.

@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_crypto::room::member::Room;
 use posthouse_spec::policy::{Change, Committer};
-use posthouse_spec::room::{RoomContext, RoomKind};
+use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 
 use super::devices::Urgency;
 use super::inbound_tx::InboundTx;
-use super::{closed, device_checks, devices, facts, leaving, profile, room_events, slots};
+use super::{closed, device_checks, devices, facts, leaving, profile, roles, room_events, slots};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::room::RoomEvent;
@@ -119,18 +119,12 @@ pub(crate) async fn handle(
         return close_removed(inbound, room, by, change).await;
     }
     let after = RoomSnapshot::of(state, false);
+    let is_forged = is_by_foreign_device(inbound, &room.room, change).await?;
     record(inbound, &room.room).await?;
     for member in &change.adds {
-        // A revoked device may have signed a proof, so a valid proof does not show that a device is
-        // active.
-        match devices::account_of(inbound, &member.account).await? {
-            Some(chain) if !chain.had(&member.device) => {
-                device_checks::check(inbound, &room.room, &member.account).await?;
-            }
-            Some(chain) if !chain.is_active(&member.device) => {
-                devices::reconcile(inbound, &room.room, &member.account, Urgency::Soon).await?;
-            }
-            _ => {}
+        device_checks::check_entered(inbound, &room.room, member).await?;
+        if !is_own && !before.accounts.contains(&member.account) {
+            device_checks::refresh_newcomer(inbound, member).await?;
         }
     }
     let is_back = matches!(change.committer, Committer::External(_));
@@ -139,8 +133,8 @@ pub(crate) async fn handle(
         room_events::put(inbound, &room.room, Some(by), &told).await?;
     }
     if matches!(room.kind, RoomKind::Group | RoomKind::Announcement) {
-        // Changes that this device missed cannot be attributed to a member.
-        let by = Some(by).filter(|_| !is_back);
+        // Changes that this device missed, or that a foreign device made, are not a member's.
+        let by = Some(by).filter(|_| !is_back && !is_forged);
         for told in room_news(by, &before, &after, change) {
             let by = match &told {
                 // A member leaves by their own action. The committer only carries it out.
@@ -165,9 +159,19 @@ pub(crate) async fn handle(
         retry_own_changes(inbound, &room.room).await?;
     }
     if room.state == RoomState::Left {
-        leaving::renew_leave_claim(inbound, room).await?;
+        return leaving::renew_leave_claim(inbound, room).await;
     }
-    Ok(())
+    roles::end_absent(inbound, &room.room).await
+}
+
+/// Checks whether a commit is by a device that does not belong to the account that it names.
+async fn is_by_foreign_device(
+    inbound: &mut InboundTx<'_>,
+    room: &RoomId,
+    change: &Change,
+) -> Result<bool, ClientError> {
+    let (Committer::Member(by) | Committer::External(by)) = &change.committer;
+    Ok(foreign_devices::of_account(inbound.tx.db()?, room, &by.account).await?.contains(&by.device))
 }
 
 /// Closes the room after this device was removed from it.
@@ -300,9 +304,11 @@ fn room_news(
     if !added.is_empty() {
         lines.push(RoomEvent::Added { by, accounts: added });
     }
-    for account in before.accounts.intersection(&after.accounts) {
+    for account in &after.accounts {
         let role = after.context.role(account);
-        if role != before.context.role(account) {
+        // An owner's client of an earlier version adds an account with the role that it had.
+        let was = if before.accounts.contains(account) { before.context.role(account) } else { Role::Member };
+        if role != was {
             lines.push(RoomEvent::Role { by, account: *account, role });
         }
     }

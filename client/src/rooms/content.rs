@@ -4,16 +4,17 @@
 //! than be shown as somebody's.
 
 use posthouse_crypto::message_id;
-use posthouse_spec::AccountId;
 use posthouse_spec::cbor::{Cbor as _, Malformed};
 use posthouse_spec::content::MimiContent;
 use posthouse_spec::room::{RoomContext, RoomKind};
+use posthouse_spec::{AccountId, Domain};
 
+use super::authorship::Authorship;
 use super::inbound_tx::InboundTx;
 use super::undecrypted::ResendOutcome;
 use super::{
-    device_room, device_room_history, facts, leaving, message_actions, profile, room_events, slots,
-    undecrypted,
+    authorship, device_room, device_room_history, facts, leaving, message_actions, profile, room_events,
+    slots, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -32,6 +33,8 @@ const MAX_UNATTRIBUTED: u64 = 1_000;
 
 /// What is said of a message of a device that its account does not have.
 const UNLISTED: &str = "a message of a device that is not on its account's list; who wrote it is not known";
+/// What is said of a message that a device sent after its revocation.
+const REVOKED: &str = "a message of a device that its account has revoked; who wrote it is not known";
 
 /// Takes an opened message: at once where its sender is known, and else when they are.
 pub(crate) async fn take(
@@ -39,12 +42,16 @@ pub(crate) async fn take(
     room: &mut RoomRow,
     message: Unattributed,
 ) -> Result<(), ClientError> {
-    if is_theirs(inbound, &message).await? {
+    let authorship = authorship::of_message(inbound, &message).await?;
+    if authorship == Authorship::Confirmed {
         return store(inbound, room, &message).await;
     }
     let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &message.account).await?;
     if standing == Relationship::Blocked {
         return Ok(());
+    }
+    if authorship == Authorship::Revoked {
+        return refuse(inbound, room, &message, REVOKED).await;
     }
     if unattributed::count(inbound.tx.db()?, &room.room).await? >= MAX_UNATTRIBUTED {
         let reason =
@@ -57,39 +64,30 @@ pub(crate) async fn take(
     Ok(())
 }
 
-/// Takes what waited for an account's chain: it is here now, or cannot be had, and `why` says so.
+/// Takes what waited for an account's chain from the relay `home`: it is here now, or cannot be had, and `why` says so.
 pub(crate) async fn attribute(
     inbound: &mut InboundTx<'_>,
     account: &AccountId,
+    home: &Domain,
     why: Option<&str>,
 ) -> Result<(), ClientError> {
     room_events::rename(inbound, account).await?;
-    for message in unattributed::take(inbound.tx.db()?, account).await? {
+    for message in unattributed::take(inbound.tx.db()?, account, home).await? {
         let Some(mut room) = room::by_id(inbound.tx.db()?, &message.room).await? else { continue };
-        if is_theirs(inbound, &message).await? {
-            store(inbound, &mut room, &message).await?;
-            continue;
-        }
-        let reason = match why {
-            Some(why) => {
+        let reason = match (authorship::of_message(inbound, &message).await?, why) {
+            (Authorship::Confirmed, _) => {
+                store(inbound, &mut room, &message).await?;
+                continue;
+            }
+            (Authorship::Revoked, _) => REVOKED.to_owned(),
+            (Authorship::Unlisted, Some(why)) => {
                 format!("a message from a sender who could not be identified: {why}")
             }
-            None => UNLISTED.to_owned(),
+            (Authorship::Unlisted, None) => UNLISTED.to_owned(),
         };
         refuse(inbound, &room, &message, &reason).await?;
     }
     Ok(())
-}
-
-/// Whether the account that a leaf names really has the device that signed for it. A room takes in any leaf that its
-/// members add, so its word alone would let one of them write in the name of another.
-async fn is_theirs(inbound: &mut InboundTx<'_>, message: &Unattributed) -> Result<bool, ClientError> {
-    let own = inbound.owner.account.now();
-    if message.account == own.id() {
-        return Ok(own.had(&message.device));
-    }
-    let contact = contacts::by_account(inbound.tx.db()?, &message.account).await?;
-    Ok(contact.is_some_and(|contact| contact.account.had(&message.device)))
 }
 
 async fn store(
@@ -220,8 +218,8 @@ async fn put(
     let stored = Incoming {
         room: &room.room,
         peer: room.peer.as_ref(),
-        account: Some(&message.account),
-        id: Some(&id),
+        account: theirs.then_some(&message.account),
+        id: theirs.then_some(&id),
         own: theirs && message.account == inbound.owner.account.id(),
         sent: message.received,
         written: extras.ok().and_then(|extras| extras.written),
@@ -235,9 +233,10 @@ async fn put(
     let now = inbound.now;
     // The same id again is a message that its sender sealed twice, because it could not know of the first.
     let Some(local) = message::insert_incoming(inbound.tx.db()?, &stored, now).await? else { return Ok(()) };
-    if theirs {
-        slots::hear(inbound, &room.room, (&message.device, &message.account), local).await?;
+    if !theirs {
+        return Ok(inbound.emit_message(local).await?);
     }
+    slots::hear(inbound, &room.room, (&message.device, &message.account), local).await?;
     // What was written on another device needs no reading.
     inbound.timers |= stored.own && body.is_ok_and(|body| body.expiry.is_some());
     if message_actions::catch_up(inbound, room, &id).await?

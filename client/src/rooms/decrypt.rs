@@ -116,10 +116,12 @@ async fn decrypt(
         return Ok(ItemOutcome::Later);
     }
     let opened = match inbound.tx.room(&room.room) {
-        Ok((state, keys)) => state.open(keys, &message.body).map_err(|error| match error {
-            RoomError::WrongEpoch { .. } => format!("{error}; the secrets of that epoch are deleted"),
-            error => error.to_string(),
-        }),
+        Ok((state, keys)) => {
+            state.open_from(keys, &message.origin, &message.body).map_err(|error| match error {
+                RoomError::WrongEpoch { .. } => format!("{error}; the secrets of that epoch are deleted"),
+                error => error.to_string(),
+            })
+        }
         Err(error) => Err(error.to_string()),
     };
     if let Err(why) = &opened

@@ -1,16 +1,17 @@
-//! Finds devices in rooms that name an account which does not have them. Hubs and relays reject
-//! such devices. This check is for older or hostile hubs, and for rooms that are older than that
-//! rule.
+//! Finds foreign devices in rooms: those that their account does not have, those that name another
+//! relay than its home, and those that enter after their revocation. Hubs reject such devices. This
+//! check is for older or hostile hubs, and for rooms that are older than that rule.
 
 use posthouse_crypto::ProvenDevices;
 use posthouse_spec::policy::Member;
 use posthouse_spec::{AccountId, DeviceId, RoomId};
 
+use super::authorship::IN_TRANSIT_MS;
 use super::devices::Urgency;
 use super::inbound_tx::InboundTx;
-use super::{devices, room_events};
+use super::{devices, roles, room_events};
 use crate::error::ClientError;
-use crate::vault::people::wanted_chains;
+use crate::vault::people::{revocations, wanted_chains};
 use crate::vault::rooms::{foreign_devices, members, room};
 
 /// Reason shown for messages that wait because such a device is in the room.
@@ -55,13 +56,49 @@ pub(crate) async fn check_added(
     Ok(ownership)
 }
 
-/// Compares an account's devices in a room with its chain, as far as this is known here. While a
-/// room contains a foreign device, nothing is encrypted for it.
-pub(crate) async fn check(
+/// Checks a device that a merged commit has added. Its proof shows neither a revocation nor the
+/// account's home.
+pub(crate) async fn check_entered(
     inbound: &mut InboundTx<'_>,
     room: &RoomId,
-    account: &AccountId,
+    member: &Member,
 ) -> Result<(), ClientError> {
+    let (account, now) = (&member.account, inbound.now);
+    let Some(chain) = devices::account_of(inbound, account).await? else { return Ok(()) };
+    if !chain.had(&member.device) || *chain.home() != member.home {
+        return check(inbound, room, account).await;
+    }
+    let Some(revocation) = revocations::find(inbound.tx.db()?, &chain, &member.device, now).await? else {
+        return Ok(());
+    };
+    // A device that works through its mailbox may fetch a chain that is newer than the commit.
+    if !inbound.is_live() && now <= revocation.noticed.after(IN_TRANSIT_MS) {
+        return devices::reconcile(inbound, room, account, Urgency::Soon).await;
+    }
+    revocations::set_misused(inbound.tx.db()?, account, &member.device).await?;
+    let (mut foreign, _) = compare(inbound, room, account).await?;
+    foreign.push(member.device);
+    set_foreign(inbound, room, account, &foreign).await
+}
+
+/// Requests the chain of a new member who is in no other room with this device. Changes of a chain
+/// are announced only in shared rooms, so the stored one may lack a revocation.
+pub(crate) async fn refresh_newcomer(
+    inbound: &mut InboundTx<'_>,
+    member: &Member,
+) -> Result<(), ClientError> {
+    if member.account != inbound.owner.account.id()
+        && members::rooms_of(inbound.tx.db()?, &member.account).await?.len() < 2
+    {
+        wanted_chains::want(inbound.tx.db()?, &member.account, &member.home).await?;
+        inbound.work = true;
+    }
+    Ok(())
+}
+
+/// Compares an account's devices in a room with its chain, as far as this is known here. While a
+/// room contains a foreign device, nothing is encrypted for it.
+async fn check(inbound: &mut InboundTx<'_>, room: &RoomId, account: &AccountId) -> Result<(), ClientError> {
     let (foreign, _) = compare(inbound, room, account).await?;
     set_foreign(inbound, room, account, &foreign).await
 }
@@ -74,16 +111,24 @@ async fn compare(
     account: &AccountId,
 ) -> Result<(Vec<DeviceId>, Vec<Member>), ClientError> {
     let Some(chain) = devices::account_of(inbound, account).await? else { return Ok(Default::default()) };
+    let before = foreign_devices::of_account(inbound.tx.db()?, room, account).await?;
     let (state, _) = inbound.tx.room(room)?;
     let (mut foreign, mut newer) = (Vec::new(), Vec::new());
-    for leaf in state.members() {
-        if leaf.member.account != *account || chain.had(&leaf.member.device) {
-            continue;
-        }
-        if leaf.claim.seq <= chain.seq() {
-            foreign.push(leaf.member.device);
-        } else {
+    for leaf in state.members().into_iter().filter(|leaf| leaf.member.account == *account) {
+        let device = leaf.member.device;
+        let is_foreign = if leaf.member.home != *chain.home() {
+            true
+        } else if chain.had(&device) {
+            // A device that was in the room before its revocation only waits for its removal.
+            !chain.is_active(&device) && before.contains(&device)
+        } else if leaf.claim.seq > chain.seq() {
             newer.push(leaf.member);
+            false
+        } else {
+            true
+        };
+        if is_foreign {
+            foreign.push(device);
         }
     }
     Ok((foreign, newer))
@@ -136,7 +181,7 @@ pub(crate) async fn follow(inbound: &mut InboundTx<'_>, account: &AccountId) -> 
     Ok(())
 }
 
-/// Checks all rooms that are queued for a comparison of their devices.
+/// Checks the devices and roles of all rooms that are queued for it.
 pub(crate) async fn check_rooms(inbound: &mut InboundTx<'_>) -> Result<(), ClientError> {
     while let Some(room) = foreign_devices::unchecked(inbound.tx.db()?).await? {
         foreign_devices::checked(inbound.tx.db()?, &room).await?;
@@ -147,6 +192,7 @@ pub(crate) async fn check_rooms(inbound: &mut InboundTx<'_>) -> Result<(), Clien
         for member in members::list(inbound.tx.db()?, &room).await? {
             check(inbound, &room, &member.row.account).await?;
         }
+        roles::end_absent(inbound, &room).await?;
     }
     foreign_devices::explain(inbound.tx.db()?, WAITS).await?;
     Ok(())

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use posthouse_crypto::Account;
+use posthouse_spec::policy::Member;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, DeviceId, RoomId};
 
@@ -18,7 +19,7 @@ use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::people::{contacts, deleted_accounts};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, key_package_claims, members};
+use crate::vault::rooms::{changes, foreign_devices, key_package_claims, members};
 
 /// Maximum delay for the account's own devices, milliseconds.
 const OWN_WAIT_MS: u64 = 1_500;
@@ -64,14 +65,11 @@ pub(crate) async fn reconcile(
 ) -> Result<(), ClientError> {
     let own = inbound.owner.account.id();
     let Some(chain) = chain_of(inbound, account).await? else { return Ok(()) };
+    let found = compare_with(inbound, room, chain).await?;
     let (state, _) = inbound.tx.room(room)?;
-    let leaves = state.members();
-    let there: BTreeSet<DeviceId> =
-        leaves.iter().filter(|leaf| leaf.member.account == *account).map(|leaf| leaf.member.device).collect();
-    let people = leaves.iter().map(|leaf| leaf.member.account).collect::<BTreeSet<_>>().len() as u64;
-    let comes = !missing_from(&chain, &there).is_empty();
-    let goes = may_remove(state.context(), &own, account) && there.iter().any(|there| !chain.has(there));
-    if there.is_empty() || !(comes || goes) {
+    let people = state.members().iter().map(|leaf| leaf.member.account).collect::<BTreeSet<_>>().len() as u64;
+    let goes = found.has_revoked && may_remove(state.context(), &own, account);
+    if found.missing.is_empty() && !goes {
         return Ok(());
     }
     let now = inbound.now;
@@ -108,11 +106,11 @@ fn commit_delay(turn: Urgency, own: bool, people: u64, chance: u16) -> u64 {
 /// The devices of an account, compared with those in a room.
 pub(crate) struct DeviceComparison {
     pub(crate) account: Arc<Account>,
-    /// Active devices that are not in the room.
+    /// Active devices that are not in the room, if the account is a member.
     pub(crate) missing: Vec<DeviceId>,
     /// Whether an active device is in the room.
     pub(crate) is_represented: bool,
-    /// Whether a device is in the room that is not active.
+    /// Whether a device is in the room that is not active, or that names another relay.
     pub(crate) has_revoked: bool,
 }
 
@@ -124,16 +122,29 @@ pub(crate) async fn compare(
     account: &AccountId,
 ) -> Result<Option<DeviceComparison>, ClientError> {
     let Some(chain) = chain_of(inbound, account).await? else { return Ok(None) };
+    Ok(Some(compare_with(inbound, room, chain).await?))
+}
+
+async fn compare_with(
+    inbound: &mut InboundTx<'_>,
+    room: &RoomId,
+    chain: KnownChain,
+) -> Result<DeviceComparison, ClientError> {
+    let account = chain.account.id();
+    let foreign = foreign_devices::of_account(inbound.tx.db()?, room, &account).await?;
     let (state, _) = inbound.tx.room(room)?;
     let leaves = state.members().into_iter().map(|leaf| leaf.member);
-    let there: BTreeSet<DeviceId> =
-        leaves.filter(|leaf| leaf.account == *account).map(|leaf| leaf.device).collect();
-    Ok(Some(DeviceComparison {
-        missing: missing_from(&chain, &there),
-        is_represented: there.iter().any(|device| chain.has(device)),
-        has_revoked: there.iter().any(|device| !chain.has(device)),
+    let there: Vec<Member> = leaves.filter(|leaf| leaf.account == account).collect();
+    // A foreign leaf must not draw the account's real devices into a room.
+    let is_member = there.iter().any(|leaf| chain.has(leaf) || !foreign.contains(&leaf.device));
+    let active = chain.account.devices().iter().map(|keys| keys.device);
+    let missing = active.filter(|device| there.iter().all(|leaf| leaf.device != *device));
+    Ok(DeviceComparison {
+        missing: if is_member && !chain.is_deleted { missing.collect() } else { Vec::new() },
+        is_represented: there.iter().any(|leaf| chain.has(leaf)),
+        has_revoked: there.iter().any(|leaf| !chain.has(leaf)),
         account: chain.account,
-    }))
+    })
 }
 
 /// Describes which devices of a new member are not in the room, and why. Returns `None` if all are.
@@ -155,13 +166,8 @@ pub(crate) async fn describe_missing(
     )))
 }
 
-fn missing_from(chain: &KnownChain, there: &BTreeSet<DeviceId>) -> Vec<DeviceId> {
-    let devices = chain.account.devices().iter().map(|keys| keys.device);
-    devices.filter(|device| chain.has(device) && !there.contains(device)).collect()
-}
-
 /// Returns the leaves of an account's revoked devices that this account may remove. They include
-/// devices that the account never had.
+/// devices that the account never had, and those that name another relay.
 pub(crate) async fn revoked_leaves(
     inbound: &mut InboundTx<'_>,
     room: &RoomId,
@@ -174,7 +180,7 @@ pub(crate) async fn revoked_leaves(
         return Ok(Vec::new());
     }
     let leaves = state.members().into_iter().map(|leaf| leaf.member);
-    let goes = leaves.filter(|leaf| leaf.account == *account && !chain.has(&leaf.device));
+    let goes = leaves.filter(|leaf| leaf.account == *account && !chain.has(leaf));
     Ok(goes.map(|leaf| leaf.leaf).collect())
 }
 
@@ -186,9 +192,9 @@ struct KnownChain {
 }
 
 impl KnownChain {
-    /// Checks whether a device of the account is active.
-    fn has(&self, device: &DeviceId) -> bool {
-        !self.is_deleted && self.account.is_active(device)
+    /// Checks whether a leaf is of an active device of the account, at its home relay.
+    fn has(&self, leaf: &Member) -> bool {
+        !self.is_deleted && self.account.is_active(&leaf.device) && *self.account.home() == leaf.home
     }
 }
 

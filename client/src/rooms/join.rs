@@ -12,7 +12,7 @@ use super::decisions::{emit_room_changed, is_hub};
 use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
 use super::inbound_tx::InboundTx;
-use super::{after_commit, devices, leaf_renewal, room_events};
+use super::{after_commit, device_checks, devices, leaf_renewal, room_events};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
@@ -21,14 +21,13 @@ use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
+use crate::vault::people::requests;
 use crate::vault::people::requests::RequestRow;
-use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{direct_rooms, foreign_devices, joins, own_commits, room};
 
-/// Joins a room, makes the inviter a contact, and processes the deferred items. The hub's decision
-/// must have been checked.
+/// Joins a room, and processes the deferred items. The hub's decision must have been checked.
 ///
 /// # Errors
 /// [`ClientError::Room`]: the invitation is invalid. Then the transaction must be dropped.
@@ -50,16 +49,12 @@ pub(crate) async fn join(
     let own = request.account == account.id();
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
     check_leaves(&state, &account, inviter).map_err(invalid)?;
-    // If a device of this account is in the room already, there is no new member and no new
-    // contact.
+    // If a device of this account is in the room already, there is no new member.
     let (own, device) = (account.id(), inbound.owner.device.device_id());
     let members: Vec<Member> = state.members().into_iter().map(|leaf| leaf.member).collect();
     let further = members.iter().any(|member| member.account == own && member.device != device);
     let other = members.iter().map(|member| member.account).find(|member| *member != own);
     let peer = (state.context().kind == RoomKind::Direct).then(|| other.unwrap_or(request.account));
-    // Being added again to a known room does not make the inviter a contact.
-    let known = room::by_id(inbound.tx.db()?, &state.id()).await?;
-    let returns = further || known.is_some_and(|known| known.state == RoomState::Broken);
     let mut room = RoomRow {
         room: state.id(),
         kind: state.context().kind,
@@ -75,17 +70,14 @@ pub(crate) async fn join(
     inbound.tx.put_room(state);
     let now = inbound.now;
     room::insert(inbound.tx.db()?, &room, now).await?;
-    match joins::asked_for(inbound.tx.db()?, &request.account, &request.room).await? {
-        // Following an invite link does not allow its creator to write elsewhere.
-        Some(asked) => finish_link_join(inbound, asked, &room.room).await?,
-        None => {
-            if let Some(consents) = peer.or((!returns).then_some(request.account)) {
-                contacts::consent(inbound.tx.db()?, &consents).await?;
-            }
-        }
+    if let Some(asked) = joins::asked_for(inbound.tx.db()?, &request.account, &request.room).await? {
+        finish_link_join(inbound, asked, &room.room).await?;
     }
     requests::remove(inbound.tx.db()?, &request.room).await?;
     after_commit::record(inbound, &room.room).await?;
+    for member in members.iter().filter(|member| member.account != request.account) {
+        device_checks::refresh_newcomer(inbound, member).await?;
+    }
     if room.kind != RoomKind::Own {
         leaf_renewal::schedule(inbound, &room.room, members.len()).await?;
     }
@@ -166,7 +158,7 @@ fn check_leaves(state: &Room, own: &Account, inviter: &Account) -> Result<(), St
             }
             _ => continue,
         };
-        if !owner.held(&member.device, leaf.claim.seq, &leaf.claim.head) {
+        if member.home != *owner.home() || !owner.held(&member.device, leaf.claim.seq, &leaf.claim.head) {
             return Err(format!("a device in the room does not belong to {whose}"));
         }
     }

@@ -61,6 +61,7 @@ fn fit_package(package: &ClaimedKeyPackage, account: &Account, suite: Suite) -> 
     let claim = &info.claim;
     let theirs = claim.account == account.id()
         && claim.device == package.device
+        && claim.home == *account.home()
         && account.is_active(&claim.device)
         && account.held(&claim.device, claim.seq, &claim.head);
     (theirs && info.suite == suite).then(|| CheckedKeyPackage {

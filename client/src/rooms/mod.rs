@@ -9,6 +9,7 @@
 
 pub(crate) mod admission;
 pub(crate) mod after_commit;
+pub(crate) mod authorship;
 pub(crate) mod cards;
 pub(crate) mod change;
 pub(crate) mod closed;
@@ -36,6 +37,7 @@ pub(crate) mod plan;
 pub(crate) mod prepare_change;
 pub(crate) mod profile;
 pub(crate) mod rejoin;
+pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod slots;
 pub(crate) mod undecrypted;

@@ -3,7 +3,8 @@
 //!
 //! Changes about different accounts do not wait for each other; changes about one account keep
 //! their order. Adding members and changing the room context take separate commits, so that the
-//! client of a new member can check the inviter's rights against the current context.
+//! client of a new member can check the inviter's rights against the current context. Only the
+//! role that a new member had earlier ends in the commit that adds them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -222,11 +223,19 @@ impl Draft {
             return Step::Refused(in_words(PolicyRule::Banned));
         }
         let Some(fit) = packages.get(&account) else { return Step::NotReady };
+        let has_role = view.context.role(&account) > Role::Member;
+        if has_role && view.context.role(&view.own) != Role::Owner {
+            return Step::NotReady;
+        }
         if self.context_changed || self.fit.len() + fit.len() > MAX_ADDED && !self.fit.is_empty() {
             return Step::Later;
         }
         if self.leaves + fit.len() > view.suite.max_leaves() {
             return Step::Refused(in_words(PolicyRule::SuiteLimit));
+        }
+        if has_role {
+            self.drop_role(&account);
+            self.context_changed = true;
         }
         self.leaves += fit.len();
         self.fit.extend(fit.iter().cloned());
@@ -241,9 +250,10 @@ impl Draft {
         account: Option<AccountId>,
         packages: &BTreeMap<AccountId, Vec<CheckedKeyPackage>>,
     ) -> Step {
-        let Some(account) = account.filter(|account| view.leaves.contains_key(account)) else {
-            return Step::Done;
-        };
+        let Some(account) = account else { return Step::Done };
+        if !view.leaves.contains_key(&account) {
+            return self.end_role(view, account);
+        }
         let fit = packages.get(&account).map_or(&[][..], Vec::as_slice);
         let revoked = view.revoked.get(&account).map_or(&[][..], Vec::as_slice);
         if !fit.is_empty() {
@@ -261,6 +271,14 @@ impl Draft {
             self.leaves -= revoked.len();
         }
         if fit.is_empty() && revoked.is_empty() { Step::Done } else { Step::Taken }
+    }
+
+    /// Ends the role of an account that is no longer in the room, if this account may do so.
+    fn end_role(&mut self, view: &RoomView<'_>, account: AccountId) -> Step {
+        if view.context.role(&view.own) != Role::Owner || view.context.role(&account) == Role::Member {
+            return Step::Done;
+        }
+        if self.fit.is_empty() { self.set_role(view, account, Role::Member) } else { Step::Later }
     }
 
     fn remove(&mut self, view: &RoomView<'_>, account: &AccountId) -> Step {

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures::{StreamExt as _, stream};
 use posthouse_crypto::KnownAccount;
-use posthouse_spec::room::Suite;
+use posthouse_spec::room::{Role, Suite};
 use posthouse_spec::{AccountId, Alias, Millis};
 
 use super::desync::Progress;
@@ -22,7 +22,7 @@ use crate::vault::db::deadlines::LONGEST_CHANGE_MS;
 use crate::vault::people::contacts;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{applicants, changes, contexts, key_package_claims, members};
+use crate::vault::rooms::{changes, contexts, key_package_claims, members};
 
 /// Minimum delay of a change of devices that cannot be made yet, milliseconds.
 const MIN_DELAY_MS: u64 = 60 * 1_000;
@@ -220,16 +220,22 @@ async fn prepare_add(
     }
     let mut tx = context.vault.begin().await?;
     changes::set_account(tx.db()?, change.id, &account).await?;
-    // Adding somebody by alias makes them a contact. Applicants who followed a link are not.
-    let by_link = applicants::find(tx.db()?, &room.room, &account).await?;
-    if by_link.is_none_or(|applicant| applicant.change != Some(change.id)) {
+    // Adding somebody by alias makes them a contact, but a retry does not: the user may have removed
+    // the contact since. The change for an applicant who followed a link has the account from the start.
+    if change.account.is_none() {
         contacts::consent(tx.db()?, &account).await?;
     }
     let there = members::find(tx.db()?, &room.room, &account).await?.is_some();
     let agreed = contexts::at(tx.db()?, &room.room, room.epoch).await?;
     tx.commit().await?;
-    if there || agreed.is_some_and(|agreed| agreed.is_banned(&account)) {
+    if there || agreed.as_ref().is_some_and(|agreed| agreed.is_banned(&account)) {
         return Ok(Prepared::Ready);
+    }
+    if agreed.is_some_and(|agreed| agreed.role(&account) > Role::Member && agreed.role(&own) != Role::Owner) {
+        return Ok(Prepared::Waiting(format!(
+            "{alias} still has a role from an earlier membership: wait until an owner has been online, or ask one to add \
+             them"
+        )));
     }
     let packages =
         key_packages::claim(context, &ClaimTarget::all(&known), Some(&room.room), room.suite).await?;

@@ -10,8 +10,8 @@ use posthouse_spec::room::RoomKind;
 use posthouse_spec::slot::{LastSeen, Receipt, Receipts, SlotBody, SlotKind};
 use posthouse_spec::{AccountId, DeviceId, Epoch, Millis, RoomId, SlotVersion};
 
-use super::desync;
 use super::inbound_tx::{InboundTx, ItemOutcome};
+use super::{authorship, desync};
 use crate::error::{ClientError, VaultError};
 use crate::model::event::Event;
 use crate::model::presence::{Presence, ReceiptUpdate};
@@ -110,7 +110,7 @@ async fn decrypt(inbound: &mut InboundTx<'_>, room: &RoomRow, push: &SlotPush) -
     Ok(())
 }
 
-/// Checks whether the writer is another account that is not blocked, and that has this device.
+/// Checks whether the writer is another account that is not blocked, and whose active device this is.
 async fn is_valid_writer(inbound: &mut InboundTx<'_>, opened: &DecryptedSlot) -> Result<bool, ClientError> {
     let writer = &opened.writer;
     if writer.account == inbound.owner.account.id() {
@@ -118,7 +118,7 @@ async fn is_valid_writer(inbound: &mut InboundTx<'_>, opened: &DecryptedSlot) ->
     }
     let contact = contacts::by_account(inbound.tx.db()?, &writer.account).await?;
     Ok(contact.is_some_and(|contact| {
-        contact.standing != Relationship::Blocked && contact.account.had(&writer.device)
+        contact.standing != Relationship::Blocked && authorship::is_current(&contact.account, writer)
     }))
 }
 

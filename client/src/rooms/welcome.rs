@@ -131,43 +131,41 @@ async fn was_member(
 fn own_leaves(room: &Observer, own: &Account) -> Vec<RosterMember> {
     let mut leaves = room.members();
     leaves.retain(|leaf| {
-        leaf.member.account == own.id() && own.held(&leaf.member.device, leaf.claim.seq, &leaf.claim.head)
+        leaf.member.account == own.id()
+            && leaf.member.home == *own.home()
+            && own.held(&leaf.member.device, leaf.claim.seq, &leaf.claim.head)
     });
     leaves
-}
-
-/// Checks whether an invitation is accepted because this account was in the room before, and not
-/// because the user accepted the inviter.
-pub(crate) async fn is_return(
-    db: &mut SqliteConnection,
-    welcome: &WelcomeDelivery,
-    own: &Account,
-) -> Result<bool, VaultError> {
-    match Observer::from_group_info(&welcome.group_info) {
-        Ok(room) => was_member(db, &room, welcome, own).await,
-        Err(_) => Ok(false),
-    }
 }
 
 /// Unverified hints in an invitation that this account may have been in the room before.
 #[derive(Debug, Default)]
 pub(crate) struct Hint {
-    /// Whether another device of this account is said to be a member.
+    /// Whether another device of this account is said to have been a member before.
     pub(crate) own_device: bool,
     /// Other members, as far as their aliases are known here.
     pub(crate) people: Vec<Alias>,
 }
 
-/// Returns the hint of an invitation that waits for an answer.
+/// Returns the hint of an invitation that waits for an answer. Only a recovered device gets one: any
+/// other device knows the rooms of its account.
 pub(crate) async fn hint(
     db: &mut SqliteConnection,
     request: &RequestRow,
     own: &Account,
     device: &DeviceId,
 ) -> Result<Hint, VaultError> {
+    if !own.was_recovered(device) {
+        return Ok(Hint::default());
+    }
     let Some(welcome) = requests::welcome(&mut *db, &request.room).await? else { return Ok(Hint::default()) };
     let Ok(room) = Observer::from_group_info(&welcome.group_info) else { return Ok(Hint::default()) };
-    if !own_leaves(&room, own).iter().any(|leaf| leaf.member.device != *device) {
+    // Every first invitation is for all devices of the account at once.
+    let is_new = |leaf: &RosterMember| {
+        leaf.member.device == *device
+            || welcome.invited.iter().any(|invited| invited.device == leaf.member.device)
+    };
+    if own_leaves(&room, own).iter().all(is_new) {
         return Ok(Hint::default());
     }
     let mut people = Vec::new();
@@ -219,8 +217,8 @@ async fn is_of_contact(
     }))
 }
 
-/// Checks whether a request comes from the account behind an alias, and from an active device of
-/// it.
+/// Checks whether a request comes from the account behind an alias at its home relay, and from an
+/// active device of it.
 pub(crate) fn is_theirs(
     alias: &Alias,
     account: &Account,
@@ -228,6 +226,7 @@ pub(crate) fn is_theirs(
     welcome: &WelcomeDelivery,
 ) -> bool {
     request.alias == *alias
+        && alias.domain == *account.home()
         && request.account == account.id()
         && welcome.claim.peek().is_ok_and(|claim| account.is_active(&claim.device))
 }

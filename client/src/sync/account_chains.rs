@@ -11,8 +11,8 @@ use crate::rooms::devices::Urgency;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{content, deleted_account, device_checks, devices};
 use crate::vault::people::wanted_chains::WantedChain;
-use crate::vault::people::{contacts, wanted_chains};
-use crate::vault::rooms::{foreign_devices, room};
+use crate::vault::people::{deleted_accounts, wanted_chains};
+use crate::vault::rooms::foreign_devices;
 
 /// Number of accounts that are fetched concurrently.
 const AT_ONCE: usize = 8;
@@ -69,6 +69,7 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
                 (Ok(()), Some(deleted)) => {
                     deleted_account::take(&mut inbound, &wanted.account, deleted).await
                 }
+                (Ok(()), None) => Ok(deleted_accounts::lift(inbound.tx.db()?, &wanted.account).await?),
                 (met, _) => met,
             }
         }
@@ -78,21 +79,19 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
         Err(error @ ClientError::Vault(_)) => return Err(error),
         Err(error) if error.is_temporary() => {
             let why = format!("waiting for {}", wanted.home);
-            wanted_chains::set_reason(inbound.tx.db()?, &wanted.account, &why).await?;
+            wanted_chains::set_reason(inbound.tx.db()?, &wanted, &why).await?;
             true
         }
         met => {
             // A chain that cannot be fetched now is requested again with the next item from the
             // account.
-            let retry = !wanted_chains::remove(inbound.tx.db()?, &wanted.account).await?;
+            let retry = !wanted_chains::remove(inbound.tx.db()?, &wanted).await?;
             let why = met.err().map(|error| error.to_string());
-            content::attribute(&mut inbound, &wanted.account, why.as_deref()).await?;
-            if room::direct(inbound.tx.db()?, &wanted.account).await?.is_some() {
-                // Another device of this account has accepted this person.
-                contacts::consent(inbound.tx.db()?, &wanted.account).await?;
+            content::attribute(&mut inbound, &wanted.account, &wanted.home, why.as_deref()).await?;
+            if is_last_word(&mut inbound, &wanted).await? {
+                // A change of a room may have waited for this chain.
+                inbound.work |= foreign_devices::answered(inbound.tx.db()?, &wanted.account).await?;
             }
-            // A change of a room may have waited for this chain.
-            inbound.work |= foreign_devices::answered(inbound.tx.db()?, &wanted.account).await?;
             devices::follow(&mut inbound, &wanted.account, Urgency::Soon).await?;
             device_checks::follow(&mut inbound, &wanted.account).await?;
             retry
@@ -105,4 +104,14 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
     context.signals.connection.notify_one();
     emitter.emit_all(events).await;
     Ok(retry)
+}
+
+/// Checks whether the answer to a request settles doubts about the account's devices: it is from
+/// the account's home, or no other relay remains to be asked.
+async fn is_last_word(inbound: &mut InboundTx<'_>, wanted: &WantedChain) -> Result<bool, ClientError> {
+    if !wanted_chains::has_rival(inbound.tx.db()?, wanted).await? {
+        return Ok(true);
+    }
+    let chain = devices::account_of(inbound, &wanted.account).await?;
+    Ok(chain.is_some_and(|chain| *chain.home() == wanted.home))
 }

@@ -22,12 +22,11 @@ use crate::model::person::Request;
 use crate::rooms::decrypt::drain_with;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::join::join;
-use crate::rooms::welcome::{hint, is_return, is_theirs};
+use crate::rooms::welcome::{hint, is_theirs};
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
-use crate::vault::rooms::joins;
 
 /// Number of requests that are processed concurrently.
 const AT_ONCE: usize = 8;
@@ -205,10 +204,8 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
             contacts::consent(tx.db()?, &request.account).await?;
             requests::answer(tx.db()?, &request.account, Answer::Accepted).await?;
         }
-        if request.answer == Answer::Accepted
-            && joins::asked_for(tx.db()?, &request.account, &request.room).await?.is_none()
-            && !is_return(tx.db()?, &welcome, &context.owner.account.now()).await?
-        {
+        // The user accepted this person before their account was known here.
+        if requests::is_consented(tx.db()?, &request.room).await? {
             contacts::consent(tx.db()?, &request.account).await?;
         }
     } else {

@@ -23,7 +23,7 @@ use crate::model::event::Event;
 use crate::model::presence::TypingUpdate;
 use crate::model::room_summary::RoomState;
 use crate::rooms::inbound_tx::{InboundTx, ItemOutcome};
-use crate::rooms::slots;
+use crate::rooms::{authorship, slots};
 use crate::vault::account::privacy;
 use crate::vault::delivery::slot_state;
 use crate::vault::people::contacts;
@@ -237,6 +237,10 @@ async fn read_ephemeral(
     let (alias, standing) = contacts::alias_and_standing(tx.db()?, &member.account).await?;
     let allowed = privacy::find(tx.db()?, Some(&row.conversation())).await?;
     if standing == Relationship::Blocked || !allowed.typing || member.account == context.owner.account.id() {
+        return Ok(None);
+    }
+    let contact = contacts::by_account(tx.db()?, &member.account).await?;
+    if contact.is_some_and(|contact| !authorship::is_current(&contact.account, &member)) {
         return Ok(None);
     }
     let room_name = profiles::find(tx.db()?, &push.room).await?.map(|info| info.name);

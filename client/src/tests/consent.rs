@@ -2,6 +2,8 @@
 
 use posthouse_spec::RoomId;
 
+use super::group_helpers::wanted;
+use super::hub::Hub;
 use super::world::{Person, World};
 use crate::ClientError;
 use crate::model::event::Event;
@@ -119,4 +121,34 @@ async fn an_invitation_for_somebody_else_is_dropped() {
     carol.gets(&[founded.welcome]).await;
     assert!(carol.client.requests().await.expect("requests").is_empty());
     assert!(matches!(&carol.events()[..], [Event::Notice(notice)] if notice.code == "bad-invitation"));
+}
+
+#[tokio::test]
+async fn who_is_accepted_before_the_check_is_a_contact_after_it() {
+    let hub = Hub::new(World::new()).await;
+    let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
+    alice.client.create_room(&wanted("Tea", &[&bob])).await.expect("made");
+    alice.works().await;
+    hub.hand_out(&bob).await;
+    bob.client.accept(alice.alias()).await.expect("noted");
+    bob.works().await;
+    assert_eq!(bob.client.contacts().await.expect("contacts").len(), 1);
+    assert_eq!(bob.client.rooms().await.expect("rooms").len(), 1);
+}
+
+#[tokio::test]
+async fn nothing_that_was_under_way_brings_a_removed_contact_back() {
+    let hub = Hub::new(World::new()).await;
+    // Zed has no key packages, so Bob's invitation of him is tried again and again.
+    let (zed, bob) = (hub.person("zed", 0).await, hub.person("bob", 1).await);
+    bob.client.create_room(&wanted("Tea", &[&zed])).await.expect("made");
+    bob.works().await;
+    assert_eq!(bob.client.contacts().await.expect("contacts").len(), 1);
+    zed.client.create_room(&wanted("Prizes", &[&bob])).await.expect("made");
+    zed.works().await;
+    hub.hand_out(&bob).await;
+    bob.client.remove_contact(zed.alias()).await.expect("removed");
+    bob.works().await;
+    assert_eq!(bob.client.contacts().await.expect("contacts"), []);
+    assert_eq!(bob.client.requests().await.expect("requests").len(), 1);
 }

@@ -158,6 +158,35 @@ async fn a_device_that_a_revoked_one_has_proven_is_found_out() {
 }
 
 #[tokio::test]
+async fn a_device_that_enters_after_its_revocation_is_foreign_unless_the_commit_is_older() {
+    for live in [false, true] {
+        let world = World::new();
+        let (alice, bob) = (world.person("alice").await, world.person("bob").await);
+        let founded = world.found(&alice, &bob).await;
+        bob.gets(std::slice::from_ref(&founded.welcome)).await;
+        let (owner, phone) = (&alice.context().owner, NewDeviceKeys::generate());
+        let mut account = Account::clone(&owner.account.now());
+        account.extend(add_device(&account, &owner.device, phone.public(), clock::now())).expect("added");
+        let revocation = revoke_device(&account, &phone.device, phone.device.device_id(), None, clock::now());
+        account.extend(revocation).expect("revoked");
+        owner.account.grow(account);
+        bob.knows(&alice).await;
+        bob.finds_out(&founded.room).await;
+        bob.client.accept(alice.alias()).await.expect("joined");
+
+        bob.context().signals.set_caught_up(live);
+        let mut ghost = Ghost::enters_with(&founded.room, &alice, &alice, &phone.device).await;
+        let decided = world.decided(founded.room, world.decide(&ghost.commit));
+        let letter = world.message_at(&ghost.writes("from the phone"), clock::now().after(1_000));
+        bob.gets(&[decided, letter]).await;
+        assert_eq!(told(&bob, &founded.room, owner.account.id()).await.is_empty(), live);
+        let warned =
+            |event: &Event| matches!(event, Event::Notice(notice) if notice.code == "foreign-device");
+        assert_eq!(bob.events().iter().any(warned), live);
+    }
+}
+
+#[tokio::test]
 async fn a_room_with_a_foreign_device_of_old_is_silent() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);

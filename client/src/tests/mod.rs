@@ -24,6 +24,8 @@ mod message_order;
 mod receiving;
 mod rejoin;
 mod returning_devices;
+mod revoked_devices;
+mod roles;
 mod sending;
 mod slots;
 mod vault;

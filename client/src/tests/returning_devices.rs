@@ -1,6 +1,7 @@
 //! New devices that are added to rooms in which their account was before, and strangers who only
 //! claim this.
 
+use posthouse_spec::cbor::List;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::client::delivery::AccountDelivery;
 use posthouse_spec::{Millis, RoomId};
@@ -189,4 +190,36 @@ async fn a_member_whose_new_device_cannot_be_invited_yet_stays_in_the_group() {
     let devices: Vec<_> = devices.into_iter().filter(|leaf| leaf.member.account == account).collect();
     tx.commit().await.expect("durable");
     assert_eq!(devices.iter().map(|leaf| leaf.member.device).collect::<Vec<_>>(), [device]);
+}
+
+#[tokio::test]
+async fn who_adds_a_new_device_to_a_direct_room_does_not_become_a_contact() {
+    let world = World::new();
+    let (zed, bob) = (world.person("zed").await, world.person("bob").await);
+    let founded = world.found(&bob, &zed).await;
+    zed.knows(&bob).await;
+    zed.gets(std::slice::from_ref(&founded.welcome)).await;
+    zed.finds_out(&founded.room).await;
+    zed.client.accept(bob.alias()).await.expect("joined");
+    let next = world.next_device(&bob, false).await;
+    let (welcome, _) = world.lets_in(&zed, &founded.room, &next, &claimed(&next).await).await;
+    gets_invitation(&next, &zed, &founded.room, welcome).await;
+    assert_eq!(state(&next, &founded.room).await, RoomState::Active);
+    assert_eq!(next.client.contacts().await.expect("contacts"), []);
+}
+
+#[tokio::test]
+async fn an_invitation_for_all_devices_at_once_hints_at_no_earlier_membership() {
+    let world = World::new();
+    let (mallory, bob) = (world.person("mallory").await, world.person("bob").await);
+    let next = world.next_device(&bob, false).await;
+    let fit = [claimed(&bob).await, claimed(&next).await].concat();
+    let room = mallory.client.create_room(&wanted("Prizes", &[])).await.expect("made").room;
+    let (Delivery::Welcome(mut welcome), _) = world.lets_in(&mallory, &room, &next, &fit).await else {
+        unreachable!("an invitation")
+    };
+    welcome.invited = List::new(fit.into_iter().map(|fit| fit.invited).collect()).expect("two");
+    gets_invitation(&next, &mallory, &room, Delivery::Welcome(welcome)).await;
+    let asking = next.client.requests().await.expect("requests");
+    assert_eq!((asking.len(), asking[0].own_device), (1, false));
 }

@@ -363,7 +363,7 @@ impl Person {
             bound: Millis(1),
         };
         let mut tx = self.context().vault.begin().await.expect("a transaction");
-        contacts::learn(tx.db().expect("db"), &known, Millis(1)).await.expect("learnt");
+        contacts::learn(tx.db().expect("db"), &known, clock::now()).await.expect("learnt");
         tx.commit().await.expect("durable");
     }
 

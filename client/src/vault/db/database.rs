@@ -39,6 +39,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (22, "files", include_str!("../../../migrations/0022_files.sql")),
     (23, "file names", include_str!("../../../migrations/0023_file_names.sql")),
     (24, "large pictures", include_str!("../../../migrations/0024_large_pictures.sql")),
+    (25, "revocations", include_str!("../../../migrations/0025_revocations.sql")),
 ];
 
 /// SQLite result code for a malformed page.

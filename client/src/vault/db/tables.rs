@@ -131,6 +131,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "foreign_devices",
     "unchecked_rooms",
     "deletions",
+    "revocations",
     "comparisons",
     "renewals",
     "search_forms",

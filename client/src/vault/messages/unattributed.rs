@@ -64,17 +64,20 @@ pub(crate) async fn has(db: &mut SqliteConnection, body_hash: &[u8; 32]) -> Resu
         .await?)
 }
 
-/// Takes out all of an account.
+/// Takes out all of an account whose leaves name this relay.
 pub(crate) async fn take(
     db: &mut SqliteConnection,
     account: &AccountId,
+    home: &Domain,
 ) -> Result<Vec<Unattributed>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM unattributed WHERE account = ? ORDER BY id")
+    let rows = sqlx::query("SELECT * FROM unattributed WHERE account = ? AND home = ? ORDER BY id")
         .bind(account.as_bytes().as_slice())
+        .bind(home.as_str())
         .fetch_all(&mut *db)
         .await?;
-    sqlx::query("DELETE FROM unattributed WHERE account = ?")
+    sqlx::query("DELETE FROM unattributed WHERE account = ? AND home = ?")
         .bind(account.as_bytes().as_slice())
+        .bind(home.as_str())
         .execute(db)
         .await?;
     rows.iter().map(read).collect()

@@ -7,6 +7,7 @@ use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::{AccountId, Alias, ChainSeq, Millis};
 use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
+use super::revocations;
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, number, optional_name};
 
@@ -125,6 +126,7 @@ pub(crate) async fn learn(
     known: &KnownAccount,
     now: Millis,
 ) -> Result<(), VaultError> {
+    notice_revocations(&mut *db, &known.account, now).await?;
     sqlx::query(
         "INSERT INTO contacts (account, alias, chain, bound, added, consent) VALUES (?1, ?2, ?3, ?4, ?5,
              coalesce((SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0))
@@ -147,6 +149,7 @@ pub(crate) async fn learn_without_alias(
     known: &KnownAccount,
     now: Millis,
 ) -> Result<(), VaultError> {
+    notice_revocations(&mut *db, &known.account, now).await?;
     sqlx::query(
         "INSERT INTO contacts (account, chain, bound, added, consent) VALUES (?1, ?2, ?3, ?4,
              coalesce((SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0))
@@ -160,6 +163,16 @@ pub(crate) async fn learn_without_alias(
     .execute(db)
     .await?;
     Ok(())
+}
+
+/// Records the revocations that the stored chain of an account does not have yet.
+async fn notice_revocations(
+    db: &mut SqliteConnection,
+    account: &Account,
+    now: Millis,
+) -> Result<(), VaultError> {
+    let known = seq(&mut *db, &account.id()).await?.unwrap_or(ChainSeq(0));
+    revocations::notice(db, account, known, now).await
 }
 
 /// Returns the position of the last known event in an account's chain, without validating the
@@ -177,7 +190,8 @@ pub(crate) async fn seq(
     Ok(Some(ChainSeq((chain.len() as u64).saturating_sub(1))))
 }
 
-/// Allows an account to write.
+/// Makes an account a contact. Only an action of the user, here or on another device, may lead to
+/// this.
 pub(crate) async fn consent(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
     sqlx::query("UPDATE contacts SET consent = 1 WHERE account = ?")
         .bind(account.as_bytes().as_slice())

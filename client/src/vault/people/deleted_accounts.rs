@@ -24,6 +24,15 @@ pub(crate) async fn put(
     Ok(done.rows_affected() > 0)
 }
 
+/// Forgets that an operator has deleted an account. A deletion that its owner has signed stays.
+pub(crate) async fn lift(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
+    sqlx::query("DELETE FROM deletions WHERE account = ? AND by_owner = 0")
+        .bind(account.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
 /// Returns how an account was deleted, or `None` if it is not known to be.
 pub(crate) async fn find(
     db: &mut SqliteConnection,

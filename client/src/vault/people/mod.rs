@@ -8,4 +8,5 @@ pub(crate) mod person;
 pub(crate) mod profiles;
 pub(crate) mod relays;
 pub(crate) mod requests;
+pub(crate) mod revocations;
 pub(crate) mod wanted_chains;

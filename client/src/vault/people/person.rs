@@ -72,8 +72,16 @@ pub(crate) async fn find(
     row.map(|row| read(&row)).transpose()
 }
 
-/// Removes an account from the contacts.
+/// Removes an account from the contacts. Its invitations that are not joined yet need an answer
+/// again.
 pub(crate) async fn forget(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
+    sqlx::query(
+        "UPDATE requests SET standing = 'asking', consented = 0 WHERE account = ?1 AND standing = 'accepted'
+             AND EXISTS (SELECT 1 FROM contacts WHERE account = ?1 AND consent = 1)",
+    )
+    .bind(account.as_bytes().as_slice())
+    .execute(&mut *db)
+    .await?;
     sqlx::query("UPDATE contacts SET consent = 0 WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .execute(db)

@@ -166,6 +166,26 @@ pub(crate) async fn answer(
     Ok(())
 }
 
+/// Records that the user has accepted an invitation, and with it the inviter.
+pub(crate) async fn set_consented(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+    sqlx::query("UPDATE requests SET consented = 1 WHERE room = ?")
+        .bind(room.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Checks whether the user has accepted an invitation, and has not refused it since. Others are
+/// accepted without a question.
+pub(crate) async fn is_consented(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    Ok(sqlx::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM requests WHERE room = ? AND consented = 1 AND standing = 'accepted')",
+    )
+    .bind(room.as_bytes().as_slice())
+    .fetch_one(db)
+    .await?)
+}
+
 /// Records that the inviter's alias is verified.
 pub(crate) async fn set_verified(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
     sqlx::query("UPDATE requests SET verified = 1, reason = NULL WHERE room = ?")

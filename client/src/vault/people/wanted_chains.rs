@@ -13,20 +13,17 @@ pub(crate) struct WantedChain {
     pub(crate) home: Domain,
 }
 
-/// Requests an account's chain.
+/// Requests an account's chain from a relay that is said to be its home.
 pub(crate) async fn want(
     db: &mut SqliteConnection,
     account: &AccountId,
     home: &Domain,
 ) -> Result<(), VaultError> {
-    sqlx::query(
-        "INSERT INTO wanted_chains (account, home) VALUES (?, ?)
-         ON CONFLICT (account) DO UPDATE SET home = excluded.home",
-    )
-    .bind(account.as_bytes().as_slice())
-    .bind(home.as_str())
-    .execute(db)
-    .await?;
+    sqlx::query("INSERT INTO wanted_chains (account, home) VALUES (?, ?) ON CONFLICT DO NOTHING")
+        .bind(account.as_bytes().as_slice())
+        .bind(home.as_str())
+        .execute(db)
+        .await?;
     Ok(())
 }
 
@@ -57,15 +54,25 @@ pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<WantedChain>, V
         .collect()
 }
 
+/// Checks whether the account of a request is also requested from another relay.
+pub(crate) async fn has_rival(db: &mut SqliteConnection, wanted: &WantedChain) -> Result<bool, VaultError> {
+    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM wanted_chains WHERE account = ? AND home <> ?)")
+        .bind(wanted.account.as_bytes().as_slice())
+        .bind(wanted.home.as_str())
+        .fetch_one(db)
+        .await?)
+}
+
 /// Stores the reason why a chain could not be fetched yet.
 pub(crate) async fn set_reason(
     db: &mut SqliteConnection,
-    account: &AccountId,
+    wanted: &WantedChain,
     reason: &str,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE wanted_chains SET reason = ? WHERE account = ?")
+    sqlx::query("UPDATE wanted_chains SET reason = ? WHERE account = ? AND home = ?")
         .bind(reason)
-        .bind(account.as_bytes().as_slice())
+        .bind(wanted.account.as_bytes().as_slice())
+        .bind(wanted.home.as_str())
         .execute(db)
         .await?;
     Ok(())
@@ -73,12 +80,13 @@ pub(crate) async fn set_reason(
 
 /// Deletes the request for a chain that was fetched or does not exist. Returns `false`, and keeps
 /// the request, if another device of the account came into doubt in the meantime.
-pub(crate) async fn remove(db: &mut SqliteConnection, account: &AccountId) -> Result<bool, VaultError> {
+pub(crate) async fn remove(db: &mut SqliteConnection, wanted: &WantedChain) -> Result<bool, VaultError> {
     let done = sqlx::query(
-        "DELETE FROM wanted_chains WHERE account = ?1
+        "DELETE FROM wanted_chains WHERE account = ?1 AND home = ?2
              AND NOT EXISTS (SELECT 1 FROM doubted_devices WHERE account = ?1 AND asked = 0)",
     )
-    .bind(account.as_bytes().as_slice())
+    .bind(wanted.account.as_bytes().as_slice())
+    .bind(wanted.home.as_str())
     .execute(db)
     .await?;
     Ok(done.rows_affected() > 0)

@@ -57,6 +57,20 @@ pub(crate) async fn clear_doubts(db: &mut SqliteConnection, account: &AccountId)
     Ok(())
 }
 
+/// Returns the foreign devices of an account in a room.
+pub(crate) async fn of_account(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<BTreeSet<DeviceId>, VaultError> {
+    let rows = sqlx::query("SELECT device FROM foreign_devices WHERE room = ? AND account = ?")
+        .bind(room.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .fetch_all(db)
+        .await?;
+    rows.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect()
+}
+
 /// Stores the foreign devices of an account in a room. Returns whether one of them is new.
 pub(crate) async fn replace(
     db: &mut SqliteConnection,
@@ -64,13 +78,7 @@ pub(crate) async fn replace(
     account: &AccountId,
     devices: &[DeviceId],
 ) -> Result<bool, VaultError> {
-    let rows = sqlx::query("SELECT device FROM foreign_devices WHERE room = ? AND account = ?")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .fetch_all(&mut *db)
-        .await?;
-    let known: BTreeSet<DeviceId> =
-        rows.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect::<Result<_, _>>()?;
+    let known = of_account(&mut *db, room, account).await?;
     if known.iter().eq(devices.iter().collect::<BTreeSet<_>>()) {
         return Ok(false);
     }
@@ -80,7 +88,7 @@ pub(crate) async fn replace(
         .execute(&mut *db)
         .await?;
     for device in devices {
-        sqlx::query("INSERT INTO foreign_devices (room, account, device) VALUES (?, ?, ?)")
+        sqlx::query("INSERT OR REPLACE INTO foreign_devices (room, account, device) VALUES (?, ?, ?)")
             .bind(room.as_bytes().as_slice())
             .bind(account.as_bytes().as_slice())
             .bind(device.as_bytes().as_slice())

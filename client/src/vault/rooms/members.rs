@@ -74,7 +74,7 @@ pub(crate) async fn list(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec
                  (SELECT nullif(name, '') FROM profiles WHERE account = m.account)) AS called
          FROM members m
          LEFT JOIN contacts c ON c.account = m.account
-         LEFT JOIN wanted_chains w ON w.account = m.account
+         LEFT JOIN wanted_chains w ON w.account = m.account AND w.home = m.home
          LEFT JOIN leavings l ON l.room = m.room AND l.account = m.account
          WHERE m.room = ? ORDER BY m.role DESC, c.alias IS NULL, c.alias, m.account",
     )

@@ -1,0 +1,56 @@
+//! Decides whether a leaf speaks for the account that it names.
+//!
+//! A message is decrypted only if it came from the relay in its sender's leaf, and that relay must be
+//! the account's home. The home relay takes nothing from a device once it is revoked. So what a
+//! revoked device sent is from before, unless another user of that relay passed it on. A limit on
+//! its time of arrival ends that.
+
+use posthouse_crypto::Account;
+use posthouse_spec::policy::Member;
+
+use super::devices;
+use super::inbound_tx::InboundTx;
+use crate::error::ClientError;
+use crate::vault::messages::unattributed::Unattributed;
+use crate::vault::people::revocations;
+
+/// Time for which messages of a revoked device may still reach this account's relay after this
+/// device has learnt of the revocation, milliseconds: an hour. After an outage, the look-up of a
+/// chain overtakes the messages that have waited at the other relay.
+pub(crate) const IN_TRANSIT_MS: u64 = 60 * 60 * 1_000;
+
+/// Whether a message is of the account that its leaf names.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Authorship {
+    /// It is.
+    Confirmed,
+    /// The known chain does not have this device at this relay. A later one may.
+    Unlisted,
+    /// The device was revoked before it sent the message.
+    Revoked,
+}
+
+/// Judges a message by the best known chain of its sender's account.
+pub(crate) async fn of_message(
+    inbound: &mut InboundTx<'_>,
+    message: &Unattributed,
+) -> Result<Authorship, ClientError> {
+    let chain = devices::account_of(inbound, &message.account).await?;
+    let Some(chain) = chain.filter(|chain| chain.had(&message.device) && *chain.home() == message.home)
+    else {
+        return Ok(Authorship::Unlisted);
+    };
+    let (now, relay_time) = (inbound.now, inbound.time());
+    let Some(revocation) = revocations::find(inbound.tx.db()?, &chain, &message.device, now).await? else {
+        return Ok(Authorship::Confirmed);
+    };
+    let limit = revocation.noticed.after(if revocation.misused { 0 } else { IN_TRANSIT_MS });
+    // The time of arrival is by the relay's clock, the limit by the local one.
+    let arrived = message.received.0.saturating_add(now.0).saturating_sub(relay_time.0);
+    Ok(if arrived <= limit.0 { Authorship::Confirmed } else { Authorship::Revoked })
+}
+
+/// Checks whether a leaf is of an active device of the account, at the account's home relay.
+pub(crate) fn is_current(account: &Account, leaf: &Member) -> bool {
+    account.is_active(&leaf.device) && *account.home() == leaf.home
+}

@@ -1,0 +1,78 @@
+//! Table of revoked devices, with the time at which this vault learnt of each.
+
+use posthouse_crypto::Account;
+use posthouse_spec::{AccountId, ChainSeq, DeviceId, Millis};
+use sqlx::sqlite::SqliteConnection;
+
+use crate::error::VaultError;
+use crate::vault::db::columns::{int, number};
+
+/// What is known here about the revocation of a device.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Revocation {
+    /// Time at which this vault learnt of it, by the local clock.
+    pub(crate) noticed: Millis,
+    /// Whether the device has entered a room since.
+    pub(crate) misused: bool,
+}
+
+/// Records the revocations in a chain after the position `known`.
+pub(crate) async fn notice(
+    db: &mut SqliteConnection,
+    account: &Account,
+    known: ChainSeq,
+    now: Millis,
+) -> Result<(), VaultError> {
+    for device in account.revoked_since(known) {
+        insert(&mut *db, &account.id(), &device, now).await?;
+    }
+    Ok(())
+}
+
+/// Returns the revocation of a device, or `None` if the chain has not revoked it. If the chain came
+/// from a backup, another device or an earlier version, the time in its event counts.
+pub(crate) async fn find(
+    db: &mut SqliteConnection,
+    account: &Account,
+    device: &DeviceId,
+    now: Millis,
+) -> Result<Option<Revocation>, VaultError> {
+    let Some(signed) = account.revocation_time(device) else { return Ok(None) };
+    // A stolen device can revoke itself, with a time in the future.
+    insert(&mut *db, &account.id(), device, signed.min(now)).await?;
+    let row = sqlx::query("SELECT noticed, misused FROM revocations WHERE account = ? AND device = ?")
+        .bind(account.id().as_bytes().as_slice())
+        .bind(device.as_bytes().as_slice())
+        .fetch_one(db)
+        .await?;
+    Ok(Some(Revocation { noticed: Millis(number(&row, "noticed")?), misused: number(&row, "misused")? == 1 }))
+}
+
+/// Records that a revoked device has entered a room.
+pub(crate) async fn set_misused(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+    device: &DeviceId,
+) -> Result<(), VaultError> {
+    sqlx::query("UPDATE revocations SET misused = 1 WHERE account = ? AND device = ?")
+        .bind(account.as_bytes().as_slice())
+        .bind(device.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+async fn insert(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+    device: &DeviceId,
+    noticed: Millis,
+) -> Result<(), VaultError> {
+    sqlx::query("INSERT INTO revocations (account, device, noticed) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
+        .bind(account.as_bytes().as_slice())
+        .bind(device.as_bytes().as_slice())
+        .bind(int(noticed.0))
+        .execute(db)
+        .await?;
+    Ok(())
+}
