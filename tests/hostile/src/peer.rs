@@ -47,6 +47,8 @@ pub struct Identity {
     pub root: SigningKey,
     /// Key of the node, which signs envelopes.
     pub node: SigningKey,
+    /// Key that signs decisions and alias bindings.
+    pub ordering: SigningKey,
     /// The published manifest.
     pub manifest: Signed<Manifest>,
     /// URL of the manifest; empty if another program publishes it.
@@ -61,6 +63,7 @@ impl Identity {
     /// The domain is invalid, or no port is free.
     pub async fn publish(domain: &str) -> Result<Self> {
         let (root, node) = (SigningKey::generate(&mut rand::rng()), SigningKey::generate(&mut rand::rng()));
+        let ordering = SigningKey::generate(&mut rand::rng());
         let domain: Domain = domain.parse()?;
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let url = format!("http://{}", listener.local_addr()?);
@@ -70,7 +73,7 @@ impl Identity {
             previous: None,
             root: root.public(),
             next_root: hash::key_hash(&SigningKey::generate(&mut rand::rng()).public()),
-            ordering: SigningKey::generate(&mut rand::rng()).public(),
+            ordering: ordering.public(),
             nodes: List::new(vec![Node {
                 key: node.public(),
                 not_before: Millis(0),
@@ -85,7 +88,7 @@ impl Identity {
         });
         let body = manifest.as_bytes().clone();
         let server = AbortOnDropHandle::new(tokio::spawn(serve(listener, body)));
-        Ok(Self { domain, root, node, manifest, url, _server: Some(server) })
+        Ok(Self { domain, root, node, ordering, manifest, url, _server: Some(server) })
     }
 
     /// Returns the identity of an existing relay with a malicious operator: its keys and its
@@ -95,9 +98,10 @@ impl Identity {
         domain: Domain,
         root: SigningKey,
         node: SigningKey,
+        ordering: SigningKey,
         manifest: Signed<Manifest>,
     ) -> Self {
-        Self { domain, root, node, manifest, url: String::new(), _server: None }
+        Self { domain, root, node, ordering, manifest, url: String::new(), _server: None }
     }
 
     /// Returns the PeerId of the node.
@@ -260,6 +264,14 @@ impl Streams {
     pub async fn open(&mut self, protocol: &'static str) -> Result<Stream> {
         let opening = self.control.open_stream(self.relay, StreamProtocol::new(protocol));
         within("opening a stream", async { Ok(opening.await?) }).await
+    }
+
+    /// Returns the streams that the relay opens for a protocol.
+    ///
+    /// # Errors
+    /// They are accepted already.
+    pub fn accept(&mut self, protocol: &'static str) -> Result<libp2p_stream::IncomingStreams> {
+        Ok(self.control.accept(StreamProtocol::new(protocol))?)
     }
 
     /// Sends a hello and returns the answer.

@@ -3,6 +3,7 @@
 
 mod close_codes;
 pub(super) mod device;
+mod stolen_device;
 mod takeover;
 
 use std::time::Duration;

@@ -92,7 +92,13 @@ async fn nobody_brings_in_a_device_of_their_own_in_the_name_of_an_owner() -> Res
     let keys = Keys::read(&hers.data())?.context("a relay has keys")?;
     let manifest = newest(&hers.data(), &HERS.parse()?)?.context("and a manifest")?;
     let manifest = manifest.signed().clone();
-    let hostile = Identity::of_operator(HERS.parse()?, keys.root.copy(), keys.node.copy(), manifest);
+    let hostile = Identity::of_operator(
+        HERS.parse()?,
+        keys.root.copy(),
+        keys.node.copy(),
+        keys.ordering.copy(),
+        manifest,
+    );
     let mut connection = Connection::dial(&hostile, &network.relay("b.localhost").peer_address()).await?;
     ensure!(matches!(connection.hello(&hostile.hello()).await?, HelloResponse::Hello(_)));
     for upload in uploads {

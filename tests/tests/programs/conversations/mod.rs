@@ -2,6 +2,7 @@
 
 mod account_deletion;
 mod broadcast_lists;
+mod consent;
 mod devices;
 mod digests;
 mod fixture;
@@ -11,4 +12,5 @@ mod invite_links;
 mod messages;
 mod receipts;
 mod recovery;
+mod roles;
 mod whole_day;
