@@ -4,6 +4,7 @@
 mod bounds;
 mod close_codes;
 pub(super) mod device;
+mod stolen_device;
 mod takeover;
 
 use std::time::Duration;
