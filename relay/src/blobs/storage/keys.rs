@@ -56,7 +56,7 @@ impl AccessKey {
                     let what = format!("everybody on this machine can read {}", path.display());
                     notes.push(Problem::new(about, what, format!("run `chmod 600 {}`", path.display())));
                 }
-                (path.display().to_string(), Found::in_text(&text))
+                (path.display().to_string(), Found::in_text(text.trim_start_matches('\u{feff}')))
             }
             None => {
                 let variable = |name| environment(name).filter(|value| !value.is_empty()).map(Zeroizing::new);
@@ -143,6 +143,8 @@ mod tests {
         let key = AccessKey { id: "AKEXAMPLE".into(), secret: Zeroizing::new("ab/cd+ef=".into()) };
         for text in [
             "AKEXAMPLE\nab/cd+ef=\n",
+            "\u{feff}AKEXAMPLE\r\nab/cd+ef=\r\n",
+            "\u{feff}AWS_ACCESS_KEY_ID=AKEXAMPLE\nAWS_SECRET_ACCESS_KEY=ab/cd+ef=\n",
             "# for the relay\n\n AKEXAMPLE \r\nab/cd+ef=",
             "AWS_ACCESS_KEY_ID=AKEXAMPLE\nAWS_SECRET_ACCESS_KEY=ab/cd+ef=\n",
             "export AWS_SECRET_ACCESS_KEY=\"ab/cd+ef=\"\nexport AWS_ACCESS_KEY_ID='AKEXAMPLE'",
