@@ -1,6 +1,5 @@
 //! `posthouse-relay completions` and `man`: files that are generated from the definitions of the commands.
 
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -8,6 +7,8 @@ use anyhow::Context as _;
 use clap::{Args, Command};
 use clap_complete::Shell;
 use clap_mangen::Man;
+
+use super::terminal::print;
 
 /// Title of every man page.
 const MANUAL: &str = "Posthouse";
@@ -30,7 +31,7 @@ pub(super) struct ManArgs {
 
 /// Prints the completions of the program for a shell.
 pub(super) fn print_completions(args: &CompletionsArgs, program: Command) -> anyhow::Result<ExitCode> {
-    std::io::stdout().write_all(&script(args.shell, program))?;
+    print(&script(args.shell, program))?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -38,7 +39,11 @@ pub(super) fn print_completions(args: &CompletionsArgs, program: Command) -> any
 pub(super) fn write_man_pages(args: &ManArgs, program: Command) -> anyhow::Result<ExitCode> {
     for page in pages(program) {
         match &args.dir {
-            None => page.render(&mut std::io::stdout())?,
+            None => {
+                let mut text = Vec::new();
+                page.render(&mut text)?;
+                print(&text)?;
+            }
             Some(dir) => write(dir, &page)?,
         }
     }

@@ -11,7 +11,10 @@ use crate::printable;
 pub(super) fn report_error(error: &anyhow::Error) -> ExitCode {
     let mut text = error.to_string();
     for cause in error.chain().skip(1) {
-        text = format!("{text}: {cause}");
+        // Some errors have their cause in their own words.
+        if !text.contains(&cause.to_string()) {
+            text = format!("{text}: {cause}");
+        }
     }
     // If standard error is closed, the error cannot be reported.
     let told = writeln!(std::io::stderr(), "posthouse-relay: {}", printable::lines(&text));
@@ -21,7 +24,15 @@ pub(super) fn report_error(error: &anyhow::Error) -> ExitCode {
 
 /// Prints a text to standard output.
 pub(super) fn print_line(text: &str) -> std::io::Result<()> {
-    writeln!(std::io::stdout(), "{}", printable::lines(text))
+    print(format!("{}\n", printable::lines(text)).as_bytes())
+}
+
+/// Writes to standard output. A reader that has had enough, such as `head`, is no error.
+pub(super) fn print(bytes: &[u8]) -> std::io::Result<()> {
+    match std::io::stdout().write_all(bytes) {
+        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(()),
+        written => written,
+    }
 }
 
 /// Asks the operator to type a word. `what` says what happens then.
