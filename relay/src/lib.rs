@@ -34,6 +34,7 @@ pub mod identity;
 pub mod metrics;
 pub mod nodes;
 pub mod operator;
+mod outages;
 pub mod printable;
 pub mod rules;
 pub mod server;

@@ -6,7 +6,7 @@
 
 use std::sync::OnceLock;
 
-use metrics::{Unit, describe_counter, describe_gauge, describe_histogram};
+use metrics::{Label, Unit, describe_counter, describe_gauge, describe_histogram};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 
 /// Requests refused, by reason.
@@ -19,6 +19,8 @@ pub const REQUEST_SECONDS: &str = "posthouse_http_request_seconds";
 pub const TURNED_AWAY: &str = "posthouse_connections_turned_away_total";
 /// Time at which the certificate for clients expires, seconds since 1970.
 pub const CERTIFICATE_EXPIRY: &str = "posthouse_certificate_expiry_timestamp_seconds";
+/// Time from which that certificate is valid, seconds since 1970.
+pub const CERTIFICATE_START: &str = "posthouse_certificate_start_timestamp_seconds";
 /// Requests for a certificate, by result: `done` or `failed`.
 pub const CERTIFICATE_RENEWALS: &str = "posthouse_certificate_renewals_total";
 /// Time of the last backup that `backup create` has made, seconds since 1970.
@@ -119,6 +121,36 @@ pub const MEDIA_SPACE: &str = "posthouse_media_space_bytes";
 pub const MEDIA_TRAFFIC: &str = "posthouse_media_traffic_bytes_total";
 /// Chunks that the storage has damaged.
 pub const MEDIA_DAMAGED: &str = "posthouse_media_damaged_total";
+/// Requests to the storage for files that have failed.
+pub const MEDIA_FAILURES: &str = "posthouse_media_failures_total";
+/// Files that the store lists and the storage lacks.
+pub const MEDIA_MISSING: &str = "posthouse_media_missing_files";
+/// 1 if the place for files belongs to this store, otherwise 0.
+pub const MEDIA_OWNED: &str = "posthouse_media_owned";
+/// Relays that signed two manifests for one position.
+const MANIFEST_EVIDENCE: &str = "posthouse_manifest_evidence_total";
+
+/// The gauges that only the owner measures.
+const OWNER_GAUGES: &[&str] = &[
+    DISK_FREE,
+    DISK_SIZE,
+    LANES_READY,
+    LANE_BACKLOG,
+    LANE_OLDEST,
+    LANE_STREAMS_ACTIVE,
+    LANE_STREAMS_IDLE,
+    LAST_BACKUP,
+    MAILBAGS_HELD,
+    MAILBAG_BYTES_HELD,
+    MEDIA_BYTES,
+    MEDIA_MISSING,
+    MEDIA_OWNED,
+    MEDIA_SPACE,
+    PEERS_DIALLING,
+    PEER_CONNECTED,
+    PEER_TREATMENT,
+    SOCKETS,
+];
 
 /// Histogram buckets for durations, seconds.
 const SECONDS: &[f64] = &[0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
@@ -137,6 +169,7 @@ pub fn start() -> Option<PrometheusHandle> {
             match builder.and_then(PrometheusBuilder::install_recorder) {
                 Ok(handle) => {
                     describe();
+                    start_counters();
                     Some(handle)
                 }
                 Err(error) => {
@@ -148,12 +181,65 @@ pub fn start() -> Option<PrometheusHandle> {
         .clone()
 }
 
+/// Returns all metrics that have a value, in the Prometheus text format.
+#[must_use]
+pub fn render(recorder: &PrometheusHandle) -> String {
+    recorder.render().split_inclusive('\n').filter(|line| !line.trim_end().ends_with(" NaN")).collect()
+}
+
+/// Ends the gauges of an owner that has lost the lease. Its last values would keep their alarms on.
+pub(crate) fn forget_owner_gauges() {
+    if let Some(recorder) = RECORDER.get().and_then(Option::as_ref) {
+        forget_gauges(recorder, OWNER_GAUGES);
+    }
+}
+
+/// The recorder can neither list nor remove a series. So each is found in its text, and gets a value that [`render`] omits.
+fn forget_gauges(recorder: &PrometheusHandle, names: &[&'static str]) {
+    for (series, _) in recorder.render().lines().filter_map(|line| line.rsplit_once(' ')) {
+        let (name, labels) = series.trim_end_matches('}').split_once('{').unwrap_or((series, ""));
+        let Some(name) = names.iter().copied().find(|known| *known == name) else { continue };
+        // The values are domains and fixed words, without commas or quotes.
+        let labels = labels.split(',').filter_map(|label| label.split_once('='));
+        let labels: Vec<_> = labels
+            .map(|(key, value)| Label::new(key.to_owned(), value.trim_matches('"').to_owned()))
+            .collect();
+        metrics::gauge!(name, labels).set(f64::NAN);
+    }
+}
+
+/// Gives each counter of an alarm the value 0. Prometheus sees no increase in a series that begins with 1.
+fn start_counters() {
+    for name in [FORKS, MANIFEST_EVIDENCE, MEDIA_DAMAGED, MEDIA_FAILURES, TURNED_AWAY] {
+        metrics::counter!(name).increment(0);
+    }
+    let labelled: [(&str, &str, &[&str]); 4] = [
+        (CERTIFICATE_RENEWALS, "result", &["done", "failed"]),
+        (EXPIRED, "queue", &["mailbox", "outbox", "aside"]),
+        (LANE_RESTORES, "restored", &["here", "there"]),
+        (WAKES, "outcome", &["sent", "gone", "failed"]),
+    ];
+    for (name, label, values) in labelled {
+        for value in values {
+            metrics::counter!(name, label => *value).increment(0);
+        }
+    }
+    for channel in ["email", "phone"] {
+        metrics::counter!(CODES, "channel" => channel, "outcome" => "failed").increment(0);
+    }
+}
+
 fn describe() {
     describe_counter!(HTTP_REFUSALS, Unit::Count, "Requests refused, by reason.");
     describe_gauge!(
         CERTIFICATE_EXPIRY,
         Unit::Seconds,
         "Time at which the certificate for clients expires, seconds since 1970."
+    );
+    describe_gauge!(
+        CERTIFICATE_START,
+        Unit::Seconds,
+        "Time from which the certificate for clients is valid, seconds since 1970."
     );
     describe_counter!(CERTIFICATE_RENEWALS, Unit::Count, "Requests for a certificate, by result.");
     describe_gauge!(
@@ -225,6 +311,9 @@ fn describe() {
     describe_gauge!(MEDIA_SPACE, Unit::Bytes, "Bytes that new files can still take.");
     describe_counter!(MEDIA_TRAFFIC, Unit::Bytes, "Bytes of files that were transferred, by direction.");
     describe_counter!(MEDIA_DAMAGED, Unit::Count, "Chunks of files that the storage has damaged.");
+    describe_counter!(MEDIA_FAILURES, Unit::Count, "Requests to the storage for files that have failed.");
+    describe_gauge!(MEDIA_MISSING, Unit::Count, "Files that the store lists and the storage lacks.");
+    describe_gauge!(MEDIA_OWNED, "1 if the place for files belongs to this store, otherwise 0.");
     describe_traffic();
 }
 
@@ -249,7 +338,7 @@ fn describe_traffic() {
             "posthouse_peer_streams_reset_total",
             "Streams of other relays that were reset because too many were open.",
         ),
-        ("posthouse_manifest_evidence_total", "Relays that signed two manifests for one position."),
+        (MANIFEST_EVIDENCE, "Relays that signed two manifests for one position."),
     ] {
         describe_counter!(name, Unit::Count, help);
     }
@@ -291,6 +380,28 @@ mod tests {
                 assert!(known.contains(name.trim_end_matches("_bucket")), "{file} names {name}");
             }
         }
+    }
+
+    #[test]
+    fn a_forgotten_gauge_is_gone_until_it_is_measured_again() {
+        let recorder = PrometheusBuilder::new().build_recorder();
+        let series = || {
+            let text = render(&recorder.handle());
+            text.lines()
+                .filter(|line| line.starts_with("posthouse_"))
+                .map(str::to_owned)
+                .collect::<BTreeSet<_>>()
+        };
+        metrics::with_local_recorder(&recorder, || {
+            let lane = metrics::gauge!(LANE_OLDEST, "relay" => "b.example", "peer" => "b.example", "class" => "control");
+            lane.set(34);
+            metrics::gauge!(SOCKETS).set(2);
+            metrics::gauge!(OWNER).set(0);
+            forget_gauges(&recorder.handle(), OWNER_GAUGES);
+            assert_eq!(series(), [format!("{OWNER} 0")].into());
+            lane.set(1);
+            assert_eq!(series().len(), 2);
+        });
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::net::{SocketAddr, TcpListener};
-use std::os::unix::fs::{MetadataExt as _, chown};
+use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, chown};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
@@ -192,13 +192,69 @@ impl PostgresServer {
         self.run("psql", ["--no-psqlrc", "--tuples-only", "--no-align", "--command", text, "posthouse"]).await
     }
 
-    /// Makes commits wait for one standby whenever this server is the primary.
+    /// Makes commits wait for one standby whenever this server is the primary. All standbys have the default name.
     ///
     /// # Errors
     /// The server does not answer.
     pub async fn make_synchronous(&self) -> Result<()> {
-        self.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'").await?;
+        self.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (walreceiver)'").await?;
         self.sql("SELECT pg_reload_conf()").await.map(drop)
+    }
+
+    /// Restarts the server with this certificate and key, unless it has them.
+    ///
+    /// # Errors
+    /// It does not start.
+    pub async fn serve_tls(&mut self, certificate: &Path, key: &Path) -> Result<()> {
+        let data = self.folder.path().join("data");
+        if fs::read(data.join("server.crt")).ok() == Some(fs::read(certificate)?) {
+            return Ok(());
+        }
+        for (from, name) in [(certificate, "server.crt"), (key, "server.key")] {
+            fs::copy(from, data.join(name))?;
+            fs::set_permissions(data.join(name), fs::Permissions::from_mode(0o600))?;
+            self.give(&data.join(name))?;
+        }
+        self.sql("ALTER SYSTEM SET ssl = on").await?;
+        // After a kill, the start would flush the whole folder.
+        self.sql("ALTER SYSTEM SET fsync = off").await?;
+        self.restart(None).await
+    }
+
+    /// Starts `pg_receivewal`, and waits until it confirms what it receives. It ends when the result is dropped.
+    ///
+    /// # Errors
+    /// It does not start.
+    pub async fn archiver(&self) -> Result<(ProcessGuard, Child)> {
+        self.make_folder(&self.folder.path().join("archive"))?;
+        let child =
+            self.command("pg_receivewal").args(["--synchronous", "--no-loop", "-D", "archive"]).spawn()?;
+        let guard = ProcessGuard::on(&child)?;
+        let text = "SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND flush_lsn IS NOT NULL";
+        until("the archiver", async || Ok((self.sql(text).await? == "1").then_some(()))).await?;
+        Ok((guard, child))
+    }
+
+    /// Returns the folder in which the programs of this server run.
+    #[must_use]
+    pub fn folder(&self) -> &Path {
+        self.folder.path()
+    }
+
+    /// Creates a folder for the user of the server.
+    ///
+    /// # Errors
+    /// It cannot be created.
+    pub fn make_folder(&self, folder: &Path) -> Result<()> {
+        fs::create_dir(folder)?;
+        self.give(folder)
+    }
+
+    fn give(&self, path: &Path) -> Result<()> {
+        if self.is_root {
+            chown(path, Some(NOBODY), Some(NOBODY))?;
+        }
+        Ok(())
     }
 
     /// Kills the server if it runs, and starts it. A standby follows `primary`.
@@ -258,7 +314,8 @@ impl PostgresServer {
         Ok(child.kill().await?)
     }
 
-    fn command(&self, program: &str) -> Command {
+    /// Returns a command that runs as the user of the server: a program of PostgreSQL, or any other by its full path.
+    pub fn command(&self, program: impl AsRef<Path>) -> Command {
         let mut command = Command::new(self.programs.join(program));
         command
             .env_clear()

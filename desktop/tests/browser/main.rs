@@ -25,8 +25,8 @@ fn folder() -> PathBuf {
 
 /// Deletes all chunks of files in a relay's data folder. The folders stay, because a missing one is a fault of the disk.
 fn delete_chunks(data: &Path) -> Result<()> {
-    for prefix in std::fs::read_dir(data.join("media"))? {
-        for chunk in std::fs::read_dir(prefix?.path())? {
+    for prefix in 0..=u8::MAX {
+        for chunk in std::fs::read_dir(data.join(format!("media/{prefix:02x}")))? {
             std::fs::remove_file(chunk?.path())?;
         }
     }

@@ -18,5 +18,6 @@ pub(crate) mod issuer;
 pub(crate) mod order;
 pub(crate) mod probe;
 pub(crate) mod renewal;
+pub(crate) mod standing;
 #[cfg(test)]
 mod tests;

@@ -40,7 +40,9 @@ pub(crate) async fn run(
         );
         let Some(looked) = stop.run_until_cancelled(limited).await else { return };
         challenges.clear();
-        let wait = match looked.unwrap_or(Err(AcmeError::Timeout(LOOK_MINUTES))) {
+        let looked = looked.unwrap_or(Err(AcmeError::Timeout(LOOK_MINUTES)));
+        super::standing::record(&settings, looked.as_ref().err());
+        let wait = match looked {
             Ok(wait) => {
                 failures = 0;
                 wait

@@ -7,7 +7,8 @@ use futures::TryStreamExt as _;
 use posthouse_spec::BlobName;
 
 use super::admissions::Admission;
-use super::service::{Blobs, Inner, unavailable};
+use super::place::Tenure;
+use super::service::{Blobs, Inner, UNFINISHED_MS, unavailable};
 use super::storage::StorageError;
 use crate::accounts::service::store_failed;
 use crate::error::ApiResult;
@@ -24,6 +25,14 @@ impl Blobs {
     /// # Errors
     /// The store cannot be written.
     pub async fn expire(&self) -> Result<(), StoreError> {
+        if let Err(error) = Box::pin(self.look_at_place()).await {
+            tracing::warn!(%error, "the mark of the place for files cannot be read");
+        }
+        if self.outage().is_some()
+            && let Err(error) = self.inner.storage.probe().await
+        {
+            tracing::warn!(%error, "the storage for files still cannot be used");
+        }
         let now = (self.inner.clock)();
         let cached_before =
             posthouse_spec::Millis(now.0.saturating_sub(self.inner.settings.cache_days * DAY_MS));
@@ -44,27 +53,45 @@ impl Blobs {
         }
     }
 
-    /// Deletes chunks that belong to no blob. Only a crash leaves such chunks.
+    /// Counts the files that the storage lacks. If the place belongs to this store, deletes the chunks that belong to no
+    /// blob. Only a crash leaves such chunks.
     ///
     /// # Errors
     /// The storage or the store cannot be read.
     pub async fn sweep(&self) -> Result<(), SweepError> {
+        let Inner { store, storage, clock, place, .. } = &*self.inner;
+        let is_own = Box::pin(self.look_at_place()).await? == Tenure::Own;
         let before = SystemTime::now() - ORPHAN_AGE;
-        self.inner.storage.remove_leftovers(before).await?;
-        let mut files = self.inner.storage.list();
+        if is_own {
+            storage.remove_leftovers(before).await?;
+        }
+        // An upload that is not complete is kept for a shorter time.
+        let mut unseen: HashSet<BlobName> =
+            store.blobs_kept_beyond(clock().after(UNFINISHED_MS)).await?.into_iter().collect();
+        let mut files = storage.list();
         let mut known: HashSet<BlobName> = HashSet::new();
         while let Some(file) = files.try_next().await? {
             let blob = file.key.blob;
-            if file.modified >= before || known.contains(&blob) {
+            unseen.remove(&blob);
+            if !is_own || file.modified >= before || known.contains(&blob) {
                 continue;
             }
-            if self.inner.store.blob(&blob).await?.is_some() {
+            if store.blob(&blob).await?.is_some() {
                 known.insert(blob);
                 continue;
             }
             tracing::info!(%blob, "a chunk without a file is deleted");
             self.delete_unless_known(&DeletedBlob { blob, chunks: vec![file.key.chunk] }).await?;
         }
+        let mut missing = 0;
+        for blob in unseen {
+            // It may have been deleted since.
+            missing += u64::from(store.blob_token(&blob).await?.is_some());
+        }
+        if missing > 0 {
+            tracing::warn!(missing, "the place for files lacks files that the store lists");
+        }
+        place.state().missing = missing;
         Ok(())
     }
 

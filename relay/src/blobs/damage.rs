@@ -11,6 +11,7 @@ use sha2::{Digest as _, Sha256};
 use super::service::Blobs;
 use super::storage::{ChunkKey, StorageError};
 use crate::metrics::MEDIA_DAMAGED;
+use crate::store::DeletedBlob;
 
 /// The bytes of a whole chunk while they are checked.
 struct Reading {
@@ -48,7 +49,11 @@ impl Blobs {
             Ok(true) => {
                 tracing::error!(%key, "a part of a file was damaged in the storage, and is deleted; check the disk");
                 metrics::counter!(MEDIA_DAMAGED).increment(1);
-                if let Err(error) = self.inner.storage.delete(key).await {
+                if let Err(error) = self.inner.store.record_damage((self.inner.clock)()).await {
+                    tracing::warn!(%error, "cannot record the damage for `status`");
+                }
+                let damaged = DeletedBlob { blob: key.blob, chunks: vec![key.chunk] };
+                if let Err(error) = self.try_delete_chunks(&damaged).await {
                     tracing::error!(%error, "a damaged part of a file cannot be deleted");
                 }
             }

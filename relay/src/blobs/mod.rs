@@ -7,6 +7,7 @@
 //!   one chunk share one transfer, and a chunk whose hash is right is kept for the next ones.
 //! - [`cleaning`] deletes what nobody keeps any more, and `damage` what the storage has damaged.
 //!   `removal` deletes and refuses what the operator wants.
+//! - `place` says whose the storage is, and `ownership` keeps its mark. No other store deletes there.
 //!
 //! The store, or `small_uploads`, knows a blob before its first chunk is written, and forgets it before its chunks are
 //! deleted. So after a crash there may be chunks without a blob, which the daily sweep removes, but no
@@ -18,6 +19,8 @@ mod cache_backlog;
 pub mod cleaning;
 mod damage;
 mod deletion;
+mod ownership;
+mod place;
 pub mod pull;
 mod reading;
 mod removal;
@@ -33,6 +36,7 @@ pub(crate) mod traffic;
 mod transfers;
 mod usage;
 
+pub(crate) use place::Tenure;
 pub use reading::{ChunkBody, ReadMode};
 pub use service::Blobs;
 pub use settings::BlobSettings;

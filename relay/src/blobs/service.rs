@@ -17,6 +17,7 @@ use tokio::time::Instant;
 
 use super::admissions::Admissions;
 use super::deletion::{Deletion, Deletions};
+use super::place::Place;
 use super::reservations::Reservations;
 use super::settings::BlobSettings;
 use super::small_uploads::SmallUploads;
@@ -44,7 +45,7 @@ const MIN_UPLOAD: usize = 16 * 1024;
 /// Time in which [`MIN_UPLOAD`] must arrive. A slower upload is given up.
 const MIN_UPLOAD_TIME: Duration = Duration::from_secs(30);
 /// Time for which an upload is kept until it is complete, milliseconds: two days.
-const UNFINISHED_MS: u64 = 2 * 24 * 60 * 60 * 1000;
+pub(super) const UNFINISHED_MS: u64 = 2 * 24 * 60 * 60 * 1000;
 /// What fails if the store does.
 pub(super) const LIST: &str = "reading or writing the list of files";
 /// A day, milliseconds.
@@ -63,6 +64,7 @@ pub(super) struct Inner {
     pub(super) clock: Clock,
     pub(super) admissions: Admissions,
     pub(super) deletions: Deletions,
+    pub(super) place: Place,
     pub(super) reservations: Reservations,
     pub(super) transfers: Transfers,
     pub(super) small_uploads: SmallUploads,
@@ -99,6 +101,7 @@ impl Blobs {
             clock,
             admissions: Admissions::default(),
             deletions: Deletions::default(),
+            place: Place::default(),
             reservations: Reservations::default(),
             transfers: Transfers::new(sources),
             small_uploads: SmallUploads::default(),
@@ -391,6 +394,7 @@ impl Blobs {
     }
 
     pub(super) async fn try_delete_chunks(&self, gone: &DeletedBlob) -> Result<(), StorageError> {
+        self.check_may_delete().await?;
         let Inner { storage, .. } = &*self.inner;
         let chunks = match gone.chunks.as_slice() {
             // Of another relay's blob, only the storage knows which chunks are here.

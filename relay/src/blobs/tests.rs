@@ -22,7 +22,7 @@ use posthouse_spec::{AccountId, BlobName, Domain, Millis};
 
 use super::service::receive;
 use super::sources::{SourceAnswer, Sources};
-use super::storage::ChunkStorage;
+use super::storage::{ChunkStorage, MARK};
 use super::{BlobSettings, Blobs, ReadMode};
 use crate::error::ApiResult;
 use crate::store::{KeepOutcome, NewBlob, RefusedBlob, Store, StoreCallbacks};
@@ -46,7 +46,11 @@ const BOB: AccountId = AccountId::new([2; 32]);
 fn free_space(root: &Path) -> io::Result<u64> {
     let mut used = 0;
     for folder in fs::read_dir(root)? {
-        for file in fs::read_dir(folder?.path())? {
+        let folder = folder?.path();
+        if folder.ends_with(MARK) {
+            continue;
+        }
+        for file in fs::read_dir(folder)? {
             used += file?.metadata()?.len();
         }
     }
@@ -129,6 +133,7 @@ impl World {
         let hands = Arc::clone(&clock);
         let now = Arc::new(move || Millis(hands.load(Ordering::Relaxed)));
         let blobs = Blobs::with_sources(store, storage, Box::new(others.clone()), settings, now);
+        blobs.look_at_place().await.unwrap();
         Self { blobs, others, clock, folder }
     }
 

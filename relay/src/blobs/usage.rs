@@ -1,12 +1,18 @@
 //! How much space files take, as metrics.
 
 use super::cleaning::SweepError;
+use super::place::Tenure;
 use super::service::Blobs;
-use crate::metrics::{MEDIA_BYTES, MEDIA_SPACE, gauge_value};
+use crate::metrics::{MEDIA_BYTES, MEDIA_MISSING, MEDIA_OWNED, MEDIA_SPACE, gauge_value};
 
 impl Blobs {
     /// Updates the gauges.
     pub async fn measure(&self) {
+        let place = self.place();
+        if let Some(tenure) = place.tenure {
+            metrics::gauge!(MEDIA_OWNED).set(u8::from(tenure == Tenure::Own));
+            metrics::gauge!(MEDIA_MISSING).set(gauge_value(place.missing));
+        }
         match self.space().await {
             Ok(space) => metrics::gauge!(MEDIA_SPACE).set(gauge_value(space)),
             Err(error) => tracing::debug!(%error, "the space for files cannot be read now"),

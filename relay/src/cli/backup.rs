@@ -7,15 +7,19 @@ use anyhow::Context as _;
 use clap::Subcommand;
 use reqwest::Method;
 
-use super::options::OutputOptions;
+use super::options::{OutputOptions, take_domain};
 use super::peers::when::utc;
 use super::terminal::now;
+use crate::blobs::storage::StorageConfig;
 use crate::config::Settings;
 use crate::operator::backup;
-use crate::operator::backup::BackupDescription;
+use crate::operator::backup::{BackupDescription, Losses, Restored};
 use crate::operator::control::ControlClient;
 use crate::operator::peers::stopped;
 use crate::store::{FolderGuard, Store};
+
+/// Maximum number of damaged files that a text names. JSON has all.
+const MAX_LISTED: usize = 20;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum BackupCommand {
@@ -38,7 +42,7 @@ pub(super) enum BackupCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Put a backup into the data folder. The relay must not run.
+    /// Put a backup into the data folder. The relay must not run. Files of people that are damaged or missing are left out.
     Restore {
         /// The folder of the backup.
         #[arg(value_name = "FOLDER")]
@@ -58,32 +62,71 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
             let settings = common.settings()?;
             let _lock = settle(&settings).await?;
             let made = backup::create(&settings, &folder, !without_files, now()).await?;
-            common.print(&made, |made| format!("made {}: {}", made.folder.display(), text(&made.description)))
+            common.print(&made, |made| {
+                format!("made {}: {}", made.folder.display(), text(&made.description))
+            })?;
+            anyhow::ensure!(
+                made.losses.is_empty(),
+                "the backup has keys and accounts, but not all else:{}",
+                list(&made.losses)
+            );
+            Ok(ExitCode::SUCCESS)
         }
         BackupCommand::Verify { folder, common } => {
             let found = backup::verify(&folder).await?;
-            common.print(&found, |found| format!("the backup is complete: {}", text(found)))
+            let is_complete = found.losses.is_empty();
+            let state =
+                if is_complete { "the backup is complete" } else { "keys and accounts can be restored" };
+            common.print(&found, |found| format!("{state}: {}", text(&found.description)))?;
+            anyhow::ensure!(is_complete, "a restore would leave out these files:{}", list(&found.losses));
+            Ok(ExitCode::SUCCESS)
         }
         BackupCommand::Restore { folder, replace, common } => {
-            let settings = common.settings()?;
-            let restored = backup::restore(&settings, &folder, replace, now()).await?;
-            common.print(&restored, |restored| {
-                let kept = restored.kept.as_ref();
-                let kept = kept.map_or_else(String::new, |kept| {
-                    let what = if restored.replaced_keys { "data, with other keys," } else { "store" };
-                    format!(
-                        "\nthe former {what} is in {}; delete it when the relay runs well",
-                        kept.display()
-                    )
-                });
-                let next = match settings.postgres {
-                    Some(_) => "move it to an empty database with `posthouse-relay migrate --to postgres`",
-                    None => "start the relay",
-                };
-                format!("restored {}{kept}\nnext: {next}", text(&restored.description))
-            })
+            let mut loaded = common.loaded()?;
+            take_domain(&mut loaded, Some(&folder));
+            let settings = loaded.config.settings()?;
+            let restored = Box::pin(backup::restore(&settings, &folder, replace, now())).await?;
+            common.print(&restored, |restored| restored_text(restored, &settings))
         }
     }
+}
+
+fn restored_text(restored: &Restored, settings: &Settings) -> String {
+    let mut lines = vec![format!("restored {}", text(&restored.description))];
+    if !restored.losses.is_empty() {
+        lines.push(format!("keys and accounts are back, but these files are NOT:{}", list(&restored.losses)));
+    }
+    if let Some(kept) = &restored.kept {
+        let what = if restored.replaced_keys { "data, with other keys," } else { "store" };
+        lines.push(format!("the former {what} is in {}; delete it when the relay runs well", kept.display()));
+    }
+    lines.push(match settings.postgres {
+        Some(_) => "next: move it to an empty database with `posthouse-relay migrate --to postgres`".into(),
+        None => "next: start the relay".into(),
+    });
+    if !matches!(&settings.media.storage, StorageConfig::Folder(media) if media.starts_with(&settings.data)) {
+        lines.push(
+            "then, unless this is a trial: `posthouse-relay media adopt` lets it delete files in media.store"
+                .into(),
+        );
+    }
+    lines.join("\n")
+}
+
+/// Returns an indented line for each loss.
+fn list(Losses { damaged, missing, not_copied }: &Losses) -> String {
+    let mut lines: Vec<_> =
+        damaged.iter().take(MAX_LISTED).map(|file| format!("{file} is damaged")).collect();
+    if damaged.len() > MAX_LISTED {
+        lines.push(format!("{} more are damaged; --json lists all", damaged.len() - MAX_LISTED));
+    }
+    if *missing > 0 {
+        lines.push(format!("parts of people's files that are missing: {missing}"));
+    }
+    lines.extend(
+        not_copied.iter().map(|why| format!("parts of people's files that cannot be copied, first {why}")),
+    );
+    lines.iter().map(|line| format!("\n  {line}")).collect::<Vec<_>>().concat()
 }
 
 /// Makes sure that the database has everything that was accepted. Returns the lock of a stopped relay.

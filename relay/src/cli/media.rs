@@ -14,6 +14,7 @@ use super::peers::when::utc;
 use super::terminal::confirm;
 use crate::operator::administration::accounts::AccountDetail;
 use crate::operator::administration::media::{DeletedFiles, FileRefusalRequest, MediaAccount, MediaFile};
+use crate::operator::control::ControlClient;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum MediaCommand {
@@ -57,6 +58,15 @@ pub(super) enum MediaCommand {
         #[arg(long, value_name = "TEXT")]
         note: Option<String>,
         /// Refuse without asking for confirmation.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Make this store the owner of the folder or bucket for files, as after a restore. The relay then deletes there
+    /// what it does not know. The relay must run.
+    Adopt {
+        /// Adopt without asking for confirmation.
         #[arg(long)]
         yes: bool,
         #[command(flatten)]
@@ -161,6 +171,18 @@ pub(super) async fn run(command: MediaCommand) -> anyhow::Result<ExitCode> {
                     "{0} is refused: this relay neither takes it nor passes it on.\n`posthouse-relay media allow {0}` ends this.",
                     refused.file
                 )
+            })
+        }
+        MediaCommand::Adopt { yes, common } => {
+            let relay = ControlClient::on(&common.settings()?.data).await?;
+            if !yes {
+                let what = "From its next cleaning on, this relay deletes all files in media.store that its store does not \
+                            know. If another relay or a newer backup needs them, they are lost.";
+                confirm(what, "adopt")?;
+            }
+            relay.call::<()>(Method::POST, "/storage/adopt", &()).await?;
+            common.print(&serde_json::json!({ "adopted": true }), |_| {
+                "the place for files belongs to this store".to_owned()
             })
         }
         MediaCommand::Refused { limit, common } => {

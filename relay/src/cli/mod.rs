@@ -210,10 +210,12 @@ async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
 
 fn init(options: &Options) -> anyhow::Result<ExitCode> {
     let path = options.config.clone().unwrap_or_else(|| "relay.toml".into());
-    let mut config = options.load(None)?.config;
+    let mut loaded = options.load(None)?;
     if !options.names_data() {
-        config.data = config::default_data(&path);
+        loaded.config.data = config::default_data(&path);
     }
+    options::take_domain(&mut loaded, None);
+    let config = loaded.config;
     config.settings()?;
     config::init(&path, &config)?;
     Keys::open(&config.data, now(), &mut rand::rng())?;

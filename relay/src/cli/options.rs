@@ -1,6 +1,6 @@
 //! Options that all commands share, and the configuration that results from them.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
@@ -9,6 +9,7 @@ use serde::Serialize;
 use super::terminal::print_line;
 use crate::config;
 use crate::config::{Config, Loaded, Problems, Settings};
+use crate::identity::manifest;
 
 /// Options that override the configuration.
 #[derive(Debug, Args)]
@@ -17,7 +18,7 @@ pub(super) struct Options {
     /// variables and flags.
     #[arg(long, value_name = "FILE", env = "POSTHOUSE_CONFIG")]
     pub(super) config: Option<PathBuf>,
-    /// The relay's domain.
+    /// The relay's domain [default: that of the data folder].
     #[arg(long)]
     domain: Option<String>,
     /// The folder for keys and the store.
@@ -104,12 +105,23 @@ impl Options {
 
     /// Loads the configuration with notes for the operator.
     pub(super) fn loaded(&self) -> Result<Loaded, Problems> {
-        self.load(self.config.as_ref())
+        let mut loaded = self.load(self.config.as_ref())?;
+        take_domain(&mut loaded, None);
+        Ok(loaded)
     }
 
     /// Checks whether a flag or the environment names the data folder. Its path is then relative to
     /// the current folder.
     pub(super) fn names_data(&self) -> bool {
         self.data.is_some() || std::env::var_os("POSTHOUSE_DATA").is_some()
+    }
+}
+
+/// Takes the domain from the data folder, or else from a backup, unless the operator has named one.
+pub(super) fn take_domain(Loaded { config, origins, .. }: &mut Loaded, backup: Option<&Path>) {
+    if !origins.contains_key("domain")
+        && let Some(domain) = manifest::domain_of(&config.data).or_else(|| manifest::domain_of(backup?))
+    {
+        config.domain = domain.to_string();
     }
 }

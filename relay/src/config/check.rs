@@ -13,17 +13,18 @@ use super::problem::{Problem, Problems};
 use super::reach::unreachable;
 use super::settings::Settings;
 use super::sources::{Loaded, in_utf8};
+use super::storage_check;
 use super::tls::PemPair;
 use crate::acme::{authority, probe};
-use crate::blobs::storage::{ChunkStorage, StorageConfig};
+use crate::blobs::storage::StorageConfig;
 use crate::enrolment::provider::Provider;
 use crate::enrolment::senders;
 use crate::federation::mailbags::MailbagKeys;
 use crate::identity::keys::Keys;
 use crate::identity::manifest;
 use crate::identity::manifest::ManifestError;
-use crate::operator::backup::last_backup;
-use crate::store::{Store, StoreError};
+use crate::operator::backup::last_backup_of;
+use crate::store::{Store, StoreError, Upkeep};
 
 /// 2026-01-01: no clock that is right shows an earlier time, milliseconds since 1970.
 const EARLIEST: Millis = Millis(1_767_225_600_000);
@@ -48,10 +49,10 @@ pub async fn check(loaded: &Loaded, now: Millis) -> Result<String, Problems> {
     let mut problems = Vec::new();
     clock(now, &mut problems);
     notes.extend(doubts(&settings));
-    notes.extend(old_backup(&settings, now));
+    notes.extend(old_backup(&settings, now).await);
     notes.extend(tls(&settings, now, &mut problems));
     overrides(&settings, &mut problems);
-    media(&settings, &mut problems).await;
+    notes.extend(Box::pin(media(&settings, &mut problems)).await);
     if let Some(acme) = &settings.acme
         && let Err(error) = authority::reach(acme).await
     {
@@ -168,9 +169,19 @@ fn doubts(settings: &Settings) -> Vec<Problem> {
     doubts
 }
 
+/// Returns the upkeep of the store. The other checks report a store that cannot be read.
+async fn upkeep(settings: &Settings) -> Option<Upkeep> {
+    let found = match &settings.postgres {
+        Some(database) => database.upkeep().await,
+        None => Box::pin(Store::upkeep_in(&settings.data)).await,
+    };
+    found.ok().flatten()
+}
+
 /// Only whoever makes backups with `backup create` is reminded of them.
-fn old_backup(settings: &Settings, now: Millis) -> Option<Problem> {
-    let age = now.0.saturating_sub(last_backup(&settings.data)?.0);
+async fn old_backup(settings: &Settings, now: Millis) -> Option<Problem> {
+    let made = last_backup_of(&settings.data, &upkeep(settings).await.unwrap_or_default())?;
+    let age = now.0.saturating_sub(made.0);
     (age > MAX_BACKUP_AGE_MS).then(|| {
         let what = format!("the last one is {} hours old", age / (60 * 60 * 1000));
         Problem::new("backup", what, "run `posthouse-relay backup create` every day")
@@ -320,8 +331,8 @@ async fn enrolment(settings: &Settings, problems: &mut Vec<Problem>) {
     }
 }
 
-/// Tries the storage for files.
-async fn media(settings: &Settings, problems: &mut Vec<Problem>) {
+/// Tries the storage for files. Returns notes.
+async fn media(settings: &Settings, problems: &mut Vec<Problem>) -> Vec<Problem> {
     if let StorageConfig::Folder(folder) = &settings.media.storage
         && !folder.starts_with(&settings.data)
         && let Err(error) = written(folder)
@@ -329,11 +340,12 @@ async fn media(settings: &Settings, problems: &mut Vec<Problem>) {
         let what = format!("the folder {} cannot be written ({error})", folder.display());
         problems.push(Problem::new("media.store", what, "give it to the user that runs the relay"));
     }
-    if let Err(error) = ChunkStorage::check(&settings.media.storage).await {
+    storage_check::check(&settings.media.storage, upkeep(settings)).await.unwrap_or_else(|error| {
         let text = error.to_string();
         let (what, fix) = text.split_once("; ").unwrap_or((&text, "check [media]"));
         problems.push(Problem::new("media.store", what, fix));
-    }
+        Vec::new()
+    })
 }
 
 /// Makes a file, with something in it, in a folder, or in the nearest one above it that exists, and removes it.

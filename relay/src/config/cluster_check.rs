@@ -43,16 +43,7 @@ pub(super) async fn check(
     if settings.cluster.is_none() {
         return lines;
     }
-    if health.nodes.len() == 1 {
-        notes.push(Problem::new("cluster", "only one node runs, so none can take over", "start another one"));
-    }
-    if health.nodes.iter().any(|node| node.version != health.nodes[0].version) {
-        notes.push(Problem::new(
-            "cluster",
-            "the nodes have different versions",
-            "complete the upgrade, the owner last",
-        ));
-    }
+    notes.extend(health.node_problems().into_iter().map(|(what, fix)| Problem::new("cluster", what, fix)));
     let reach = async |address: &str| {
         let tls = NodeTls::new(database.secret(), settings.domain.as_str())?;
         tokio::time::timeout(TIMEOUT, tls.connect(address)).await?.map(drop)

@@ -188,6 +188,12 @@ impl Validity {
         })
     }
 
+    /// Returns the beginning of the certificate, seconds since 1970.
+    #[must_use]
+    pub fn begin(&self) -> i64 {
+        self.from.timestamp()
+    }
+
     /// Returns the end of the certificate, seconds since 1970.
     #[must_use]
     pub fn end(&self) -> i64 {

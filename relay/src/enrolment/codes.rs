@@ -193,6 +193,7 @@ impl Codes {
         };
         let outcome = if sent.is_ok() { "sent" } else { "failed" };
         metrics::counter!(CODES, "channel" => message.channel, "outcome" => outcome).increment(1);
+        store.outages().codes(message.channel).record(sent.as_ref().err());
         let Err(error) = sent else { return Ok(()) };
         tracing::error!(%error, "a code could not be sent");
         if !matches!(error, SendError::Unconfirmed(..)) {

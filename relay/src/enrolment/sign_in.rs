@@ -74,7 +74,9 @@ impl SignIn {
     pub async fn begin(&self, account: AccountId, from: AddressBlock) -> ApiResult<SignInResponse> {
         let now = (self.0.clock)();
         limit_by_address(&self.0.requests, "sign-ins", from, now)?;
-        let begun = self.0.provider.begin().await.map_err(|error| failed(&error))?;
+        let begun =
+            self.0.provider.begin().await.inspect_err(|error| self.0.store.outages().sign_in.failed(error));
+        let begun = begun.map_err(|error| failed(&error))?;
         let (expires, interval_ms) =
             (now.after(begun.expires_in.saturating_mul(1000)), begun.interval.clamp(1, 60) * 1000);
         let pending = Pending { device_code: begun.device_code, interval_ms, next: now, expires };
@@ -141,9 +143,13 @@ impl SignIn {
                 {
                     pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&account);
                 }
+                if !matches!(error, ProviderError::Refused | ProviderError::Expired) {
+                    store.outages().sign_in.failed(&error);
+                }
                 return Err(failed(&error));
             }
         };
+        store.outages().sign_in.succeeded();
         pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&account);
         let name = name.map(|name| own_name(&name, &self.0.name_domains)).transpose()?;
         let person = SignedIn { issuer: issuer.clone(), subject, name };

@@ -56,7 +56,7 @@ pub(super) async fn metrics(
     let recorder = operation
         .recorder
         .ok_or_else(|| ApiError::new(Refusal::NotFound, "this process records no metrics"))?;
-    Ok(([(CONTENT_TYPE, "text/plain; version=0.0.4")], recorder.render()).into_response())
+    Ok(([(CONTENT_TYPE, "text/plain; version=0.0.4")], crate::metrics::render(&recorder)).into_response())
 }
 
 /// Extracts the permission to read metrics: the configured token, or a connection from the same

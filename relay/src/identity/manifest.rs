@@ -132,6 +132,17 @@ pub fn newest(data: &Path, domain: &Domain) -> Result<Option<Verified<Manifest>>
     })
 }
 
+/// Returns the domain to which the manifests of a folder belong, if it has any that can be read.
+#[must_use]
+pub fn domain_of(data: &Path) -> Option<Domain> {
+    let any: Domain = "localhost".parse().ok()?;
+    match newest(data, &any) {
+        Ok(Some(_)) => Some(any),
+        Err(ManifestError::OtherDomain { found, .. }) => Some(found),
+        Ok(None) | Err(_) => None,
+    }
+}
+
 /// Returns a manifest with the given keys and contents: the newest one of the folder, or a new one
 /// that is appended to the chain.
 ///

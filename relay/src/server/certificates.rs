@@ -15,7 +15,7 @@ use rustls::ServerConfig;
 
 use crate::acme::challenges::Challenges;
 use crate::config::{PemPair, Tls, TlsFault, TlsFiles, Validity};
-use crate::metrics::CERTIFICATE_EXPIRY;
+use crate::metrics::{CERTIFICATE_EXPIRY, CERTIFICATE_START};
 
 /// Interval between two checks of the files.
 pub(super) const CHECK_INTERVAL: Duration = Duration::from_secs(5);
@@ -189,7 +189,8 @@ fn with_answers(config: Arc<ServerConfig>, challenges: Option<&Challenges>) -> A
     }
 }
 
+#[expect(clippy::cast_precision_loss, reason = "exact for the next hundred million years")]
 fn count(validity: &Validity) {
-    #[expect(clippy::cast_precision_loss, reason = "exact for the next hundred million years")]
+    metrics::gauge!(CERTIFICATE_START).set(validity.begin() as f64);
     metrics::gauge!(CERTIFICATE_EXPIRY).set(validity.end() as f64);
 }

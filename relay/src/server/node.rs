@@ -15,7 +15,7 @@ use super::services::{Services, Started};
 use super::{listen, tasks};
 use crate::blobs::storage::{ChunkStorage, StorageConfig};
 use crate::http;
-use crate::metrics::{OWNER, TAKEOVERS};
+use crate::metrics::{OWNER, TAKEOVERS, forget_owner_gauges};
 use crate::nodes::owner::{Owner, OwnerRoutes, Port, Route};
 use crate::nodes::socket::Sockets;
 use crate::nodes::tls::NodeTls;
@@ -247,6 +247,7 @@ impl ClusterNode {
             Err(error) => Err(error),
         };
         services.shutdown(Some(link::DRAIN)).await;
+        forget_owner_gauges();
         result
     }
 
@@ -277,15 +278,15 @@ impl ClusterNode {
 
     /// Keeps this node on the list that `posthouse-relay doctor` shows.
     async fn report(self: Arc<Self>) {
-        let stop = &self.process.stop;
+        let (stop, settings) = (&self.process.stop, self.process.settings.shared());
         while let Some(connected) = stop.run_until_cancelled(self.connect()).await {
             let reports = async {
                 let mut candidate = connected?;
                 while !stop.is_cancelled() {
-                    candidate.report(true).await?;
+                    candidate.report(Some(&settings)).await?;
                     stop.run_until_cancelled(sleep(REPORT)).await;
                 }
-                candidate.report(false).await
+                candidate.report(None).await
             };
             if let Err(error) = reports.await {
                 tracing::debug!(%error, "this node cannot record that it runs");

@@ -224,6 +224,8 @@ impl Services {
                 files_quota: settings.media.limits.quota,
             },
             certificate: settings.http.tls.clone(),
+            acme: settings.acme.clone(),
+            is_cluster: settings.cluster.is_some(),
             app: app.clone(),
             config: Arc::clone(&self.process.config),
             rules: self.rules.clone(),

@@ -15,7 +15,7 @@ use super::load::LoadMeter;
 use crate::app::App;
 use crate::federation::digests::DigestExchange;
 use crate::metrics::{DISK_FREE, DISK_SIZE, EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value};
-use crate::operator::backup::last_backup;
+use crate::operator::backup::{last_backup, share_last_backup};
 use crate::store::{ExpiredCounts, Store, expire_former_copy};
 
 /// Interval between two deletions of expired items.
@@ -40,6 +40,9 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
         async move {
             if let Err(error) = expire_former_copy(store.folder(), now) {
                 tracing::warn!(%error, "cannot delete the copy from before the last upgrade; retrying in an hour");
+            }
+            if let Err(error) = share_last_backup(&store).await {
+                tracing::warn!(%error, "cannot store the time of the last backup; retrying in an hour");
             }
             // Before the sweep, which removes deleted data from the write-ahead log.
             if let Err(error) = store.expire_reports(now).await {
@@ -103,7 +106,7 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
                 metrics::gauge!(DISK_FREE).set(gauge_value(disk.f_bavail.saturating_mul(disk.f_frsize)));
                 metrics::gauge!(DISK_SIZE).set(gauge_value(disk.f_blocks.saturating_mul(disk.f_frsize)));
             }
-            if let Some(made) = last_backup(store.folder()) {
+            if let Ok(Some(made)) = last_backup(&store).await {
                 metrics::gauge!(LAST_BACKUP).set(gauge_value(made.0 / 1000));
             }
         }

@@ -28,6 +28,7 @@ use super::postgres::lease::Lease;
 use super::postgres::takeover;
 use super::queues::lane_sync::{LaneSync, SlotLanes};
 use super::types::{Session, StoreCallbacks};
+use crate::outages::Outages;
 use crate::rules::mailbox::MailboxKey;
 use crate::rules::quota::Quotas;
 
@@ -64,6 +65,7 @@ struct Inner {
     ended: CancellationToken,
     folder: PathBuf,
     readiness: Readiness,
+    outages: Outages,
     lane_sync: LaneSync,
     slot_lanes: SlotLanes,
     shared: Arc<SharedQueues>,
@@ -186,6 +188,7 @@ impl Store {
             lost,
             ended,
             folder: folder.to_owned(),
+            outages: Outages::default(),
             readiness: Readiness::default(),
             lane_sync: LaneSync::default(),
             slot_lanes: SlotLanes::default(),
@@ -264,6 +267,11 @@ impl Store {
 
     pub(super) fn readiness(&self) -> &Readiness {
         &self.inner.readiness
+    }
+
+    /// Returns what the services on this store have found wrong with outside services. It ends with the ownership.
+    pub(crate) fn outages(&self) -> &Outages {
+        &self.inner.outages
     }
 
     pub(crate) fn lane_sync(&self) -> &LaneSync {

@@ -43,6 +43,7 @@
 //! | `blobs` | files: which ones, for whom, until when |
 //! | `media` | files for the operator: usage by account, deletion, refused files |
 //! | `administration` | tokens of administrators, and what they have changed |
+//! | `upkeep` | the last backup, damage of files, the claim to the place for files |
 //! | `peers` | pinned manifests, the operator's rules, statistics of other relays |
 //!
 //! Each file contains the SQL of its subject: reads are methods of [`Store`], changes are methods
@@ -64,6 +65,7 @@ pub mod rooms;
 #[cfg(test)]
 mod tests;
 mod types;
+mod upkeep;
 
 pub use self::accounts::admissions::{CodeOutcome, Entry, EntryOutcome, NewCode, PrefixCount, SignedIn};
 pub use self::accounts::cards::CardOutcome;
@@ -107,3 +109,4 @@ pub use self::types::{
     LaneItem, LaneStatus, MailboxItem, RegisterOutcome, Session, SessionOutcome, StockedKeyPackage,
     StoreCallbacks, SubmitOutcome,
 };
+pub(crate) use self::upkeep::{Claim, Upkeep};

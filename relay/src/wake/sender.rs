@@ -41,6 +41,16 @@ pub enum WakeOutcome {
     },
 }
 
+impl WakeOutcome {
+    /// Returns why the push service has not taken the wake-up.
+    pub(super) fn failure(&self) -> Option<&str> {
+        match self {
+            Self::Later { why, .. } => Some(why),
+            Self::Sent | Self::Gone => None,
+        }
+    }
+}
+
 /// Resolves names to public addresses only.
 struct PublicAddresses;
 

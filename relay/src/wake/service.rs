@@ -343,6 +343,7 @@ impl Wakes {
             WakeOutcome::Later { .. } => "failed",
         };
         metrics::counter!(WAKES, "outcome" => label).increment(1);
+        store.outages().push.record(outcome.failure());
         match outcome {
             WakeOutcome::Gone => {
                 {

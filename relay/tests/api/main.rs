@@ -4,6 +4,7 @@
 
 mod accounts;
 mod administration;
+mod alarms;
 mod certificates;
 mod devices;
 mod enrolment;

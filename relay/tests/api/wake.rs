@@ -184,6 +184,21 @@ impl TestRelay {
     }
 }
 
+#[tokio::test]
+async fn wake_ups_that_fail_in_a_row_are_an_alarm() {
+    let (relay, service) = (TestRelay::start().await, Mock::start([answer(503, None, &json!({}))]).await);
+    for number in 0..5 {
+        assert!(!relay.alarms().await.contains("Waking"), "after {number} failures");
+        let user = relay.register(&format!("user{number}")).await;
+        relay.set_wake(&user, &service.target()).await.ok();
+        relay.leave_card(&user, &user).await;
+    }
+    let alarm =
+        async || Ok(relay.alarms().await.contains("Waking a device has failed 5 times").then_some(()));
+    posthouse_tests::until("the alarm", alarm).await.unwrap();
+    relay.close().await;
+}
+
 /// A relay, and a device whose wake-ups show that the relay has looked at its clock.
 struct Scene {
     relay: TestRelay,

@@ -3,10 +3,12 @@
 use std::cell::Cell;
 use std::fs;
 use std::path::Path;
+use std::process::Stdio;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use posthouse_tests::{CliUser, Network, RelayProcess};
 use serde_json::Value;
+use tokio::process::Command;
 
 use super::files::{friends, random_file, received, save_and_compare};
 
@@ -93,8 +95,8 @@ async fn write_until(from: &CliUser, to: &CliUser, is_made: &Cell<bool>) -> Resu
     Ok(sent)
 }
 
-fn restores(metrics: &str) -> Option<&str> {
-    metrics.lines().find(|line| line.starts_with("posthouse_lane_restores_total"))
+async fn restores(relay: &RelayProcess) -> Result<f64> {
+    relay.metric("posthouse_lane_restores_total", "").await
 }
 
 #[tokio::test]
@@ -166,8 +168,8 @@ async fn whoever_writes_during_a_backup_goes_on_after_the_restore_and_nothing_fr
     );
     // Only the operator whose relay had sent something since the backup is told.
     for (relay, is_told) in [("b.localhost", true), ("c.localhost", false)] {
-        let metrics = network.relay(relay).admin(&["metrics"]).await?;
-        ensure!(restores(&metrics).is_some() == is_told, "{relay}: {:?}", restores(&metrics));
+        let count = restores(network.relay(relay)).await?;
+        ensure!((count > 0.0) == is_told, "{relay}: {count}");
     }
     Ok(())
 }
@@ -194,8 +196,7 @@ async fn a_quiet_relay_moves_without_a_word_about_lost_messages() -> Result<()> 
         .await?;
     }
     for relay in network.relays() {
-        let metrics = relay.admin(&["metrics"]).await?;
-        ensure!(restores(&metrics).is_none(), "{}: {:?}", relay.domain(), restores(&metrics));
+        ensure!(restores(relay).await? == 0.0, "{} counts a restore", relay.domain());
     }
     Ok(())
 }
@@ -221,6 +222,48 @@ async fn a_damaged_backup_is_found_out() -> Result<()> {
         let failed = a.admin_output(&args).await?;
         let said = String::from_utf8_lossy(&failed.stderr).into_owned();
         ensure!(!failed.status.success() && said.contains(word), "{args:?}: {said}");
+    }
+    Ok(())
+}
+
+/// Returns a command of the relay program without a configuration.
+fn bare(network: &Network, args: &[&str]) -> Command {
+    let mut command = Command::new(&network.programs().relay);
+    command.args(args).env_clear().current_dir(network.folder()).stdin(Stdio::null());
+    command
+}
+
+#[tokio::test]
+async fn accounts_come_back_without_a_configuration_and_in_spite_of_a_damaged_file() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    CliUser::register(&network, "alice@a.localhost").await?;
+    let data = network.relay("a.localhost").data();
+    let chunk = format!("media/00/{0}.{0}", "0".repeat(64));
+    fs::write(data.join(&chunk), "other bytes than its name says")?;
+    let data = data.to_str().context("a plain name")?;
+    for (args, succeeds, words) in [
+        (["backup", "create", "copy", "--data", data], true, "made copy: a.localhost"),
+        (["backup", "verify", "copy", "--data", data], false, "keys and accounts can be restored"),
+        (["backup", "restore", "copy", "--data", "new"], true, &chunk),
+        (["accounts", "list", "--json", "--data", "new"], true, "alice@a.localhost"),
+    ] {
+        let output = bare(&network, &args).output().await?;
+        let said = String::from_utf8_lossy(&output.stdout);
+        ensure!(output.status.success() == succeeds && said.contains(words), "{args:?}: {output:?}");
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_reader_that_has_had_enough_is_no_error() -> Result<()> {
+    let network = Network::new()?;
+    for args in [&["config", "show"][..], &["completions", "bash"], &["man"]] {
+        let (reader, writer) = std::io::pipe()?;
+        drop(reader);
+        let output =
+            bare(&network, args).stdout(writer).stderr(Stdio::piped()).spawn()?.wait_with_output().await?;
+        ensure!(output.status.success() && output.stderr.is_empty(), "{args:?}: {output:?}");
     }
     Ok(())
 }

@@ -63,7 +63,7 @@ fn files_below(folder: &Path) -> Result<Vec<PathBuf>> {
         let path = entry?.path();
         if path.is_dir() {
             found.extend(files_below(&path)?);
-        } else if path.is_file() {
+        } else if path.is_file() && !path.ends_with("media/posthouse-owner") {
             found.push(path);
         }
     }

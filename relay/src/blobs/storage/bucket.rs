@@ -21,7 +21,7 @@ use reqwest::redirect::Policy;
 use reqwest::{Client, Method};
 use url::Url;
 
-use super::chunk::{ChunkFile, ChunkKey, ChunkRead, clip, key_at, path_of};
+use super::chunk::{ChunkFile, ChunkKey, ChunkRead, MARK, clip, key_at, path_of};
 use super::config::S3Config;
 use super::error::{Failure, StorageError};
 use super::refusal;
@@ -43,6 +43,13 @@ const URL_LIFETIME: Duration = Duration::from_secs(10 * 60);
 /// The object that is written, read and deleted to see whether the bucket can be used.
 const PROBE: &str = "posthouse-check";
 
+/// What a test of a storage has shown.
+#[derive(Debug, Default)]
+pub(crate) struct Probed {
+    /// Whether deleted objects stay as old versions.
+    pub(crate) keeps_versions: bool,
+}
+
 /// A bucket with chunks.
 pub(super) struct Bucket {
     store: AmazonS3,
@@ -60,18 +67,6 @@ impl fmt::Debug for Bucket {
 }
 
 impl Bucket {
-    pub(super) async fn open(config: &S3Config) -> Result<Self, StorageError> {
-        let bucket = Self::new(config)?;
-        match bucket.check().await {
-            // Chat works without files, and the server may be back soon.
-            Err(error) if error.is_temporary() => {
-                tracing::warn!(%error, "the storage for files does not answer; files cannot be sent or read until it does");
-            }
-            checked => checked?,
-        }
-        Ok(bucket)
-    }
-
     /// Prepares the use of a bucket. Sends nothing.
     pub(super) fn new(config: &S3Config) -> Result<Self, StorageError> {
         let server = config.server();
@@ -109,20 +104,45 @@ impl Bucket {
     }
 
     /// Does once what the relay will do, so that a missing permission is found now and not in a year.
-    pub(super) async fn check(&self) -> Result<(), StorageError> {
+    pub(super) async fn check(&self) -> Result<Probed, StorageError> {
         let at = self.prefix.clone().join(PROBE);
         let failed = |doing: &str| {
             let doing = format!("{doing} {PROBE} in {}", self.place);
             move |error: Error| refusal::explain(doing, &error)
         };
-        self.store.put(&at, Bytes::from_static(PROBE.as_bytes()).into()).await.map_err(failed("writing"))?;
+        let put = self
+            .store
+            .put(&at, Bytes::from_static(PROBE.as_bytes()).into())
+            .await
+            .map_err(failed("writing"))?;
         match self.store.get_range(&at, 0..1).await {
             // Another relay that uses the same bucket has tried it and cleaned up.
             Err(error) if refusal::is_missing(&error) => {}
             read => read.map(drop).map_err(failed("reading"))?,
         }
         self.store.list(Some(&self.prefix)).next().await.transpose().map_err(failed("listing"))?;
-        self.store.delete(&at).await.map_err(failed("deleting"))
+        self.store.delete(&at).await.map_err(failed("deleting"))?;
+        // `null` is the version of an object in a bucket whose versions were switched off.
+        let Some(version) = put.version.filter(|version| !["", "null"].contains(&version.as_str())) else {
+            return Ok(Probed::default());
+        };
+        // Garage names versions, but keeps none. A key that may not read versions gets a refusal.
+        let old = self.store.get_opts(&at, GetOptions::new().with_version(Some(version))).await;
+        Ok(Probed { keeps_versions: matches!(old, Ok(_) | Err(Error::PermissionDenied { .. })) })
+    }
+
+    pub(super) async fn mark(&self) -> Result<Option<Vec<u8>>, StorageError> {
+        let at = self.prefix.clone().join(MARK);
+        match async { self.store.get(&at).await?.bytes().await }.await {
+            Ok(mark) => Ok(Some(mark.into())),
+            Err(error) if refusal::is_missing(&error) => Ok(None),
+            Err(error) => Err(refusal::explain(format!("reading {MARK} in {}", self.place), &error)),
+        }
+    }
+
+    pub(super) async fn set_mark(&self, mark: Vec<u8>) -> Result<(), StorageError> {
+        let put = self.store.put(&self.prefix.clone().join(MARK), mark.into()).await;
+        put.map(drop).map_err(|error| refusal::explain(format!("writing {MARK} in {}", self.place), &error))
     }
 
     pub(super) async fn put(&self, key: &ChunkKey, bytes: Bytes) -> Result<(), StorageError> {

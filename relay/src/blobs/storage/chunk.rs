@@ -9,6 +9,9 @@ use posthouse_spec::BlobName;
 
 use super::error::StorageError;
 
+/// Name of the file or object at the root of a storage that says whose it is.
+pub(crate) const MARK: &str = "posthouse-owner";
+
 /// Identifies a stored chunk. The same chunk of two blobs is stored twice, so that nobody can delete or find the chunks of a blob by
 /// naming them in another one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

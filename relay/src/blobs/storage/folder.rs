@@ -21,13 +21,13 @@ use rustix::buffer::spare_capacity;
 use rustix::io::Errno;
 use tokio::sync::Semaphore;
 
-use super::chunk::{ChunkFile, ChunkKey, ChunkRead, clip, key_at, path_of};
+use super::chunk::{ChunkFile, ChunkKey, ChunkRead, MARK, clip, key_at, path_of};
 use super::error::StorageError;
 use super::threads;
 use crate::durable::{PRIVATE, make_folder, sync_folder};
 
 /// The folder for files that are being written.
-pub(crate) const INCOMING: &str = "incoming";
+const INCOMING: &str = "incoming";
 /// Most bytes that are read at once, and held for each reader.
 const MAX_READ: usize = 256 * 1024;
 /// Most chunks that are written at once. Others wait, so that a slow disk does not take all threads of the process.
@@ -36,6 +36,8 @@ const MAX_WRITES: u32 = 64;
 const MAX_STEP: usize = 256 * 1024;
 /// What is written to see whether anything can be, bytes. A full disk may still have room for an empty file.
 const PROBE: [u8; 4096] = [0; 4096];
+/// The name under which something that is no chunk is written.
+const NO_CHUNK: BlobName = BlobName::new([0; 32]);
 
 /// Returns the free space of the file system that has a folder, bytes.
 pub(super) type FreeSpace = fn(&Path) -> io::Result<u64>;
@@ -49,17 +51,37 @@ pub(super) struct Folder {
 }
 
 impl Folder {
-    pub(super) async fn open(root: PathBuf) -> Result<Self, StorageError> {
-        Self::open_on(root, free_bytes).await
+    /// Prepares the use of a folder. Creates nothing.
+    pub(super) fn new(root: PathBuf) -> Self {
+        Self::on(root, free_bytes)
     }
 
-    /// Opens a folder on a disk whose free space a function tells.
-    pub(super) async fn open_on(root: PathBuf, free: FreeSpace) -> Result<Self, StorageError> {
-        let made = root.clone();
-        blocking(move || make(&made))
-            .await
-            .map_err(|error| StorageError::of_file(format!("opening {}", root.display()), &error))?;
-        Ok(Self { root, writes: Arc::new(Semaphore::new(MAX_WRITES as usize)), free })
+    /// Prepares the use of a folder on a disk whose free space a function tells.
+    pub(super) fn on(root: PathBuf, free: FreeSpace) -> Self {
+        Self { root, writes: Arc::new(Semaphore::new(MAX_WRITES as usize)), free }
+    }
+
+    /// Creates the folders that are missing, and tries whether they can be written.
+    pub(super) async fn make(&self) -> Result<(), StorageError> {
+        let root = self.root.clone();
+        let made = blocking(move || make(&root)).await;
+        made.map_err(|error| StorageError::of_file(format!("opening {}", self.root.display()), &error))
+    }
+
+    pub(super) async fn mark(&self) -> Result<Option<Vec<u8>>, StorageError> {
+        let path = self.root.join(MARK);
+        let doing = format!("reading {}", path.display());
+        match blocking(move || fs::read(path)).await {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            read => read.map(Some).map_err(|error| StorageError::of_file(doing, &error)),
+        }
+    }
+
+    pub(super) async fn set_mark(&self, mark: Vec<u8>) -> Result<(), StorageError> {
+        let (root, path) = (self.root.clone(), self.root.join(MARK));
+        let doing = format!("writing {}", path.display());
+        let written = blocking(move || write(&root, &NO_CHUNK, &path, &mark, false)).await;
+        written.map_err(|error| StorageError::of_file(doing, &error))
     }
 
     pub(super) async fn put(
@@ -75,7 +97,7 @@ impl Folder {
         blocking(move || {
             // The thread goes on when its caller has gone.
             let _permit = permit;
-            write(&root, &chunk, &bytes, beside_messages)
+            write(&root, &chunk.chunk, &root.join(path_of(&chunk)), &bytes, beside_messages)
         })
         .await
         .map_err(|error| self.failed("writing", key, &error))
@@ -201,7 +223,6 @@ async fn blocking<T: Send + 'static>(work: impl FnOnce() -> io::Result<T> + Send
     threads::run(work).await.map_err(io::Error::other)?
 }
 
-/// Creates the folders that are missing, and tries whether they can be written.
 fn make(root: &Path) -> io::Result<()> {
     make_folder(root)?;
     for folder in (0..=u8::MAX).map(|prefix| hex::encode([prefix])).chain([INCOMING.to_owned()]) {
@@ -211,7 +232,7 @@ fn make(root: &Path) -> io::Result<()> {
         }
     }
     sync_folder(&root.join(INCOMING))?;
-    let (mut file, path) = begin(root, &BlobName::new([0; 32]))?;
+    let (mut file, path) = begin(root, &NO_CHUNK)?;
     let written = file.write_all(&PROBE).and_then(|()| file.sync_all());
     fs::remove_file(path).and(written)
 }
@@ -219,9 +240,8 @@ fn make(root: &Path) -> io::Result<()> {
 /// Access for the owner only.
 const PRIVATE_FOLDER: u32 = 0o700;
 
-fn write(root: &Path, key: &ChunkKey, bytes: &[u8], beside_messages: bool) -> io::Result<()> {
-    let (mut file, temporary) = begin(root, &key.chunk)?;
-    let path = root.join(path_of(key));
+fn write(root: &Path, name: &BlobName, path: &Path, bytes: &[u8], beside_messages: bool) -> io::Result<()> {
+    let (mut file, temporary) = begin(root, name)?;
     let mut write_all = || {
         if beside_messages {
             for step in bytes.chunks(MAX_STEP) {
@@ -233,12 +253,12 @@ fn write(root: &Path, key: &ChunkKey, bytes: &[u8], beside_messages: bool) -> io
         }
         file.sync_all()
     };
-    let written = write_all().and_then(|()| fs::rename(&temporary, &path));
+    let written = write_all().and_then(|()| fs::rename(&temporary, path));
     if written.is_err() {
         // On a full disk it would take the space that others need.
         drop(fs::remove_file(&temporary));
     }
-    written.and_then(|()| sync_folder(&path))
+    written.and_then(|()| sync_folder(path))
 }
 
 /// Creates a file for a chunk that is being written. The same chunk may be written several times at once, and a crash may

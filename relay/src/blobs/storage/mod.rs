@@ -2,7 +2,7 @@
 //!
 //! A chunk is immutable and named by the SHA-256 of its bytes. It is stored at `ab/ab01….cd02…`: the names of its
 //! blob and of itself in hexadecimal digits, below the first two. A bucket has the same layout as a folder, so chunks can be moved between
-//! them with any tool that copies files.
+//! them with any tool that copies files. Beside the chunks, `posthouse-owner` is the mark of the store that may delete them.
 //!
 //! - [`ChunkStorage`] writes, reads, lists and deletes chunks. A chunk that it has taken survives a power loss, and a
 //!   chunk is never visible in part.
@@ -20,10 +20,10 @@ mod refusal;
 pub(in crate::blobs) mod threads;
 mod written;
 
+pub(crate) use self::chunk::MARK;
 pub use self::chunk::{ChunkFile, ChunkKey, ChunkRead};
 pub use self::chunk_storage::ChunkStorage;
 pub use self::config::{S3Config, StorageConfig};
 pub use self::error::{Failure, StorageError};
-pub(crate) use self::folder::INCOMING;
 pub use self::keys::AccessKey;
 pub use self::written::StoreConfig;

@@ -81,6 +81,6 @@ async fn statistics(State(admin): State<Administration>) -> Reply<Statistics> {
         cached_bytes: files.cached,
         files_quota: admin.files_quota,
         free_bytes: disk.map(|disk| disk.f_bavail.saturating_mul(disk.f_frsize)),
-        last_backup: last_backup(admin.store.folder()).map(|at| at.0),
+        last_backup: last_backup(&admin.store).await.map_err(ControlFailure::failed)?.map(|at| at.0),
     }))
 }

@@ -6,13 +6,14 @@ use std::{fs, io};
 
 use posthouse_spec::Millis;
 
-use super::description::{BackupDescription, DESCRIPTION, record_backup};
+use super::description::{BackupDescription, DESCRIPTION, Losses, record_backup};
 use super::{BackupError, files};
-use crate::blobs::storage::{INCOMING, StorageConfig};
+use crate::blobs::storage::StorageConfig;
 use crate::config::Settings;
 use crate::durable::{PRIVATE, make_folder, replace, sync_folder};
 use crate::federation::mailbags::KEY_FILE;
 use crate::identity::keys::{KEYS_FILE, MANIFESTS};
+use crate::identity::manifest;
 use crate::operator::key_files;
 use crate::store::{FolderGuard, LOCK_FILE, STORE_FILE, Store, StoreError};
 
@@ -31,6 +32,9 @@ pub struct Created {
     /// What it is.
     #[serde(flatten)]
     pub description: BackupDescription,
+    /// What it lacks.
+    #[serde(flatten)]
+    pub losses: Losses,
 }
 
 /// Makes a backup in a new folder. The store must be settled, and may be in use.
@@ -43,6 +47,9 @@ pub async fn create(
     with_media: bool,
     now: Millis,
 ) -> Result<Created, BackupError> {
+    if let Some(found) = manifest::domain_of(&settings.data).filter(|found| *found != settings.domain) {
+        return Err(BackupError::OtherData { found: found.to_string(), wanted: settings.domain.to_string() });
+    }
     // Removes a slash at the end.
     let folder: PathBuf = folder.components().collect();
     if folder.exists() {
@@ -56,11 +63,11 @@ pub async fn create(
             return Err(BackupError::Exists(folder.clone()));
         }
         clear(&unfinished).map_err(BackupError::file(&unfinished))?;
-        let description = fill(settings, &unfinished, with_media, now).await?;
+        let made = Box::pin(fill(settings, &unfinished, with_media, now)).await?;
         fs::rename(&unfinished, &folder).map_err(BackupError::file(&folder))?;
-        Ok(description)
+        Ok(made)
     };
-    let description = finished.await.inspect_err(|_| {
+    let (description, losses) = finished.await.inspect_err(|_| {
         // What cannot be deleted is removed by the next backup.
         let _ = fs::remove_dir_all(&unfinished);
     })?;
@@ -69,7 +76,10 @@ pub async fn create(
         .and_then(|()| sync_folder(&folder))
         .map_err(BackupError::file(&folder))?;
     record_backup(&settings.data, now)?;
-    Ok(Created { folder, description })
+    if let Some(database) = &settings.postgres {
+        database.record_backup(now).await?;
+    }
+    Ok(Created { folder, description, losses })
 }
 
 /// Creates the temporary folder of a backup, and keeps other commands out of it.
@@ -99,13 +109,15 @@ async fn fill(
     folder: &Path,
     with_media: bool,
     now: Millis,
-) -> Result<BackupDescription, BackupError> {
+) -> Result<(BackupDescription, Losses), BackupError> {
     match &settings.postgres {
         Some(database) => {
             key_files::write(folder, &Box::pin(database.export(&settings.domain, folder)).await?.1)?
         }
         None => Store::copy(&settings.data, &folder.join(STORE_FILE)).await?,
     }
+    // A trial restore must not delete the files of the original.
+    Store::drop_claim_in(folder).await?;
     let (settings, folder) = (settings.clone(), folder.to_owned());
     let work = tokio::task::spawn_blocking(move || copy_files(&settings, &folder, with_media, now));
     work.await.map_err(|error| BackupError::Damaged(error.to_string()))?
@@ -116,7 +128,7 @@ fn copy_files(
     folder: &Path,
     with_media: bool,
     now: Millis,
-) -> Result<BackupDescription, BackupError> {
+) -> Result<(BackupDescription, Losses), BackupError> {
     let mut copied = vec![PathBuf::from(STORE_FILE)];
     for name in AS_THEY_ARE {
         // Keys and manifests from PostgreSQL are in the backup already.
@@ -128,11 +140,13 @@ fn copy_files(
             copied.push(file);
         }
     }
-    let media = match &settings.media.storage {
-        StorageConfig::Folder(media) if with_media => {
-            Some(files::share_media(media, &folder.join(MEDIA), INCOMING)?)
+    let (media, failure) = match &settings.media.storage {
+        // Without the folder, the relay has its files in a place that this command was not told.
+        StorageConfig::Folder(media) if with_media && media.exists() => {
+            let (count, failure) = files::share_media(media, &folder.join(MEDIA), |_| false);
+            (Some(count), failure)
         }
-        _ => None,
+        _ => (None, None),
     };
     let mut hashes = BTreeMap::new();
     for file in copied {
@@ -143,5 +157,5 @@ fn copy_files(
     let path = folder.join(DESCRIPTION);
     let text = serde_json::to_vec_pretty(&description).unwrap_or_default();
     replace(&path, &text, PRIVATE).map_err(BackupError::file(&path))?;
-    Ok(description)
+    Ok((description, Losses { not_copied: failure.map(|error| error.to_string()), ..Losses::default() }))
 }

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::BackupError;
 use crate::durable::{PRIVATE, make_folder, replace};
-use crate::store::Store;
+use crate::identity::manifest;
+use crate::store::{Store, StoreError, Upkeep};
 
 /// The file that describes a backup.
 pub(super) const DESCRIPTION: &str = "backup.json";
@@ -35,7 +36,30 @@ impl BackupDescription {
     pub(super) fn read(backup: &Path) -> Result<Self, BackupError> {
         let no_backup = || BackupError::NoBackup(backup.to_owned());
         let text = std::fs::read(backup.join(DESCRIPTION)).map_err(|_| no_backup())?;
-        serde_json::from_slice(&text).map_err(|_| no_backup())
+        let read: Self = serde_json::from_slice(&text).map_err(|_| no_backup())?;
+        // Older versions wrote the domain of the command, which may have been the default.
+        let domain = manifest::domain_of(backup).map_or(read.domain, |domain| domain.to_string());
+        Ok(Self { domain, ..read })
+    }
+}
+
+/// Dispensable files that a backup lacks, or that a restore has left out.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct Losses {
+    /// Paths in the backup of the files that have changed, or cannot be read.
+    pub damaged: Vec<String>,
+    /// Number of the parts of clients' files that the backup has had, and has no more.
+    pub missing: u64,
+    /// The first error, if parts of clients' files could not be copied.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub not_copied: Option<String>,
+}
+
+impl Losses {
+    /// Checks whether nothing is lost.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
     }
 }
 
@@ -46,17 +70,28 @@ pub struct LastBackup {
     pub created: u64,
 }
 
-/// Returns when the last backup was made, if `backup create` has ever made one.
-#[must_use]
-pub fn last_backup(data: &Path) -> Option<Millis> {
-    let text = std::fs::read(data.join(LAST_BACKUP)).ok()?;
-    serde_json::from_slice::<LastBackup>(&text).ok().map(|last| Millis(last.created))
+/// Returns when the last backup of a relay was made, at any of its nodes.
+pub(crate) async fn last_backup(store: &Store) -> Result<Option<Millis>, StoreError> {
+    Ok(last_backup_of(store.folder(), &store.upkeep().await?))
 }
 
-/// Checks whether a data folder has accounts, and `backup create` has never saved them. Returns `false` for a store in
-/// PostgreSQL, whose backup may have been made at another node.
-pub async fn lacks_backup(data: &Path) -> bool {
-    last_backup(data).is_none() && Store::has_accounts(data).await.unwrap_or(false)
+/// Returns the later time of the store and the data folder. `backup create` cannot write to a running store on SQLite.
+pub(crate) fn last_backup_of(data: &Path, upkeep: &Upkeep) -> Option<Millis> {
+    last_backup_in(data).max(upkeep.last_backup)
+}
+
+/// Puts the time that only the data folder has into the store, where all nodes find it.
+pub(crate) async fn share_last_backup(store: &Store) -> Result<(), StoreError> {
+    match last_backup_in(store.folder()) {
+        Some(made) => store.record_backup(made).await,
+        None => Ok(()),
+    }
+}
+
+/// Returns the time that a data folder has.
+pub(super) fn last_backup_in(data: &Path) -> Option<Millis> {
+    let text = std::fs::read(data.join(LAST_BACKUP)).ok()?;
+    serde_json::from_slice::<LastBackup>(&text).ok().map(|last| Millis(last.created))
 }
 
 /// Records the time of the last backup in the data folder.

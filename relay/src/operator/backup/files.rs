@@ -64,7 +64,7 @@ pub(super) fn named(root: &Path, name: &str) -> Result<Vec<PathBuf>, BackupError
 }
 
 /// Returns the paths of the complete files below a folder, relative to `root`. A missing folder has none.
-pub(super) fn below(root: &Path, folder: &str) -> Result<Vec<PathBuf>, BackupError> {
+fn below(root: &Path, folder: &str) -> Result<Vec<PathBuf>, BackupError> {
     let (mut found, mut waiting) = (Vec::new(), vec![PathBuf::from(folder)]);
     while let Some(folder) = waiting.pop() {
         let path = root.join(&folder);
@@ -87,28 +87,44 @@ pub(super) fn below(root: &Path, folder: &str) -> Result<Vec<PathBuf>, BackupErr
     Ok(found)
 }
 
-/// Puts the files of clients that `to` lacks there, from `from`. On the same disk both share them. Returns how many there are.
-pub(super) fn share_media(from: &Path, to: &Path, incoming: &str) -> Result<u64, BackupError> {
-    let (mut count, mut folders) = (0, BTreeSet::new());
-    for file in below(from, "")?.iter().filter(|file| !file.starts_with(incoming)) {
-        let target = to.join(file);
-        if let Some(folder) = target.parent()
-            && folders.insert(folder.to_owned())
-        {
-            make_folder(folder).map_err(BackupError::file(folder))?;
+/// Returns the chunks in a folder for files, relative to it, and the first error. Nothing else there belongs to a backup.
+pub(super) fn chunks(media: &Path) -> (Vec<PathBuf>, Option<BackupError>) {
+    let (mut chunks, mut failure) = (Vec::new(), None);
+    for prefix in 0..=u8::MAX {
+        match below(media, &hex::encode([prefix])) {
+            Ok(found) => chunks.extend(found),
+            Err(error) => failure = failure.or(Some(error)),
         }
-        let source = from.join(file);
-        match share(&source, &target) {
+    }
+    (chunks, failure)
+}
+
+/// Puts the chunks of `from` into `to`, except those that `skips` names. On the same disk both share them. Returns how many
+/// `to` has of them, and the first error.
+pub(super) fn share_media(
+    from: &Path,
+    to: &Path,
+    skips: impl Fn(&Path) -> bool,
+) -> (u64, Option<BackupError>) {
+    let ((found, mut failure), mut count, mut folders) = (chunks(from), 0, BTreeSet::new());
+    for file in found.iter().filter(|file| !skips(file)) {
+        let (source, target) = (from.join(file), to.join(file));
+        let made = match target.parent() {
+            Some(folder) if folders.insert(folder.to_owned()) => make_folder(folder),
+            _ => Ok(()),
+        };
+        match made.and_then(|()| share(&source, &target)) {
             Ok(()) => count += 1,
             // It was deleted since the folder was read.
             Err(error) if error.kind() == io::ErrorKind::NotFound && !source.exists() => {}
-            Err(error) => return Err(BackupError::file(&target)(error)),
+            Err(error) => failure = failure.or_else(|| Some(BackupError::file(&target)(error))),
         }
     }
     for folder in folders {
-        File::open(&folder).and_then(|folder| folder.sync_all()).map_err(BackupError::file(&folder))?;
+        let synced = File::open(&folder).and_then(|folder| folder.sync_all());
+        failure = failure.or(synced.map_err(BackupError::file(&folder)).err());
     }
-    Ok(count)
+    (count, failure)
 }
 
 /// Links a chunk, or copies it to another disk. An existing one is replaced if it has the wrong length.

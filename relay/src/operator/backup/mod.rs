@@ -2,6 +2,9 @@
 //!
 //! A backup has the same files as the data folder, and `backup.json`, which says what they are and contains their hashes. Files of
 //! clients do not change, so a backup on the same disk shares them with the data folder.
+//!
+//! Keys, manifests and the store are indispensable. Files of clients and the certificate are not: what is wrong with them is
+//! reported as [`Losses`], and stops neither a backup nor a restore.
 
 mod create;
 mod description;
@@ -12,10 +15,11 @@ mod tests;
 mod verify;
 
 pub use self::create::{Created, create};
-pub use self::description::{BackupDescription, LAST_BACKUP, LastBackup, lacks_backup, last_backup};
+pub use self::description::{BackupDescription, LAST_BACKUP, LastBackup, Losses};
+pub(crate) use self::description::{last_backup, last_backup_of, share_last_backup};
 pub(crate) use self::restore::REPLACED;
 pub use self::restore::{Restored, restore};
-pub use self::verify::verify;
+pub use self::verify::{Verified, verify};
 
 /// Why a backup cannot be made, read or restored.
 #[derive(Debug, thiserror::Error)]
@@ -38,6 +42,14 @@ pub enum BackupError {
         /// Domain of the backup.
         found: String,
         /// Domain of this relay.
+        wanted: String,
+    },
+    /// The data folder belongs to another relay.
+    #[error("the data folder belongs to {found}, not to {wanted}: correct `domain`, or name another folder")]
+    OtherData {
+        /// Domain of the data folder.
+        found: String,
+        /// Domain of the configuration.
         wanted: String,
     },
     /// There is newer data.

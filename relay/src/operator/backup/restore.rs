@@ -2,15 +2,18 @@
 //!
 //! Each file gets its name when it is complete, and the database comes last. So an interrupted restore can be repeated.
 
+use std::collections::HashSet;
 use std::fs;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use posthouse_spec::Millis;
 
 use super::create::{ACME, MEDIA};
-use super::description::{BackupDescription, last_backup, record_backup};
-use super::{BackupError, files, verify};
-use crate::blobs::storage::{INCOMING, StorageConfig};
+use super::description::{BackupDescription, Losses, last_backup_in, record_backup};
+use super::verify::{Verified, verify};
+use super::{BackupError, files};
+use crate::blobs::storage::{MARK, StorageConfig};
 use crate::config::Settings;
 use crate::durable::{make_folder, sync_folder};
 use crate::federation::mailbags::KEY_FILE;
@@ -34,20 +37,23 @@ pub struct Restored {
     pub kept: Option<PathBuf>,
     /// Whether keys and manifests are among the replaced files.
     pub replaced_keys: bool,
+    /// What was left out.
+    #[serde(flatten)]
+    pub losses: Losses,
 }
 
 /// Puts a backup into the data folder of a stopped relay. Keys and manifests that continue those of the backup stay, because
 /// they are newer. With `replaces`, other ones and a store are moved aside.
 ///
 /// # Errors
-/// The backup is damaged or of another relay, a relay runs, there is data, or a file cannot be written.
+/// Keys or store of the backup are damaged or cannot be written, it is of another relay, a relay runs, or there is data.
 pub async fn restore(
     settings: &Settings,
     backup: &Path,
     replaces: bool,
     now: Millis,
 ) -> Result<Restored, BackupError> {
-    let description = verify(backup).await?;
+    let Verified { description, mut losses } = verify(backup).await?;
     let (found, wanted) = (description.domain.clone(), settings.domain.to_string());
     if found != wanted {
         return Err(BackupError::OtherDomain { found, wanted });
@@ -71,8 +77,8 @@ pub async fn restore(
             replaced.extend(IDENTITY);
         }
         let kept = move_aside(data, &replaced, now)?;
-        put_back(&settings, &backup, &description)?;
-        Ok(Restored { description, kept, replaced_keys })
+        put_back(&settings, &backup, &description, &mut losses)?;
+        Ok(Restored { description, kept, replaced_keys, losses })
     });
     work.await.map_err(|error| BackupError::Damaged(error.to_string()))?
 }
@@ -127,27 +133,52 @@ fn move_aside(data: &Path, names: &[&str], now: Millis) -> Result<Option<PathBuf
     Ok(Some(folder))
 }
 
-fn put_back(settings: &Settings, backup: &Path, description: &BackupDescription) -> Result<(), BackupError> {
+fn put_back(
+    settings: &Settings,
+    backup: &Path,
+    description: &BackupDescription,
+    losses: &mut Losses,
+) -> Result<(), BackupError> {
     let data = &settings.data;
     // The working copy of a node may be older than the backup.
     if data.join(POSTGRES_MARK).exists() {
         key_files::load(data, &key_files::read(backup)?)?;
     }
-    // Another certificate is for the same domain, and must not be mixed with the files of the backup.
-    let keeps_certificate = !is_part_of_backup(data, &[ACME], description)?;
+    // Another certificate is for the same domain, and must not be mixed with the files of the backup. A damaged one is
+    // replaced by the authority.
+    let keeps_certificate = !is_part_of_backup(data, &[ACME], description)?
+        || losses.damaged.iter().any(|file| Path::new(file).starts_with(ACME));
     for file in description.hashes.keys().filter(|file| *file != STORE_FILE) {
         let stays = data.join(file).exists() || (keeps_certificate && Path::new(file).starts_with(ACME));
         if !stays {
             files::copy(&backup.join(file), &data.join(file))?;
         }
     }
-    if let (Some(_), StorageConfig::Folder(media)) = (description.media, &settings.media.storage) {
-        files::share_media(&backup.join(MEDIA), media, INCOMING)?;
-    }
-    if last_backup(data).is_none() {
+    if last_backup_in(data).is_none() {
         record_backup(data, Millis(description.created))?;
     }
+    // The store takes its space before the files of clients do.
+    let (store, waiting) = (data.join(STORE_FILE), files::unfinished(&data.join(STORE_FILE)));
+    files::copy(&backup.join(STORE_FILE), &waiting)?;
+    if let StorageConfig::Folder(media) = &settings.media.storage {
+        losses.not_copied = put_back_media(data, backup, media, losses).err().map(|error| error.to_string());
+    }
     // Last, because a relay starts as soon as it is there.
-    files::copy(&backup.join(STORE_FILE), &data.join(STORE_FILE))?;
+    fs::rename(&waiting, &store).and_then(|()| sync_folder(&store)).map_err(BackupError::file(&store))?;
     Ok(remove_postgres_mark(data)?)
+}
+
+fn put_back_media(data: &Path, backup: &Path, media: &Path, losses: &Losses) -> Result<(), BackupError> {
+    let damaged: HashSet<_> =
+        losses.damaged.iter().filter_map(|file| Path::new(file).strip_prefix(MEDIA).ok()).collect();
+    let (_, failure) = files::share_media(&backup.join(MEDIA), media, |file| damaged.contains(file));
+    // No other relay can use a place within this data folder, so the mark of its former store is void.
+    if let (Ok(media), Ok(data)) = (media.canonicalize(), data.canonicalize())
+        && media.starts_with(data)
+        && let Err(error) = fs::remove_file(media.join(MARK))
+        && error.kind() != ErrorKind::NotFound
+    {
+        return Err(BackupError::file(&media)(error));
+    }
+    failure.map_or(Ok(()), Err)
 }

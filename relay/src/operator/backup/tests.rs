@@ -7,7 +7,8 @@ use posthouse_crypto::chunk_name;
 use posthouse_spec::Millis;
 use tempfile::TempDir;
 
-use super::{BackupError, Restored, create, last_backup, restore, verify};
+use super::description::last_backup_in;
+use super::{BackupError, Restored, create, restore, verify};
 use crate::config::{Config, Settings};
 use crate::identity::keys::Keys;
 use crate::identity::manifest::{self, Announcement};
@@ -94,7 +95,7 @@ async fn the_keys_of_a_new_installation_are_replaced_only_on_request() {
     let restored = new.restore(&backup, true).await.unwrap();
     assert!(restored.replaced_keys && new.identity() == old.identity());
     assert!(key_files::read(&restored.kept.unwrap()).unwrap() == fresh);
-    assert_eq!(last_backup(&new.settings.data), Some(NOW));
+    assert_eq!(last_backup_in(&new.settings.data), Some(NOW));
 }
 
 #[tokio::test]
@@ -179,7 +180,7 @@ async fn a_backup_leaves_the_work_of_another_command_alone() {
     // The other command is killed. The name ends with a slash, as a shell completes it.
     drop(other);
     create(&machine.settings, &folder, true, NOW).await.unwrap();
-    assert_eq!(verify(&folder).await.unwrap().media, Some(1));
+    assert_eq!(verify(&folder).await.unwrap().description.media, Some(1));
     assert!(!unfinished.exists() && !folder.join("relay.lock").exists());
 }
 
@@ -192,4 +193,62 @@ async fn a_backup_without_files_restores_all_else() {
     assert_eq!(new.restore(&backup, false).await.unwrap().description.media, None);
     assert!(new.identity() == old.identity() && !new.chunk().exists());
     new.open().await.close().await;
+}
+
+#[tokio::test]
+async fn what_is_dispensable_does_not_stop_a_restore() {
+    let old = Machine::used().await;
+    fs::create_dir(old.path("acme")).unwrap();
+    for name in ["acme/account.json", "acme/certificate.pem"] {
+        fs::write(old.path(name), name).unwrap();
+    }
+    let backup = old.back_up().await;
+    // The backup shares the chunk with the data folder.
+    fs::write(old.chunk(), "damaged").unwrap();
+    fs::write(backup.join("acme/certificate.pem"), "damaged").unwrap();
+    let chunk = old.chunk().strip_prefix(&old.settings.data).unwrap().display().to_string();
+    let new = Machine::empty();
+    let losses = new.restore(&backup, false).await.unwrap().losses;
+    assert_eq!((losses.damaged, losses.missing), (vec!["acme/certificate.pem".to_owned(), chunk], 0));
+    assert!(new.identity() == old.identity() && !new.chunk().exists() && !new.path("acme").exists());
+    new.open().await.close().await;
+
+    fs::remove_dir_all(backup.join("media")).unwrap();
+    assert_eq!(Machine::empty().restore(&backup, false).await.unwrap().losses.missing, 1);
+}
+
+#[tokio::test]
+async fn files_that_cannot_be_copied_stop_neither_backup_nor_restore() {
+    let (old, new) = (Machine::used().await, Machine::empty());
+    // A file where a folder should be.
+    fs::write(old.path("media/00"), "").unwrap();
+    let made = create(&old.settings, &old.folder.path().join("backup"), true, NOW).await.unwrap();
+    assert!(made.description.media == Some(1) && made.losses.not_copied.is_some(), "{made:?}");
+    fs::create_dir(&new.settings.data).unwrap();
+    fs::write(new.path("media"), "").unwrap();
+    assert!(new.restore(&made.folder, false).await.unwrap().losses.not_copied.is_some());
+    new.open().await.close().await;
+}
+
+#[tokio::test]
+async fn the_mark_of_a_former_store_in_the_data_folder_is_void() {
+    let machine = Machine::used().await;
+    fs::write(machine.path("media/posthouse-owner"), "{}").unwrap();
+    let backup = machine.back_up().await;
+    machine.restore(&backup, true).await.unwrap();
+    assert!(machine.chunk().exists() && !machine.path("media/posthouse-owner").exists());
+}
+
+#[tokio::test]
+async fn the_manifests_say_whose_a_backup_is() {
+    let old = Machine::used().await;
+    let wrong = Settings { domain: "localhost".parse().unwrap(), ..old.settings.clone() };
+    let refused = create(&wrong, &old.folder.path().join("wrong"), true, NOW).await;
+    assert!(matches!(refused, Err(BackupError::OtherData { .. })), "{refused:?}");
+
+    // As older versions wrote it without `--domain`.
+    let backup = old.back_up().await;
+    let description = fs::read_to_string(backup.join("backup.json")).unwrap();
+    fs::write(backup.join("backup.json"), description.replace("a.localhost", "localhost")).unwrap();
+    assert_eq!(Machine::empty().restore(&backup, false).await.unwrap().description.domain, "a.localhost");
 }

@@ -17,6 +17,6 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
 async fn metrics(State(relay): State<ControlState>) -> Reply<String> {
     let recorder = relay.app.operation.recorder;
     recorder
-        .map(|recorder| Json(recorder.render()))
+        .map(|recorder| Json(crate::metrics::render(&recorder)))
         .ok_or_else(|| ControlFailure::unknown("this process records no metrics"))
 }

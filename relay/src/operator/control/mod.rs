@@ -20,6 +20,7 @@ pub mod server;
 mod socket_path;
 mod state;
 mod status;
+mod storage;
 mod store;
 mod table;
 

@@ -8,7 +8,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::config::ConfigSlot;
 use crate::app::App;
-use crate::config::TlsFiles;
+use crate::config::{AcmeSettings, TlsFiles};
 use crate::federation::canaries::Canaries;
 use crate::operator::administration::Administration;
 use crate::operator::key_rotation::Keyring;
@@ -24,6 +24,10 @@ pub struct ControlState {
     pub administration: Administration,
     /// The files of the certificate, if the relay has one.
     pub certificate: Option<TlsFiles>,
+    /// The certificate authority, if the relay gets its certificate itself.
+    pub acme: Option<AcmeSettings>,
+    /// Whether the relay should have several nodes.
+    pub is_cluster: bool,
     /// The configuration, and how it is read again.
     pub config: ConfigSlot,
     /// The operator's rules for other relays.

@@ -6,7 +6,7 @@ use axum::middleware::{from_fn_with_state, map_response};
 use utoipa_axum::router::OpenApiRouter;
 
 use super::state::ControlState;
-use super::{alarms, config, doctor, keys, metrics, peers, reach, rooms, status, store};
+use super::{alarms, config, doctor, keys, metrics, peers, reach, rooms, status, storage, store};
 use crate::operator::administration;
 use crate::operator::reply::{ControlFailure, unify_errors};
 
@@ -21,6 +21,7 @@ pub(super) fn routes() -> OpenApiRouter<ControlState> {
         .merge(alarms::routes())
         .merge(config::routes())
         .merge(store::routes())
+        .merge(storage::routes())
         .merge(keys::routes())
         .merge(metrics::routes())
         .merge(peers::routes())

@@ -19,18 +19,6 @@ impl Store {
         conn.close().await.map_err(StoreError::sql("close the database"))
     }
 
-    /// Checks whether the database in a folder, which may be in use, has ever had an account.
-    ///
-    /// # Errors
-    /// The database is missing or cannot be read.
-    pub async fn has_accounts(folder: &Path) -> Result<bool, StoreError> {
-        let doing = "look for accounts";
-        let mut conn = connect_with(options(folder).read_only(true)).await?;
-        let row = Query::new("SELECT EXISTS (SELECT 1 FROM accounts)").fetch_one(&mut conn).await;
-        conn.close().await.map_err(StoreError::sql(doing))?;
-        Ok(row.map_err(StoreError::sql(doing))?.number(0)? != 0)
-    }
-
     /// Checks a copy of the database: its structure, and whether this program can open it.
     ///
     /// # Errors

@@ -152,6 +152,19 @@ const SQLITE_FULL: i32 = 13;
 /// SQLite's primary result code for a file that is not a database.
 const SQLITE_NOTADB: i32 = 26;
 
+/// What to do about a pooler between the relay and PostgreSQL.
+pub(crate) const WITHOUT_POOLER: &str = "name PostgreSQL's own address and port in `store.url`";
+/// Words of rustls for a certificate that it refuses, and what to do. `psql` takes all but the first.
+const CERTIFICATE_FAULTS: [(&str, &str); 4] = [
+    ("UnknownIssuer", "name the certificate of its authority with `sslrootcert` in `store.url`"),
+    (
+        "not valid for name",
+        "give it a subjectAltName with the host in `store.url`; its common name does not count",
+    ),
+    ("UnsupportedCertVersion", "issue it again with a subjectAltName, which makes it one of X.509 version 3"),
+    ("CaUsedAsEndEntity", "it is that of an authority; issue one for the server, with a subjectAltName"),
+];
+
 impl StoreError {
     /// Converts an SQL error. `doing` names the failed operation in the infinitive.
     pub(crate) fn sql(doing: &'static str) -> impl FnOnce(sqlx::Error) -> Self {
@@ -174,11 +187,22 @@ impl StoreError {
     fn of_postgres(doing: &'static str, error: &sqlx::Error) -> Option<Self> {
         use sqlx::Error::{Io, Tls};
         if matches!(error, Io(_) | Tls(_)) {
-            return Some(Self::Unreachable { doing, why: error.to_string() });
+            let why = error.to_string();
+            return Some(match CERTIFICATE_FAULTS.iter().find(|(words, _)| why.contains(words)) {
+                Some((_, fix)) => {
+                    Self::Unusable(format!("the certificate of PostgreSQL is refused ({why}): {fix}"))
+                }
+                None => Self::Unreachable { doing, why },
+            });
         }
         let error: &PgDatabaseError = error.as_database_error()?.try_downcast_ref()?;
         let why = error.message().to_owned();
+        let pooler =
+            || Self::Unusable(format!("a pooler such as PgBouncer answers ({why}): {WITHOUT_POOLER}"));
         Some(match error.code() {
+            // A prepared statement of another session, or none of this one.
+            "42P05" | "26000" => pooler(),
+            "08P01" if why.contains("unsupported startup parameter") => pooler(),
             // Wrong user, wrong password, unknown database, missing privilege.
             "28000" | "28P01" | "3D000" | "42501" => Self::Unusable(format!(
                 "PostgreSQL refuses the relay ({why}): correct `store.url` or `store.password_file`, and make its \

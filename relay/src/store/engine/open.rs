@@ -59,6 +59,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (22, "notices", include_str!("../../../migrations/0022_notices.sql")),
     (23, "wakes", include_str!("../../../migrations/0023_wakes.sql")),
     (24, "refused blobs", include_str!("../../../migrations/0024_refused_blobs.sql")),
+    (25, "upkeep", include_str!("../../../migrations/0025_upkeep.sql")),
 ];
 
 /// An open store.

@@ -8,7 +8,7 @@ use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use posthouse_crypto::sha256;
 use sqlx::ConnectOptions as _;
-use sqlx::postgres::PgConnectOptions;
+use sqlx::postgres::{PgConnectOptions, PgSslMode};
 use url::Url;
 use zeroize::Zeroizing;
 
@@ -42,6 +42,8 @@ const SETTINGS: [(&str, &str); 8] = [
 pub struct Postgres {
     servers: Arc<[PgConnectOptions]>,
     pub(super) schema: Option<String>,
+    /// Whether the URL names an authority or asks for a check of the certificate, but not of the name in it.
+    pub(super) verifies_in_part: bool,
     secret: Arc<Zeroizing<[u8; 32]>>,
 }
 
@@ -72,12 +74,22 @@ impl Postgres {
         let rest = rest.ok_or("it does not begin with postgres://")?;
         let (authority, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
         let (user, hosts) = authority.split_at(authority.rfind('@').map_or(0, |at| at + 1));
-        let (mut servers, mut schema) = (Vec::new(), None);
+        let (mut servers, mut schema, mut verifies_in_part) = (Vec::new(), None, false);
         for host in hosts.split(',') {
             let mut url = Url::parse(&format!("postgres://{user}{}{path}", host.trim()))
                 .map_err(|error| error.to_string())?;
             schema = take_schema(&mut url)?;
             let mut options = PgConnectOptions::from_url(&url).map_err(|error| error.to_string())?;
+            let has_authority = url.query_pairs().any(|(name, _)| name == "sslrootcert");
+            verifies_in_part = match options.get_ssl_mode() {
+                PgSslMode::VerifyFull => false,
+                PgSslMode::VerifyCa => true,
+                _ => has_authority,
+            };
+            // libpq checks the authority then. sqlx would ignore the file.
+            if has_authority && matches!(options.get_ssl_mode(), PgSslMode::Require) {
+                options = options.ssl_mode(PgSslMode::VerifyCa);
+            }
             if let Some(password) = password {
                 options = options.password(password);
             }
@@ -89,6 +101,7 @@ impl Postgres {
         Ok(Self {
             servers: servers.into(),
             schema,
+            verifies_in_part,
             secret: Arc::new(Zeroizing::new(sha256(secret.as_bytes()))),
         })
     }

@@ -190,18 +190,30 @@ impl Candidate {
         Ok(self.ask("read the lease", query).await?.is_some())
     }
 
-    /// Records for the operator that this node runs, or that it does no more.
+    /// Records for the operator that this node runs with these shared settings, or with `None` that it does no more.
     ///
     /// # Errors
     /// The database fails.
-    pub async fn report(&mut self, runs: bool) -> Result<(), StoreError> {
+    pub async fn report(&mut self, settings: Option<&str>) -> Result<(), StoreError> {
+        let doing = "list this node";
         // This need not be durable, and must not wait for a standby.
         let text = "WITH gone AS (DELETE FROM nodes WHERE node <> ?1 AND seen < now() - interval '1 hour') \
                     INSERT INTO nodes (node, version, seen) VALUES (?1, ?2, CASE WHEN ?3 = 1 THEN now() ELSE '-infinity' END) \
                     ON CONFLICT (node) DO UPDATE SET version = excluded.version, seen = excluded.seen \
-                    RETURNING set_config('synchronous_commit', 'off', true)";
-        let query = Query::new(text).bind(&self.node).bind(env!("CARGO_PKG_VERSION")).bind(runs);
-        self.ask("list this node", query).await.map(drop)
+                    RETURNING (SELECT version FROM lease), set_config('synchronous_commit', 'off', true)";
+        let query =
+            Query::new(text).bind(&self.node).bind(env!("CARGO_PKG_VERSION")).bind(settings.is_some());
+        let version = self.ask(doing, query).await?.map(|row| row.row_id(0)).transpose()?;
+        if let Some(settings) = settings
+            && version >= Some(schema::UPKEEP)
+        {
+            let text = "INSERT INTO node_settings (node, settings) SELECT ?1, ?2 \
+                        WHERE NOT EXISTS (SELECT 1 FROM node_settings WHERE node = ?1 AND settings = ?2) \
+                        ON CONFLICT (node) DO UPDATE SET settings = excluded.settings \
+                        RETURNING set_config('synchronous_commit', 'off', true)";
+            self.ask(doing, Query::new(text).bind(&self.node).bind(settings)).await?;
+        }
+        Ok(())
     }
 }
 

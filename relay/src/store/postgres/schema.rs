@@ -9,12 +9,17 @@ use crate::store::engine::error::StoreError;
 use crate::store::engine::query::{Connection, Query};
 
 /// The migrations, with the numbers of those for SQLite. Append new ones; never change an existing one.
-const MIGRATIONS: &[(i64, &str)] = &[(24, include_str!("../../../migrations/postgres/0024_first.sql"))];
+const MIGRATIONS: &[(i64, &str)] = &[
+    (24, include_str!("../../../migrations/postgres/0024_first.sql")),
+    (25, include_str!("../../../migrations/postgres/0025_upkeep.sql")),
+];
 /// The latest migration that this program knows.
 pub(crate) const VERSION: i64 = MIGRATIONS[MIGRATIONS.len() - 1].0;
+/// The migration with the tables `upkeep` and `node_settings`. Commands and other nodes may meet a store before it.
+pub(crate) const UPKEEP: i64 = 25;
 
 /// Checks whether the tables exist.
-pub(super) async fn exists(conn: &mut Connection) -> Result<bool, StoreError> {
+pub(crate) async fn exists(conn: &mut Connection) -> Result<bool, StoreError> {
     let found = conn
         .script("SELECT 1 FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'lease'")
         .await;
@@ -68,7 +73,7 @@ pub(super) async fn check_domain(conn: &mut Connection, domain: &Domain) -> Resu
 }
 
 /// Returns the latest migration of the database.
-pub(super) async fn version(conn: &mut Connection) -> Result<i64, StoreError> {
+pub(crate) async fn version(conn: &mut Connection) -> Result<i64, StoreError> {
     let row = Query::new("SELECT version FROM lease").fetch_one(conn).await;
     match row.map_err(StoreError::sql("find the version of the database"))?.row_id(0)? {
         found if found > VERSION => Err(newer(found)),

@@ -16,6 +16,7 @@ mod mailboxes;
 mod manifests;
 mod opening;
 mod postgres;
+mod postgres_servers;
 mod slots;
 mod submits;
 mod support;

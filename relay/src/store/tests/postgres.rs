@@ -17,6 +17,7 @@ use tokio_util::task::AbortOnDropHandle;
 use super::support::{NOW, Person, World, lease, own, state, submit, to_b};
 use crate::rules::quota::Quotas;
 use crate::store::engine::open::latest_known_migration;
+use crate::store::postgres::health::Finding;
 use crate::store::postgres::schema;
 use crate::store::rooms::room::{RoomState, StepOutcome};
 use crate::store::{Candidate, HelloOutcome, Postgres, Store, StoreCallbacks, StoreError, SubmitOutcome};
@@ -33,7 +34,7 @@ const SQLITE_ONLY: [&str; 6] = [
 
 #[tokio::test]
 async fn the_tests_of_the_store_pass() -> anyhow::Result<()> {
-    run_again(&["store::tests::"], &[&SQLITE_ONLY[..], &["postgres::"]].concat()).await
+    run_again(&["store::tests::"], &[&SQLITE_ONLY[..], &["postgres::", "postgres_servers::"]].concat()).await
 }
 
 #[test]
@@ -344,13 +345,16 @@ async fn standbys_with_other_names_than_the_synchronous_ones_are_reported() {
             server.sql("SELECT pg_reload_conf()").await.unwrap();
             let reported = until(names, async || {
                 let findings = database.health(&own()).await?.findings;
-                let urgent: Vec<_> = findings.iter().filter(|finding| finding.is_urgent).collect();
+                let (single, urgent): (Vec<&&Finding>, Vec<_>) = findings
+                    .iter()
+                    .filter(|finding| finding.is_urgent)
+                    .partition(|finding| finding.what.contains("only one standby"));
                 let as_expected = match urgent[..] {
                     [] => !is_wrong,
                     [only] => is_wrong && only.what.contains("match synchronous_standby_names"),
                     _ => false,
                 };
-                Ok(as_expected.then_some(()))
+                Ok((as_expected && single.len() == 1).then_some(()))
             });
             reported.await.unwrap();
         }

@@ -40,7 +40,7 @@ fn stored_chunks(relay: &RelayProcess) -> Result<usize> {
     let mut chunks = 0;
     for folder in fs::read_dir(relay.data().join("media"))? {
         let folder = folder?.path();
-        if !folder.ends_with("incoming") {
+        if folder.is_dir() && !folder.ends_with("incoming") {
             chunks += fs::read_dir(folder)?.count();
         }
     }

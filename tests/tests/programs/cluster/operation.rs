@@ -7,7 +7,7 @@ use posthouse_tests::postgres::{PostgresServer, with_schema};
 use posthouse_tests::{CliUser, Network, RelayProcess, until};
 use serde_json::Value;
 
-use super::fixture::{Cluster, DOMAIN, Node};
+use super::fixture::{Cluster, DOMAIN, NODES, Node};
 use crate::files::{random_file, received, save_and_compare};
 
 #[tokio::test]
@@ -52,6 +52,12 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
             other.admin(&["config", "show"]).await?.contains(&other.data().display().to_string()),
             "its own settings"
         );
+        ensure!(other.admin(&["status"]).await?.contains("accounts, but no backup"));
+        let backup = cluster.network.folder().join("backup").display().to_string();
+        let made: Value =
+            serde_json::from_str(&other.admin(&["backup", "create", &backup, "--json"]).await?)?;
+        let status: Value = serde_json::from_str(&other.admin(&["status", "--json"]).await?)?;
+        ensure!(status["last_backup"] == made["created"], "the owner does not know the backup: {status}");
         other.admin(&["keys", "rotate", "root"]).await?;
         let keys = |node: &RelayProcess| fs::read(node.data().join("keys.toml")).ok();
         until("the new keys at another node", async || {
@@ -76,6 +82,11 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
             node.until_ready(true).await?;
             ensure!(has_it(node) == manifest, "{newest} was signed again");
         }
+        for (at, node) in cluster.nodes.iter().enumerate() {
+            for gauge in ["posthouse_last_backup_timestamp_seconds", "posthouse_disk_size_bytes"] {
+                node.process.until_metric(gauge, "", |value| (value > 0.0) == (at == owner)).await?;
+            }
+        }
         let said = other.admin(&["doctor"]).await?;
         ensure!(
             said.matches("\n  node ").count() == 3
@@ -83,11 +94,17 @@ async fn files_and_commands_work_at_every_node() -> Result<()> {
                 && !said.contains("store.url"),
             "{said}"
         );
+        let odd = &cluster.nodes[(owner + 2) % NODES];
+        odd.process.terminate().await?;
+        odd.process.set_variable("POSTHOUSE_REGISTRATION", "closed");
+        odd.start().await?;
         cluster.servers[0].sql("ALTER SYSTEM RESET synchronous_standby_names").await?;
         cluster.servers[0].sql("SELECT pg_reload_conf()").await?;
         for command in ["doctor", "status"] {
             until("the warning", async || {
-                Ok(other.admin(&[command]).await?.contains("replicates asynchronously").then_some(()))
+                let said = other.admin(&[command]).await?;
+                Ok((said.contains("replicates asynchronously") && said.contains("differ in registration"))
+                    .then_some(()))
             })
             .await?;
         }

@@ -176,11 +176,7 @@ async fn a_file_that_is_sent_again_or_forwarded_is_uploaded_once() -> Result<()>
     let poem = random_file(&network, "poem.bin", 2_500_000)?;
     alice.deliver(&["send", bob.alias(), "--file", text(&poem)]).await?;
     alice.deliver(&["send", bob.alias(), "--file", text(&poem), "--caption", "once more"]).await?;
-    let stored = |domain: &str| -> Result<usize> {
-        let folders = fs::read_dir(network.relay(domain).data().join("media"))?;
-        let files = folders.map(|folder| Ok(fs::read_dir(folder?.path())?.count()));
-        files.sum::<Result<usize>>()
-    };
+    let stored = |domain: &str| count(&network.relay(domain).data().join("media"));
     // Three chunks and their list.
     ensure!(stored("a.localhost")? == 4, "the same file was uploaded twice");
     let local = received(&bob, &alice, "poem.bin").await?;
@@ -198,7 +194,8 @@ fn count(folder: &Path) -> Result<usize> {
     let mut files = 0;
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
-        files += if path.is_dir() { count(&path)? } else { 1 };
+        files +=
+            if path.is_dir() { count(&path)? } else { usize::from(!path.ends_with(storage::fixture::MARK)) };
     }
     Ok(files)
 }

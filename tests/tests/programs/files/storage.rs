@@ -22,6 +22,7 @@ macro_rules! on_both_storages {
 pub(super) use on_both_storages;
 
 pub(super) mod fixture;
+mod recovery;
 mod service;
 
 use std::fs;

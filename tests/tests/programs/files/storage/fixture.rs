@@ -14,6 +14,8 @@ use tempfile::TempDir;
 
 use crate::files::s3_server::S3Server;
 
+/// Name of the file beside the chunks that says whose they are.
+pub(crate) const MARK: &str = "posthouse-owner";
 const BUCKET: &str = "chat";
 /// The variables with the access key of the bucket.
 const KEY: [(&str, &str); 2] = [("AWS_ACCESS_KEY_ID", "key-id"), ("AWS_SECRET_ACCESS_KEY", "secret-key")];
@@ -106,6 +108,11 @@ impl ChunkFiles {
         self.0.join(&blob.to_string()[..2]).join(format!("{blob}.{chunk}"))
     }
 
+    /// Returns the file that says whose the place is.
+    pub(crate) fn mark(&self) -> PathBuf {
+        self.0.join(MARK)
+    }
+
     /// Returns all chunks, including those that are written in part.
     pub(crate) fn chunks(&self) -> Result<BTreeSet<PathBuf>> {
         let mut chunks = BTreeSet::new();
@@ -114,7 +121,7 @@ impl ChunkFiles {
         }
         for folder in fs::read_dir(&self.0)? {
             let folder = folder?.path();
-            // Beside the folders there may be the object with which a relay tests its bucket.
+            // Beside the folders there may be the mark, and the object with which a relay tests its bucket.
             if folder.is_dir() {
                 for file in fs::read_dir(folder)? {
                     chunks.insert(file?.path());

@@ -72,7 +72,7 @@ struct Service {
     store: Store,
     clock: Arc<AtomicU64>,
     storage: Storage,
-    _data: TempDir,
+    data: TempDir,
 }
 
 fn failed(error: ApiError) -> anyhow::Error {
@@ -85,7 +85,9 @@ impl Service {
         let store = Store::open(data.path(), &DOMAIN.parse()?, "test", StoreCallbacks::none()).await?;
         let clock = Arc::new(AtomicU64::new(1_800_000_000_000));
         let blobs = Self::open(&storage, &store, &clock).await?;
-        Ok(Self { blobs, files: storage.of(DOMAIN), store, clock, storage, _data: data })
+        // As at the start of a relay, this marks the place.
+        blobs.expire().await?;
+        Ok(Self { blobs, files: storage.of(DOMAIN), store, clock, storage, data })
     }
 
     async fn open(storage: &Storage, store: &Store, clock: &Arc<AtomicU64>) -> Result<Blobs> {
@@ -99,6 +101,16 @@ impl Service {
     async fn restart(&mut self) -> Result<()> {
         self.blobs = Self::open(&self.storage, &self.store, &self.clock).await?;
         Ok(())
+    }
+
+    /// Starts a second relay on the same place for files: with a copy of the store as it is now, or with a new one.
+    async fn second(&self, is_copy: bool) -> Result<(Blobs, TempDir)> {
+        let data = tempfile::tempdir()?;
+        if is_copy {
+            Store::copy(self.data.path(), &data.path().join("relay.db")).await?;
+        }
+        let store = Store::open(data.path(), &DOMAIN.parse()?, "test", StoreCallbacks::none()).await?;
+        Ok((Self::open(&self.storage, &store, &self.clock).await?, data))
     }
 
     /// Announces a file. Returns the missing chunks.
@@ -215,6 +227,60 @@ async fn the_sweep_deletes_only_old_chunks_without_a_file(storage: Storage) -> R
     let left = service.files.chunks()?;
     ensure!(left == [path(&kept), path(&running), young].into(), "{left:?}");
     Ok(())
+}
+
+on_both_storages!(only_the_owner_of_a_place_deletes_there);
+async fn only_the_owner_of_a_place_deletes_there(storage: Storage) -> Result<()> {
+    let service = Service::start(storage).await?;
+    let (earlier, later) = (TestFile::new(1, ONE_CHUNK)?, TestFile::new(2, ONE_CHUNK)?);
+    service.upload(&earlier).await?;
+    let (new, copy) = (service.second(false).await?, service.second(true).await?);
+    service.expire_after(20).await?;
+    service.upload(&later).await?;
+    service.blobs.keep(BOB, earlier.name, &earlier.token).await.map_err(failed)?;
+    // Now the copy takes the earlier file for expired, and does not know the later one.
+    service.expire_after(20).await?;
+    service.files.age()?;
+    for (other, _) in [&new, &copy] {
+        other.expire().await?;
+        other.sweep().await?;
+        ensure!(
+            other.delete_file(later.name).await.is_err(),
+            "a deletion that has not happened is a success"
+        );
+        service.expect_stored(2)?;
+    }
+
+    copy.0.adopt_place().await?;
+    service.expire_after(20).await?;
+    service.expect_stored(2)?;
+    copy.0.sweep().await?;
+    service.expect_stored(0)
+}
+
+on_both_storages!(a_place_without_a_mark_goes_to_the_store_that_knows_its_files);
+async fn a_place_without_a_mark_goes_to_the_store_that_knows_its_files(storage: Storage) -> Result<()> {
+    let service = Service::start(storage).await?;
+    let (expiring, kept) = (TestFile::new(1, ONE_CHUNK)?, TestFile::new(2, ONE_CHUNK)?);
+    service.upload(&expiring).await?;
+    service.expire_after(20).await?;
+    service.upload(&kept).await?;
+    let stray = service.files.add_stray(&BlobName::new([3; 32]))?;
+    service.files.age()?;
+    // As older versions left it.
+    fs::remove_file(service.files.mark())?;
+    let (new, _data) = service.second(false).await?;
+    new.sweep().await?;
+    service.expect_stored(3)?;
+
+    service.expire_after(20).await?;
+    service.blobs.sweep().await?;
+    service.expect_stored(2)?;
+    ensure!(stray.exists() && !service.files.mark().exists());
+    fs::remove_file(stray)?;
+    service.blobs.sweep().await?;
+    ensure!(service.files.mark().exists());
+    service.expect_stored(1)
 }
 
 on_both_storages!(a_damaged_chunk_is_deleted_and_can_be_uploaded_again);
