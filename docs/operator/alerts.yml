@@ -12,13 +12,18 @@ groups:
         for: 5m
         labels: { severity: warn }
         annotations: { summary: "Messages for {{ $labels.relay }} have waited for {{ $value | humanizeDuration }}" }
+      # Less than 14 days are left, and less than a quarter of the lifetime.
       - alert: PosthouseCertificateEnds
-        expr: posthouse_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        expr: >-
+          posthouse_certificate_expiry_timestamp_seconds - time() < clamp_max(
+          (posthouse_certificate_expiry_timestamp_seconds - posthouse_certificate_start_timestamp_seconds) / 4, 14 * 86400)
         for: 1h
         labels: { severity: warn }
         annotations: { summary: "The certificate ends in {{ $value | humanizeDuration }}" }
       - alert: PosthouseCertificateNotRenewed
-        expr: increase(posthouse_certificate_renewals_total{result="failed"}[1d]) > 3
+        expr: >-
+          increase(posthouse_certificate_renewals_total{result="failed"}[12h]) > 0
+          unless ignoring (result) increase(posthouse_certificate_renewals_total{result="done"}[12h]) > 0
         labels: { severity: warn }
         annotations: { summary: "The certificate authority refuses a new certificate; the relay's log says why" }
       - alert: PosthouseDiskSlow
@@ -40,14 +45,34 @@ groups:
         expr: increase(posthouse_media_damaged_total[1d]) > 0
         labels: { severity: page }
         annotations: { summary: "The disk damages files" }
+      - alert: PosthouseFilesFail
+        expr: increase(posthouse_media_failures_total[1h]) > 0
+        labels: { severity: warn }
+        annotations: { summary: "The folder or bucket for files refuses requests, or does not answer: see `posthouse-relay status`" }
+      - alert: PosthouseFilesMissing
+        expr: posthouse_media_missing_files > 0
+        labels: { severity: warn }
+        annotations: { summary: "The place for files lacks {{ $value }} files that the store lists" }
+      - alert: PosthouseFilesNotOwned
+        expr: posthouse_media_owned == 0
+        labels: { severity: warn }
+        annotations: { summary: "The place for files does not belong to this store: see `posthouse-relay status`" }
+      - alert: PosthouseRequestsFail
+        expr: >-
+          sum by (job) (rate(posthouse_http_requests_total{status=~"500|503"}[5m]))
+          / sum by (job) (rate(posthouse_http_requests_total[5m])) > 0.05
+        for: 10m
+        labels: { severity: warn }
+        annotations: { summary: "{{ $value | humanizePercentage }} of the requests fail: see `posthouse-relay status`" }
+      # The rules for backups are by job, so that a takeover does not restart their time.
       - alert: PosthouseBackupOld
-        expr: time() - posthouse_last_backup_timestamp_seconds > 36 * 3600
+        expr: time() - max by (job) (posthouse_last_backup_timestamp_seconds) > 36 * 3600
         for: 1h
         labels: { severity: warn }
         annotations: { summary: "The last backup is {{ $value | humanizeDuration }} old" }
       # Remove this rule if you make backups without `posthouse-relay backup create`.
       - alert: PosthouseNoBackup
-        expr: posthouse_disk_size_bytes unless on (job) posthouse_last_backup_timestamp_seconds
+        expr: count by (job) (up{job="posthouse"} == 1) unless on (job) posthouse_last_backup_timestamp_seconds
         for: 36h
         labels: { severity: warn }
         annotations: { summary: "The relay has never had a backup: run `posthouse-relay backup create` every day" }
@@ -59,6 +84,22 @@ groups:
         expr: increase(posthouse_forks_total[1h]) > 0
         labels: { severity: page }
         annotations: { summary: "Relays disagree about a room: see `posthouse-relay rooms list`" }
+      - alert: PosthouseKeysContradict
+        expr: increase(posthouse_manifest_evidence_total[1h]) > 0
+        labels: { severity: warn }
+        annotations: { summary: "The keys of another relay contradict each other: see `posthouse-relay peers list`" }
+      - alert: PosthouseRelayRestored
+        expr: increase(posthouse_lane_restores_total[1h]) > 0
+        labels: { severity: warn }
+        annotations: { summary: "A relay was restored from a copy ({{ $labels.restored }}), so messages may be lost" }
+      - alert: PosthousePeerRestricted
+        expr: posthouse_peer_treatment > 0
+        labels: { severity: warn }
+        annotations: { summary: "{{ $labels.relay }} breaks rules, and is slowed or cut off" }
+      - alert: PosthouseConnectionsTurnedAway
+        expr: increase(posthouse_connections_turned_away_total[15m]) > 0
+        labels: { severity: warn }
+        annotations: { summary: "Connections are closed at once, because there are too many" }
       - alert: PosthouseFull
         expr: posthouse_load > 0.9
         for: 10m

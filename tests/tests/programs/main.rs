@@ -5,6 +5,7 @@
 //! concurrently.
 
 mod administration;
+mod alerts;
 mod api;
 mod backups;
 mod certificates;
