@@ -9,6 +9,13 @@ use crate::printable;
 
 /// Prints an error to standard error and returns the exit code.
 pub(super) fn report_error(error: &anyhow::Error) -> ExitCode {
+    // If standard error is closed, the error cannot be reported.
+    let told = writeln!(std::io::stderr(), "posthouse-relay: {}", printable::lines(&with_causes(error)));
+    drop(told);
+    ExitCode::FAILURE
+}
+
+fn with_causes(error: &anyhow::Error) -> String {
     let mut text = error.to_string();
     for cause in error.chain().skip(1) {
         // Some errors have their cause in their own words.
@@ -16,10 +23,7 @@ pub(super) fn report_error(error: &anyhow::Error) -> ExitCode {
             text = format!("{text}: {cause}");
         }
     }
-    // If standard error is closed, the error cannot be reported.
-    let told = writeln!(std::io::stderr(), "posthouse-relay: {}", printable::lines(&text));
-    drop(told);
-    ExitCode::FAILURE
+    text
 }
 
 /// Prints a text to standard output.
@@ -57,4 +61,15 @@ pub(super) fn confirm(what: &str, word: &str) -> anyhow::Result<()> {
 pub(super) fn now() -> Millis {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
     Millis(u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_cause_is_told_once() {
+        let error = anyhow::anyhow!("403").context("the storage: 403").context("starting");
+        assert_eq!(with_causes(&error), "starting: the storage: 403");
+    }
 }
