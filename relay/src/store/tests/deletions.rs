@@ -74,6 +74,7 @@ const NOT_OF_ACCOUNTS: &[&str] = &[
     "pins",
     "refusals",
     "refused_blobs",
+    "upkeep",
     "wake_key",
     "words",
 ];
@@ -99,7 +100,7 @@ impl World {
             "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' \
              AND name <> '_sqlx_migrations'",
             "SELECT tablename FROM pg_tables WHERE schemaname = current_schema() \
-             AND tablename NOT IN ('lease', 'nodes', 'key_files')",
+             AND tablename NOT IN ('lease', 'nodes', 'node_settings', 'key_files')",
         ))
         .await
     }
