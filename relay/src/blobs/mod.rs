@@ -36,7 +36,7 @@ pub(crate) mod traffic;
 mod transfers;
 mod usage;
 
-pub(crate) use place::Tenure;
+pub(crate) use place::{RESTORED, Tenure};
 pub use reading::{ChunkBody, ReadMode};
 pub use service::Blobs;
 pub use settings::BlobSettings;

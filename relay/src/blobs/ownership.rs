@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use futures::TryStreamExt as _;
 
 use super::cleaning::SweepError;
-use super::place::{Mark, PlaceState, Tenure};
+use super::place::{Mark, PlaceState, RESTORED, Tenure};
 use super::service::{Blobs, Inner};
 use super::storage::{Failure, StorageError};
 use crate::outages::Outage;
@@ -20,6 +20,8 @@ impl Blobs {
         let _marking = self.inner.place.marking.lock().await;
         self.mark(None).await?;
         self.inner.place.state().tenure = Some(Tenure::Own);
+        // If it stays, it only matters for a place without a mark.
+        let _ = std::fs::remove_file(self.inner.store.folder().join(RESTORED));
         Ok(())
     }
 
@@ -37,7 +39,7 @@ impl Blobs {
         let Inner { store, storage, place, .. } = &*self.inner;
         let _marking = place.marking.lock().await;
         let (mark, claim) = (storage.mark().await?, store.upkeep().await?.claim);
-        let mut tenure = Tenure::of(mark.as_deref(), claim.as_ref());
+        let mut tenure = Tenure::of(mark.as_deref(), claim.as_ref(), store.folder());
         let is_marked = tenure == Tenure::Own;
         if is_marked || (tenure == Tenure::Unmarked && self.knows_all_chunks().await?) {
             match self.mark(claim.filter(|_| is_marked)).await {

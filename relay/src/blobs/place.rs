@@ -2,13 +2,17 @@
 //!
 //! The place has a mark, which names a claim and a turn. The store has the same two. Each hour it raises the turn, first in
 //! itself and then in the mark. So a new store lacks the claim, and an older copy of the store lacks the turn. A backup has no
-//! claim at all.
+//! claim at all, and a store that was restored from one does not even take a place without a mark.
 
+use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde::{Deserialize, Serialize};
 
 use crate::store::Claim;
+
+/// The file in a data folder which says that its store was restored, and has not adopted its place since.
+pub(crate) const RESTORED: &str = "relay.restored";
 
 /// What a store may delete in a place.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,9 +34,13 @@ pub(super) struct Mark {
 }
 
 impl Tenure {
-    /// Compares the mark of a place with the claim of a store.
-    pub(crate) fn of(mark: Option<&[u8]>, claim: Option<&Claim>) -> Self {
+    /// Compares the mark of a place with the claim of the store that has this data folder.
+    pub(crate) fn of(mark: Option<&[u8]>, claim: Option<&Claim>, data: &Path) -> Self {
         match mark.map(serde_json::from_slice::<Mark>) {
+            // The original may still run, in a version that writes no mark.
+            None if data.join(RESTORED).exists() => {
+                Self::Foreign("the store from whose backup this one was restored".into())
+            }
             None => Self::Unmarked,
             // After a crash the store may be a turn ahead.
             Some(Ok(mark)) if claim.is_some_and(|own| own.id == mark.claim && own.turn >= mark.turn) => {

@@ -340,7 +340,7 @@ async fn media(settings: &Settings, problems: &mut Vec<Problem>) -> Vec<Problem>
         let what = format!("the folder {} cannot be written ({error})", folder.display());
         problems.push(Problem::new("media.store", what, "give it to the user that runs the relay"));
     }
-    storage_check::check(&settings.media.storage, upkeep(settings)).await.unwrap_or_else(|error| {
+    storage_check::check(settings, upkeep(settings)).await.unwrap_or_else(|error| {
         let text = error.to_string();
         let (what, fix) = text.split_once("; ").unwrap_or((&text, "check [media]"));
         problems.push(Problem::new("media.store", what, fix));

@@ -3,16 +3,17 @@
 use futures::StreamExt as _;
 
 use super::problem::Problem;
+use super::settings::Settings;
 use crate::blobs::Tenure;
-use crate::blobs::storage::{ChunkStorage, StorageConfig, StorageError};
+use crate::blobs::storage::{ChunkStorage, StorageError};
 use crate::store::Upkeep;
 
 /// Returns what works, and is hardly meant. Changes nothing. `upkeep` is `None` if the store cannot tell.
 pub(super) async fn check(
-    config: &StorageConfig,
+    settings: &Settings,
     upkeep: impl Future<Output = Option<Upkeep>>,
 ) -> Result<Vec<Problem>, StorageError> {
-    let (storage, mut notes) = (ChunkStorage::unopened(config)?, Vec::new());
+    let (storage, mut notes) = (ChunkStorage::unopened(&settings.media.storage)?, Vec::new());
     let mut note = |what: &str, fix: &str| notes.push(Problem::new("media.store", what, fix));
     if storage.probe().await?.keeps_versions {
         note(
@@ -24,7 +25,7 @@ pub(super) async fn check(
     let (Ok(mark), Some(upkeep)) = (storage.mark().await, upkeep.await) else { return Ok(notes) };
     // A folder that was copied may lack its empty folders.
     let has_chunks = storage.list().any(|chunk| std::future::ready(chunk.is_ok())).await;
-    let tenure = Tenure::of(mark.as_deref(), upkeep.claim.as_ref());
+    let tenure = Tenure::of(mark.as_deref(), upkeep.claim.as_ref(), &settings.data);
     if (tenure != Tenure::Unmarked || (has_chunks && !upkeep.has_files))
         && let Some(problem) = tenure.problem()
     {

@@ -4,7 +4,6 @@
 
 use std::collections::HashSet;
 use std::fs;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use posthouse_spec::Millis;
@@ -13,9 +12,10 @@ use super::create::{ACME, MEDIA};
 use super::description::{BackupDescription, Losses, last_backup_in, record_backup};
 use super::verify::{Verified, verify};
 use super::{BackupError, files};
+use crate::blobs::RESTORED;
 use crate::blobs::storage::{MARK, StorageConfig};
 use crate::config::Settings;
-use crate::durable::{make_folder, sync_folder};
+use crate::durable::{PRIVATE, make_folder, replace, sync_folder};
 use crate::federation::mailbags::KEY_FILE;
 use crate::identity::keys::{KEYS_FILE, MANIFESTS};
 use crate::operator::key_files;
@@ -161,24 +161,35 @@ fn put_back(
     let (store, waiting) = (data.join(STORE_FILE), files::unfinished(&data.join(STORE_FILE)));
     files::copy(&backup.join(STORE_FILE), &waiting)?;
     if let StorageConfig::Folder(media) = &settings.media.storage {
-        losses.not_copied = put_back_media(data, backup, media, losses).err().map(|error| error.to_string());
+        losses.not_copied = put_back_media(backup, media, losses).map(|error| error.to_string());
     }
+    settle_place(settings)?;
     // Last, because a relay starts as soon as it is there.
     fs::rename(&waiting, &store).and_then(|()| sync_folder(&store)).map_err(BackupError::file(&store))?;
     Ok(remove_postgres_mark(data)?)
 }
 
-fn put_back_media(data: &Path, backup: &Path, media: &Path, losses: &Losses) -> Result<(), BackupError> {
+/// Returns the first error.
+fn put_back_media(backup: &Path, media: &Path, losses: &Losses) -> Option<BackupError> {
     let damaged: HashSet<_> =
         losses.damaged.iter().filter_map(|file| Path::new(file).strip_prefix(MEDIA).ok()).collect();
-    let (_, failure) = files::share_media(&backup.join(MEDIA), media, |file| damaged.contains(file));
-    // No other relay can use a place within this data folder, so the mark of its former store is void.
-    if let (Ok(media), Ok(data)) = (media.canonicalize(), data.canonicalize())
-        && media.starts_with(data)
-        && let Err(error) = fs::remove_file(media.join(MARK))
-        && error.kind() != ErrorKind::NotFound
-    {
-        return Err(BackupError::file(&media)(error));
+    files::share_media(&backup.join(MEDIA), media, |file| damaged.contains(file)).1
+}
+
+/// Keeps the restored store from taking a place for files that the original may still use. No other relay can use one
+/// within this data folder, so there the mark of the former store is void.
+fn settle_place(settings: &Settings) -> Result<(), BackupError> {
+    let (data, restored) = (&settings.data, settings.data.join(RESTORED));
+    let is_within = |media: &Path| match (media.canonicalize(), data.canonicalize()) {
+        (Ok(media), Ok(data)) => media.starts_with(data),
+        _ => media.starts_with(data),
+    };
+    match &settings.media.storage {
+        StorageConfig::Folder(media) if is_within(media) => {
+            // If one stays, the relay deletes nothing, and `status` says what to do.
+            let _ = (fs::remove_file(media.join(MARK)), fs::remove_file(restored));
+            Ok(())
+        }
+        _ => replace(&restored, b"", PRIVATE).map_err(BackupError::file(&restored)),
     }
-    failure.map_or(Ok(()), Err)
 }

@@ -20,5 +20,5 @@ async fn conversations_pass_on_postgresql() -> anyhow::Result<()> {
         "files::storage",
         "wake::",
     ];
-    posthouse_tests::postgres::run_again(&names, &["a_new_relay_and_a_restored_one"]).await
+    posthouse_tests::postgres::run_again(&names, &["a_new_relay_and_a_restored_one", "a_trial_restore"]).await
 }

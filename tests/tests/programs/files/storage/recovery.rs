@@ -55,6 +55,24 @@ async fn a_new_relay_and_a_restored_one_delete_nothing_until_they_adopt_the_plac
 }
 
 #[tokio::test]
+async fn a_trial_restore_does_not_take_the_place_of_a_version_without_marks() -> Result<()> {
+    let storage = Storage::folder()?;
+    let network = storage.network(&[DOMAIN], false).await?;
+    let (relay, mark, backup) =
+        (network.relay(DOMAIN), storage.of(DOMAIN).mark(), network.folder().join("backup"));
+    until("the mark", async || Ok(mark.exists().then_some(()))).await?;
+    relay.terminate().await?;
+    fs::remove_file(&mark)?;
+    relay.admin(&["backup", "create", text(&backup)]).await?;
+    relay.set_variable("POSTHOUSE_DATA", text(&network.folder().join("second-machine")));
+    relay.admin(&["backup", "restore", text(&backup)]).await?;
+    relay.start().await?;
+    until_alarm(relay, "from whose backup this one was restored").await?;
+    ensure!(!mark.exists());
+    Ok(())
+}
+
+#[tokio::test]
 async fn files_that_the_place_lacks_are_reported() -> Result<()> {
     let storage = Storage::folder()?;
     let network = storage.network(&[DOMAIN], false).await?;
