@@ -35,6 +35,7 @@ pub mod identity;
 pub mod metrics;
 pub mod nodes;
 pub mod operator;
+mod outages;
 pub mod printable;
 pub mod rules;
 pub mod server;
