@@ -50,7 +50,7 @@ impl WakeOutcome {
     /// Returns why the push service has not taken the wake-up.
     pub(super) fn failure(&self) -> Option<&str> {
         match self {
-            Self::Later { why, .. } => Some(why),
+            Self::Refused(why) | Self::Later { why, .. } => Some(why),
             Self::Sent | Self::Gone => None,
         }
     }
