@@ -25,6 +25,7 @@ fn decision() -> Decision {
         ballot: Ballot(0),
         commit: CommitHash::new([3; 32]),
         manifest: ManifestSeq(1),
+        time: None,
     }
 }
 

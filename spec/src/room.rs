@@ -5,7 +5,7 @@
 
 use crate::account::{DeviceProof, Invited};
 use crate::cbor::{List, Octets};
-use crate::ids::{AccountId, Ballot, CommitHash, Epoch, Lineage, ManifestSeq, PublicKey, RoomId};
+use crate::ids::{AccountId, Ballot, CommitHash, Epoch, Lineage, ManifestSeq, Millis, PublicKey, RoomId};
 use crate::limits::{
     MAX_ACCEPTORS, MAX_BANNED, MAX_DEPARTURES, MAX_DEVICES, MAX_EVENT, MAX_HANDSHAKE, MAX_LEAVES,
     MAX_LEAVES_PQ, MAX_ROLES,
@@ -188,6 +188,8 @@ record! {
         4 => commit: CommitHash,
         /// Position of the hub's manifest whose ordering key signs this decision.
         5 => manifest: ManifestSeq,
+        /// Time of the decision by the hub's clock. It only places the change in the conversation.
+        -1 => time: Option<Millis>,
     }
 }
 

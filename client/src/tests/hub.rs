@@ -12,7 +12,7 @@ use posthouse_spec::client::http::{Base64, ClaimRequest, CommitRequest, RoomCrea
 use posthouse_spec::client::{Delivery, Refusal};
 use posthouse_spec::peer::room::Decisions;
 use posthouse_spec::room::{CommitUpload, Decided, Decision, Entrance};
-use posthouse_spec::{AccountId, Ballot, Domain, Epoch, Incarnation, Millis, RoomId, Signed};
+use posthouse_spec::{AccountId, Ballot, Domain, Epoch, Incarnation, RoomId, Signed};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 
@@ -312,6 +312,7 @@ impl State {
             ballot: Ballot(0),
             commit: claim.commit,
             manifest: world.manifest.seq,
+            time: Some(clock::now()),
         };
         let decided = Decided {
             decision: world.sign(&decision),
@@ -383,7 +384,7 @@ impl State {
                 welcome: bundle.welcome.clone(),
                 group_info: bundle.group_info.clone(),
                 invited: List::default(),
-                received: Millis(5),
+                received: clock::now(),
             });
             self.mailboxes.entry(invited.account).or_default().push(item);
         }

@@ -262,6 +262,7 @@ impl World {
             ballot: Ballot(0),
             commit: commit.hash,
             manifest: self.manifest.seq,
+            time: None,
         };
         Decided {
             decision: self.ordering.sign(&decision),

@@ -190,6 +190,7 @@ fn a_decision_is_for_one_commit_by_one_hub() {
         ballot: Ballot(0),
         commit: pair.invitation.hash,
         manifest: ManifestSeq(1),
+        time: None,
     };
     let decided = |decision: &Decision, key: &SigningKey| Decided {
         decision: key.sign(decision),

@@ -62,7 +62,7 @@ impl RoomService {
             Admission::Admitted(cached, row, sender) => (cached, *row, sender),
         };
         let mut checked = self.check_commit(&mut cached, &row, &sender, &upload).await?;
-        let decided = self.sign_decision(&claim, &upload, checked.proofs.take()).await?;
+        let decided = self.sign_decision(now, &claim, &upload, checked.proofs.take()).await?;
         let (advance, observer) = self.build_advance(&row, &decided, &claim, checked, upload.welcome).await?;
         match self.inner.store.advance_room(now, advance).await? {
             StepOutcome::Done { .. } => {
@@ -116,6 +116,7 @@ impl RoomService {
 
     async fn sign_decision(
         &self,
+        now: Millis,
         claim: &CommitClaim,
         upload: &CommitUpload,
         proofs: Option<Proofs>,
@@ -127,6 +128,7 @@ impl RoomService {
             ballot: Ballot(0),
             commit: claim.commit,
             manifest,
+            time: Some(now),
         };
         Ok(Decided { decision: ordering.sign(&decision), commit: upload.commit.clone(), proofs })
     }

@@ -20,7 +20,7 @@ const PROFILE: &str = "application/vnd.posthouse.profile+cbor";
 record! {
     /// Timer for disappearing messages. It applies to messages that are written from now on.
     pub struct Timer {
-        /// Version: one more than that of the timer that this one replaces.
+        /// Version: higher than that of the timer that this one replaces.
         1 => version: u64,
         /// Seconds until a message disappears, counted from reading it, and for its author from
         /// sending it. Absent if messages do not disappear.
@@ -31,7 +31,7 @@ record! {
 record! {
     /// Pins a message for all members, or unpins it.
     pub struct Pin {
-        /// Version: one more than that of the previous pin of this message.
+        /// Version: higher than that of the previous pin of this message.
         1 => version: u64,
         /// Original id of the message.
         2 => message: MessageId,

@@ -19,7 +19,7 @@ record! {
     /// Name, description and picture of a room. They are message content, so that relays cannot
     /// read them.
     pub struct RoomInfo {
-        /// Version: one more than that of the info that this one replaces. The highest one is
+        /// Version: higher than that of the info that this one replaces. The highest one is
         /// valid; of two equal ones, the one with the larger message id.
         1 => version: u64,
         /// The name.

@@ -218,6 +218,7 @@ pub(crate) fn decision() -> Decision {
         ballot: Ballot(0),
         commit: CommitHash::new(fill(0x41)),
         manifest: ManifestSeq(1),
+        time: None,
     }
 }
 

@@ -131,6 +131,7 @@ async fn a_fork_is_told_and_the_hub_convicted() {
         ballot: Ballot(0),
         commit: proposed.hash,
         manifest: ManifestSeq(1),
+        time: None,
     };
     let decided = Decided { decision: setup.a.ordering.sign(&decision), commit: other.commit, proofs: None };
     let item = Item::Decided(DecidedItem { room: ROOM, hub: setup.a.domain.clone(), decided });

@@ -79,6 +79,7 @@ async fn a_decision_by_another_key_is_refused_and_the_lane_goes_on() {
         ballot: Ballot(0),
         commit: proposed.hash,
         manifest: ManifestSeq(1),
+        time: None,
     };
     let forged =
         Decided { decision: setup.b.ordering.sign(&decision), commit: upload.commit.clone(), proofs: None };
@@ -106,6 +107,7 @@ async fn two_decisions_for_one_epoch_are_kept_as_evidence() {
         ballot: Ballot(0),
         commit: commit_hash(&other.commit),
         manifest: ManifestSeq(1),
+        time: None,
     };
     let second = Decided { decision: setup.a.ordering.sign(&decision), commit: other.commit, proofs: None };
     let taken = setup.b.rooms.receive_control(NOW, place(&setup.a, 1, 1), item(&setup, second)).await;
@@ -191,6 +193,7 @@ fn decided_foreign(setup: &mut TwoRelays) -> Decided {
         ballot: Ballot(0),
         commit: proposed.hash,
         manifest: ManifestSeq(1),
+        time: None,
     };
     let commit = Octets::new(proposed.commit).expect("it is short");
     Decided { decision: setup.a.ordering.sign(&decision), commit, proofs: None }

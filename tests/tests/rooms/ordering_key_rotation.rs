@@ -24,8 +24,14 @@ async fn send_decision(
 ) -> Option<ItemRefusal> {
     let epoch = Epoch(setup.epochs().await.1.expect("b has the room"));
     let (commit_hash, manifest_seq) = (commit_hash(commit), ManifestSeq(manifest));
-    let decision =
-        Decision { room: ROOM, epoch, ballot: Ballot(0), commit: commit_hash, manifest: manifest_seq };
+    let decision = Decision {
+        room: ROOM,
+        epoch,
+        ballot: Ballot(0),
+        commit: commit_hash,
+        manifest: manifest_seq,
+        time: None,
+    };
     let commit = Octets::new(commit.to_vec()).expect("it fits");
     let decided = Decided { decision: key.sign(&decision), commit, proofs: None };
     let item = Item::Decided(DecidedItem { room: ROOM, hub: setup.a.domain.clone(), decided });

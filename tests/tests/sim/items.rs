@@ -77,6 +77,7 @@ impl SignedDecision {
             ballot: Ballot(0),
             commit,
             manifest: ManifestSeq(1),
+            time: None,
         };
         let decided = Decided {
             decision: identities().keys[hub].sign(&decision),

@@ -48,6 +48,7 @@ fn decision() -> Decision {
         ballot: Ballot(0),
         commit: posthouse_crypto::commit_hash(b"commit"),
         manifest: ManifestSeq(1),
+        time: None,
     }
 }
 

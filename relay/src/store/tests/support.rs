@@ -277,6 +277,7 @@ pub(super) fn decided(ends: Epoch) -> Decided {
         ballot: Ballot(0),
         commit: commit_hash(&commit),
         manifest: ManifestSeq(1),
+        time: None,
     };
     let key = SigningKey::from_seed(&[4; 32]);
     Decided { decision: key.sign(&decision), commit: Octets::new(commit).unwrap(), proofs: None }
