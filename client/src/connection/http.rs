@@ -440,6 +440,14 @@ impl Relay {
     }
 
     fn unexplained_status(&self, doing: &str, status: StatusCode) -> ClientError {
+        // A proxy answers so while the relay behind it is down.
+        if status.is_server_error() {
+            return ClientError::Unreachable {
+                url: self.url.as_str().to_owned(),
+                doing: doing.to_owned(),
+                why: format!("it is out of service (HTTP {status}). Try again later, or tell its operator"),
+            };
+        }
         let host = self.url.host();
         self.wrong(
             doing,

@@ -160,7 +160,7 @@ async fn a_refusal_is_said_in_the_relays_words() {
         challenge(clock::now().0),
         session("t"),
         refusal(429, Refusal::RateLimited),
-        (502, "<html>bad gateway</html>".to_owned()),
+        (404, "<html>not found</html>".to_owned()),
         (200, "{".to_owned()),
     ])
     .await;
@@ -211,6 +211,21 @@ async fn a_relay_that_does_not_run_is_named() {
     let of = crate::Conversation::With(bob);
     let history = alice.client.history(&of, crate::Page::default()).await.expect("a history");
     assert_eq!(history[0].state, crate::MessageState::Queued, "nothing is lost by that");
+}
+
+#[tokio::test]
+async fn a_proxy_without_its_relay_is_an_outage_and_no_slip() {
+    let page = |status| (status, "<html><body>No server is available</body></html>".to_owned());
+    let script = Script::of(vec![page(502), page(503), page(504), page(404)]).await;
+    let relay = script.relay();
+    for _ in 0..3 {
+        let error = relay.manifest("register").await.expect_err("no relay answers");
+        let said = error.to_string();
+        assert!(error.code() == "relay-not-running" && error.is_temporary(), "{said}");
+        assert!(said.contains("out of service") && !said.contains("spelling"), "{said}");
+    }
+    let error = relay.manifest("register").await.expect_err("it is no relay");
+    assert!(error.to_string().contains("spelling"), "{error}");
 }
 
 #[tokio::test]
