@@ -72,7 +72,7 @@ impl Client {
     /// Hands the text and the files of a message on, marked as such; returns the new message's place.
     ///
     /// # Errors
-    /// There is no such message, it says nothing, or as for [`Client::send`] and [`Client::send_to_room`].
+    /// There is no such message, it says nothing or is to be seen once, or as for [`Client::send`] and [`Client::send_to_room`].
     pub async fn forward(&self, local: u64, to: &Conversation) -> Result<u64, ClientError> {
         let body = self.forwarded_body(local).await?;
         let to = match to {
@@ -88,9 +88,10 @@ impl Client {
     /// Returns a message as it is forwarded.
     pub(super) async fn forwarded_body(&self, local: u64) -> Result<MessageBody, ClientError> {
         let text = self.message(local).await?.text.ok_or(MarkFault::NoText(local))?;
-        let mut files = message::details(self.0.vault.read().await?.db()?, local).await?.files;
-        // What is to be seen once is not handed on.
-        files.retain(|file| !file.once);
+        let files = message::details(self.0.vault.read().await?.db()?, local).await?.files;
+        if files.iter().any(|file| file.once) {
+            return Err(MarkFault::ViewOnce(local).into());
+        }
         if text.is_empty() && files.is_empty() {
             return Err(MarkFault::NoText(local).into());
         }

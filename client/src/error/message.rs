@@ -12,6 +12,9 @@ pub enum MarkFault {
     /// The message has no text: it was deleted, or it is of another kind.
     #[error("message {0} has no text, or it was deleted: choose another one")]
     NoText(u64),
+    /// The message has a view-once file, which must not be forwarded.
+    #[error("message {0} is to be seen once, so it cannot be forwarded: ask its author to send it")]
+    ViewOnce(u64),
     /// Only a failed message can be sent again.
     #[error("message {0} has not failed: `history` shows which messages have")]
     NotFailed(u64),
@@ -42,6 +45,7 @@ impl MarkFault {
         match self {
             Self::NotSent(_) => "not-sent-yet",
             Self::NoText(_) => "no-text",
+            Self::ViewOnce(_) => "view-once",
             Self::NotFailed(_) => "not-failed",
             Self::NotYours(_) => "not-yours",
             Self::BadReaction => "bad-reaction",
