@@ -17,7 +17,7 @@ use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
 use crate::session::resolve;
-use crate::session::room_changes::{Watch, check_refused, send_pending, wait_for_decisions};
+use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions};
 use crate::session::vault_session::{
     ConnectionState, LiveSync, PENDING_EVENTS, RequestOptions, VaultSession,
 };
@@ -174,9 +174,11 @@ impl InviteLinkCommand {
             Self::Refuse { room, members } => {
                 let room = find(room).await?;
                 for alias in &members {
-                    output.line(Line::ApplicantRefused(client.refuse(&room, alias).await?)).await?;
+                    let applicant = client.refuse(&room, alias).await?;
+                    let queued = send_or_queue(session, &room, options, output).await?;
+                    output.line(Line::ApplicantRefused { applicant, queued }).await?;
                 }
-                send_pending(session, options, output).await
+                Ok(())
             }
         }
     }
@@ -235,7 +237,8 @@ impl JoinProgress<'_> {
                 self.output.warn(&notice.code, notice.detail).await?;
             }
             Event::Disconnected { reason, .. } => {
-                self.output.warn("waiting", format!("not asked yet: {reason}")).await?;
+                let what = if self.join.queued { "not asked yet" } else { "the answer cannot arrive now" };
+                self.output.warn("waiting", format!("{what}: {reason}")).await?;
                 return Ok(true);
             }
             _ => {}

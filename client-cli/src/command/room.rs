@@ -19,7 +19,7 @@ use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, RoomCreated, RoomDetails, RoomProfileLine};
 use crate::session::resolve;
-use crate::session::room_changes::{Watch, check_refused, send_pending, wait_for_decisions};
+use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions};
 use crate::session::vault_session::{RequestOptions, VaultSession};
 
 /// End of the help of `room`.
@@ -362,12 +362,11 @@ async fn create(
     }
     let is_alone = created.changes.is_empty();
     let changes = wait_for_decisions(watch, created.changes, options, output).await?;
-    if is_alone {
-        send_pending(session, options, output).await?;
-    }
+    // With members, each change tells its own state.
+    let queued = is_alone && send_or_queue(session, &created.room, options, output).await?;
     let (room, name) = (created.room, new.name.clone());
     let announcement = new.kind == RoomKind::Announcement;
-    output.line(Line::RoomCreated(RoomCreated { room, name, announcement, changes })).await
+    output.line(Line::RoomCreated(RoomCreated { room, name, announcement, queued, changes })).await
 }
 
 async fn show(
@@ -409,8 +408,8 @@ async fn leave(
         session.refresh_for_retry(error, options, output).await?;
         session.client().leave(&room).await?;
     }
-    send_pending(session, options, output).await?;
-    output.line(Line::RoomLeft { room }).await
+    let queued = send_or_queue(session, &room, options, output).await?;
+    output.line(Line::RoomLeft { room, queued }).await
 }
 
 async fn set_profile(
@@ -429,8 +428,8 @@ async fn set_profile(
         }
         Ok(profile) => profile,
     };
-    send_pending(session, options, output).await?;
-    output.line(Line::RoomProfile(RoomProfileLine { room, profile })).await
+    let queued = send_or_queue(session, &room, options, output).await?;
+    output.line(Line::RoomProfile(RoomProfileLine { room, queued, profile })).await
 }
 
 fn check_room_name(name: &str) -> Result<(), Failure> {

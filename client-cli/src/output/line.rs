@@ -101,13 +101,23 @@ pub(crate) enum Line {
     RoomLeft {
         /// The room.
         room: RoomId,
+        /// Whether it is only stored on this device so far.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        queued: bool,
     },
     /// `room link`, `room links`, `room unlink`: an invite link.
     RoomLink(RoomLink),
     /// `room applicants`, `listen`: somebody asks to be let into a room.
     Applicant(Applicant),
     /// `room refuse`: somebody is not let in.
-    ApplicantRefused(Applicant),
+    ApplicantRefused {
+        /// Who has asked.
+        #[serde(flatten)]
+        applicant: Applicant,
+        /// Whether it is only stored on this device so far.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        queued: bool,
+    },
     /// `room join`, `listen`: what becomes of following a link.
     Join(Join),
     /// `list`: a broadcast list.
@@ -324,6 +334,9 @@ pub(crate) struct RoomCreated {
     pub(crate) name: String,
     /// Whether only admins and owners write in it.
     pub(crate) announcement: bool,
+    /// Whether it is only stored on this device so far.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) queued: bool,
     /// What became of those who are to come into it.
     pub(crate) changes: Vec<ChangeStatus>,
 }
@@ -354,6 +367,9 @@ pub(crate) struct RoomDetails {
 pub(crate) struct RoomProfileLine {
     /// The room.
     pub(crate) room: RoomId,
+    /// Whether it is only stored on this device so far.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) queued: bool,
     /// Its name, description and picture.
     #[serde(flatten)]
     pub(crate) profile: RoomProfile,

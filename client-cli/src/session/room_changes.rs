@@ -1,16 +1,21 @@
 //! Waits until the hub has decided requested changes of a room, or until it is known why they wait.
 
 use std::collections::{BTreeMap, HashSet};
+use std::time::Duration;
 
 use posthouse_client::{Category, ChangeState, ChangeStatus, Client, ClientError, Event};
+use posthouse_spec::RoomId;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, sleep, timeout_at};
 
 use super::vault_session::{ConnectionState, LiveSync, PENDING_EVENTS, RequestOptions, VaultSession};
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
+
+/// Interval at which the vault is asked whether a live sync has sent something.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Subscription to events. It starts before a change is requested, so that no event about it is missed.
 pub(crate) struct Watch<'a> {
@@ -70,19 +75,55 @@ pub(crate) async fn send_pending(
     output: &OutputSender,
 ) -> Result<(), Failure> {
     let obstacle = match session.live() {
-        Some(live) => match &*live.state().borrow() {
-            ConnectionState::Down { reason } => Some(reason.clone()),
-            _ => None,
-        },
+        Some(live) => down_because(live),
         None => sync(session.client(), options, output, drop).await?,
     };
     match obstacle {
-        Some(reason) => {
-            let message = format!("not sent yet: {reason}. It goes out with the next command that connects");
-            output.warn("waiting", message).await
-        }
+        Some(reason) => warn_not_sent(&reason, output).await,
         None => Ok(()),
     }
+}
+
+/// Sends what waits in the vault for a room. Returns true, and warns, if it is still only stored on this device.
+///
+/// # Errors
+/// The vault fails, or the relay rejects this device.
+pub(crate) async fn send_or_queue(
+    session: &VaultSession,
+    room: &RoomId,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<bool, Failure> {
+    let client = session.client();
+    let obstacle = match session.live() {
+        None => sync(client, options, output, drop).await?,
+        Some(live) => {
+            let deadline = Instant::now() + options.timeout;
+            // No event reports control messages.
+            while down_because(live).is_none() && Instant::now() < deadline && client.is_queued(room).await? {
+                sleep(POLL_INTERVAL).await;
+            }
+            down_because(live)
+        }
+    };
+    let is_queued = client.is_queued(room).await?;
+    if is_queued {
+        let reason = obstacle.unwrap_or_else(|| "the relay has not taken it".to_owned());
+        warn_not_sent(&reason, output).await?;
+    }
+    Ok(is_queued)
+}
+
+fn down_because(live: &LiveSync) -> Option<String> {
+    match &*live.state().borrow() {
+        ConnectionState::Down { reason } => Some(reason.clone()),
+        _ => None,
+    }
+}
+
+async fn warn_not_sent(reason: &str, output: &OutputSender) -> Result<(), Failure> {
+    let message = format!("not sent yet: {reason}. It goes out with the next command that connects");
+    output.warn("waiting", message).await
 }
 
 /// Syncs once. Returns the reason if the relay was not reached.

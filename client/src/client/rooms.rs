@@ -15,12 +15,13 @@ use crate::model::room_summary::RoomRules;
 use crate::model::room_summary::RoomState;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{after_commit, closed, create, decisions, leaving, profile};
+use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, members, profiles, rejoins, room};
+use crate::vault::rooms::{cards, changes, contexts, members, profiles, rejoins, room};
 
 /// Result of creating a room.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -82,6 +83,16 @@ impl Client {
         room::by_id(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
         let rows = changes::of_room(reader.db()?, room).await?;
         Ok(rows.iter().map(ChangeRow::shown).collect())
+    }
+
+    /// Returns true if the creation of a room, its new profile, the wish to leave it, or an answer
+    /// to an applicant is only stored on this device. The next sync sends it.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn is_queued(&self, room: &RoomId) -> Result<bool, ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        Ok(outbox::has_control(reader.db()?, room).await? || !cards::all(reader.db()?).await?.is_empty())
     }
 
     /// Returns the members of a room, owners first.

@@ -102,6 +102,9 @@ pub struct Join {
     pub maker: Alias,
     /// Current state.
     pub state: JoinState,
+    /// True if the request is only stored on this device. The next sync sends it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub queued: bool,
     /// The room, once this account is a member.
     pub room: Option<RoomId>,
     /// Stable code of the reason for a delay or refusal.

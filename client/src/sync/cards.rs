@@ -5,6 +5,7 @@ use posthouse_crypto::seal_card;
 use posthouse_spec::card::{Card, JoinAsk};
 use posthouse_spec::client::http::{Base64, CardRequest, CardResponse};
 use posthouse_spec::limits::RETENTION_MS;
+use posthouse_spec::{AccountId, Domain};
 use reqwest::Method;
 
 use super::emitter::Emitter;
@@ -87,7 +88,7 @@ async fn follow(context: &Context, emitter: &Emitter, join: JoinRow) -> Result<(
 async fn put(context: &Context, emitter: &Emitter, join: JoinRow) -> Result<(), ClientError> {
     let mut tx = context.vault.begin().await?;
     let now = joins::find(tx.db()?, &join.link).await?;
-    let told = now.as_ref().is_some_and(|now| now.state != join.state || now.reason != join.reason);
+    let told = now.as_ref().is_some_and(|now| now.shown() != join.shown());
     let faster = now.is_none_or(|now| now.state.is_over() || now.outcome != join.outcome);
     if !faster {
         joins::put(tx.db()?, &join).await?;
@@ -114,12 +115,11 @@ async fn ask(context: &Context, join: &JoinRow) -> Result<(), ClientError> {
         seal_card(&join.link, &Card::JoinAsk(ask)).map_err(|error| failed("follow the link", &error))?;
     let mut tx = context.vault.begin().await?;
     let recognised = verification::update_contact(tx.db()?, &maker).await;
-    if recognised.is_ok() {
-        cards::push(tx.db()?, &maker.account.id(), maker.account.home(), &sealed).await?;
-    }
     // Committed even after an error, which may have recorded a newcomer.
     tx.commit().await?;
-    recognised
+    recognised?;
+    // The join itself is the queue for this card, so its state shows whether the relay has it.
+    post(context, maker.account.id(), maker.account.home().clone(), sealed).await
 }
 
 /// Verifies the identity of an applicant, and decides on the application.
@@ -192,19 +192,29 @@ async fn send(context: &Context) -> Result<Vec<Result<(), ClientError>>, ClientE
     let waiting = cards::all(context.vault.read().await?.db()?).await?;
     let mut sent = Vec::new();
     for card in waiting {
-        let request = CardRequest { account: card.account, home: card.home, card: Base64(card.sealed) };
-        let doing = "send a card to another relay";
-        let asked: Result<CardResponse, ClientError> =
-            context.relay.ask(&context.owner, doing, Method::POST, "/v1/cards", Some(&request)).await;
+        let asked = post(context, card.account, card.home, card.sealed).await;
         if asked.as_ref().is_err_and(ClientError::is_temporary) {
             // All cards take the same path, so the others wait, too.
-            sent.push(asked.map(drop));
+            sent.push(asked);
             break;
         }
         let mut tx = context.vault.begin().await?;
         cards::remove(tx.db()?, card.id).await?;
         tx.commit().await?;
-        sent.push(asked.map(drop));
+        sent.push(asked);
     }
     Ok(sent)
+}
+
+async fn post(
+    context: &Context,
+    account: AccountId,
+    home: Domain,
+    sealed: Vec<u8>,
+) -> Result<(), ClientError> {
+    let request = CardRequest { account, home, card: Base64(sealed) };
+    let doing = "send a card to another relay";
+    let _: CardResponse =
+        context.relay.ask(&context.owner, doing, Method::POST, "/v1/cards", Some(&request)).await?;
+    Ok(())
 }

@@ -93,7 +93,7 @@ export async function join(link, open) {
   const joined = await attempt(() => call('room_join', {link, timeout_ms: 15000}));
   if (!joined) return;
   if (joined.room) note(t('joined'), {action: t('open'), run: () => open(joined.room)});
-  else note(joined.reason ?? t('join.waits'));
+  else note(joined.queued ? t('join.queued') : joined.reason ?? t('join.waits'));
 }
 
 /**

@@ -39,6 +39,8 @@ pub(super) fn join(join: &Join, style: Style) -> String {
     let maker = style.bold(&join.maker.to_string());
     let mut line = match join.state {
         JoinState::Joined => format!("{maker} let you in: see `posthouse rooms`"),
+        JoinState::Asking if join.queued => style
+            .yellow(&format!("queued: {} is not asked yet; the next command that connects asks", join.maker)),
         JoinState::Asking => style
             .yellow(&format!("asked {}; you are in the room as soon as their device answers", join.maker)),
         JoinState::Waiting => style.yellow(&format!("asked {}", join.maker)),

@@ -86,14 +86,15 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Transfer(transfer) => files::progress(transfer, style),
         Line::Deleted { .. } => "deleted here".to_owned(),
         Line::Room(room) => room::room(room, style),
-        Line::RoomCreated(created) => room::created(created, style),
+        Line::RoomCreated(created) => queued_if(created.queued, room::created(created, style), style),
         Line::RoomDetails(details) => room::details(details, style),
-        Line::RoomProfile(profile) => room::profile(profile, style),
-        Line::RoomLeft { .. } => "left".to_owned(),
+        Line::RoomProfile(profile) => queued_if(profile.queued, room::profile(profile, style), style),
+        Line::RoomLeft { queued: false, .. } => "left".to_owned(),
+        Line::RoomLeft { .. } => queued_if(true, "left here; the others do not know yet".to_owned(), style),
         Line::RoomLink(link) => invite_link::link(link, style),
         Line::Applicant(applicant) => invite_link::applicant(applicant, style),
-        Line::ApplicantRefused(applicant) => {
-            format!("{} is told that the room lets them not in", applicant.alias)
+        Line::ApplicantRefused { applicant, queued } => {
+            queued_if(*queued, format!("{} is not let in", applicant.alias), style)
         }
         Line::Join(join) => invite_link::join(join, style),
         Line::List(list) => broadcast_list::list(list, style),
@@ -162,6 +163,11 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Notice(notice) => self::notice(notice, style),
         Line::Warning { message, .. } => complaint("warning", message, style),
     }
+}
+
+/// Marks the result of a command if only this device knows of it so far.
+fn queued_if(is_queued: bool, text: String, style: Style) -> String {
+    if is_queued { format!("{} {text}", style.yellow("queued:")) } else { text }
 }
 
 fn registered(registered: &Registered, style: Style) -> String {

@@ -127,7 +127,7 @@ pub(crate) fn change(change: &ChangeStatus, style: Style) -> String {
     let mut line = match change.state {
         ChangeState::Done => style.dim(&format!("done: {what}")),
         ChangeState::Refused => style.red(&format!("refused: {what}")),
-        ChangeState::Waiting | ChangeState::Deciding => style.yellow(&format!("kept: {what}")),
+        ChangeState::Waiting | ChangeState::Deciding => style.yellow(&format!("queued: {what}")),
     };
     if let Some(reason) = &change.reason {
         let _ = write!(line, ": {}", clean(reason));
@@ -175,7 +175,7 @@ mod tests {
         assert_eq!(told(ChangeState::Done, None), "done: add bob@b.example");
         assert_eq!(
             told(ChangeState::Waiting, Some("waiting for b.example")),
-            "kept: add bob@b.example: waiting for b.example"
+            "queued: add bob@b.example: waiting for b.example"
         );
         assert_eq!(told(ChangeState::Refused, Some("no\x1b")), "refused: add bob@b.example: no\u{fffd}");
     }

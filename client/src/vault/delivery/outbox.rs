@@ -222,6 +222,19 @@ pub(crate) async fn waits_in(db: &mut SqliteConnection, room: &RoomId) -> Result
     .await?)
 }
 
+/// Checks whether the relay lacks something that this device has to tell about a room: the room
+/// itself, or a control message such as its name or a leave claim.
+pub(crate) async fn has_control(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    Ok(sqlx::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM publications WHERE room = ?1)
+             OR EXISTS (SELECT 1 FROM messages WHERE +room = ?1 AND kind = 'control'
+                 AND local IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox))",
+    )
+    .bind(room.as_bytes().as_slice())
+    .fetch_one(db)
+    .await?)
+}
+
 /// Whether a message is shown to anybody.
 pub(crate) async fn is_shown(db: &mut SqliteConnection, local: u64) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE local = ? AND kind <> 'control')")

@@ -23,7 +23,7 @@ pub(crate) struct JoinRow {
     pub(crate) secret: SealSecret,
     /// Time at which the user followed the link.
     pub(crate) asked: Millis,
-    /// Time of the next request.
+    /// Time of the next request; 0 until the relay has accepted the first one.
     pub(crate) again: Millis,
     pub(crate) state: JoinState,
     /// Answer of the link's creator.
@@ -35,6 +35,11 @@ pub(crate) struct JoinRow {
 }
 
 impl JoinRow {
+    /// Checks whether the request has not left this device yet.
+    pub(crate) fn is_queued(&self) -> bool {
+        self.state == JoinState::Asking && self.again == Millis(0)
+    }
+
     /// Returns the join in the form that is shown to the user.
     pub(crate) fn shown(&self) -> Join {
         let answer =
@@ -44,6 +49,7 @@ impl JoinRow {
             link: link.to_string(),
             maker: self.maker.clone(),
             state: self.state,
+            queued: self.is_queued(),
             room: self.room,
             code: self.outcome.map(|outcome| outcome.name().to_owned()),
             reason: self.reason.clone().or(answer),

@@ -1,7 +1,7 @@
 //! Joining a group with an invite link.
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::CliUser;
+use posthouse_tests::{CliUser, Network};
 
 use crate::conversations::fixture::{FiveUsers, change_room, expect_error};
 
@@ -96,4 +96,34 @@ async fn an_admin_who_was_away_decides_who_comes_in() -> Result<()> {
     listener.terminate().await?;
     carol.send(bob, "thank you").await?;
     bob.await_request(carol).await
+}
+
+#[tokio::test]
+async fn what_only_the_device_knows_is_called_queued() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@a.localhost").await?;
+    alice.ok(&["room", "create", "Garden"]).await?;
+    let open = link(&alice, &["Garden"]).await?;
+    let is_queued = async |person: &CliUser, args: &[&str]| -> Result<bool> {
+        Ok(person.ok(args).await?.iter().any(|line| line["queued"] == true))
+    };
+    let (join, describe) = (["room", "join", open.as_str()], ["room", "describe", "Garden", "Roses"]);
+
+    network.relay("a.localhost").terminate().await?;
+    ensure!(is_queued(&bob, &join).await?, "a request that was not sent counts as asked");
+    ensure!(is_queued(&alice, &describe).await?, "a description that was not sent counts as told");
+    ensure!(is_queued(&alice, &["room", "create", "Shed"]).await?, "an unpublished room counts as created");
+
+    network.relay("a.localhost").start().await?;
+    ensure!(!is_queued(&alice, &describe).await?, "the relay has not taken the description");
+    let listener = alice.listen().await?;
+    ensure!(!is_queued(&alice, &describe).await?, "the command did not wait for the running `listen`");
+    ensure!(follow(&bob, &open, "20").await? == "joined", "the queued request was not sent");
+    listener.terminate().await?;
+
+    network.relay("a.localhost").terminate().await?;
+    ensure!(is_queued(&bob, &["room", "leave", "Garden"]).await?, "nobody can know that Bob has left");
+    Ok(())
 }
