@@ -42,6 +42,8 @@ pub(crate) struct Context {
     pub(crate) changing: KeyedLocks<RoomId>,
     /// Locked by the running sync.
     pub(crate) syncing: Mutex<()>,
+    /// Held while a backup is written.
+    pub(crate) backing_up: Mutex<()>,
     /// A new device that waits for the user's confirmation.
     pub(crate) linking: Mutex<Option<PendingDevice>>,
 }
@@ -146,6 +148,11 @@ impl Signals {
     /// Corrects a time of this device's clock by the measured offset.
     pub(crate) fn correct_time(&self, time: Millis) -> Millis {
         Millis(time.0.saturating_add_signed(self.clock_offset.load(Ordering::SeqCst).saturating_neg()))
+    }
+
+    /// Converts a time of the relay's clock to this device's clock.
+    pub(crate) fn local_time(&self, time: Millis) -> Millis {
+        Millis(time.0.saturating_add_signed(self.clock_offset.load(Ordering::SeqCst)))
     }
 
     /// Returns true if everything is stored that was in the mailbox when the connection began.

@@ -53,7 +53,7 @@ mod tests;
 mod text;
 mod vault;
 
-pub use backup::{Contents, Report};
+pub use backup::{BackupFiles, Contents, Report};
 pub use client::{
     AbuseReport, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson, Picture, Recovered,
     Recovery, Registered, StoredFiles,
@@ -108,3 +108,4 @@ pub use text::address::{address, new_address};
 pub use text::encoding::{NotText, decoded, is_utf16};
 pub use text::folding::{folded, folded_name};
 pub use text::printable::{legible, legible_line};
+pub use text::recovery_words::recovery_words;

@@ -19,12 +19,19 @@ pub(super) const EXAMPLES: &str = "Examples:\n  posthouse backup create alice.ba
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command")]
 pub(crate) enum BackupCommand {
-    /// Writes people, messages and settings to one encrypted file, which the 24 words open.
-    #[command(after_help = "Examples:\n  posthouse backup create /media/stick/alice.backup")]
+    /// Writes people, messages, files and settings to one encrypted file, which the 24 words open.
+    #[command(
+        after_help = "Examples:\n  posthouse backup create /media/stick/alice.backup\n  posthouse backup create small.backup --without-files\n\n\
+A backup contains the files that this device has: those that were sent, opened or saved here. It says how many it lacks."
+    )]
     #[serde(rename = "backup-create")]
     Create {
         /// The file; an older backup of this account is replaced, nothing else is.
         file: PathBuf,
+        /// Leaves out pictures and other files.
+        #[arg(long)]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        without_files: bool,
     },
     /// Checks that a backup can be restored, and reports what it contains.
     #[command(
@@ -61,7 +68,7 @@ A backup contains the history, but no keys. To send messages again, run `posthou
 impl BackupCommand {
     /// Makes the path absolute.
     pub(super) fn resolve(&mut self) -> Result<(), Failure> {
-        if let Self::Create { file } | Self::Verify { file, words: false } = self {
+        if let Self::Create { file, .. } | Self::Verify { file, words: false } = self {
             *file = absolute(file)?;
         }
         Ok(())
@@ -70,8 +77,11 @@ impl BackupCommand {
     pub(super) async fn run(self, session: &VaultSession, output: &OutputSender) -> Result<(), Failure> {
         let client = session.client();
         match self {
-            Self::Create { file } => {
-                let report = client.create_backup(&file).await?;
+            Self::Create { file, without_files } => {
+                let report = match without_files {
+                    true => client.create_backup_without_files(&file).await?,
+                    false => client.create_backup(&file).await?,
+                };
                 output.line(line(BackupAction::Written, &file, report)).await
             }
             Self::Verify { file, .. } => {

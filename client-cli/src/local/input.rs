@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, IsTerminal as _, Write as _};
 
-use posthouse_client::{decoded, is_utf16};
+use posthouse_client::{decoded, is_utf16, recovery_words};
 use posthouse_spec::limits::MAX_TEXT;
 use tokio::io::{AsyncBufRead, AsyncBufReadExt as _, AsyncRead, AsyncReadExt as _, BufReader};
 use zeroize::Zeroizing;
@@ -110,7 +110,7 @@ async fn words_of(from: impl AsyncBufRead + Unpin) -> Result<Zeroizing<String>, 
     // Has its full capacity from the start, because growing would leave copies in memory.
     let mut words = Zeroizing::new(String::with_capacity(usize::try_from(MAX_WORDS).unwrap_or_default()));
     let mut from = from.take(MAX_WORDS);
-    while words.split_whitespace().count() < WORDS {
+    while recovery_words(&words).count() < WORDS {
         let before = words.len();
         from.read_line(&mut words).await.map_err(unreadable)?;
         let nothing_more = words[before..].trim().is_empty();
@@ -205,6 +205,8 @@ mod tests {
         let typed = format!("{}\n{}\nnot these", "a ".repeat(20), "b ".repeat(4));
         assert_eq!(words_of(typed.as_bytes()).await.unwrap().split_whitespace().count(), 24);
         assert_eq!(words_of(&b"\n one two\n\nthree"[..]).await.unwrap().trim(), "one two");
+        let numbered: String = (1..=24).map(|number| format!("{number}. word\n")).collect();
+        assert_eq!(words_of(format!("{numbered}yes").as_bytes()).await.unwrap().as_str(), numbered);
         assert_eq!(words_of(&b""[..]).await.unwrap().as_str(), "");
     }
 

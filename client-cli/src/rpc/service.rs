@@ -203,7 +203,7 @@ impl RpcService {
     /// # Errors
     /// The file cannot be written, or the backup is damaged.
     pub async fn back_up(&self, file: &Path) -> Result<Value, RpcError> {
-        self.run(BackupCommand::Create { file: file.to_owned() }).await?;
+        self.run(BackupCommand::Create { file: file.to_owned(), without_files: false }).await?;
         self.run(BackupCommand::Verify { file: file.to_owned(), words: false }).await
     }
 

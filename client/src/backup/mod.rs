@@ -16,12 +16,14 @@
 //!    constant memory. Errors name the damaged segment.
 //!
 //! The decrypted content is a sequence of [frames](frame): each of the
-//! [`tables`](crate::vault::db::tables) with its rows, their number and their digest. A backup
+//! [`tables`](crate::vault::db::tables) with its rows, their number and their digest, and then the
+//! [files] in the same form. A backup
 //! contains no device key and no ratchet state, because two devices with the same ratchet would
 //! reveal its secrets. A restore brings back the history; the device must then be enrolled again.
 
 pub(crate) mod device_transfer;
 mod encrypted;
+mod files;
 mod frame;
 mod header;
 pub(crate) mod history_chunk;
@@ -42,6 +44,17 @@ pub struct Contents {
     pub digest: String,
 }
 
+/// Files of the messages in a backup. A file that is in several messages counts once.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct BackupFiles {
+    /// Number of files that the backup contains.
+    pub included: u64,
+    /// Their encrypted size, bytes.
+    pub bytes: u64,
+    /// Number of files that it does not contain: the device did not have them, or they were left out.
+    pub missing: u64,
+}
+
 /// Content of a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
@@ -55,6 +68,9 @@ pub struct Report {
     pub age_ms: u64,
     /// Tables in the backup.
     pub tables: Vec<Contents>,
+    /// Files of the messages.
+    #[serde(default)]
+    pub files: BackupFiles,
 }
 
 impl Report {

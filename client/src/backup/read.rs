@@ -11,14 +11,19 @@ use posthouse_spec::{AccountId, Alias, Millis, PublicKey};
 use sqlx::sqlite::SqliteConnection;
 
 use super::encrypted::EncryptedReader;
+use super::files::{Chunk, Collector};
 use super::frame::{Digest, Frame, Head};
 use super::header::{Header, HeaderError};
-use super::write::digest;
-use super::{Contents, Report, frame};
+use super::write::{digest, unfit};
+use super::{BackupFiles, Contents, Report, files, frame};
 use crate::error::ClientError;
 use crate::error::history::HistoryError;
+use crate::files::download::blocking;
+use crate::text::recovery_words::only_words;
 use crate::vault::account::owner;
 use crate::vault::db::tables::{BACKUP_TABLES, OnConflict, Table};
+use crate::vault::files::blobs;
+use crate::vault::files::folder::ChunkFolder;
 use crate::vault::messages::message;
 use crate::vault::rooms::room;
 
@@ -46,6 +51,7 @@ pub(crate) fn parse_recovery_code(
     recovery: &PublicKey,
     of: &Alias,
 ) -> Result<RecoveryCode, HistoryError> {
+    let text = &only_words(text);
     let wrong = |why: String| HistoryError::Words(format!("{why}. Nothing was changed"));
     let slip = |said: String| match find_recovery_typo(text, recovery) {
         Some(RecoveryTypo::Word { position }) => wrong(format!("{said}; word {position} is wrong")),
@@ -122,15 +128,20 @@ impl OpenBackup {
         }
     }
 
-    /// Stores everything in the tables, which must be empty, and verifies the result.
+    /// Stores everything in the tables, which must be empty, and verifies the result. Files go to
+    /// `folder`; without one they are only checked.
     pub(crate) async fn load(
         mut self,
         db: &mut SqliteConnection,
+        folder: Option<&ChunkFolder>,
         now: Millis,
     ) -> Result<Report, ClientError> {
         let mut tables: Vec<Contents> = Vec::new();
         loop {
             match self.next()? {
+                Frame::Head(head) if head.table.as_str() == files::TABLE => {
+                    tables.push(self.load_files(db, folder, &head, now).await?);
+                }
                 Frame::Head(head) => tables.push(self.load_table(db, &head).await?),
                 Frame::End(end) if end.tables == tables.len() as u64 => break,
                 _ => return Err(self.damaged("its frames are out of order").into()),
@@ -141,8 +152,19 @@ impl OpenBackup {
             return Err(self.damaged("there is data after its end").into());
         }
         self.check(db).await?;
+        let mut files = BackupFiles::lacking(blobs::count_in_messages(db).await?);
+        for file in blobs::of_messages(db).await? {
+            files.include(&file);
+        }
         let Header { alias, account, created, .. } = self.header;
-        Ok(Report { alias, account, created: Millis(created), age_ms: now.0.saturating_sub(created), tables })
+        Ok(Report {
+            alias,
+            account,
+            created: Millis(created),
+            age_ms: now.0.saturating_sub(created),
+            tables,
+            files,
+        })
     }
 
     async fn load_table(&mut self, db: &mut SqliteConnection, head: &Head) -> Result<Contents, ClientError> {
@@ -171,6 +193,40 @@ impl OpenBackup {
             return Err(self.damaged(&format!("{name} differs after the restore")).into());
         }
         Ok(Contents { table: name.to_owned(), rows, digest: hex::encode(seen.bytes()) })
+    }
+
+    async fn load_files(
+        &mut self,
+        db: &mut SqliteConnection,
+        folder: Option<&ChunkFolder>,
+        head: &Head,
+        now: Millis,
+    ) -> Result<Contents, ClientError> {
+        if *head != files::head().map_err(|fault| unfit(&fault))? {
+            return Err(newer(&self.path, "it contains files in another form").into());
+        }
+        let (mut seen, mut rows, mut collector) = (Digest::begin(head), 0, Collector::default());
+        let tail = loop {
+            let row = match self.next()? {
+                Frame::Row(row) => row,
+                Frame::Tail(tail) => break tail,
+                _ => return Err(self.damaged("its frames are out of order").into()),
+            };
+            seen.take(&row);
+            rows += 1;
+            let chunk = Chunk::from_row(row).ok_or_else(|| self.damaged("a file cannot be read"))?;
+            let (name, complete) = collector.add(&chunk);
+            if let Some(folder) = folder.cloned() {
+                blocking(move || folder.put(&name, &chunk.sealed)).await?;
+            }
+            if let Some(file) = complete {
+                blobs::put(db, &file, true, now).await?;
+            }
+        };
+        if (tail.rows, &*tail.digest) != (rows, seen.bytes().as_slice()) {
+            return Err(self.damaged("its files do not match their digest").into());
+        }
+        Ok(Contents { table: files::TABLE.to_owned(), rows, digest: hex::encode(seen.bytes()) })
     }
 
     async fn known_columns(

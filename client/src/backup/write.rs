@@ -3,20 +3,25 @@
 use std::io::{BufWriter, Write};
 use std::path::Path;
 
-use posthouse_crypto::FileKey;
+use posthouse_crypto::{FileKey, chunk_name};
 use posthouse_spec::cbor::{List, Malformed, Octets, Text};
 use posthouse_spec::{Millis, SealKey};
 use sqlx::sqlite::SqliteConnection;
 
 use super::encrypted::EncryptedWriter;
+use super::files::Chunk;
 use super::frame::{Digest, End, Frame, Head, Row, Tail};
 use super::header::Header;
-use super::{Contents, Report, frame};
+use super::{BackupFiles, Contents, Report, files, frame};
 use crate::error::history::HistoryError;
 use crate::error::{ClientError, VaultError};
+use crate::files::download::blocking;
+use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
 use crate::vault::db::file::AtomicFile;
 use crate::vault::db::tables::{BACKUP_TABLES, Table};
+use crate::vault::files::blobs::{self, BlobRow};
+use crate::vault::files::folder::ChunkFolder;
 
 /// Number of rows that are read at once.
 const PAGE: u32 = 128;
@@ -29,11 +34,19 @@ pub(crate) struct BackupKeys<'a> {
     pub(crate) vault: &'a [u8; 32],
 }
 
+/// Whether a backup contains the files that the device has.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Files {
+    Included,
+    LeftOut,
+}
+
 /// Writes a backup of the vault to `path`. If it fails, an existing file stays unchanged.
 pub(crate) async fn write(
-    db: &mut SqliteConnection,
+    vault: &Vault,
     owner: &Owner,
     keys: BackupKeys<'_>,
+    wanted: Files,
     path: &Path,
     now: Millis,
 ) -> Result<Report, ClientError> {
@@ -47,13 +60,21 @@ pub(crate) async fn write(
     let bound = header.write(&mut out).map_err(error("write"))?;
     let mut out = EncryptedWriter::begin(out, key.stream(&bound)).map_err(error("write"))?;
     let mut tables = Vec::new();
+    // A single read lock, so that the tables are a consistent snapshot.
+    let mut reader = vault.read().await?;
     for table in BACKUP_TABLES {
-        tables.push(write_table(db, table, &mut out, path).await?);
+        tables.push(write_table(reader.db()?, table, &mut out, path).await?);
+    }
+    let mut files = BackupFiles::lacking(blobs::count_in_messages(reader.db()?).await?);
+    let here = blobs::of_messages(reader.db()?).await?;
+    drop(reader);
+    if wanted == Files::Included && !here.is_empty() {
+        tables.push(write_files(vault.files(), &here, &mut files, &mut out, path).await?);
     }
     let end = Frame::End(End { tables: tables.len() as u64 });
     frame::write(&mut out, &end).and_then(|()| out.end()?.flush()).map_err(error("write"))?;
     file.commit().map_err(error("write"))?;
-    Ok(Report { alias: header.alias, account: header.account, created: now, age_ms: 0, tables })
+    Ok(Report { alias: header.alias, account: header.account, created: now, age_ms: 0, tables, files })
 }
 
 /// Creates a file key, and the header that wraps it.
@@ -97,6 +118,35 @@ async fn write_table<W: Write + Send>(
     }
     put(out, path, &Frame::Tail(Tail { rows, digest: octets(&digest.bytes())? }))?;
     Ok(Contents { table: table.name.to_owned(), rows, digest: hex::encode(digest.bytes()) })
+}
+
+/// Writes the files whose chunks are all in the folder and intact, and counts them.
+async fn write_files<W: Write + Send>(
+    folder: &ChunkFolder,
+    here: &[BlobRow],
+    counts: &mut BackupFiles,
+    out: &mut EncryptedWriter<W>,
+    path: &Path,
+) -> Result<Contents, ClientError> {
+    let head = files::head().map_err(|fault| unfit(&fault))?;
+    let (mut digest, mut rows) = (Digest::begin(&head), 0);
+    put(out, path, &Frame::Head(head))?;
+    'files: for file in here.iter().filter(|file| folder.has_all(&file.chunks)) {
+        for name in file.chunks.iter().copied() {
+            let folder = folder.clone();
+            let found = blocking(move || Ok(folder.get(&name)?.filter(|sealed| chunk_name(sealed) == name)));
+            // A file that cannot be read must not prevent the backup of the messages.
+            let Ok(Some(sealed)) = found.await else { continue 'files };
+            let chunk = Chunk { blob: file.blob, chunks: file.chunks.len(), sealed };
+            let row = chunk.into_row().map_err(|fault| unfit(&fault))?;
+            digest.take(&row);
+            rows += 1;
+            put(out, path, &Frame::Row(row))?;
+        }
+        counts.include(file);
+    }
+    put(out, path, &Frame::Tail(Tail { rows, digest: octets(&digest.bytes())? }))?;
+    Ok(Contents { table: files::TABLE.to_owned(), rows, digest: hex::encode(digest.bytes()) })
 }
 
 fn put(out: &mut impl Write, path: &Path, frame: &Frame) -> Result<(), HistoryError> {

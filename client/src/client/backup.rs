@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::Client;
 use crate::backup::read::{BackupFile, OpenBackup};
-use crate::backup::write::BackupKeys;
+use crate::backup::write::{BackupKeys, Files};
 use crate::backup::{Report, read, write};
 use crate::context::clock;
 use crate::error::ClientError;
@@ -16,13 +16,27 @@ use crate::vault::db::scratch::Scratch;
 use crate::vault::db::tables;
 
 impl Client {
-    /// Writes a backup that only its owner can read. It replaces an older backup of this account at
-    /// the same path, but no other file.
+    /// Writes a backup that only its owner can read, with the files that this device has. It
+    /// replaces an older backup of this account at the same path, but no other file.
     ///
     /// # Errors
     /// The backup key is unknown (see [`Client::learn_words`]), another file exists at the path, or
     /// writing fails.
     pub async fn create_backup(&self, path: &Path) -> Result<Report, ClientError> {
+        self.write_backup(path, Files::Included).await
+    }
+
+    /// Writes a backup without the files of messages.
+    ///
+    /// # Errors
+    /// As for [`Client::create_backup`].
+    pub async fn create_backup_without_files(&self, path: &Path) -> Result<Report, ClientError> {
+        self.write_backup(path, Files::LeftOut).await
+    }
+
+    async fn write_backup(&self, path: &Path, files: Files) -> Result<Report, ClientError> {
+        // Two backups to one path would share their temporary file.
+        let _turn = self.0.backing_up.lock().await;
         let owner = &self.0.owner;
         if path.exists() {
             match BackupFile::at(path) {
@@ -33,12 +47,10 @@ impl Client {
         let mut tx = self.0.vault.begin().await?;
         records::mirror(tx.db()?, clock::now()).await?;
         tx.commit().await?;
-        // A single read lock, so that the backup is a consistent snapshot.
-        let mut reader = self.0.vault.read().await?;
-        let db = reader.db()?;
-        let backup = backup_key::of(db, &owner.account.recovery()).await?.ok_or(HistoryError::NoBackupKey)?;
+        let backup = backup_key::of(self.0.vault.read().await?.db()?, &owner.account.recovery()).await?;
+        let backup = backup.ok_or(HistoryError::NoBackupKey)?;
         let keys = BackupKeys { backup: &backup, vault: self.0.vault.key() };
-        write::write(db, owner, keys, path, clock::now()).await
+        write::write(&self.0.vault, owner, keys, files, path, clock::now()).await
     }
 
     /// Derives the backup key from the 24 words, and stores its public half.
@@ -97,7 +109,10 @@ async fn restore_into(vault: &Vault, path: &Path, words: &str) -> Result<Report,
     if owner::load(&mut *db).await?.is_some() {
         return Err(HistoryError::HasVault.into());
     }
-    let report = BackupFile::at(path)?.open_with_words(words)?.load(&mut *db, clock::now()).await?;
+    let report = BackupFile::at(path)?
+        .open_with_words(words)?
+        .load(&mut *db, Some(vault.files()), clock::now())
+        .await?;
     tables::settle(db, clock::now()).await?;
     tx.commit().await?;
     Ok(report)
@@ -105,7 +120,7 @@ async fn restore_into(vault: &Vault, path: &Path, words: &str) -> Result<Report,
 
 async fn test_restore(opened: OpenBackup) -> Result<Report, ClientError> {
     let mut scratch = Scratch::make().await?;
-    let report = opened.load(scratch.db(), clock::now()).await;
+    let report = opened.load(scratch.db(), None, clock::now()).await;
     scratch.close().await?;
     report
 }

@@ -118,6 +118,57 @@ async fn a_photo_reaches_a_group_its_exports_and_backups_and_disappears() {
 }
 
 #[tokio::test]
+async fn a_backup_holds_the_files_of_the_device_and_counts_the_others() {
+    let hub = Hub::new(World::new()).await;
+    let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
+    let room = Conversation::Room(group(&hub, &[&alice, &bob]).await);
+    sends(&alice, &room, "never opened.txt", b"Dear Bob").await;
+    sql(&alice, "DELETE FROM uploads").await;
+    hub.settle(&[&alice, &bob]).await;
+    sends(&bob, &room, "damaged.txt", b"Dear Alice").await;
+    fs::write(bob.profile.files().join(&chunks(&bob.profile)[0]), "rotten").unwrap();
+    let deed = vec![7; posthouse_spec::limits::BLOB_CHUNK + 1];
+    let local = sends(&bob, &room, "deed.pdf", &deed).await;
+
+    let other = tempfile::tempdir().unwrap();
+    let (backup, unlock) = (other.path().join("backup"), Unlock::KeyFile(other.path().join("key")));
+    let small = bob.client.create_backup_without_files(&backup).await.unwrap().files;
+    assert_eq!((small.included, small.missing), (0, 3));
+    assert_eq!(bob.client.verify_backup(&backup).await.unwrap().files, small);
+    let files = bob.client.create_backup(&backup).await.unwrap().files;
+    assert_eq!((files.included, files.missing), (1, 2));
+    assert_eq!(bob.client.verify_backup(&backup).await.unwrap().files, files);
+
+    let profile = Profile::locate(Some(other.path()), "new").unwrap();
+    let words = bob.context().owner.recovery.as_ref().unwrap();
+    assert_eq!(Client::restore_backup(&profile, unlock.clone(), &backup, words).await.unwrap().files, files);
+    let restored = Client::open(&profile, unlock).await.unwrap();
+    // The next backup keeps the file, too.
+    assert_eq!(restored.create_backup(&backup).await.unwrap().files, files);
+    let path = restored.save_file(local, 1, &SaveTo::Folder(other.path().to_owned())).await.unwrap();
+    assert!(fs::read(path).unwrap() == deed);
+}
+
+#[tokio::test]
+async fn what_is_to_be_seen_once_is_not_forwarded() {
+    let alice = World::new().person("alice").await;
+    let to = Conversation::With("bob@h.localhost".parse().unwrap());
+    let path = alice.key_file.with_file_name("roses.jpg");
+    fs::write(&path, jpeg(&quarters(64, 32), 1)).unwrap();
+    for caption in ["", "only for you"] {
+        let file = FileToSend {
+            path: path.clone(),
+            name: None,
+            treatment: Treatment::Standard,
+            voice: false,
+            once: true,
+        };
+        let local = alice.client.send_files(&to, vec![file], caption).await.unwrap().local;
+        assert_eq!(alice.client.forward(local, &to).await.unwrap_err().code(), "view-once");
+    }
+}
+
+#[tokio::test]
 async fn a_failed_message_stops_its_upload_and_keeps_its_file_for_a_retry() {
     let hub = Hub::new(World::new()).await;
     let alice = hub.person("alice", 0).await;
@@ -243,7 +294,8 @@ async fn a_large_picture_lasts_as_long_as_its_small_one() {
     }
 
     // An older client sends profiles without the reference.
-    for (version, picture, stays) in [(10, small, true), (11, b"another".to_vec(), false)] {
+    let newer = crate::now().0 + 60_000;
+    for (version, picture, stays) in [(newer, small, true), (newer + 1, b"another".to_vec(), false)] {
         let info = RoomInfo {
             version,
             name: Text::new("Garden").unwrap(),

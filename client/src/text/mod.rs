@@ -5,3 +5,4 @@ pub(crate) mod encoding;
 pub(crate) mod folding;
 pub(crate) mod mention;
 pub(crate) mod printable;
+pub(crate) mod recovery_words;

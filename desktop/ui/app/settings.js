@@ -136,7 +136,7 @@ function backup() {
     if (!report) return;
     await applySettings((await call('desktop.status')).settings);
     show();
-    note(t('backup.done'));
+    note(report.files?.missing ? t('backup.lacks', {n: report.files.missing}) : t('backup.done'));
   };
   show();
   return [h('p.quiet', {}, t('backup.about')), last, h('button.button.main', {type: 'button', onclick: () => void attempt(write)}, t('backup.now'))];

@@ -1,5 +1,7 @@
 //! Lines about history and backups.
 
+use posthouse_client::{BackupFiles, size_in_words};
+
 use crate::output::line::{BackupAction, BackupLine};
 use crate::output::style::{Style, clean, time};
 
@@ -32,35 +34,44 @@ pub(super) fn imported(file: &str, added: u64, known: u64, skipped: u64) -> Stri
 pub(super) fn backup(backup: &BackupLine, file: &str, style: Style) -> String {
     let report = &backup.report;
     let holds = format!(
-        "{}, {} and {} of {}",
+        "{}, {}, {} and {} of {}",
         counted(report.rows("messages"), "message", "messages"),
+        included(report.files),
         counted(report.rows("contacts"), "person", "people"),
         counted(report.rows("rooms"), "room", "rooms"),
         report.alias
     );
+    let lacks = match report.files.missing {
+        0 => String::new(),
+        missing => style.yellow(&format!(
+            "\n{} not in it. Relays keep files only for some weeks. A backup contains those that were sent, opened or \
+             saved on its device, unless it is made --without-files.",
+            counted(missing, "file is", "files are")
+        )),
+    };
     match backup.done {
         BackupAction::Written => {
-            format!("{file} holds {holds}. Its key is in the 24 words; try it with `backup verify`")
+            format!("{file} holds {holds}. Its key is in the 24 words; try it with `backup verify`.{lacks}")
         }
-        BackupAction::Verified => {
-            let mut text = format!(
-                "{} {file} holds {holds}, written on {} ({})",
-                style.bold("It restores:"),
-                time(report.created),
-                age(report.age_ms)
-            );
-            for table in &report.tables {
-                let digest = table.digest.get(..16).unwrap_or(&table.digest);
-                text.push_str(&style.dim(&format!("\n    {:<12} {:>9}  {digest}", table.table, table.rows)));
-            }
-            text
-        }
+        BackupAction::Verified => format!(
+            "{} {file} holds {holds}, written on {} ({}).{lacks}",
+            style.bold("It restores:"),
+            time(report.created),
+            age(report.age_ms)
+        ),
         BackupAction::Restored => format!(
-            "{} {holds}, as of {}.\nThis device is not enrolled yet: it can read, search and export, and cannot send or receive.\n\
+            "{} {holds}, as of {}.{lacks}\nThis device is not enrolled yet: it can read, search and export, and cannot send or receive.\n\
              Link it from another device of the account.",
             style.bold("History restored:"),
             time(report.created)
         ),
+    }
+}
+
+fn included(files: BackupFiles) -> String {
+    match files.included {
+        0 => "no files".to_owned(),
+        included => format!("{} ({})", counted(included, "file", "files"), size_in_words(files.bytes)),
     }
 }
 

@@ -58,6 +58,21 @@ pub(crate) async fn find(db: &mut SqliteConnection, blob: &BlobName) -> Result<O
     row.as_ref().map(read).transpose()
 }
 
+/// Returns the number of different files in all messages.
+pub(crate) async fn count_in_messages(db: &mut SqliteConnection) -> Result<u64, VaultError> {
+    let row = sqlx::query("SELECT count(DISTINCT blob) AS files FROM file_references").fetch_one(db).await?;
+    number(&row, "files")
+}
+
+/// Returns the blobs of messages. Some of their chunks may not be in the folder.
+pub(crate) async fn of_messages(db: &mut SqliteConnection) -> Result<Vec<BlobRow>, VaultError> {
+    let rows =
+        sqlx::query("SELECT * FROM blobs WHERE blob IN (SELECT blob FROM file_references) ORDER BY used")
+            .fetch_all(db)
+            .await?;
+    rows.iter().map(read).collect()
+}
+
 /// Returns all chunks that belong to a blob.
 pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName>, VaultError> {
     let rows = sqlx::query("SELECT * FROM blobs").fetch_all(db).await?;
