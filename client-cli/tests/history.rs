@@ -130,6 +130,10 @@ fn words_are_asked_for_and_never_told() {
     assert_eq!((line["done"].as_str(), line["alias"].as_str()), (Some("verified"), Some("bob@h.localhost")));
     assert!(line["age_ms"].is_u64());
     let words = words();
+    let numbered: Vec<String> =
+        (1..).zip(words.split_whitespace()).map(|(at, word)| format!("{at}. {word},")).collect();
+    let verified = desk.run_with(&["backup", "verify", &file, "--words"], &numbered.join("\n"));
+    assert_eq!((verified.code, verified.out.lines().count()), (0, 1), "{}{}", verified.out, verified.err);
     let mut wrong: Vec<&str> = words.split_whitespace().collect();
     wrong.swap(0, 23);
     let refused = desk.run_with(&["--json", "backup", "restore", &file], &wrong.join("\n"));
@@ -146,6 +150,7 @@ fn history_is_carried_away_and_back() {
     let (lines, page) = (desk.path("letters.jsonl"), desk.path("letters.html"));
     assert_eq!(desk.run(&["export", &lines]).lines()[0]["messages"], 5);
     assert_eq!(desk.run(&["export", &lines]).error(), "export-failed");
+    assert_eq!(desk.run(&["export", "-"]).out, std::fs::read_to_string(&lines).expect("the lines"));
     assert_eq!(desk.run(&["export", "--format", "html", &page]).lines()[0]["messages"], 5);
     let html = std::fs::read_to_string(&page).expect("the page");
     assert!(html.starts_with("<!DOCTYPE html>") && html.trim_end().ends_with("</html>"));

@@ -151,7 +151,10 @@ impl Messages {
     fn merge(&mut self, more: Vec<Message>) {
         let known: HashSet<u64> = self.list.iter().map(|message| message.local).collect();
         self.list.extend(more.into_iter().filter(|message| !known.contains(&message.local)));
-        self.list.sort_by_key(|message| (!message.imported, message.time(), message.local));
+        // The order of the vault.
+        self.list.sort_by_key(|message| {
+            (!message.imported, message.written.unwrap_or(message.sent), message.tie_break, message.local)
+        });
     }
 
     /// Returns the position of a message.

@@ -22,6 +22,14 @@ pub(super) async fn run(
     after: u64,
     output: &OutputSender,
 ) -> Result<(), Failure> {
+    // Further pages of a program's export need no second warning.
+    let disappearing = if after == 0 { session.client().disappearing_messages().await? } else { 0 };
+    if disappearing > 0 {
+        let message = format!(
+            "the export contains messages that are meant to disappear ({disappearing}): they stay in it until you delete it"
+        );
+        output.warn("export-keeps-disappearing", message).await?;
+    }
     let mut lines = LineWriter { output: output.clone(), line: Vec::new(), after: 0 };
     let messages = match format {
         ExportFormat::Json => {

@@ -173,7 +173,7 @@ A message's number is the `local` of `--json send` and `--json history`."
     )]
     #[schema(title = "messages: [message]")]
     Export {
-        /// The file to write; it must not exist yet [default: standard output].
+        /// The file to write; it must not exist yet [default, or `-`: standard output].
         #[serde(default)]
         #[schema(ignore)]
         file: Option<PathBuf>,
@@ -206,10 +206,12 @@ Imported messages are marked, because a file does not prove who wrote them. Impo
 }
 
 impl HistoryCommand {
-    /// Makes the path of an import absolute.
+    /// Makes the path of an import absolute, and takes `-` of an export for standard output.
     pub(super) fn resolve(&mut self) -> Result<(), Failure> {
-        if let Self::Import { file, .. } = self {
-            *file = absolute(file)?;
+        match self {
+            Self::Import { file, .. } => *file = absolute(file)?,
+            Self::Export { file, .. } => *file = file.take().filter(|file| file.as_os_str() != "-"),
+            _ => {}
         }
         Ok(())
     }
@@ -270,6 +272,11 @@ impl HistoryCommand {
                 let done = session.client().import(&file, skip_bad).await?;
                 for bad in &done.bad {
                     output.warn("bad-line", format!("line {} was left out: {}", bad.number, bad.why)).await?;
+                }
+                if done.expired > 0 {
+                    let message =
+                        format!("disappearing messages whose time is over were left out: {}", done.expired);
+                    output.warn("import-expired", message).await?;
                 }
                 let (file, added, known) = (file.display().to_string(), done.added, done.known);
                 output.line(Line::Imported { file, added, known, skipped: done.skipped }).await
@@ -346,7 +353,7 @@ async fn history(
     output: &OutputSender,
 ) -> Result<(), Failure> {
     resolve::person(session, with).await?;
-    session.refresh(options, output).await?;
+    let is_connected = session.refresh(options, output).await?;
     let conversation = resolve::conversation(session, with, options.offline(true), output).await?;
     if mark_read {
         session.client().clear_unread_mark(&conversation).await?;
@@ -378,7 +385,12 @@ async fn history(
     }
     // The timer of a disappearing message starts when it has been seen.
     output.shown().await?;
-    Ok(session.client().mark_read(&disappearing).await?)
+    session.client().mark_read(&disappearing).await?;
+    // The account's other devices must learn now when the messages disappear.
+    if is_connected && session.live().is_none() {
+        session.refresh(options, output).await?;
+    }
+    Ok(())
 }
 
 async fn search(session: &VaultSession, search: &Search, output: &OutputSender) -> Result<(), Failure> {

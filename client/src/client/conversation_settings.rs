@@ -17,6 +17,7 @@ use crate::error::{ClientError, VaultError};
 use crate::model::message::Conversation;
 use crate::rooms::facts::settle;
 use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::room_events::OwnChange;
 use crate::vault::account::records;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing};
@@ -131,9 +132,9 @@ impl Client {
             }
         };
         let stands = facts::find(inbound.tx.db()?, &within, &subject).await?;
-        let version = stands.map_or(0, |fact| fact.version) + 1;
-        let fact = fact(version);
-        let content = MimiContent::fact(rand::random(), &fact).to_cbor();
+        let change = OwnChange::after(&mut inbound, &within, stands.map_or(0, |fact| fact.version)).await?;
+        let fact = fact(change.version);
+        let content = change.date(MimiContent::fact(rand::random(), &fact)).to_cbor();
         let (own, now) = (self.0.owner.account.id(), inbound.now);
         let id = message_id(&own, &room.room, &content);
         let about = if let Subject::Pin(message) = &subject { Some(message) } else { None };
@@ -141,7 +142,7 @@ impl Client {
             outgoing::Outgoing { to: &to, author: &own, id: &id, about, content: &content, quiet: false };
         let place = outgoing::insert_mark(inbound.tx.db()?, &mark, now).await?;
         outbox::intend_to(inbound.tx.db()?, place, &to).await?;
-        settle(&mut inbound, &room, own, id, version, &fact).await?;
+        settle(&mut inbound, &room, own, id, change.version, &fact, change.happened(id)).await?;
         self.finish(inbound).await?;
         Ok(place)
     }

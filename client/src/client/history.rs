@@ -21,7 +21,7 @@ use crate::text::encoding::Utf8Reader;
 use crate::vault::delivery::receipts;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;
-use crate::vault::messages::{imports, message, pages, retention, search_forms};
+use crate::vault::messages::{expiry, imports, message, pages, retention, search_forms};
 use crate::vault::people::contacts;
 use crate::vault::rooms::{profiles, room};
 
@@ -111,7 +111,7 @@ impl Client {
             }
             match order {
                 Order::NewestFirst => filter.before = last,
-                Order::OldestFirst => filter.after = last,
+                Order::OldestFirst | Order::AsWritten => filter.after = last,
             }
             if clear_unread_mark >= MAX_LOOKED_AT {
                 found.more = last;
@@ -167,6 +167,14 @@ impl Client {
         keeping::delete_old(&self.0.vault).await
     }
 
+    /// Returns the number of messages that are going to disappear. An export contains them, too.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn disappearing_messages(&self) -> Result<u64, ClientError> {
+        Ok(expiry::count(self.0.vault.read().await?.db()?).await?)
+    }
+
     /// Writes all messages as JSON lines, in the order in which they were stored. Returns their
     /// number.
     ///
@@ -208,7 +216,7 @@ impl Client {
             loop {
                 let mut reader = self.0.vault.read().await?;
                 let page =
-                    pages::read(reader.db()?, &scope, filter, Order::OldestFirst, u64::from(PAGE)).await?;
+                    pages::read(reader.db()?, &scope, filter, Order::AsWritten, u64::from(PAGE)).await?;
                 drop(reader);
                 let Some(last) = page.last() else { break };
                 filter.after = Some(last.local);
@@ -245,7 +253,7 @@ impl Client {
 
     /// Imports the JSON lines of an export of this account. Invalid lines abort the import without
     /// a change, unless `skip_bad` is set. Existing messages are skipped, so importing a file twice
-    /// changes nothing.
+    /// changes nothing. Disappearing messages keep their time.
     ///
     /// # Errors
     /// The file cannot be read, it contains invalid lines, or the vault cannot be written.
@@ -287,19 +295,25 @@ impl Client {
             return Err(HistoryError::BadImport { path, lines, count: done.skipped }.into());
         }
         let mut lines = Lines::new(open(path)?, &owner);
-        let mut tx = self.0.vault.begin().await?;
+        let (mut tx, now) = (self.0.vault.begin().await?, clock::now());
         while let Some(line) = lines.next().map_err(unreadable(path))? {
             // The first pass has counted the invalid lines.
-            let Ok(message) = line else { continue };
+            let Ok(mut message) = line else { continue };
+            // Imported messages count as read.
+            let from_now = message.timer.map(|seconds| now.after(seconds.saturating_mul(1000)));
+            message.expires = message.expires.or(from_now);
             let peer = peer_of(tx.db()?, &message, &peers).await?;
             if imports::is_there(tx.db()?, &message, peer.as_ref()).await? {
                 done.known += 1;
+            } else if message.expires.is_some_and(|expires| expires <= now) {
+                done.expired += 1;
             } else {
                 imports::insert(tx.db()?, &message, peer.as_ref(), &owner).await?;
                 done.added += 1;
             }
         }
         tx.commit().await?;
+        self.0.signals.timers.notify_one();
         Ok(done)
     }
 }

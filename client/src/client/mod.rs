@@ -223,6 +223,7 @@ impl Client {
             founders: KeyedLocks::default(),
             changing: KeyedLocks::default(),
             syncing: Mutex::new(()),
+            backing_up: Mutex::new(()),
             linking: Mutex::default(),
         }))
     }
@@ -348,7 +349,12 @@ impl Client {
                 let until = until.entry(read.conversation).or_default();
                 *until = read.sent.max(*until);
             }
-            going |= expiry::start(tx.db()?, *local, clock::now()).await?;
+            let Some(started) = expiry::start(tx.db()?, *local, clock::now()).await? else { continue };
+            going = true;
+            if let Some(id) = started.id.filter(|_| self.0.owner.account.now().devices().len() > 1) {
+                let expires = self.0.signals.correct_time(started.expires).0.to_string();
+                records::set(tx.db()?, &records::expiry(&id), Some(expires), clock::now()).await?;
+            }
         }
         for (conversation, until) in until {
             // Other devices mark everything up to this time as read. So it must not include an

@@ -3,7 +3,7 @@
 //! Nothing in a file proves who wrote a message. Therefore every message is permanently marked as
 //! imported, and a message that was received through the relay takes precedence.
 
-use std::io::{BufRead, Read as _};
+use std::io::BufRead;
 
 use posthouse_spec::limits::{MAX_FILES, MAX_REACTION, MAX_TEXT};
 use posthouse_spec::{AccountId, Millis};
@@ -17,7 +17,7 @@ use crate::text::encoding::NotText;
 
 /// Maximum length of a line, bytes: a message of the maximum length with every byte escaped, and
 /// its other fields.
-const MAX_LINE: u64 = 512 * 1024;
+const MAX_LINE: usize = 512 * 1024;
 /// Maximum length of the name of a file, bytes.
 const MAX_FILE_NAME: usize = 4096;
 /// Maximum length of a message's reason, bytes.
@@ -28,8 +28,18 @@ const MAX_TIME: Millis = Millis(253_402_300_799_999);
 pub(crate) const REPORTED_LINES: usize = 10;
 
 /// Fields of a message that are integers.
-const NUMBERS: &[&str] =
-    &["local", "sent", "written", "received", "muted_until", "edited", "deleted", "timer", "expires"];
+const NUMBERS: &[&str] = &[
+    "local",
+    "sent",
+    "written",
+    "tie_break",
+    "received",
+    "muted_until",
+    "edited",
+    "deleted",
+    "timer",
+    "expires",
+];
 /// Fields of a message with a fixed set of values.
 const WORDS: &[&str] = &["direction", "state", "kind"];
 
@@ -40,6 +50,8 @@ pub struct Imported {
     pub added: u64,
     /// Number of messages that already existed.
     pub known: u64,
+    /// Number of disappearing messages that were left out, because their time is over.
+    pub expired: u64,
     /// Number of invalid lines that were skipped.
     pub skipped: u64,
     /// The first invalid lines.
@@ -85,14 +97,10 @@ impl<'a, R: BufRead> Lines<'a, R> {
     /// Returns the next line that is not empty, or `None` at the end.
     pub(crate) fn next(&mut self) -> std::io::Result<Option<Line>> {
         loop {
-            let mut line = Vec::new();
-            if (&mut self.from).take(MAX_LINE).read_until(b'\n', &mut line)? == 0 {
-                return Ok(None);
-            }
+            let Some(line) = self.read_line()? else { return Ok(None) };
             self.number += 1;
             let number = self.number;
-            if line.last() != Some(&b'\n') && line.len() as u64 == MAX_LINE {
-                self.pass_over_rest()?;
+            if line.len() > MAX_LINE {
                 return Ok(Some(Err(BadLine { number, why: format!("it is longer than {MAX_LINE} bytes") })));
             }
             if line.iter().all(u8::is_ascii_whitespace) {
@@ -106,16 +114,24 @@ impl<'a, R: BufRead> Lines<'a, R> {
         }
     }
 
-    fn pass_over_rest(&mut self) -> std::io::Result<()> {
+    /// Returns the next line without its end, which is LF, CR LF or CR. Of a line that is too long,
+    /// returns [`MAX_LINE`] bytes and one more.
+    fn read_line(&mut self) -> std::io::Result<Option<Vec<u8>>> {
+        let mut line = Vec::new();
         loop {
             let buffer = self.from.fill_buf()?;
-            let (used, ended) = match buffer.iter().position(|byte| *byte == b'\n') {
-                Some(end) => (end + 1, true),
-                None => (buffer.len(), buffer.is_empty()),
-            };
-            self.from.consume(used);
-            if ended {
-                return Ok(());
+            if buffer.is_empty() {
+                return Ok((!line.is_empty()).then_some(line));
+            }
+            let length = buffer.iter().position(|byte| matches!(byte, b'\n' | b'\r')).unwrap_or(buffer.len());
+            let end = buffer.get(length).copied();
+            line.extend_from_slice(&buffer[..length.min(MAX_LINE + 1 - line.len())]);
+            self.from.consume(length + usize::from(end.is_some()));
+            if end == Some(b'\r') && self.from.fill_buf()?.first() == Some(&b'\n') {
+                self.from.consume(1);
+            }
+            if end.is_some() {
+                return Ok(Some(line));
             }
         }
     }
@@ -195,8 +211,15 @@ mod tests {
     }
 
     #[test]
+    fn every_kind_of_line_end_counts_once() {
+        let lines = read_all(b"a\rb\r\nc\n\rd\r");
+        let numbers: Vec<u64> = lines.iter().map(|line| line.as_ref().unwrap_err().number).collect();
+        assert_eq!(numbers, [1, 2, 3, 5]);
+    }
+
+    #[test]
     fn garbage_is_named_by_its_line() {
-        let long = "x".repeat(2 * usize::try_from(MAX_LINE).unwrap());
+        let long = "x".repeat(2 * MAX_LINE);
         let text = format!("\n{{}}\n{long}\n[1,2]\n\u{0}\n{{\"local\":");
         let lines = read_all(text.as_bytes());
         let numbers: Vec<u64> = lines.iter().map(|line| line.as_ref().unwrap_err().number).collect();

@@ -8,6 +8,7 @@ use crate::context::clock;
 use crate::error::ClientError;
 use crate::files::kept::delete_unused;
 use crate::vault::Vault;
+use crate::vault::account::records;
 use crate::vault::messages::{actions, expiry, retention};
 
 /// Maximum retention time, days: a hundred years.
@@ -18,7 +19,10 @@ const MAX_BATCHES: u32 = 256;
 /// Deletes messages that are too old. Returns their number.
 pub(crate) async fn delete_old(vault: &Vault) -> Result<u64, ClientError> {
     let mut tx = vault.begin().await?;
-    actions::forget_strays(tx.db()?, Millis(clock::now().0.saturating_sub(RETENTION_MS))).await?;
+    // No relay has a message from before this time.
+    let oldest = Millis(clock::now().0.saturating_sub(RETENTION_MS));
+    actions::forget_strays(tx.db()?, oldest).await?;
+    records::forget_expired(tx.db()?, oldest).await?;
     tx.commit().await?;
     let mut deleted = 0;
     for _ in 0..MAX_BATCHES {

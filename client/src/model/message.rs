@@ -94,6 +94,10 @@ pub struct Message {
     /// conversation are ordered by it. Absent in exports of earlier versions.
     #[serde(default)]
     pub written: Option<Millis>,
+    /// Orders messages that were written in the same millisecond, the lowest first. If it is equal,
+    /// too, `local` decides.
+    #[serde(default)]
+    pub tie_break: u64,
     /// The text. Absent if this version does not support the kind of message, or decryption failed.
     pub text: Option<String>,
     /// State.

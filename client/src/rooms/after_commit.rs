@@ -19,6 +19,7 @@ use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
 use crate::vault::delivery::{receipts, slot_state};
+use crate::vault::messages::order::EventTime;
 use crate::vault::people::{contacts, profiles, wanted_chains};
 use crate::vault::rooms::members::MemberRow;
 use crate::vault::rooms::room::RoomRow;
@@ -112,11 +113,12 @@ pub(crate) async fn handle(
     before: RoomSnapshot,
     change: &Change,
     is_own: bool,
+    time: EventTime,
 ) -> Result<(), ClientError> {
     let by = committer(change);
     let (state, _) = inbound.tx.room(&room.room)?;
     if state.own_leaf().is_none() {
-        return close_removed(inbound, room, by, change).await;
+        return close_removed(inbound, room, by, change, time).await;
     }
     let after = RoomSnapshot::of(state, false);
     record(inbound, &room.room).await?;
@@ -136,7 +138,7 @@ pub(crate) async fn handle(
     let is_back = matches!(change.committer, Committer::External(_));
     if is_back && room.kind != RoomKind::Own {
         let told = RoomEvent::Returned { account: by, here: is_own };
-        room_events::put(inbound, &room.room, Some(by), &told).await?;
+        room_events::put(inbound, &room.room, Some(by), &told, time).await?;
     }
     if matches!(room.kind, RoomKind::Group | RoomKind::Announcement) {
         // Changes that this device missed cannot be attributed to a member.
@@ -147,7 +149,7 @@ pub(crate) async fn handle(
                 RoomEvent::Left { accounts } => accounts.first().copied(),
                 _ => by,
             };
-            room_events::put(inbound, &room.room, by, &told).await?;
+            room_events::put(inbound, &room.room, by, &told, time).await?;
         }
     }
     for came in after.accounts.difference(&before.accounts) {
@@ -176,6 +178,7 @@ async fn close_removed(
     room: &mut RoomRow,
     by: AccountId,
     change: &Change,
+    time: EventTime,
 ) -> Result<(), ClientError> {
     let own = inbound.owner.account.id();
     let went = change.removes.iter().find(|gone| gone.account == own);
@@ -189,7 +192,7 @@ async fn close_removed(
         return Ok(());
     }
     let told = RoomEvent::Removed { by: Some(by), accounts: vec![own] };
-    room_events::put(inbound, &room.room, Some(by), &told).await
+    room_events::put(inbound, &room.room, Some(by), &told, time).await
 }
 
 /// Marks the changes of a decided own commit as done.

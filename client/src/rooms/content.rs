@@ -12,7 +12,7 @@ use posthouse_spec::room::{RoomContext, RoomKind};
 use super::inbound_tx::InboundTx;
 use super::undecrypted::ResendOutcome;
 use super::{
-    device_room, device_room_history, facts, leaving, message_actions, profile, room_events, slots,
+    device_room, device_room_history, facts, leaving, message_actions, profile, room_events, slots, timers,
     undecrypted,
 };
 use crate::error::ClientError;
@@ -126,7 +126,7 @@ async fn store(
         return Ok(());
     }
     match content.as_fact() {
-        Some(Ok(fact)) => return facts::take(inbound, room, context.as_ref(), message, fact).await,
+        Some(Ok(fact)) => return facts::take(inbound, room, context.as_ref(), message, &content, fact).await,
         Some(Err(fault)) => return show_reason(inbound, room, message, &malformed(&fault)).await,
         None => {}
     }
@@ -173,7 +173,8 @@ async fn take_control(
     let Some(id) = inbound.note_control(message).await? else { return Ok(true) };
     match (info, leave) {
         (Some(Ok(info)), _) => {
-            profile::take(inbound, &room.room, context, &message.account, id, &info).await?
+            let time = room_events::time_of_change(content, id, info.version, message.received);
+            profile::take(inbound, &room.room, context, &message.account, id, &info, time).await?
         }
         (_, Some(Ok(claim))) => leaving::take(inbound, room, &message.account, claim).await?,
         (Some(Err(fault)), _) | (_, Some(Err(fault))) => {
@@ -238,10 +239,10 @@ async fn put(
     if theirs {
         slots::hear(inbound, &room.room, (&message.device, &message.account), local).await?;
     }
-    // What was written on another device needs no reading.
-    inbound.timers |= stored.own && body.is_ok_and(|body| body.expiry.is_some());
+    let disappears = body.is_ok_and(|body| body.expiry.is_some());
     if message_actions::catch_up(inbound, room, &id).await?
         && device_room::catch_up(inbound, &id, local).await?
+        && (!disappears || timers::catch_up(inbound, &stored, local).await?)
     {
         inbound.emit_message(local).await?;
     }

@@ -19,6 +19,7 @@ use crate::identity::manifest_chain::SignatureCheck;
 use crate::identity::{manifest_chain, verification};
 use crate::model::event::Event;
 use crate::model::room_summary::RoomState;
+use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{direct_rooms, epochs, key_package_claims, own_commits, profiles, rejoins, room};
@@ -161,7 +162,7 @@ async fn apply(
             key_package_claims::remove(inbound.tx.db()?, None, peer).await?;
         }
     }
-    after_commit::handle(inbound, room, before, &change, is_own).await?;
+    after_commit::handle(inbound, room, before, &change, is_own, EventTime::Decided(decision.time)).await?;
     if founded {
         let own = inbound.owner.account.id();
         key_package_claims::remove(inbound.tx.db()?, Some(&room.room), &own).await?;

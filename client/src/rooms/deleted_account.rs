@@ -8,6 +8,7 @@ use super::inbound_tx::InboundTx;
 use super::{closed, room_events};
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
+use crate::vault::messages::order::{self, EventTime};
 use crate::vault::people::{contacts, deleted_accounts};
 use crate::vault::rooms::{members, room};
 
@@ -23,8 +24,9 @@ pub(crate) async fn take(
         return Ok(());
     }
     let told = RoomEvent::Deleted { account: *account, by_owner: deleted.by_owner };
+    let time = EventTime::At { time: order::believed(Some(deleted.at), inbound.time()), id: None };
     for room in members::rooms_of(inbound.tx.db()?, account).await? {
-        room_events::put(inbound, &room, Some(*account), &told).await?;
+        room_events::put(inbound, &room, Some(*account), &told, time).await?;
     }
     // Messages that they sent before may still arrive, so the room stays open.
     if let Some(room) = room::direct(inbound.tx.db()?, account).await? {

@@ -18,6 +18,7 @@ use super::devices;
 use super::devices::Urgency;
 use super::inbound_tx::InboundTx;
 use super::key_packages::DEFAULT_SUITE;
+use super::timers;
 use crate::error::{ClientError, VaultError};
 use crate::model::person::PersonProfile;
 use crate::model::presence::PrivacyChange;
@@ -166,7 +167,8 @@ pub(crate) async fn hear(inbound: &mut InboundTx<'_>, record: &Record) -> Result
         tracing::info!(kind, "received an invalid record from another own device");
         return Ok(());
     }
-    if records::merge(inbound.tx.db()?, record).await? {
+    // Of two devices that have read a message, the first one counts, although its record is older.
+    if records::merge(inbound.tx.db()?, record).await? || record.name.starts_with("expiry/") {
         apply(inbound, record).await?;
     }
     Ok(())
@@ -180,7 +182,9 @@ fn is_valid(record: &Record) -> bool {
         "contact" => json::<[u8; 2]>(value).is_some_and(|said| said.iter().all(|said| *said <= 1)),
         "privacy" => json::<[Option<u8>; 3]>(value).is_some(),
         "name" | "note" | "draft" | "device" => json::<String>(value).is_some(),
-        "muted" | "read" | "retention" => json::<u64>(value).is_some_and(|said| Millis(said) <= LATEST),
+        "muted" | "read" | "expiry" | "retention" => {
+            json::<u64>(value).is_some_and(|said| Millis(said) <= LATEST)
+        }
         "list" => json::<Vec<Alias>>(value).is_some(),
         "profile" => json::<PersonProfile>(value).is_some(),
         _ => json::<serde_json::Value>(value).is_some(),
@@ -202,9 +206,14 @@ async fn apply(inbound: &mut InboundTx<'_>, record: &Record) -> Result<(), Clien
                 actions::hide_named(inbound.tx.db()?, &id).await?;
             }
         }
+        "expiry" => {
+            if let (Some(id), Some(expires)) = (MessageId::from_slice(&decode_hex(of)), json::<u64>(value)) {
+                timers::follow(inbound, &id, Millis(expires)).await?;
+            }
+        }
         "read" => {
             if let Some(until) = json::<u64>(value) {
-                mark_read(inbound, &decode_hex(of), Millis(until)).await?;
+                mark_read(inbound, &decode_hex(of), Millis(until), record.time.min(now)).await?;
             }
         }
         "refused" => {
@@ -281,15 +290,16 @@ fn json<T: DeserializeOwned>(value: Option<&str>) -> Option<T> {
     value.and_then(|value| serde_json::from_str(value).ok())
 }
 
-/// Marks messages up to a time as read, because they were read on another device.
+/// Marks messages up to a time as read, because they were read on another device, `at` the latest.
+/// This starts their timers if that device is of a version that sends no `expiry` records.
 async fn mark_read(
     inbound: &mut InboundTx<'_>,
     conversation: &[u8],
     until: Millis,
+    at: Millis,
 ) -> Result<(), ClientError> {
-    let now = inbound.now;
     for (local, room) in message::read_until(inbound.tx.db()?, conversation, until).await? {
-        inbound.timers |= expiry::start(inbound.tx.db()?, local, now).await?;
+        inbound.timers |= expiry::start(inbound.tx.db()?, local, at).await?.is_some();
         if let Some(room) = room {
             slot_state::want(inbound.tx.db()?, &room, SlotKind::Receipts).await?;
         }

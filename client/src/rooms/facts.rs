@@ -15,6 +15,7 @@ use crate::files::large_picture::{self, Arrival};
 use crate::model::room::RoomEvent;
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::PictureOwner;
+use crate::vault::messages::order::EventTime;
 use crate::vault::messages::system_messages;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::people::profiles;
@@ -33,6 +34,7 @@ pub(super) async fn take(
     room: &RoomRow,
     context: Option<&RoomContext>,
     message: &Unattributed,
+    content: &MimiContent,
     fact: Fact,
 ) -> Result<(), ClientError> {
     let Some(id) = inbound.note_control(message).await? else { return Ok(()) };
@@ -67,7 +69,8 @@ pub(super) async fn take(
         }
         _ => fact.version().max(UNCONFIRMED + 1),
     };
-    settle(inbound, room, message.account, id, version, &fact).await
+    let time = room_events::time_of_change(content, id, fact.version(), message.received);
+    settle(inbound, room, message.account, id, version, &fact, time).await
 }
 
 /// Stores a fact, and adds a system message if it changes anything.
@@ -78,6 +81,7 @@ pub(crate) async fn settle(
     id: MessageId,
     version: u64,
     fact: &Fact,
+    time: EventTime,
 ) -> Result<(), ClientError> {
     let within = room.conversation();
     let (subject, value) = match fact {
@@ -99,7 +103,7 @@ pub(crate) async fn settle(
         Subject::Timer => RoomEvent::Timer { by, seconds: value },
         Subject::Pin(_) => RoomEvent::Pinned { by, pinned: value.is_some() },
     };
-    room_events::put(inbound, &room.room, by, &told).await
+    room_events::put(inbound, &room.room, by, &told, time).await
 }
 
 /// Sends the message timer again, for members whom this device has just added.

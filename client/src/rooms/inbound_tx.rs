@@ -79,6 +79,11 @@ impl<'a> InboundTx<'a> {
         self.signals.correct_time(self.now)
     }
 
+    /// Converts a time of the relay's clock to this device's clock.
+    pub(crate) fn local_time(&self, time: Millis) -> Millis {
+        self.signals.local_time(time)
+    }
+
     /// Checks whether items are live: everything that waited in the mailbox before this connection
     /// has been processed.
     pub(crate) fn is_live(&self) -> bool {
@@ -154,6 +159,9 @@ impl<'a> InboundTx<'a> {
     /// Commits the transaction. Returns the events to report, and whether there is work.
     pub(crate) async fn commit(self) -> Result<(Vec<Event>, bool), VaultError> {
         self.tx.commit().await?;
+        if self.timers {
+            self.signals.timers.notify_one();
+        }
         if self.guests {
             self.signals.guests.notify_one();
         }

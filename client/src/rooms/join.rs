@@ -21,6 +21,7 @@ use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
+use crate::vault::messages::order::{self, EventTime};
 use crate::vault::people::requests::RequestRow;
 use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::joins::JoinRow;
@@ -96,7 +97,8 @@ pub(crate) async fn join(
     } else if !further {
         let by = request.account;
         let told = RoomEvent::Added { by: Some(by), accounts: vec![own] };
-        room_events::put(inbound, &room.room, Some(by), &told).await?;
+        let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
+        room_events::put(inbound, &room.room, Some(by), &told, time).await?;
     }
     drain(inbound, &mut room).await?;
     drain_with(inbound, &peer.unwrap_or(request.account)).await?;

@@ -38,5 +38,6 @@ pub(crate) mod profile;
 pub(crate) mod rejoin;
 pub(crate) mod room_events;
 pub(crate) mod slots;
+pub(crate) mod timers;
 pub(crate) mod undecrypted;
 pub(crate) mod welcome;

@@ -9,13 +9,15 @@ use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, ChainSeq, MessageId, RoomId};
 
 use super::inbound_tx::InboundTx;
-use super::room_events;
+use super::room_events::{self, OwnChange};
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::large_picture::{self, Arrival};
 use crate::model::room::RoomEvent;
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
+use crate::vault::messages::order::EventTime;
+use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::system_messages;
 use crate::vault::rooms::profiles;
 use crate::vault::rooms::profiles::RoomProfileRow;
@@ -45,6 +47,7 @@ pub(crate) async fn take(
     sender: &AccountId,
     id: MessageId,
     info: &RoomInfo,
+    time: EventTime,
 ) -> Result<(), ClientError> {
     let before = profiles::find(inbound.tx.db()?, room).await?;
     let role = context.role(sender);
@@ -69,7 +72,7 @@ pub(crate) async fn take(
     large_picture::take(inbound, PictureOwner::Room(*room), large, Arrival { wins, same_picture }).await?;
     if wins {
         profiles::put(inbound.tx.db()?, room, &row).await?;
-        report_change(inbound, room, before.as_ref(), &row, *sender).await?;
+        report_change(inbound, room, before.as_ref(), &row, *sender, time).await?;
     }
     Ok(())
 }
@@ -91,9 +94,10 @@ pub(crate) async fn change(
 ) -> Result<(), ClientError> {
     check(name, description, picture)?;
     let before = profiles::find(inbound.tx.db()?, room).await?;
-    let version = before.as_ref().map_or(0, |before| before.version) + 1;
-    let info = info(inbound, room, version, name, description, picture).await?;
-    let content = MimiContent::room_info(rand::random(), &info).to_cbor();
+    let replaced = before.as_ref().map_or(0, |before| before.version);
+    let change = OwnChange::after(inbound, &ConversationId::Room(*room), replaced).await?;
+    let info = info(inbound, room, change.version, name, description, picture).await?;
+    let content = change.date(MimiContent::room_info(rand::random(), &info)).to_cbor();
     let own = inbound.owner.account.id();
     let row = RoomProfileRow {
         version: info.version,
@@ -106,7 +110,7 @@ pub(crate) async fn change(
     if spread {
         queue(inbound, room, &content).await?;
     }
-    report_change(inbound, room, before.as_ref(), &row, own).await
+    report_change(inbound, room, before.as_ref(), &row, own, change.happened(row.id)).await
 }
 
 /// Sends the profile again, for members whom this device has just added.
@@ -149,6 +153,7 @@ async fn report_change(
     before: Option<&RoomProfileRow>,
     now: &RoomProfileRow,
     by: AccountId,
+    time: EventTime,
 ) -> Result<(), ClientError> {
     // New members get the profile from the inviter, who may not have written it.
     let first = before.is_none() && by != inbound.owner.account.id();
@@ -158,9 +163,9 @@ async fn report_change(
     let by = Some(by);
     if renamed && !first {
         let told = RoomEvent::Named { by, name: now.name.clone() };
-        room_events::put(inbound, room, by, &told).await
+        room_events::put(inbound, room, by, &told, time).await
     } else if before.is_some_and(|before| !same(before)) {
-        room_events::put(inbound, room, by, &RoomEvent::Described { by }).await
+        room_events::put(inbound, room, by, &RoomEvent::Described { by }, time).await
     } else {
         Ok(())
     }

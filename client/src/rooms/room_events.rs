@@ -3,11 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use posthouse_spec::{AccountId, RoomId};
+use posthouse_spec::content::{Extras, MimiContent};
+use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
 
 use super::inbound_tx::InboundTx;
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
+use crate::vault::messages::order::{self, EventTime};
+use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::system_messages;
 use crate::vault::messages::system_messages::SystemMessage;
 use crate::vault::people::contacts;
@@ -21,14 +24,57 @@ pub(crate) async fn put(
     room: &RoomId,
     by: Option<AccountId>,
     news: &RoomEvent,
+    time: EventTime,
 ) -> Result<(), ClientError> {
     let text = describe(inbound, news).await?;
     let own = by == Some(inbound.owner.account.id());
     let live = own || inbound.is_live();
-    let line = SystemMessage { room, by: by.as_ref(), own, news, text: &text, live };
+    let line = SystemMessage { room, by: by.as_ref(), own, news, text: &text, time, live };
     let now = inbound.time();
     let local = system_messages::insert(inbound.tx.db()?, &line, now).await?;
     Ok(inbound.emit_message(local).await?)
+}
+
+/// Version and time of an own change of a setting, such as the timer or the name of a room.
+///
+/// The version is the time, unless the previous version is higher. So of two concurrent changes the
+/// later one wins, and the last system message in the history says what is in force.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct OwnChange {
+    pub(crate) version: u64,
+    time: Millis,
+}
+
+impl OwnChange {
+    /// Dates a change that replaces the version `before`.
+    pub(crate) async fn after(
+        inbound: &mut InboundTx<'_>,
+        within: &ConversationId,
+        before: u64,
+    ) -> Result<Self, ClientError> {
+        let now = inbound.time();
+        let time = order::next(inbound.tx.db()?, within, now).await?;
+        Ok(Self { version: time.0.max(before.saturating_add(1)), time })
+    }
+
+    /// Adds the time to the content that announces the change.
+    pub(crate) fn date(self, content: MimiContent) -> MimiContent {
+        content.with_extras(&Extras { written: Some(self.time), ..Extras::default() })
+    }
+
+    /// Returns the time for the system message. `id` is that of the dated content.
+    pub(crate) fn happened(self, id: MessageId) -> EventTime {
+        EventTime::At { time: self.time, id: Some(id) }
+    }
+}
+
+/// Returns the time of another device's change of a setting, which the relay accepted at `taken`.
+/// A stated time counts only if it is the version. Otherwise a change could win although its system
+/// message is above that of the change which it replaces.
+pub(super) fn time_of_change(content: &MimiContent, id: MessageId, version: u64, taken: Millis) -> EventTime {
+    let stated = content.extras().ok().and_then(|extras| extras.written).filter(|time| time.0 == version);
+    let time = order::believed(stated, taken);
+    EventTime::At { time, id: (Some(time) == stated).then_some(id) }
 }
 
 /// Updates system messages about an account whose alias is now known.

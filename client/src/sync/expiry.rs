@@ -29,12 +29,7 @@ pub(super) async fn watch(context: &Context, emitter: &Emitter) -> Result<(), Cl
             let wait = next.map(|next| Duration::from_millis(next.0.saturating_sub(clock::now().0)));
             let due = wait.map_or(again, |wait| again.min(Instant::now() + wait));
             tokio::select! {
-                () = tokio::time::sleep_until(due) => {
-                    let locals = delete_expired(&context.vault).await?;
-                    if !locals.is_empty() {
-                        emitter.emit(Event::Disappeared { locals }).await;
-                    }
-                }
+                () = tokio::time::sleep_until(due) => delete_due(context, emitter).await?,
                 () = tokio::time::sleep_until(copies_due) => {
                     delete_copies(&context.vault).await?;
                     copies_due = Instant::now() + COPIES_AFTER;
@@ -43,4 +38,13 @@ pub(super) async fn watch(context: &Context, emitter: &Emitter) -> Result<(), Cl
             }
         }
     }
+}
+
+/// Deletes the messages that have expired, and reports them.
+pub(super) async fn delete_due(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+    let locals = delete_expired(&context.vault).await?;
+    if !locals.is_empty() {
+        emitter.emit(Event::Disappeared { locals }).await;
+    }
+    Ok(())
 }

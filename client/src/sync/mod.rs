@@ -52,7 +52,6 @@ use crate::context::{Context, clock};
 use crate::enrol::{account_chain, register};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
-use crate::files::kept::delete_copies;
 use crate::model::event::{Event, Notice, SyncReport, UnsentMessage, Until};
 use crate::vault::account::owner;
 use crate::vault::delivery::outbox;
@@ -91,8 +90,9 @@ pub(crate) async fn run(
         Err(ClientError::Refused { reason: Refusal::AccountDeleted, .. }) => DeviceFault::Deleted,
         _ => {
             ended?;
-            // Others may have deleted messages.
-            delete_copies(&context.vault).await?;
+            // The caller shows the history next. This also deletes the files of messages that others
+            // have deleted.
+            expiry::delete_due(context, &emitter).await?;
             if wait == UploadWait::Brief {
                 upload_wait::tell_waiting(context, &emitter).await?;
             }

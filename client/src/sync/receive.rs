@@ -8,10 +8,11 @@ use posthouse_spec::client::socket::Push;
 use posthouse_spec::{MailboxSeq, RoomId};
 
 use super::emitter::Emitter;
+use super::expiry;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::event::Event;
-use crate::model::message::MessageState;
+use crate::model::message::{Message, MessageState};
 use crate::rooms::devices::Urgency;
 use crate::rooms::inbound_tx::{InboundTx, ItemOutcome};
 use crate::rooms::{cards, decrypt, desync, devices, welcome};
@@ -22,10 +23,67 @@ use crate::vault::people::{contacts, requests, wanted_chains};
 use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
 
+/// Maximum number of events that are held back.
+const MAX_HELD: usize = 4096;
+
+/// Events about messages that are not reported yet.
+///
+/// A disappearing message from the mailbox may be followed by the news that another device has read
+/// it long ago. So its event waits for the end of the mailbox, and those of later messages wait
+/// behind it.
+#[derive(Default)]
+pub(super) struct Held(Vec<Event>);
+
+impl Held {
+    /// Reports the events, except those of messages that have disappeared meanwhile.
+    pub(super) async fn release(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+        for event in std::mem::take(&mut self.0) {
+            if let Some(shown) = message_of(&event).filter(|shown| shown.timer.is_some()) {
+                let stored = message::by_local(context.vault.read().await?.db()?, shown.local).await?;
+                if stored.is_none() {
+                    continue;
+                }
+            }
+            emitter.emit(event).await;
+        }
+        Ok(())
+    }
+
+    async fn report(
+        &mut self,
+        context: &Context,
+        emitter: &Emitter,
+        events: Vec<Event>,
+    ) -> Result<(), ClientError> {
+        let has_others = context.owner.account.now().devices().len() > 1;
+        for event in events {
+            let waits = message_of(&event).is_some_and(|shown| shown.timer.is_some() || !self.0.is_empty());
+            if has_others && waits {
+                self.0.push(event);
+            } else {
+                emitter.emit(event).await;
+            }
+        }
+        if context.signals.is_caught_up() || self.0.len() >= MAX_HELD {
+            self.release(context, emitter).await?;
+        }
+        Ok(())
+    }
+}
+
+fn message_of(event: &Event) -> Option<&Message> {
+    match event {
+        Event::Message(message) => Some(message),
+        Event::Marked(update) => Some(&update.message),
+        _ => None,
+    }
+}
+
 /// Stores a batch of items. Returns the position up to which the vault is complete.
 pub(super) async fn take_in(
     context: &Context,
     emitter: &Emitter,
+    held: &mut Held,
     pushes: &[Push],
 ) -> Result<MailboxSeq, ClientError> {
     let mut inbound = InboundTx::begin(context).await?;
@@ -42,12 +100,12 @@ pub(super) async fn take_in(
     let timers = inbound.timers;
     let (events, work) = inbound.commit().await?;
     if timers {
-        context.signals.timers.notify_one();
+        expiry::delete_due(context, emitter).await?;
     }
     if work {
         context.signals.want_work();
     }
-    emitter.emit_all(events).await;
+    held.report(context, emitter, events).await?;
     Ok(cursor)
 }
 

@@ -82,6 +82,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         cursor,
         acked: ready.acked,
         caught_up: false,
+        held: receive::Held::default(),
         heard: Instant::now(),
         pinged: false,
     };
@@ -95,7 +96,9 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
     };
     // A broken connection cannot be closed properly.
     let _ = timeout(CLOSE_TIMEOUT, writer.close()).await;
-    result
+    // The next connection does not get these messages again. Who has cancelled may read no more events.
+    let released = stop.run_until_cancelled(connection.held.release(context, emitter)).await;
+    result.and(released.unwrap_or(Ok(())))
 }
 
 /// Sends the hello and waits for the answer.
@@ -187,6 +190,7 @@ struct Connection<'a> {
     /// Position that was acknowledged to the relay.
     acked: MailboxSeq,
     caught_up: bool,
+    held: receive::Held,
     heard: Instant,
     pinged: bool,
 }
@@ -197,7 +201,7 @@ impl Connection<'_> {
             self.submitter.feed(self.context, self.emitter, &self.out).await?;
             self.slots.feed(self.context, self.emitter, &self.out).await?;
             self.acknowledge();
-            self.note_caught_up().await;
+            self.note_caught_up().await?;
             let now = Instant::now();
             if self.once && self.is_done(now).await? {
                 return Ok(());
@@ -260,7 +264,7 @@ impl Connection<'_> {
 
     async fn take_in(&mut self, pushes: &mut Vec<Push>) -> Result<(), ClientError> {
         if !pushes.is_empty() {
-            self.cursor = receive::take_in(self.context, self.emitter, pushes).await?;
+            self.cursor = receive::take_in(self.context, self.emitter, &mut self.held, pushes).await?;
             pushes.clear();
             self.slots.retry_early(self.context, self.emitter).await?;
         }
@@ -292,12 +296,14 @@ impl Connection<'_> {
         }
     }
 
-    async fn note_caught_up(&mut self) {
+    async fn note_caught_up(&mut self) -> Result<(), ClientError> {
         if !self.caught_up && self.cursor >= self.head {
+            self.held.release(self.context, self.emitter).await?;
             self.caught_up = true;
             self.context.signals.set_caught_up(true);
             self.emitter.emit(Event::CaughtUp).await;
         }
+        Ok(())
     }
 
     /// Returns true if nothing remains that this device can do.

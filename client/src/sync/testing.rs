@@ -22,7 +22,9 @@ pub(crate) async fn take_in(
     events: mpsc::Sender<Event>,
     pushes: &[Push],
 ) -> Result<(), ClientError> {
-    super::receive::take_in(context, &Emitter::new(events), pushes).await.map(drop)
+    let (emitter, mut held) = (Emitter::new(events), super::receive::Held::default());
+    super::receive::take_in(context, &emitter, &mut held, pushes).await?;
+    held.release(context, &emitter).await
 }
 
 /// Runs one pass over rooms and members.

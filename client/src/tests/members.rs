@@ -268,7 +268,7 @@ async fn who_may_not_change_the_room_does_not_name_it() {
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
     let room = group(&hub, &[&alice, &bob]).await;
     let info = RoomInfo {
-        version: 99,
+        version: crate::now().0 + 60_000,
         name: Text::new("Mine").expect("short"),
         description: Text::default(),
         picture: None,

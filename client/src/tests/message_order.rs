@@ -12,7 +12,7 @@ use crate::vault::messages::pages;
 use crate::vault::messages::pages::{Order, Scope};
 
 /// Waits until the clock shows a later time than that of the last message.
-fn a_moment_later() {
+pub(super) fn a_moment_later() {
     let now = clock::now();
     while clock::now() <= now {
         std::thread::yield_now();
@@ -116,7 +116,7 @@ async fn a_page_of_a_long_history_is_read_from_an_index() {
     let with = alice.context().owner.account.id();
     let mut reader = bob.context().vault.read().await.expect("a turn");
     for scope in [Scope::All, Scope::Room(room), Scope::Peer(with)] {
-        for order in [Order::NewestFirst, Order::OldestFirst] {
+        for order in [Order::NewestFirst, Order::OldestFirst, Order::AsWritten] {
             for place in [None, Some(1)] {
                 let plan = pages::plan(reader.db().expect("db"), &scope, place, order).await.expect("a plan");
                 let sorts = plan.iter().any(|step| step.contains("TEMP B-TREE FOR ORDER BY"));

@@ -6,6 +6,8 @@ mod connection_timeouts;
 mod consent;
 mod conversation_settings;
 mod device_records;
+mod disappearing;
+mod event_times;
 mod files;
 mod first_contact;
 mod foreign_devices;

@@ -100,7 +100,7 @@ export function messageList(chat, actions, seen) {
   function merge(more) {
     const known = new Map(list.map((message) => [message.local, message]));
     for (const message of more) known.set(message.local, message);
-    list = [...known.values()].sort((one, other) => Number(!one.imported) - Number(!other.imported) || timeOf(one) - timeOf(other) || one.local - other.local);
+    list = [...known.values()].sort((one, other) => Number(!one.imported) - Number(!other.imported) || timeOf(one) - timeOf(other) || (one.tie_break ?? 0) - (other.tie_break ?? 0) || one.local - other.local);
   }
 
   /** @param {Record<string, any>} params @returns {Promise<Message[]>} */

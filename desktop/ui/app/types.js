@@ -33,6 +33,7 @@
  * @property {'in' | 'out'} direction
  * @property {number} sent
  * @property {number | null} [written]
+ * @property {number} [tie_break]
  * @property {string | null} text
  * @property {Attachment[]} [files]
  * @property {'queued' | 'sealed' | 'accepted' | 'failed' | 'received' | 'undecryptable'} state

@@ -11,6 +11,7 @@
 //! | --- | --- |
 //! | `star/MESSAGE` | `true`: the user starred the message |
 //! | `hidden/MESSAGE` | `true`: the user deleted the message from the own history |
+//! | `expiry/MESSAGE` | time at which a disappearing message that was read expires, by the relay's clock |
 //! | `draft/CONVERSATION` | text that is not sent yet |
 //! | `muted/CONVERSATION` | end of the mute, milliseconds since 1970 |
 //! | `archived/CONVERSATION`, `unread/CONVERSATION` | `true` |
@@ -34,7 +35,7 @@
 //! MESSAGE is a message id. CONVERSATION is the account id in direct rooms, and the room id
 //! otherwise.
 
-use posthouse_spec::{AccountId, Millis};
+use posthouse_spec::{AccountId, MessageId, Millis};
 use sqlx::Row as _;
 use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
@@ -58,6 +59,21 @@ fn read(row: &SqliteRow) -> Result<Record, VaultError> {
 /// Returns the name of the record that marks an account's safety number as compared.
 pub(crate) fn verified(account: &AccountId) -> String {
     format!("verified/{account}")
+}
+
+/// Returns the name of the record with the time at which a message expires.
+pub(crate) fn expiry(message: &MessageId) -> String {
+    format!("expiry/{message}")
+}
+
+/// Removes the records of messages that expired before a time. There is one for each message, so
+/// they must not stay for ever.
+pub(crate) async fn forget_expired(db: &mut SqliteConnection, before: Millis) -> Result<(), VaultError> {
+    sqlx::query("DELETE FROM records WHERE name GLOB 'expiry/*' AND CAST(value AS INTEGER) < ?")
+        .bind(int(before.0))
+        .execute(db)
+        .await?;
+    Ok(())
 }
 
 /// Returns a record, even if it was deleted.

@@ -9,7 +9,7 @@ use sqlx::sqlite::SqliteConnection;
 
 use super::actions::{ActionKind, ActionRow};
 use super::retention::ConversationId;
-use super::{actions, system_messages};
+use super::{actions, order, system_messages};
 use crate::error::VaultError;
 use crate::model::body::Details;
 use crate::model::file::StoredFile;
@@ -69,10 +69,11 @@ pub(crate) async fn insert(
     };
     let (text, files) = text_and_files(message);
     let details = Details { forwarded: message.forwarded, files };
+    let written = message.written.unwrap_or(message.sent);
     sqlx::query(
         "INSERT INTO messages (room, peer, to_alias, by_alias, id, account, outgoing, sent, received, text, state, reason,
-             unread, rank, kind, news, about, mentioned, details, edited, deleted)
-         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, 0, ?20, ?13, ?14, ?15, ?16, ?17, ?18, ?19)",
+             unread, rank, kind, news, about, mentioned, details, edited, deleted, timer, expires, moment)
+         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, 0, ?20, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?21, ?22, ?23)",
     )
     .bind(message.room.as_ref().map(|room| room.as_bytes().as_slice()))
     .bind(peer.map(|peer| peer.as_bytes().as_slice()))
@@ -93,7 +94,10 @@ pub(crate) async fn insert(
     .bind(json_column(&details)?)
     .bind(message.edited.map(|edited| int(edited.0)))
     .bind(message.deleted.map(|deleted| int(deleted.0)))
-    .bind(int(message.written.unwrap_or(message.sent).0))
+    .bind(int(written.0))
+    .bind(message.timer.map(int))
+    .bind(message.expires.map(|expires| int(expires.0)))
+    .bind(order::of_imported(written, message.tie_break))
     .execute(&mut *db)
     .await?;
     insert_reactions(db, message, peer, owner).await

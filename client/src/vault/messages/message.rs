@@ -85,6 +85,7 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         reason: row.try_get("reason")?,
         unread: number(row, "unread")? == 1,
         written: Some(if rank < LIVE { Millis(rank) } else { order::time(number(row, "moment")?) }),
+        tie_break: order::tie_break(number(row, "moment")?),
         imported: rank < LIVE,
         kind: enum_by_name(row, "kind", MessageKind::from_name)?,
         news: system_messages::news(row)?,
@@ -163,8 +164,7 @@ pub(crate) async fn insert_incoming(
         _ => None,
     };
     let (timer, expires) = match message.body.and_then(|body| body.expiry) {
-        // A message from another device of this account counts as read.
-        Some(Expiry::AfterReading(seconds)) => (Some(seconds), message.own.then(|| now.0 + seconds * 1000)),
+        Some(Expiry::AfterReading(seconds)) => (Some(seconds), None),
         Some(Expiry::At(at)) => (None, Some(at.0)),
         None => (None, None),
     };

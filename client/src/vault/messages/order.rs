@@ -5,6 +5,8 @@
 //! answer never appears above its question. If the stated time is implausible, the time at which
 //! the relay accepted the message is used instead.
 //!
+//! System messages are sorted among them by the time of their event ([`EventTime`]).
+//!
 //! The column `moment` contains this time and, to order messages of the same time, some bits of the
 //! message id.
 
@@ -13,6 +15,7 @@ use posthouse_spec::{MessageId, Millis};
 use sqlx::Row as _;
 use sqlx::sqlite::SqliteConnection;
 
+use super::retention::ConversationId;
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
 
@@ -27,6 +30,19 @@ const MAX_AHEAD_MS: u64 = 2 * MAX_CLOCK_SKEW_MS;
 /// They may have been written after the event, but before this device learned of it.
 const JUST_WRITTEN_MS: u64 = 60_000;
 
+/// Time of the event that a system message reports.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum EventTime {
+    /// A time that is the same on every device.
+    At {
+        time: Millis,
+        /// Message that brought the event, if one did.
+        id: Option<MessageId>,
+    },
+    /// The time of a hub's decision. Hubs of earlier versions state none.
+    Decided(Option<Millis>),
+}
+
 /// Returns the value of the column for a time and a message id.
 fn moment(time: Millis, id: Option<&MessageId>) -> i64 {
     let id = id.map_or(0, |id| {
@@ -39,6 +55,22 @@ fn moment(time: Millis, id: Option<&MessageId>) -> i64 {
 /// Returns the time in a value of the column.
 pub(crate) fn time(moment: u64) -> Millis {
     Millis(moment >> ID_BITS)
+}
+
+/// Returns the part of a value of the column that orders messages of the same time.
+pub(crate) fn tie_break(moment: u64) -> u64 {
+    moment & ((1 << ID_BITS) - 1)
+}
+
+/// Returns the value of the column for an imported message.
+pub(crate) fn of_imported(written: Millis, tie: u64) -> i64 {
+    moment(written, None) | int(tie_break(tie))
+}
+
+/// Returns the time that a sender states if it is plausible, and otherwise the time at which the
+/// relay accepted the item.
+pub(crate) fn believed(stated: Option<Millis>, taken: Millis) -> Millis {
+    stated.filter(|stated| is_credible(*stated, taken)).unwrap_or(taken)
 }
 
 /// Returns the value of the column for a message that a relay accepted at `taken`, and that its
@@ -55,16 +87,34 @@ fn is_credible(written: Millis, taken: Millis) -> bool {
     written <= taken.after(MAX_AHEAD_MS) && taken <= written.after(RETENTION_MS)
 }
 
-/// Returns the time for an own message or a system message: `now`, or just after the previous
+/// Returns the time for an own message: `now`, or just after the previous
 /// message in the conversation.
 pub(crate) async fn written(
     db: &mut SqliteConnection,
     local: u64,
     now: Millis,
 ) -> Result<Millis, VaultError> {
-    let behind = last_before(db, local, Millis(u64::MAX)).await?.map(|last| last.after(1));
+    Ok(now_or_after(last_before(db, local, Millis(u64::MAX)).await?, now))
+}
+
+/// Returns the time for an own change of a conversation, in the same way as [`written`].
+pub(crate) async fn next(
+    db: &mut SqliteConnection,
+    within: &ConversationId,
+    now: Millis,
+) -> Result<Millis, VaultError> {
+    let sql = match within {
+        ConversationId::Peer(_) => BEFORE_WITH_PEER,
+        ConversationId::Room(_) => BEFORE_IN_ROOM,
+    };
+    let last: Option<i64> =
+        sqlx::query_scalar(sql).bind(within.id()).bind(i64::MAX).bind(i64::MAX).fetch_optional(db).await?;
+    Ok(now_or_after(last.map(|last| time(last.unsigned_abs())), now))
+}
+
+fn now_or_after(last: Option<Millis>, now: Millis) -> Millis {
     // A previous message that is dated to the future by a wrong clock is ignored.
-    Ok(behind.filter(|behind| *behind > now && is_credible(*behind, now)).unwrap_or(now))
+    last.map(|last| last.after(1)).filter(|behind| *behind > now && is_credible(*behind, now)).unwrap_or(now)
 }
 
 /// Returns the time of the last message before this one in its conversation. Own messages count
@@ -102,7 +152,7 @@ macro_rules! before {
 const BEFORE_WITH_PEER: &str = before!("peer");
 const BEFORE_IN_ROOM: &str = before!("room");
 
-/// Stores the time of an own message or a system message.
+/// Stores the time of an own message.
 pub(crate) async fn put(
     db: &mut SqliteConnection,
     local: u64,
@@ -111,6 +161,34 @@ pub(crate) async fn put(
 ) -> Result<(), VaultError> {
     sqlx::query("UPDATE messages SET moment = ? WHERE local = ?")
         .bind(moment(written, id))
+        .bind(int(local))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Stores the time of a system message. `live` is as for [`put_undated`].
+pub(crate) async fn put_event(
+    db: &mut SqliteConnection,
+    local: u64,
+    happened: EventTime,
+    live: bool,
+    now: Millis,
+) -> Result<(), VaultError> {
+    let (time, id) = match happened {
+        EventTime::At { time, id } => (time, id),
+        EventTime::Decided(stated) => {
+            // A hub must not be able to hide a new member far up in the history.
+            let last = last_before(&mut *db, local, Millis(0)).await?.unwrap_or_default();
+            match stated.filter(|time| *time <= now.after(MAX_AHEAD_MS) && last <= time.after(MAX_AHEAD_MS)) {
+                Some(time) => (time, None),
+                None => return put_undated(db, local, live, now).await,
+            }
+        }
+    };
+    sqlx::query("UPDATE messages SET sent = ?, moment = ? WHERE local = ?")
+        .bind(int(time.0))
+        .bind(moment(time, id.as_ref()))
         .bind(int(local))
         .execute(db)
         .await?;

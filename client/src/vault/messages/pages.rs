@@ -116,7 +116,10 @@ pub(crate) struct Filter<'a> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Order {
     NewestFirst,
+    /// With [`Filter::after`], in the order of arrival.
     OldestFirst,
+    /// In the order of the conversation, also with [`Filter::after`].
+    AsWritten,
 }
 
 /// Returns the first messages in this order.
@@ -151,10 +154,10 @@ pub(crate) async fn read(
 fn statement(scope: &Scope, filter: &Filter<'_>, order: Order) -> String {
     let mut sql = format!("{SELECT}WHERE {} AND m.kind NOT IN ('control', 'mark')", scope.condition());
     // Each bound must be the end of an index range.
-    sql.push_str(if filter.after.is_some() {
-        " AND (m.rank, m.local) > (?3, ?5) AND ?4 IS NOT NULL"
-    } else {
-        NO_AFTER
+    sql.push_str(match filter.after {
+        Some(_) if order == Order::AsWritten => " AND (m.rank, m.moment, m.local) > (?3, ?4, ?5)",
+        Some(_) => " AND (m.rank, m.local) > (?3, ?5) AND ?4 IS NOT NULL",
+        None => NO_AFTER,
     });
     sql.push_str(if filter.before.is_some() {
         " AND (m.rank, m.moment, m.local) < (?6, ?7, ?8)"
@@ -174,7 +177,7 @@ fn statement(scope: &Scope, filter: &Filter<'_>, order: Order) -> String {
     sql.push_str(match order {
         Order::NewestFirst => " ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT ?12",
         Order::OldestFirst if filter.after.is_some() => " ORDER BY m.rank, m.local LIMIT ?12",
-        Order::OldestFirst => " ORDER BY m.rank, m.moment, m.local LIMIT ?12",
+        Order::OldestFirst | Order::AsWritten => " ORDER BY m.rank, m.moment, m.local LIMIT ?12",
     });
     sql
 }
@@ -189,7 +192,7 @@ pub(crate) async fn plan(
 ) -> Result<Vec<String>, VaultError> {
     let filter = match order {
         Order::NewestFirst => Filter { before: place, ..Filter::default() },
-        Order::OldestFirst => Filter { after: place, ..Filter::default() },
+        Order::OldestFirst | Order::AsWritten => Filter { after: place, ..Filter::default() },
     };
     let sql = format!("EXPLAIN QUERY PLAN {}", statement(scope, &filter, order));
     let mut steps = Vec::new();

@@ -6,6 +6,7 @@ use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
 use sqlx::Row as _;
 use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
+use super::order::EventTime;
 use super::{order, undecrypted};
 use crate::error::VaultError;
 use crate::model::room::{MessageKind, RoomEvent};
@@ -37,6 +38,7 @@ pub(crate) struct SystemMessage<'a> {
     pub(crate) news: &'a RoomEvent,
     /// Text that describes it.
     pub(crate) text: &'a str,
+    pub(crate) time: EventTime,
     /// Whether it happened just now, and not while this device was offline.
     pub(crate) live: bool,
 }
@@ -64,7 +66,7 @@ pub(crate) async fn insert(
     .fetch_one(&mut *db)
     .await?;
     let local = number(&row, "local")?;
-    order::put_undated(db, local, line.live, now).await?;
+    order::put_event(db, local, line.time, line.live, now).await?;
     Ok(local)
 }
 

@@ -4,6 +4,7 @@ mod account_deletion;
 mod broadcast_lists;
 mod devices;
 mod digests;
+mod event_times;
 mod fixture;
 mod group_outages;
 mod groups;
