@@ -1,7 +1,7 @@
 //! Joining a group with an invite link.
 
 use anyhow::{Context as _, Result, ensure};
-use posthouse_tests::{CliUser, Network};
+use posthouse_tests::{CliUser, Network, Room};
 
 use crate::conversations::fixture::{FiveUsers, change_room, expect_error};
 
@@ -104,7 +104,7 @@ async fn what_only_the_device_knows_is_called_queued() -> Result<()> {
     network.start("a.localhost").await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;
     let bob = CliUser::register(&network, "bob@a.localhost").await?;
-    alice.ok(&["room", "create", "Garden"]).await?;
+    let garden = Room::create(&alice, "Garden", &[], &[]).await?;
     let open = link(&alice, &["Garden"]).await?;
     let is_queued = async |person: &CliUser, args: &[&str]| -> Result<bool> {
         Ok(person.ok(args).await?.iter().any(|line| line["queued"] == true))
@@ -124,6 +124,6 @@ async fn what_only_the_device_knows_is_called_queued() -> Result<()> {
     listener.terminate().await?;
 
     network.relay("a.localhost").terminate().await?;
-    ensure!(is_queued(&bob, &["room", "leave", "Garden"]).await?, "nobody can know that Bob has left");
+    ensure!(is_queued(&bob, &["room", "leave", garden.id()]).await?, "nobody can know that Bob has left");
     Ok(())
 }
