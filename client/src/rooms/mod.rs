@@ -40,5 +40,6 @@ pub(crate) mod rejoin;
 pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod slots;
+pub(crate) mod timers;
 pub(crate) mod undecrypted;
 pub(crate) mod welcome;

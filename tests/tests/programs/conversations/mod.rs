@@ -5,6 +5,7 @@ mod broadcast_lists;
 mod consent;
 mod devices;
 mod digests;
+mod event_times;
 mod fixture;
 mod group_outages;
 mod groups;
