@@ -88,7 +88,12 @@ impl Blobs {
     async fn knows_all_chunks(&self) -> Result<bool, SweepError> {
         let (mut chunks, mut known) = (self.inner.storage.list(), HashSet::new());
         while let Some(chunk) = chunks.try_next().await? {
-            if known.insert(chunk.key.blob) && !self.is_known(&chunk.key.blob).await? {
+            let blob = chunk.key.blob;
+            // In this order, because a complete upload is stored before it is forgotten here.
+            if known.insert(blob)
+                && self.inner.small_uploads.chunks_of(&blob).is_empty()
+                && self.inner.store.blob(&blob).await?.is_none()
+            {
                 return Ok(false);
             }
         }

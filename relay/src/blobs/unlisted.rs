@@ -22,6 +22,7 @@ impl Blobs {
             return Ok(());
         }
         let delete = async {
+            self.check_may_delete().await?;
             let chunks: Vec<BlobName> = match gone.chunks.as_slice() {
                 [] => inner.storage.chunks_of(&blob).await?,
                 chunks => chunks.to_vec(),
