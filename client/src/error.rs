@@ -43,7 +43,9 @@ pub enum ClientError {
     #[error(transparent)]
     BadName(#[from] BadName),
     /// A profile name is invalid.
-    #[error("`{0}` is not a profile name: use 1 to 64 letters, digits, dots, underscores and hyphens")]
+    #[error(
+        "`{0}` is not a profile name: use 1 to 64 letters, digits, dots, underscores and hyphens, with no dot at either end and no name of a device such as `nul`"
+    )]
     BadProfileName(String),
     /// No folder for profiles is configured.
     #[error("cannot tell where profiles are kept: set POSTHOUSE_HOME (or HOME) to a folder")]

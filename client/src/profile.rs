@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
 use crate::error::ClientError;
+use crate::files::prepare::portable_name;
 
 /// Environment variable with the folder of all profiles. Overrides the default.
 const HOME_VARIABLE: &str = "POSTHOUSE_HOME";
@@ -47,14 +48,20 @@ impl Profile {
     pub fn locate(home: Option<&Path>, name: &str) -> Result<Self, ClientError> {
         let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
         let fits = (1..=MAX_PROFILE_NAME).contains(&name.len());
+        let bad = || ClientError::BadProfileName(name.chars().take(MAX_PROFILE_NAME).collect());
         if !fits || name.starts_with('.') || !name.bytes().all(plain) {
-            return Err(ClientError::BadProfileName(name.chars().take(MAX_PROFILE_NAME).collect()));
+            return Err(bad());
         }
         let home = match home {
             Some(home) => home.to_owned(),
             None => default_home().ok_or(ClientError::NoHome)?,
         };
-        Ok(Self { dir: home.join(name) })
+        let dir = home.join(name);
+        // Earlier versions allowed the names that only Windows cannot use.
+        if portable_name(name) != name && !dir.is_dir() {
+            return Err(bad());
+        }
+        Ok(Self { dir })
     }
 
     /// Returns the profile's folder, which may not exist yet.
@@ -115,6 +122,16 @@ mod tests {
     fn a_passphrase_never_shows_itself() {
         let unlock = Unlock::Passphrase(Zeroizing::new("open sesame".to_owned()));
         assert_eq!(format!("{unlock:?}"), "Passphrase(secret)");
+    }
+
+    #[test]
+    fn a_new_profile_has_a_name_that_every_system_can_use() {
+        let home = tempfile::tempdir().unwrap();
+        for bad in ["nul", "COM1.work", "work."] {
+            assert!(Profile::locate(Some(home.path()), bad).is_err(), "{bad:?}");
+        }
+        std::fs::create_dir(home.path().join("work.")).unwrap();
+        assert!(Profile::locate(Some(home.path()), "work.").is_ok());
     }
 
     #[test]

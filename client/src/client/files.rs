@@ -82,7 +82,7 @@ pub struct FileToSend {
 pub struct StoredFiles {
     /// Local number of the message.
     pub local: u64,
-    /// What the sender should know, such as metadata that could not be removed.
+    /// What the sender should know, such as subtitles that were removed.
     pub notes: Vec<String>,
 }
 
@@ -91,7 +91,7 @@ impl Client {
     /// a sync uploads them and then sends the message.
     ///
     /// # Errors
-    /// A file cannot be read or is unsuitable or too large for the relay, the text is too long, or as for [`Client::send`] and
+    /// A file cannot be read or is unsuitable, may tell its place, or is too large for the relay, the text is too long, or as for [`Client::send`] and
     /// [`Client::send_to_room`].
     pub async fn send_files(
         &self,
@@ -305,7 +305,10 @@ fn encrypt(
 }
 
 fn unsuitable(name: &str, why: &PrepareError) -> ClientError {
-    FileFault::Prepare { name: name.to_owned(), why: why.to_string() }.into()
+    match why {
+        PrepareError::MayTellPlace => FileFault::MayTellPlace { name: name.to_owned() }.into(),
+        why => FileFault::Prepare { name: name.to_owned(), why: why.to_string() }.into(),
+    }
 }
 
 /// Opens a file to send.

@@ -45,6 +45,16 @@ pub enum FileFault {
         /// Reason, and what to do.
         why: String,
     },
+    /// The picture or video may tell where it was made, and that cannot be removed. Only
+    /// [`Treatment::Original`](crate::Treatment::Original) sends it.
+    #[error(
+        "{name} may tell where it was made, and that cannot be removed from it. Nothing was sent: convert it to JPEG or \
+         MP4, or send it alone and unchanged"
+    )]
+    MayTellPlace {
+        /// Name of the file.
+        name: String,
+    },
     /// The caption is too long.
     #[error("the text is too long for a message with files: send it as a message of its own")]
     CaptionTooLong,
@@ -94,6 +104,7 @@ impl FileFault {
             Self::TooLarge { .. } => "file-too-large",
             Self::TooMany { .. } => "too-many-files",
             Self::Prepare { .. } => "file-unsuitable",
+            Self::MayTellPlace { .. } => "file-may-tell-place",
             Self::CaptionTooLong => "text-too-long",
             Self::Unknown { .. } => "unknown-file",
             Self::Gone { .. } => "file-gone",

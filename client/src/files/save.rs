@@ -7,7 +7,7 @@ use posthouse_crypto::BlobOpener;
 use posthouse_spec::BlobName;
 
 use super::draft::Draft;
-use super::prepare::clean_name;
+use super::prepare::portable_name;
 use crate::error::ClientError;
 use crate::error::file::FileFault;
 use crate::model::file::StoredFile;
@@ -21,6 +21,7 @@ const FLUSH_AFTER: u64 = 64 * 1024 * 1024;
 pub enum SaveTo {
     /// In this folder, under its own name. If there is a file of this name, a number is added. A name that begins
     /// with a dot gets an underscore in front, so that the file is neither hidden nor taken for the settings of a program.
+    /// So does the name of a device of Windows, and characters that Windows forbids become underscores.
     Folder(PathBuf),
     /// As this file, which must not exist.
     File(PathBuf),
@@ -34,10 +35,7 @@ impl SaveTo {
 
     fn begin(&self, file: &StoredFile) -> Result<(PathBuf, Draft), FileFault> {
         let target = match self {
-            Self::Folder(folder) => {
-                let name = clean_name(&file.name);
-                folder.join(if name.starts_with('.') { clean_name(&format!("_{name}")) } else { name })
-            }
+            Self::Folder(folder) => folder.join(portable_name(&file.name)),
             Self::File(path) if path.exists() => return Err(FileFault::Exists(path.clone())),
             Self::File(path) => path.clone(),
         };

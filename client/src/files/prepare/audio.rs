@@ -106,7 +106,7 @@ fn mp3<R: BufRead + Seek>(file: &mut Scanner<R>, start: [u8; 4]) -> io::Result<O
     let first = |at: usize| {
         let frame = read(at)?;
         let next = at + frame.len;
-        (next + 4 > content.len() || read(next).is_some()).then_some((at, frame))
+        ((at == 0 && next + 4 > content.len()) || read(next).is_some()).then_some((at, frame))
     };
     let Some((at, frame)) = (0..content.len()).find_map(first) else { return Ok(None) };
     // A frame without sound contains the number of frames, at a place that depends on the format.
@@ -201,6 +201,8 @@ mod tests {
         let tags = b"ID3\x04\0\0\0\0\0\x05\xff\xfb\x90\0\0";
         assert_eq!(duration(&[tags.as_slice(), &first, &frame].concat()), Some(2612));
         assert_eq!(duration(&frame.repeat(100)), Some(2612));
+        // Raw AAC, near whose end some bytes look like a frame.
+        assert_eq!(duration(&[b"\xff\xf1\x6c\x40".as_slice(), &[0; 900], &frame[..100]].concat()), None);
         assert_eq!(duration(b"ID3\x04\0\0\x7f\x7f\x7f\x7f"), None);
     }
 }

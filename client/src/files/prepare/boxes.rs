@@ -6,8 +6,8 @@ use std::ops::Range;
 
 use super::scanner::{Scanner, endless};
 
-/// Maximum number of boxes that are read. A long video in fragments has some thousands.
-const MAX_BOXES: u32 = 200_000;
+/// Maximum number of boxes that are read. A video in fragments has about ten for each fragment.
+const MAX_BOXES: u32 = 1_000_000;
 
 /// Reader of boxes.
 #[derive(Debug)]
@@ -77,6 +77,16 @@ impl<R: BufRead + Seek> BoxReader<R> {
         }
         part.start = end;
         Ok(Some(BoxHeader { kind, start, content: content..end }))
+    }
+
+    /// Returns the first box of a type in a part of the file.
+    pub(super) fn find(&mut self, mut part: Range<u64>, kind: &[u8; 4]) -> io::Result<Option<BoxHeader>> {
+        while let Some(header) = self.next(&mut part)? {
+            if &header.kind == kind {
+                return Ok(Some(header));
+            }
+        }
+        Ok(None)
     }
 
     /// Returns the part of a `meta` box that contains boxes. QuickTime files have no version there.

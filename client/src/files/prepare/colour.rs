@@ -10,7 +10,7 @@ const MAX_PROFILE: usize = 4 * 1024 * 1024;
 const INVISIBLE: u8 = 2;
 
 /// Converts a picture with 8 bits for each colour to sRGB. Returns whether it changed visibly. An
-/// unusable profile, or one for printing colours, is ignored, as most programs do.
+/// unusable profile, or one for printing colours, is ignored.
 pub(super) fn to_srgb(picture: &mut DynamicImage, profile: &[u8]) -> bool {
     if profile.len() > MAX_PROFILE {
         return false;
@@ -25,6 +25,11 @@ pub(super) fn to_srgb(picture: &mut DynamicImage, profile: &[u8]) -> bool {
         _ => None,
     };
     changed.unwrap_or(false)
+}
+
+/// Returns whether a profile describes the inks of a press (ICC.1, section 7.2.6).
+pub(super) fn is_for_print(profile: &[u8]) -> bool {
+    profile.get(16..20) == Some(b"CMYK")
 }
 
 /// Converts colours. `row` is the length of a row, bytes.

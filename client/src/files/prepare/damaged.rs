@@ -30,7 +30,7 @@ static FILES: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
     voice(&file(&recording)).unwrap().source.reader(file(&[])).unwrap().read_to_end(&mut opus).unwrap();
     let mut files = vec![jpeg(&picture, 6), png(&picture, 6), webp(&picture, 6)];
     files.extend([ImageFormat::Gif, ImageFormat::Tiff, ImageFormat::Bmp].map(|it| in_format(&picture, it)));
-    files.extend([exif(6), mp4(), heic(), matroska(), recording, opus]);
+    files.extend([exif(6), mp4(), heic(), matroska(), recording, opus, jxl(&make_box(b"Exif", &[&exif(6)]))]);
     files
 });
 
@@ -129,7 +129,7 @@ proptest! {
 
     #[test]
     fn damaged_files_are_harmless(
-        kind in 0..12_usize,
+        kind in 0..13_usize,
         changes in proptest::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 0..5),
         extreme in proptest::option::of((any::<prop::sample::Index>(), any::<bool>())),
         cut in proptest::option::of(any::<prop::sample::Index>()),

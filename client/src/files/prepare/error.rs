@@ -38,6 +38,9 @@ pub(crate) enum PrepareError {
         /// Height, pixels.
         height: u32,
     },
+    /// The picture or video may tell where it was made, and that cannot be removed.
+    #[error("it may tell where it was made, and that cannot be removed from it")]
+    MayTellPlace,
     /// No recognizable picture is as small as wanted.
     #[error("cannot make the picture as small as {max_bytes} bytes: use a picture with fewer details")]
     PreviewTooLarge {

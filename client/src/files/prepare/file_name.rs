@@ -1,4 +1,4 @@
-//! Names of sent files.
+//! Names of sent and saved files.
 
 /// Maximum length of a file name, bytes: that of common file systems.
 const MAX_LEN: usize = 255;
@@ -6,10 +6,14 @@ const MAX_LEN: usize = 255;
 const MAX_EXTENSION: usize = 16;
 /// Name of a file whose own name has no usable character.
 const NAMELESS: &str = "file";
+/// Characters that Windows forbids in a name. A colon would name a drive or a hidden stream.
+const FORBIDDEN: [char; 7] = ['<', '>', ':', '"', '|', '?', '*'];
+/// Names that stand for a device in every folder of Windows, besides the numbered ports.
+const DEVICES: [&str; 6] = ["CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$"];
 
 /// Returns a clean name: without folders, control characters and marks of direction, which could
 /// make `exe.jpg` of `gpj.exe`.
-pub(crate) fn clean(name: &str) -> String {
+pub(super) fn clean(name: &str) -> String {
     let name = name.trim_end_matches(['/', '\\']);
     let name = name.rsplit(['/', '\\']).next().unwrap_or_default();
     let mut text: String = name
@@ -25,10 +29,27 @@ pub(crate) fn clean(name: &str) -> String {
     }
 }
 
-/// Returns `roses (2).jpg` for the second file of the name `roses.jpg`.
+/// Returns a [`clean`] name that stands for an ordinary, visible file of its folder on every system. A folder may be on a
+/// disk of another system, or be copied there.
+pub(crate) fn portable(name: &str) -> String {
+    // Shortening can leave a dot or a space at the end.
+    let name = clean(&clean(name).replace(FORBIDDEN, "_"));
+    if name.starts_with('.') || is_device(&name) { clean(&clean(&format!("_{name}"))) } else { name }
+}
+
+/// Returns whether Windows takes a name for a device, whatever its extension.
+fn is_device(name: &str) -> bool {
+    let stem = name.split('.').next().unwrap_or_default().trim_end().to_ascii_uppercase();
+    let port = stem.strip_prefix("COM").or_else(|| stem.strip_prefix("LPT"));
+    DEVICES.contains(&stem.as_str())
+        || port.is_some_and(|number| matches!(number.parse(), Ok('0'..='9' | '¹' | '²' | '³')))
+}
+
+/// Returns `roses (2).jpg` for the second file of the name `roses.jpg`, and `a (2).tar.gz` for `a.tar.gz`.
 pub(crate) fn numbered(name: &str, number: u32) -> String {
-    let (stem, extension) = split(name);
-    shortened(stem, &format!(" ({number}){extension}"))
+    let stem = split(name).0;
+    let stem = if extension(stem) == "tar" { split(stem).0 } else { stem };
+    shortened(stem, &format!(" ({number}){}", &name[stem.len()..]))
 }
 
 /// Returns the extension in lower case, without its dot. Returns an empty text if there is none.
@@ -95,6 +116,35 @@ mod tests {
         // A joiner is part of the letter or emoji.
         assert_eq!(clean("👩\u{200d}💻 می\u{200c}خواهم.pdf"), "👩\u{200d}💻 می\u{200c}خواهم.pdf");
         assert_eq!(clean(".bashrc"), ".bashrc");
+    }
+
+    #[test]
+    fn a_saved_name_is_an_ordinary_file_on_every_system() {
+        for (name, saved) in [
+            ("C:x.dll", "C_x.dll"),
+            ("notes.txt:hidden.exe", "notes.txt_hidden.exe"),
+            ("<a>\"b\"|c?*", "_a__b__c__"),
+            ("NUL", "_NUL"),
+            ("con.tar.gz", "_con.tar.gz"),
+            ("Com1 .txt", "_Com1 .txt"),
+            ("LPT².", "_LPT²"),
+            ("conin$", "_conin$"),
+            (".bashrc", "_.bashrc"),
+            ("console.txt", "console.txt"),
+            ("COM10", "COM10"),
+            (&format!("AUX{}x", " ".repeat(300)), "_AUX"),
+            (&format!("{}-", ".".repeat(300)), "file"),
+        ] {
+            assert_eq!(portable(name), saved);
+        }
+    }
+
+    #[test]
+    fn a_number_stands_before_the_whole_extension() {
+        assert_eq!(numbered("a.tar.gz", 2), "a (2).tar.gz");
+        assert_eq!(numbered("a.b.TAR.zst", 3), "a.b (3).TAR.zst");
+        assert_eq!(numbered("minutes.v2.pdf", 2), "minutes.v2 (2).pdf");
+        assert_eq!(numbered("a.tar", 2), "a (2).tar");
     }
 
     #[test]

@@ -10,9 +10,9 @@ use std::ops::Range;
 use image::metadata::Orientation;
 
 use super::boxes::{BoxHeader, BoxReader};
-use super::exif;
-use super::scanner::ended;
+use super::scanner::completed;
 use super::source::Patches;
+use super::{exif, mp4};
 
 /// Maximum length of the tables that list the items, bytes.
 const MAX_TABLE: usize = 4 * 1024 * 1024;
@@ -25,7 +25,7 @@ pub(super) fn without_metadata<R: BufRead + Seek>(from: R) -> io::Result<Patches
     let mut boxes = BoxReader::new(from)?;
     let mut items = Items::default();
     let mut patches = Patches::default();
-    if !ended(items.read(&mut boxes, &mut patches))? || items.kinds.is_empty() {
+    if !completed(items.read(&mut boxes, &mut patches))? || items.kinds.is_empty() {
         patches.set_partial();
     }
     for (id, metadata) in items.kinds {
@@ -34,6 +34,10 @@ pub(super) fn without_metadata<R: BufRead + Seek>(from: R) -> io::Result<Patches
             Kind::Picture => continue,
             Kind::Exif => [vec![0; 4], exif::only(Orientation::NoTransforms)].concat(),
             Kind::Text => Vec::new(),
+            Kind::Unknown => {
+                patches.set_partial();
+                continue;
+            }
         };
         match items.places.remove(&id).flatten() {
             Some(places) => {
@@ -52,6 +56,8 @@ enum Kind {
     Exif,
     /// XMP metadata, or another text.
     Text,
+    /// Anything else, such as a JPEG file with metadata of its own.
+    Unknown,
 }
 
 /// Items of the file. The place of an item is `None` if it is not in this file.
@@ -66,23 +72,32 @@ impl Items {
         let mut all = 0..boxes.file.len();
         while let Some(header) = boxes.next(&mut all)? {
             match &header.kind {
-                b"meta" => self.tables(boxes, &header)?,
-                b"ftyp" | b"mdat" | b"moov" | b"free" | b"skip" => {}
+                b"meta" => self.tables(boxes, &header, patches)?,
+                // An animation.
+                b"moov" if !mp4::is_plain(boxes, &header)? => patches.set_partial(),
+                b"ftyp" | b"mdat" | b"moov" => {}
                 // What phones append: a short video, or data of their own.
                 _ if all.is_empty() => patches.remove(header.whole()),
                 _ => patches.overwrite(header.whole(), header.free()),
             }
         }
+        patches.remove(all);
         Ok(())
     }
 
-    fn tables<R: BufRead + Seek>(&mut self, boxes: &mut BoxReader<R>, meta: &BoxHeader) -> io::Result<()> {
+    fn tables<R: BufRead + Seek>(
+        &mut self,
+        boxes: &mut BoxReader<R>,
+        meta: &BoxHeader,
+        patches: &mut Patches,
+    ) -> io::Result<()> {
         let (mut part, mut locations, mut data) = (boxes.inside_meta(meta)?, Vec::new(), 0..0);
         while let Some(header) = boxes.next(&mut part)? {
             match &header.kind {
                 b"iinf" => self.kinds(boxes, header.content)?,
                 b"iloc" => locations = boxes.file.part(&header.content, MAX_TABLE)?,
                 b"idat" => data = header.content,
+                b"xml " | b"bxml" | b"uuid" | b"udta" => patches.overwrite(header.whole(), header.free()),
                 _ => {}
             }
         }
@@ -97,7 +112,7 @@ impl Items {
         let mut list = part.start + if version == 0 { 6 } else { 8 }..part.end;
         while let Some(header) = boxes.next(&mut list)? {
             let entry = boxes.file.part(&header.content, 64)?;
-            self.kinds.extend(item(&mut Fields(&entry)));
+            self.kinds.push(item(&mut Fields(&entry)).unwrap_or((0, Kind::Unknown)));
         }
         Ok(())
     }
@@ -146,8 +161,11 @@ fn item(fields: &mut Fields<'_>) -> Option<(u32, Kind)> {
     fields.number(2)?;
     let kind = match &(fields.number(4)? as u32).to_be_bytes() {
         b"Exif" => Kind::Exif,
-        b"mime" => Kind::Text,
-        _ => Kind::Picture,
+        b"mime" | b"uri " => Kind::Text,
+        // Encoded pictures, pictures that are made of others, and regions of them.
+        b"hvc1" | b"lhv1" | b"hvt1" | b"av01" | b"avc1" | b"vvc1" | b"unci" | b"grid" | b"iovl" | b"iden"
+        | b"tmap" | b"sato" | b"rgan" | b"mski" => Kind::Picture,
+        _ => Kind::Unknown,
     };
     Some((id as u32, kind))
 }

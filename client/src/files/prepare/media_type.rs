@@ -4,6 +4,7 @@ use std::io;
 use std::io::{BufRead, Read, Seek};
 
 use super::file_name;
+use super::scanner::contains;
 
 /// Number of bytes from which the format is recognized.
 const HEAD: usize = 8 * 1024;
@@ -11,6 +12,24 @@ const HEAD: usize = 8 * 1024;
 const MAX_TEXT: u64 = 1024 * 1024;
 /// Type of everything else.
 const BINARY: &str = "application/octet-stream";
+/// Signatures of pictures and videos that may contain a place, and that the crate `infer` does not know.
+const RARE: [(&[u8], &str, Format); 15] = [
+    (b"II+\0", "image/tiff", Format::OtherPicture),
+    (b"MM\0+", "image/tiff", Format::OtherPicture),
+    (b"II\x1a\0\0\0HEAPCCDR", "image/x-canon-crw", Format::OtherPicture),
+    (b"FUJIFILMCCD-RAW", "image/x-fuji-raf", Format::OtherPicture),
+    (b"\0MRM", "image/x-minolta-mrw", Format::OtherPicture),
+    (b"IIRO", "image/x-olympus-orf", Format::OtherPicture),
+    (b"IIRS", "image/x-olympus-orf", Format::OtherPicture),
+    (b"MMOR", "image/x-olympus-orf", Format::OtherPicture),
+    (b"IIU\0", "image/x-panasonic-rw2", Format::OtherPicture),
+    (b"FOVb", "image/x-sigma-x3f", Format::OtherPicture),
+    (b"v/1\x01", "image/x-exr", Format::OtherPicture),
+    (b"gimp xcf ", "image/x-xcf", Format::OtherPicture),
+    (b"\x06\x0e\x2b\x34\x02\x05\x01\x01", "application/mxf", Format::Video),
+    (b"\x1f\x07\0\x3f", "video/dv", Format::Video),
+    (b"\x1f\x07\0\xbf", "video/dv", Format::Video),
+];
 
 /// Format of a file, as far as it matters how the file is prepared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,13 +38,15 @@ pub(super) enum Format {
     Picture(image::ImageFormat),
     /// HEIC or AVIF picture.
     Heif(&'static str),
+    /// JPEG XL picture.
+    JpegXl,
     /// Another picture, which may contain metadata.
     OtherPicture,
     /// MP4, MOV or M4A.
     Mp4,
     /// Matroska or WebM.
     Matroska,
-    /// Another video.
+    /// Another video, which may contain metadata.
     Video,
     /// Another recording.
     Audio,
@@ -91,6 +112,9 @@ fn by_signature(head: &[u8], by_name: Option<&'static str>) -> Option<MediaType>
         // QuickTime files did not always have brands.
         [0, _, _, _, b'm', b'o', b'o', b'v', ..]
         | [0, _, _, _, b'm', b'd', b'a', b't', ..]
+        | [0, _, _, _, b'f', b'r', b'e', b'e', ..]
+        | [0, _, _, _, b's', b'k', b'i', b'p', ..]
+        | [0, _, _, _, b'p', b'n', b'o', b't', ..]
         | [0, _, _, _, b'w', b'i', b'd', b'e', ..] => Some(MediaType::new("video/quicktime", Format::Mp4)),
         [0x1a, 0x45, 0xdf, 0xa3, ..] => {
             let is_webm =
@@ -107,18 +131,11 @@ fn by_signature(head: &[u8], by_name: Option<&'static str>) -> Option<MediaType>
             Some(MediaType::new("audio/wav", Format::Audio))
         }
         [b'O', b'g', b'g', b'S', ..] => Some(match head.get(28..36) {
+            _ if contains(head, b"\x80theora") => MediaType::new("video/ogg", Format::Video),
             Some(b"OpusHead") => MediaType::new("audio/ogg; codecs=opus", Format::Audio),
-            Some([0x80, b't', b'h', b'e', b'o', b'r', b'a', _]) => MediaType::new("video/ogg", Format::Video),
             _ => MediaType::new("audio/ogg", Format::Audio),
         }),
         [b'f', b'L', b'a', b'C', ..] => Some(MediaType::new("audio/flac", Format::Audio)),
-        // Packets of 188 bytes, before which cameras write 4 bytes with the time.
-        [0x47, ..] if head.get(188) == Some(&0x47) && head.get(376) == Some(&0x47) => {
-            Some(MediaType::new("video/mp2t", Format::Video))
-        }
-        [_, _, _, _, 0x47, ..] if head.get(196) == Some(&0x47) && head.get(388) == Some(&0x47) => {
-            Some(MediaType::new("video/mp2t", Format::Video))
-        }
         [b'c', b'a', b'f', b'f', 0, ..] => Some(MediaType::new("audio/x-caf", Format::Audio)),
         _ => None,
     }
@@ -151,6 +168,16 @@ fn binary(head: &[u8], by_name: Option<&'static str>) -> MediaType {
     use infer::MatcherType as Matcher;
 
     let by_name = by_name.filter(|name| !name.starts_with("text/"));
+    // Packets of 188 bytes, before which cameras write 4 bytes with the time.
+    if [[0, 188, 376], [4, 196, 388]]
+        .iter()
+        .any(|starts| starts.iter().all(|at| head.get(*at) == Some(&0x47)))
+    {
+        return MediaType::new("video/mp2t", Format::Video);
+    }
+    if let Some((_, name, format)) = RARE.iter().find(|(signature, ..)| head.starts_with(signature)) {
+        return MediaType::new(name, *format);
+    }
     let Some(found) = infer::get(head) else {
         return match by_name {
             Some(name) if name.starts_with("image/x-") => MediaType::new(name, Format::OtherPicture),
@@ -160,11 +187,13 @@ fn binary(head: &[u8], by_name: Option<&'static str>) -> MediaType {
     let (name, format) = match (found.matcher_type(), found.mime_type()) {
         (Matcher::Audio, "audio/x-aiff") => ("audio/aiff", Format::Audio),
         (Matcher::Audio, name) => (name, Format::Audio),
+        (Matcher::Video, name @ "video/quicktime") => (name, Format::Mp4),
         (Matcher::Video, name) => (name, Format::Video),
         (Matcher::Image, name @ ("image/vnd.microsoft.icon" | "image/vnd.djvu" | "image/vnd.dwg")) => {
             (name, Format::Other)
         }
         (Matcher::Image, "image/bmp") => (BINARY, Format::Other),
+        (Matcher::Image, name @ "image/jxl") => (name, Format::JpegXl),
         (Matcher::Image, name) => (name, Format::OtherPicture),
         // Many formats are archives, or files of the old Office programs.
         (_, "application/zip" | "application/x-ole-storage" | "application/octet-stream") => {
@@ -312,6 +341,7 @@ mod tests {
         assert_eq!(name_of("windows.txt", b"\xff\xfeH\0i\0"), "text/plain; charset=utf-16");
         assert_eq!(name_of("cars.txt", b"BMW, Volvo"), "text/plain; charset=utf-8");
         assert_eq!(name_of("long.txt", "ä".repeat(600_000).as_bytes()), "text/plain");
+        assert_eq!(name_of("genes.txt", &[b'G'; 400]), "text/plain; charset=utf-8");
         assert_eq!(name_of("empty.txt", b""), "text/plain");
     }
 }

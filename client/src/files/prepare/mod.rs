@@ -6,6 +6,7 @@
 //!
 //! Metadata is removed, above all the place where a picture or a video was taken. Where the content
 //! stays, the file is not copied: [`Source`] lists the parts that are replaced while it is read.
+//! A picture or video that may keep its place is refused, unless it is to be sent unchanged.
 //!
 //! Files come from anywhere, so everything that they state is checked. Memory and time are limited.
 
@@ -22,12 +23,16 @@ mod file_name;
 mod gif;
 mod heif;
 mod jpeg;
+mod jxl;
 mod matroska;
 mod media_type;
 mod mp4;
+mod mp4_track;
 mod opus;
 mod picture;
 mod picture_format;
+#[cfg(test)]
+mod places;
 mod png;
 mod prepared;
 mod preview;
@@ -47,7 +52,7 @@ mod waveform;
 mod webp;
 
 pub(crate) use error::PrepareError;
-pub(crate) use file_name::{clean as clean_name, numbered as numbered_name};
+pub(crate) use file_name::{numbered as numbered_name, portable as portable_name};
 pub(crate) use prepared::Prepared;
 pub(crate) use preview::{picture_preview, thumbhash_to_png};
 pub use profile_picture::profile_picture;

@@ -1,22 +1,33 @@
-//! Facts about MP4, MOV and M4A files, and where they say at which place they were recorded
-//! (ISO/IEC 14496-12, 3GPP TS 26.244, Apple's QuickTime File Format).
+//! Facts about MP4, MOV and M4A files, and removal of their metadata (ISO/IEC 14496-12, Apple's
+//! QuickTime File Format).
+//!
+//! Each maker of cameras has its own boxes and tracks for the place. Therefore only what a player
+//! needs stays: known boxes, and the samples of picture and sound. All else is overwritten.
 
 use std::io;
 use std::io::{BufRead, Seek};
 use std::ops::Range;
 
 use super::boxes::{BoxHeader, BoxReader};
-use super::container::{Container, milliseconds};
-use super::scanner::ended;
+use super::container::{Container, loses_tags, milliseconds};
+use super::mp4_track::Track;
+use super::scanner::{completed, endless};
 
 /// Maximum depth of boxes that are read.
 const MAX_DEPTH: u32 = 8;
-/// Maximum length of the table of metadata keys, bytes.
-const MAX_KEYS: usize = 64 * 1024;
-/// Maximum length of the formats of a track, bytes.
-const MAX_FORMATS: usize = 4096;
-/// Identifier of a box with XMP metadata.
-const XMP: [u8; 16] = *b"\xbe\x7a\xcf\xcb\x97\xa9\x42\xe8\x9c\x71\x99\x94\x91\xe3\xaf\xac";
+/// Maximum number of tracks that stay.
+const MAX_TRACKS: usize = 64;
+/// Maximum number of chunks of all tracks. A film of two hours has up to 500,000.
+const MAX_CHUNKS: usize = 4_000_000;
+/// Identifier of the box that makes a video one of 360 degrees (Spherical Video RFC, version 1).
+const SPHERICAL: &[u8] = b"\xff\xcc\x82\x63\xf8\x55\x4a\x93\x88\x14\x58\x7a\x02\x52\x1f\xdd";
+/// Further boxes that a player needs.
+const NEEDED: [&[u8; 4]; 42] = [
+    b"ftyp", b"styp", b"sidx", b"ssix", b"mfra", b"pdin", b"iods", b"trex", b"trep", b"leva", b"pssh",
+    b"tref", b"trgr", b"edts", b"tapt", b"mdhd", b"hdlr", b"elng", b"vmhd", b"smhd", b"nmhd", b"gmhd",
+    b"dinf", b"stts", b"ctts", b"cslg", b"stss", b"stps", b"stsh", b"sdtp", b"stdp", b"padb", b"sbgp",
+    b"sgpd", b"subs", b"saiz", b"saio", b"senc", b"mfhd", b"tfhd", b"tfdt", b"trun",
+];
 
 /// Reads the facts and the places of metadata. The file keeps its layout, because it refers to its
 /// parts by position.
@@ -26,11 +37,17 @@ const XMP: [u8; 16] = *b"\xbe\x7a\xcf\xcb\x97\xa9\x42\xe8\x9c\x71\x99\x94\x91\xe
 pub(super) fn read<R: BufRead + Seek>(from: R) -> io::Result<Container> {
     let mut boxes = BoxReader::new(from)?;
     let mut movie = Movie::default();
-    let all = 0..boxes.file.len();
-    if !ended(movie.boxes(&mut boxes, all, 0, &mut Track::default()))? {
+    if !completed(movie.file(&mut boxes))? {
         movie.found.patches.set_partial();
     }
     Ok(movie.found)
+}
+
+/// Returns whether a `moov` box contains nothing but what a player needs.
+pub(super) fn is_plain<R: BufRead + Seek>(boxes: &mut BoxReader<R>, moov: &BoxHeader) -> io::Result<bool> {
+    let mut movie = Movie::default();
+    movie.boxes(boxes, moov.content.clone(), 1, &mut Track::default())?;
+    Ok(movie.found.patches.is_empty() && movie.tags.is_empty())
 }
 
 /// Movie that is being read.
@@ -39,17 +56,36 @@ struct Movie {
     found: Container,
     /// Number of time units in a second.
     timescale: u32,
-}
-
-/// Track that is being read.
-#[derive(Debug, Default)]
-struct Track {
-    width: u32,
-    height: u32,
-    handler: [u8; 4],
+    /// Tracks that stay.
+    tracks: Vec<Track>,
+    /// Boxes with tags such as a title.
+    tags: Vec<BoxHeader>,
+    /// Parts of the file that contain samples, in order.
+    data: Vec<Range<u64>>,
+    /// True if other data is known to lie between the samples of the tracks that stay.
+    has_other_samples: bool,
 }
 
 impl Movie {
+    fn file<R: BufRead + Seek>(&mut self, boxes: &mut BoxReader<R>) -> io::Result<()> {
+        let all = 0..boxes.file.len();
+        self.boxes(boxes, all, 0, &mut Track::default())?;
+        let has_picture = self.tracks.iter().any(Track::is_picture);
+        for tags in std::mem::take(&mut self.tags) {
+            if loses_tags(&mut boxes.file, &tags.content, has_picture)? {
+                self.free(&tags);
+            }
+        }
+        if self.tracks.is_empty() || (self.found.is_fragmented && self.has_other_samples) {
+            self.found.patches.set_partial();
+        } else if !self.found.is_fragmented {
+            self.samples(boxes)?;
+        } else if let Some(first) = self.data.first().filter(|_| has_picture) {
+            self.found.examine_stream(&mut boxes.file, first)?;
+        }
+        Ok(())
+    }
+
     fn boxes<R: BufRead + Seek>(
         &mut self,
         boxes: &mut BoxReader<R>,
@@ -58,68 +94,100 @@ impl Movie {
         track: &mut Track,
     ) -> io::Result<()> {
         if depth > MAX_DEPTH {
-            return Ok(());
+            return Err(endless());
         }
         while let Some(header) = boxes.next(&mut part)? {
             let inside = header.content.clone();
             match &header.kind {
-                b"moov" | b"mvex" | b"mdia" | b"minf" | b"stbl" | b"udta" => {
+                b"moov" | b"mvex" | b"mdia" | b"minf" | b"stbl" | b"moof" | b"traf" => {
+                    self.found.is_fragmented |= &header.kind == b"moof";
                     self.boxes(boxes, inside, depth + 1, track)?;
                 }
-                b"trak" => {
-                    let mut track = Track::default();
-                    self.boxes(boxes, inside, depth + 1, &mut track)?;
-                    self.add(&track);
-                }
+                b"trak" => self.track(boxes, &header, depth)?,
+                b"mdat" if depth == 0 => self.data.push(inside),
                 b"mvhd" => self.movie_header(boxes, inside)?,
                 b"mehd" => self.fragments_header(boxes, inside)?,
-                b"tkhd" => track.header(boxes, inside)?,
-                b"hdlr" if track.handler == [0; 4] => {
-                    boxes.file.go_to(inside.start + 8)?;
-                    track.handler = boxes.file.array()?;
+                b"tkhd" => track.header(&mut boxes.file, &inside)?,
+                b"stsd" | b"stsc" | b"stsz" | b"stco" | b"co64" => track.add_table(&header),
+                b"udta" => self.user_data(boxes, inside)?,
+                b"meta" => self.tags.push(header),
+                b"uuid" if boxes.file.part(&inside, SPHERICAL.len())? == SPHERICAL => {}
+                kind if NEEDED.contains(&kind) => {}
+                kind => {
+                    // Dash cameras list here where they have written their places among the samples.
+                    self.has_other_samples |= kind.eq_ignore_ascii_case(b"gps ");
+                    self.free(&header);
                 }
-                b"stsd" => {
-                    // A track with the path of the camera, as GoPro, Google, DJI and Apple record it. It is
-                    // part of the content.
-                    let formats = boxes.file.part(&inside, MAX_FORMATS)?;
-                    let has = |name: &[u8]| formats.windows(name.len()).any(|part| part == name);
-                    if has(b"gpmd") || has(b"camm") || has(b"djmd") || has(b".location.") {
-                        self.found.patches.set_partial();
-                    }
-                }
-                b"meta" => self.metadata(boxes, &header)?,
-                // Place (QuickTime, 3GPP) and XMP metadata.
-                b"\xa9xyz" | b"loci" | b"XMP_" => self.free(&header),
-                b"uuid" => {
-                    boxes.file.go_to(inside.start)?;
-                    if boxes.file.array()? == XMP {
-                        self.free(&header);
-                    }
-                }
-                _ => {}
             }
         }
+        self.found.patches.overwrite(part, Vec::new());
         Ok(())
     }
 
-    /// Removes the place from metadata: a table of keys, and a list of values that refer to them.
-    fn metadata<R: BufRead + Seek>(&mut self, boxes: &mut BoxReader<R>, meta: &BoxHeader) -> io::Result<()> {
-        let mut part = boxes.inside_meta(meta)?;
-        let mut keys = Vec::new();
+    fn track<R: BufRead + Seek>(
+        &mut self,
+        boxes: &mut BoxReader<R>,
+        trak: &BoxHeader,
+        depth: u32,
+    ) -> io::Result<()> {
+        let mut track = Track::begin(boxes, trak)?;
+        if !track.is_needed() {
+            self.has_other_samples = true;
+            self.found.loses_subtitles |= track.is_text();
+            self.free(trak);
+            return Ok(());
+        }
+        if self.tracks.len() >= MAX_TRACKS {
+            return Err(endless());
+        }
+        self.boxes(boxes, trak.content.clone(), depth + 1, &mut track)?;
+        self.found.size = self.found.size.or(track.size());
+        self.tracks.push(track);
+        Ok(())
+    }
+
+    fn user_data<R: BufRead + Seek>(
+        &mut self,
+        boxes: &mut BoxReader<R>,
+        mut part: Range<u64>,
+    ) -> io::Result<()> {
         while let Some(header) = boxes.next(&mut part)? {
             match &header.kind {
-                b"keys" => keys = places(&boxes.file.part(&header.content, MAX_KEYS)?),
-                b"ilst" => {
-                    let mut list = header.content;
-                    while let Some(value) = boxes.next(&mut list)? {
-                        let number = u32::from_be_bytes(value.kind);
-                        if &value.kind == b"\xa9xyz" || keys.contains(&number) {
-                            self.free(&value);
-                        }
-                    }
-                }
-                _ => {}
+                b"meta" => self.tags.push(header),
+                _ => self.free(&header),
             }
+        }
+        self.found.patches.overwrite(part, Vec::new());
+        Ok(())
+    }
+
+    /// Overwrites everything between the samples of the tracks that stay.
+    fn samples<R: BufRead + Seek>(&mut self, boxes: &mut BoxReader<R>) -> io::Result<()> {
+        let mut chunks = Vec::new();
+        for track in &self.tracks {
+            let own = track.chunks(&mut boxes.file, MAX_CHUNKS - chunks.len())?.ok_or_else(endless)?;
+            if let Some(first) = own.first().filter(|_| track.is_picture()) {
+                self.found.examine_stream(&mut boxes.file, first)?;
+            }
+            chunks.extend(own);
+        }
+        chunks.sort_unstable_by_key(|chunk| chunk.start);
+        // A file may have been cut off.
+        let len = boxes.file.len();
+        let mut chunks = chunks.into_iter().filter(|chunk| chunk.start < len && !chunk.is_empty()).peekable();
+        let mut is_inside = true;
+        for data in &self.data {
+            let mut at = data.start;
+            while let Some(chunk) = chunks.next_if(|chunk| chunk.start < data.end) {
+                is_inside &= chunk.start >= data.start;
+                self.found.patches.overwrite(at..chunk.start, Vec::new());
+                at = at.max(chunk.end);
+            }
+            self.found.patches.overwrite(at..data.end, Vec::new());
+        }
+        // Samples in another box would be overwritten with it.
+        if !is_inside || chunks.next().is_some() {
+            self.found.patches.set_partial();
         }
         Ok(())
     }
@@ -161,47 +229,4 @@ impl Movie {
         self.found.duration_ms = stated.or(self.found.duration_ms);
         Ok(())
     }
-
-    fn add(&mut self, track: &Track) {
-        if &track.handler == b"vide" && self.found.size.is_none() && track.width > 0 && track.height > 0 {
-            self.found.size = Some((track.width, track.height));
-        }
-    }
-}
-
-impl Track {
-    /// Reads the size of the picture as it is displayed.
-    fn header<R: BufRead + Seek>(&mut self, boxes: &mut BoxReader<R>, part: Range<u64>) -> io::Result<()> {
-        boxes.file.go_to(part.start)?;
-        let [version, ..] = boxes.file.array::<4>()?;
-        let matrix = part.start + if version == 1 { 52 } else { 40 };
-        boxes.file.go_to(matrix)?;
-        let across = u32::from_be_bytes(boxes.file.array()?);
-        boxes.file.go_to(matrix + 36)?;
-        // Whole and fractional part have 16 bits each.
-        let [width, height] =
-            [boxes.file.array()?, boxes.file.array()?].map(|size| u32::from_be_bytes(size) >> 16);
-        (self.width, self.height) = if across == 0 { (height, width) } else { (width, height) };
-        Ok(())
-    }
-}
-
-/// Returns the numbers of the keys that stand for a place, from 1.
-fn places(table: &[u8]) -> Vec<u32> {
-    let mut numbers = Vec::new();
-    let mut rest = table.get(8..).unwrap_or_default();
-    for number in 1.. {
-        let Some((size, _)) = rest.split_first_chunk::<4>() else { break };
-        let size = usize::try_from(u32::from_be_bytes(*size)).unwrap_or(usize::MAX);
-        let Some(key) = rest.get(8..size) else { break };
-        let key = key.to_ascii_lowercase();
-        if [b"location".as_slice(), b"gps", b"xmp"]
-            .iter()
-            .any(|it| key.windows(it.len()).any(|word| word == *it))
-        {
-            numbers.push(number);
-        }
-        rest = &rest[size..];
-    }
-    numbers
 }

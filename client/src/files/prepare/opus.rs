@@ -78,17 +78,26 @@ impl VoiceEncoder {
     }
 }
 
-/// Reads duration, milliseconds, and waveform of a file. Stops after `max_ms`, and then returns a
-/// longer duration.
+/// A recording without its tags.
+pub(super) struct Recording {
+    pub(super) file: Vec<u8>,
+    /// Duration, milliseconds.
+    pub(super) duration_ms: u64,
+    pub(super) waveform: Waveform,
+}
+
+/// Copies the sound of a file, and leaves out its tags, which may name a place. Stops after `max_ms`,
+/// and then returns a longer duration.
 ///
 /// A file that ends too early is accepted: everything before its end can be played.
 ///
 /// # Errors
 /// The file is damaged at its beginning, or within a packet.
-pub(super) fn examine(from: impl Read, max_ms: u64) -> Result<(u64, Waveform), Error> {
+pub(super) fn copy(from: impl Read, max_ms: u64) -> Result<Recording, Error> {
     let mut reader = OggOpusReader::new(from)?;
     let channels = usize::from(reader.head().channel_count);
     let mut decoder = reader.head().decoder(WAVEFORM_RATE as i32)?;
+    let mut writer = OggOpusWriter::new(Vec::new(), reader.head().clone())?;
     let mut waveform = Waveform::new(WAVEFORM_RATE * channels as u32);
     let mut block = vec![0.0; MAX_PACKET_SAMPLES * channels];
     let to_ms = |samples: usize, rate: u32| samples as u64 * 1000 / u64::from(rate);
@@ -98,11 +107,20 @@ pub(super) fn examine(from: impl Read, max_ms: u64) -> Result<(u64, Waveform), E
     while to_ms(total, WAVEFORM_RATE) <= max_ms + delay
         && let Ok(Some(packet)) = reader.read_packet()
     {
+        if packet.data.is_empty() {
+            continue;
+        }
         let samples = decoder.decode(&packet.data, MAX_PACKET_SAMPLES, &mut block)?;
         waveform.add(&block[..samples * channels]);
         total += samples;
+        // Only the last one matters: it says where in the last packet the recording ends.
+        let whole = samples as u32 * (RATE / WAVEFORM_RATE);
+        let stated = u32::try_from(packet.page_granule.saturating_sub(writer.granule())).ok();
+        let duration = stated.filter(|stated| packet.end_of_stream && *stated < whole).unwrap_or(whole);
+        writer.write_packet_with_duration(&packet.data, duration)?;
     }
-    Ok((to_ms(total, WAVEFORM_RATE).saturating_sub(delay), waveform))
+    let duration_ms = to_ms(total, WAVEFORM_RATE).saturating_sub(delay);
+    Ok(Recording { file: writer.finish()?, duration_ms, waveform })
 }
 
 #[cfg(test)]
@@ -140,7 +158,7 @@ mod tests {
             for packet in packets {
                 writer.write_packet_with_duration(&packet, 960).unwrap();
             }
-            let _ = examine(writer.finish().unwrap().as_slice(), 1000);
+            let _ = copy(writer.finish().unwrap().as_slice(), 1000);
         }
     }
 }

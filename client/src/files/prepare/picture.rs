@@ -9,11 +9,12 @@ use image::{DynamicImage, ImageDecoder, ImageError, ImageFormat, ImageReader, Li
 use jpeg_encoder::{ChromaSubsamplingMethod, ColorType, Encoder, SamplingFactor};
 
 use super::error::PrepareError;
+use super::scale::Bound;
 use super::structure::Structure;
 use super::{colour, exif, scale};
 
-/// Maximum width and height of a picture that is decoded, pixels.
-const MAX_SIDE: u32 = 16_384;
+/// Maximum width and height of a picture that is decoded, pixels: what JPEG programs can store.
+const MAX_SIDE: u32 = 65_500;
 /// Maximum memory for a decoded picture, bytes.
 const MAX_DECODED: u64 = 256 * 1024 * 1024;
 /// Maximum memory for decoding a picture, bytes: for the result, copies, and sometimes the file.
@@ -30,12 +31,14 @@ pub(super) struct Picture {
     pub(super) pixels: DynamicImage,
     /// Original size when upright, pixels.
     pub(super) size: (u32, u32),
-    /// True if the pixels differ from the original ones.
+    /// True if it was turned, or its colours were converted.
     pub(super) is_changed: bool,
+    /// True if it has a profile for the inks of a press. The decoder does not use it, so the colours are only similar.
+    pub(super) is_for_print: bool,
 }
 
 impl Picture {
-    /// Decodes a picture, and scales it down to at most `max` pixels on its longer side.
+    /// Decodes a picture, and scales it down to a limit.
     ///
     /// # Errors
     /// The picture is damaged or too large.
@@ -43,7 +46,7 @@ impl Picture {
         mut file: R,
         format: ImageFormat,
         structure: &Structure,
-        max: u32,
+        bound: Bound,
     ) -> Result<Self, PrepareError> {
         if let Some(why) = structure.fault {
             return Err(PrepareError::BrokenPicture { why: why.to_owned() });
@@ -67,14 +70,14 @@ impl Picture {
         }
         // A damaged profile is no reason to refuse the picture.
         let profile = decoder.icc_profile().ok().flatten();
-        let target = scale::fitting(size, max);
+        let target = bound.fit(size);
         let mut pixels = simplified(DynamicImage::from_decoder(decoder).map_err(broken)?, target);
 
+        let is_for_print = profile.as_deref().is_some_and(colour::is_for_print);
         let is_recoloured = profile.is_some_and(|profile| colour::to_srgb(&mut pixels, &profile));
         pixels.apply_orientation(structure.orientation);
-        let is_changed =
-            target != size || is_recoloured || structure.orientation != Orientation::NoTransforms;
-        Ok(Self { pixels, size: upright, is_changed })
+        let is_changed = is_recoloured || structure.orientation != Orientation::NoTransforms;
+        Ok(Self { pixels, size: upright, is_changed, is_for_print })
     }
 }
 

@@ -16,14 +16,15 @@ const SIGNATURE: u64 = 8;
 const FRAME: u64 = 12;
 /// Maximum length of the keyword of a text, bytes, with the zero at its end.
 const KEYWORD: usize = 80;
+/// Keywords of the drawings of draw.io, Excalidraw and PlantUML.
+const DRAWINGS: [&[u8]; 4] = [b"mxfile", b"mxGraphModel", b"application/vnd.excalidraw+json", b"plantuml"];
 
 /// Extent of the removal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Removal {
     /// Everything that does not change how the picture looks.
     All,
-    /// EXIF, XMP and IPTC. Other texts stay: some programs store a drawing in them, which can be
-    /// edited again.
+    /// The same, but for the texts in which some programs store a drawing, so that it can be edited again.
     Personal,
 }
 
@@ -84,15 +85,11 @@ fn is_removed<R: BufRead + Seek>(
         // Colours, transparency, size of a pixel, and animation.
         b"tRNS" | b"cHRM" | b"gAMA" | b"iCCP" | b"sBIT" | b"sRGB" | b"cICP" | b"mDCV" | b"cLLI" | b"bKGD"
         | b"hIST" | b"pHYs" | b"sPLT" | b"fcTL" | b"fdAT" => false,
-        _ if removal == Removal::All => kind[0].is_ascii_lowercase(),
-        b"tEXt" | b"zTXt" | b"iTXt" => {
+        b"tEXt" | b"zTXt" | b"iTXt" if removal == Removal::Personal => {
             let text = file.part(data, KEYWORD)?;
-            let keyword = text.split(|byte| *byte == 0).next().unwrap_or_default().to_ascii_lowercase();
-            ["xml:com.adobe.xmp", "raw profile type", "exif", "iptc", "xmp"]
-                .iter()
-                .any(|name| keyword.starts_with(name.as_bytes()))
+            !DRAWINGS.contains(&text.split(|byte| *byte == 0).next().unwrap_or_default())
         }
-        _ => false,
+        _ => kind[0].is_ascii_lowercase(),
     })
 }
 

@@ -15,7 +15,7 @@ pub(crate) struct Prepared {
     pub source: Source,
     /// Facts that recipients see before they download the file.
     pub about: About,
-    /// Notes that the sender should read before the file is sent.
+    /// Notes that the sender should read.
     pub notes: Vec<Note>,
 }
 
@@ -41,16 +41,16 @@ pub(crate) struct About {
 /// Note for the sender.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Note {
-    /// The metadata cannot be removed from a file of this format.
-    MetadataStays,
+    /// Tracks with text were removed from a video.
+    SubtitlesRemoved,
 }
 
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::MetadataStays => {
-                f.write_str("its metadata stays, and may contain the place where it was taken")
-            }
+            Self::SubtitlesRemoved => f.write_str(
+                "it is sent without subtitles and chapters, because cameras write their place there",
+            ),
         }
     }
 }

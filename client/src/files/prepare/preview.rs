@@ -10,7 +10,7 @@ use super::picture::{Picture, jpeg, png};
 use super::picture_format;
 use super::png::Removal;
 use super::prepared::About;
-use super::scale::{fitting, scaled};
+use super::scale::{Bound, fitting, scaled};
 
 /// Maximum length of a preview, bytes.
 pub(crate) const PREVIEW_BYTES: usize = 8 * 1024;
@@ -35,7 +35,7 @@ pub(crate) fn picture_preview(bytes: &[u8], max_px: u32, max_bytes: usize) -> Re
         _ => return Err(PrepareError::BrokenPicture { why: "the format is unknown".to_owned() }),
     };
     let structure = picture_format::structure(Cursor::new(bytes), format, Removal::All)?;
-    let picture = Picture::decode(Cursor::new(bytes), format, &structure, max_px.max(1))?;
+    let picture = Picture::decode(Cursor::new(bytes), format, &structure, Bound::Side(max_px.max(1)))?;
     small_jpeg(picture.pixels, max_bytes)?.ok_or(PrepareError::PreviewTooLarge { max_bytes })
 }
 

@@ -21,14 +21,16 @@ const SMALL_SIDE: u32 = 640;
 /// of more than 1,024 pixels a side is made smaller, unless it fits into a message. Blocks.
 ///
 /// # Errors
-/// It is too long for a message and cannot be decoded.
+/// It cannot be decoded, and is too long for a message or may tell where it was made.
 pub fn profile_picture(file: Vec<u8>) -> Result<Vec<u8>, ClientError> {
-    if file.len() <= MAX_PICTURE {
+    if file.len() <= MAX_PICTURE
+        && MediaType::of(Cursor::new(&file), "").is_ok_and(|it| it.format == Format::Other)
+    {
         // What cannot be read here may be a picture elsewhere.
-        return Ok(without_metadata(&file).filter(|bytes| bytes.len() <= MAX_PICTURE).unwrap_or(file));
+        return Ok(file);
     }
-    let fits =
-        file.len() <= MAX_LARGE_PICTURE && picture_type(&file).is_some() && is_within_large_side(&file);
+    let fits = file.len() <= MAX_PICTURE
+        || (file.len() <= MAX_LARGE_PICTURE && picture_type(&file).is_some() && is_within_large_side(&file));
     match fits.then(|| without_metadata(&file)).flatten().filter(|bytes| bytes.len() <= MAX_LARGE_PICTURE) {
         Some(kept) => Ok(kept),
         None => scaled(&file, LARGE_SIDE, MAX_LARGE_PICTURE),
@@ -64,8 +66,8 @@ fn scaled(file: &[u8], side: u32, max_bytes: usize) -> Result<Vec<u8>, ClientErr
 
 fn without_metadata(file: &[u8]) -> Option<Vec<u8>> {
     let Format::Picture(format) = MediaType::of(Cursor::new(file), "").ok()?.format else { return None };
-    let structure = picture_format::structure(Cursor::new(file), format, Removal::Personal).ok()?;
-    let (patches, _) = structure.patches.finish(file.len() as u64);
+    let structure = picture_format::structure(Cursor::new(file), format, Removal::All).ok()?;
+    let patches = structure.patches.finish(file.len() as u64)?;
     let mut bytes = Vec::with_capacity(file.len());
     Source::File { patches }.reader(Cursor::new(file)).ok()?.read_to_end(&mut bytes).ok()?;
     Some(bytes)
@@ -73,7 +75,7 @@ fn without_metadata(file: &[u8]) -> Option<Vec<u8>> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::samples::{jpeg, photo};
+    use super::super::samples::{heic, jpeg, photo};
     use super::*;
 
     fn size(bytes: &[u8]) -> (u32, u32) {
@@ -92,6 +94,11 @@ mod tests {
         assert_eq!(profile_picture(large.clone()).unwrap(), large, "it is not compressed a second time");
         let error = profile_picture(vec![0; MAX_PICTURE + 1]).unwrap_err();
         assert_eq!(error.code(), "file-unsuitable");
+    }
+
+    #[test]
+    fn a_small_picture_that_would_keep_its_place_is_refused() {
+        assert_eq!(profile_picture(heic()).unwrap_err().code(), "file-unsuitable");
     }
 
     #[test]

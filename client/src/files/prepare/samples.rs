@@ -110,17 +110,45 @@ pub(super) fn make_box(kind: &[u8; 4], parts: &[&[u8]]) -> Vec<u8> {
     [&(content.len() as u32 + 8).to_be_bytes(), kind.as_slice(), &content].concat()
 }
 
-/// Returns the frame of an MP4 file: a video of 10 seconds, recorded upright by a phone that was held
-/// upright, with its place.
-pub(super) fn mp4() -> Vec<u8> {
-    let movie = [[0; 12].as_slice(), &600_u32.to_be_bytes(), &6000_u32.to_be_bytes(), &[0; 80]].concat();
+/// Returns a table of a track: a version, then these numbers.
+fn table(kind: &[u8; 4], numbers: &[u32]) -> Vec<u8> {
+    let numbers: Vec<u8> = numbers.iter().flat_map(|number| number.to_be_bytes()).collect();
+    make_box(kind, &[&[0; 4], &numbers])
+}
+
+/// Returns a track of an MP4 file with one sample, recorded by a phone that was held upright.
+pub(super) fn track(handler: &[u8; 4], start: u32, len: usize) -> Vec<u8> {
     // Turned by 90°: (0, 1, 0, -1, 0, 0, 0, 0, 1).
     let one = 0x1_0000_i32;
     let matrix: Vec<u8> =
         [0, one, 0, -one, 0, 0, 0, 0, one << 14].iter().flat_map(|n| n.to_be_bytes()).collect();
     let size = [(1920_u32 << 16).to_be_bytes(), (1080_u32 << 16).to_be_bytes()].concat();
-    let track = make_box(b"tkhd", &[&[0; 40], &matrix, &size]);
-    let handler = make_box(b"hdlr", &[&[0; 8], b"vide", &[0; 13]]);
+    let tables = [
+        make_box(
+            b"stsd",
+            &[&[0, 0, 0, 0, 0, 0, 0, 1], &make_box(b"twos", &[&[0; 16], &[0, 1, 0, 16], &[0; 8]])],
+        ),
+        table(b"stsc", &[1, 1, 1, 1]),
+        table(b"stsz", &[0, 1, len as u32]),
+        table(b"stco", &[1, start]),
+    ];
+    let information = make_box(b"minf", &[&make_box(b"stbl", &[&tables.concat()])]);
+    let media = make_box(b"mdia", &[&make_box(b"hdlr", &[&[0; 8], handler, &[0; 13]]), &information]);
+    make_box(b"trak", &[&make_box(b"tkhd", &[&[0; 40], &matrix, &size]), &media])
+}
+
+/// Position of the samples in a file of [`movie`].
+pub(super) const SAMPLES: u32 = 28;
+
+/// Returns the frame of an MP4 file of 10 seconds with these samples, and these boxes in its `moov`.
+pub(super) fn movie(samples: &[u8], boxes: &[&[u8]]) -> Vec<u8> {
+    let header = [[0; 12].as_slice(), &600_u32.to_be_bytes(), &6000_u32.to_be_bytes(), &[0; 80]].concat();
+    let moov = make_box(b"moov", &[&make_box(b"mvhd", &[&header]), &boxes.concat()]);
+    [make_box(b"ftyp", &[b"mp42\0\0\0\0isom"]), make_box(b"mdat", &[samples]), moov].concat()
+}
+
+/// Returns the frame of a phone's video, with its place in tags and in a track.
+pub(super) fn mp4() -> Vec<u8> {
     let key = b"com.apple.quicktime.location.ISO6709";
     let keys = [[0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 44].as_slice(), b"mdta", key].concat();
     let value = make_box(b"data", &[&[0, 0, 0, 1, 0, 0, 0, 0], ISO_6709]);
@@ -132,17 +160,19 @@ pub(super) fn mp4() -> Vec<u8> {
             &make_box(b"ilst", &[&make_box(&[0, 0, 0, 1], &[&value])]),
         ],
     );
-    let place = make_box(b"\xa9xyz", &[&[0, 18, 0x15, 0xc7], ISO_6709]);
-    let moov = make_box(
-        b"moov",
-        &[
-            &make_box(b"mvhd", &[&movie]),
-            &make_box(b"trak", &[&track, &make_box(b"mdia", &[&handler])]),
-            &make_box(b"udta", &[&place]),
-            &meta,
-        ],
-    );
-    [make_box(b"ftyp", &[b"mp42\0\0\0\0isom"]), make_box(b"mdat", &[&[7; 32]]), moov].concat()
+    let place = make_box(b"udta", &[&make_box(b"\xa9xyz", &[&[0, 18, 0x15, 0xc7], ISO_6709])]);
+    let tracks = [
+        track(b"vide", SAMPLES, 24),
+        track(b"soun", SAMPLES + 24, 8),
+        track(b"meta", SAMPLES + 32, ISO_6709.len()),
+    ];
+    movie(&[&[7; 32], ISO_6709].concat(), &[&tracks.concat(), &place, &meta])
+}
+
+/// Returns the frame of a JPEG XL file with these boxes before its picture.
+pub(super) fn jxl(boxes: &[u8]) -> Vec<u8> {
+    let signature = [make_box(b"JXL ", &[b"\r\n\x87\n"]), make_box(b"ftyp", &[b"jxl \0\0\0\0jxl "])].concat();
+    [&signature, boxes, &make_box(b"jxlc", &[b"\xff\x0a", &[7; 32]])].concat()
 }
 
 /// Returns the frame of a HEIC file: a picture, and its EXIF metadata behind it.
@@ -163,21 +193,30 @@ pub(super) fn heic() -> Vec<u8> {
     [file_type, tables(start, start + 32), make_box(b"mdat", &[&picture, &exif])].concat()
 }
 
+/// Returns an element of a Matroska file.
+pub(super) fn element(id: &[u8], content: &[u8]) -> Vec<u8> {
+    let len = (content.len() as u32 | 0x1000_0000).to_be_bytes();
+    [id, len.as_slice(), content].concat()
+}
+
 /// Returns the frame of a Matroska file: 320 × 240 pixels, 2.5 seconds, and its place.
 pub(super) fn matroska() -> Vec<u8> {
-    let element = |id: &[u8], content: &[u8]| {
-        let len = (content.len() as u32 | 0x1000_0000).to_be_bytes();
-        [id, len.as_slice(), content].concat()
-    };
+    let tag = [b"\x67\xc8\x80LOCATION".as_slice(), ISO_6709].concat();
+    matroska_with(
+        &[element(&[0x1f, 0x43, 0xb6, 0x75], &[7; 32]), element(&[0x12, 0x54, 0xc3, 0x67], &tag)].concat(),
+    )
+}
+
+/// Returns the frame of such a file with these elements behind its track.
+pub(super) fn matroska_with(elements: &[u8]) -> Vec<u8> {
     let info =
         [element(&[0x2a, 0xd7, 0xb1], &[0x0f, 0x42, 0x40]), element(&[0x44, 0x89], &2500_f32.to_be_bytes())];
     let size = [element(&[0xb0], &[1, 0x40]), element(&[0xba], &[0xf0])].concat();
-    let tag = [b"\x67\xc8\x80LOCATION".as_slice(), ISO_6709].concat();
+    let track = [element(&[0x83], &[1]), element(&[0xe0], &size)].concat();
     let segment = [
         element(&[0x15, 0x49, 0xa9, 0x66], &info.concat()),
-        element(&[0x16, 0x54, 0xae, 0x6b], &element(&[0xae], &element(&[0xe0], &size))),
-        element(&[0x1f, 0x43, 0xb6, 0x75], &[7; 32]),
-        element(&[0x12, 0x54, 0xc3, 0x67], &tag),
+        element(&[0x16, 0x54, 0xae, 0x6b], &element(&[0xae], &track)),
+        elements.to_vec(),
     ];
     [
         element(&[0x1a, 0x45, 0xdf, 0xa3], &element(&[0x42, 0x82], b"matroska")),

@@ -7,6 +7,29 @@ use image::{DynamicImage, GrayAlphaImage, GrayImage, RgbImage, RgbaImage};
 /// Number of original pixels, on each side, from which a pixel is computed if the size stays.
 const SUPPORT: f32 = 2.0;
 
+/// Limit for the size of a picture.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Bound {
+    /// Length of its longer side, pixels.
+    Side(u32),
+    /// Number of its pixels.
+    Area(u32),
+}
+
+impl Bound {
+    /// Returns the size to which a picture is scaled down. A smaller picture keeps its size.
+    pub(super) fn fit(self, (width, height): (u32, u32)) -> (u32, u32) {
+        match self {
+            Self::Side(max) => fitting((width, height), max),
+            Self::Area(max) => {
+                let factor = (f64::from(max) / (f64::from(width) * f64::from(height))).sqrt().min(1.0);
+                let scale = |side: u32| ((f64::from(side) * factor) as u32).max(1);
+                (scale(width), scale(height))
+            }
+        }
+    }
+}
+
 /// Returns the size of a picture that is scaled down to at most `max` pixels on its longer side. A
 /// smaller picture keeps its size.
 pub(super) fn fitting((width, height): (u32, u32), max: u32) -> (u32, u32) {
@@ -162,6 +185,14 @@ mod tests {
         assert_eq!(fitting((3000, 4000), 240), (180, 240));
         assert_eq!(fitting((640, 480), 4096), (640, 480));
         assert_eq!(fitting((16_384, 1), 100), (100, 1));
+    }
+
+    #[test]
+    fn a_limit_for_the_area_keeps_long_pictures_wide() {
+        let fit = |size| Bound::Area(4096 * 4096).fit(size);
+        assert_eq!(fit((480, 12_000)), (480, 12_000));
+        assert_eq!(fit((1280, 14_000)), (1238, 13_546));
+        assert_eq!(fit((6000, 4000)), (5016, 3344));
     }
 
     #[test]

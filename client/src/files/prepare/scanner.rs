@@ -85,7 +85,7 @@ impl<R: BufRead + Seek> Scanner<R> {
     }
 }
 
-/// Returns the error for a file that is made to take long.
+/// Returns the error for a file that is made to take long, or whose tables make no sense.
 pub(super) fn endless() -> io::Error {
     io::ErrorKind::InvalidData.into()
 }
@@ -98,6 +98,19 @@ pub(super) fn ended(result: io::Result<()>) -> io::Result<bool> {
         Err(error) if error.kind() == io::ErrorKind::InvalidData => Ok(false),
         other => other.map(|()| true),
     }
+}
+
+/// Returns whether a file was read completely. For formats in which a part that cannot be read may hide others.
+pub(super) fn completed(result: io::Result<()>) -> io::Result<bool> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => Ok(false),
+        other => ended(other),
+    }
+}
+
+/// Returns whether bytes contain others.
+pub(super) fn contains(bytes: &[u8], wanted: &[u8]) -> bool {
+    bytes.windows(wanted.len()).any(|part| part == wanted)
 }
 
 #[cfg(test)]

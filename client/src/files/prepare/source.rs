@@ -5,8 +5,8 @@ use std::io;
 use std::io::{Read, Seek, SeekFrom};
 use std::ops::Range;
 
-/// Maximum number of replacements in a file. A real file has fewer than 100.
-const MAX_PATCHES: usize = 4096;
+/// Maximum number of replacements in a file. A video has some for each second of a track that is removed.
+const MAX_PATCHES: usize = 256 * 1024;
 
 /// Source of the bytes that are sent.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -165,6 +165,11 @@ impl Patches {
         self.is_partial = true;
     }
 
+    /// Returns whether nothing is replaced.
+    pub(super) fn is_empty(&self) -> bool {
+        self.list.is_empty()
+    }
+
     /// Removes a part of the file.
     pub(super) fn remove(&mut self, part: Range<u64>) {
         self.replace(part, Vec::new());
@@ -207,19 +212,14 @@ impl Patches {
         before.saturating_sub(self.list.iter().map(Patch::new_len).sum())
     }
 
-    /// Returns the replacements in order, for a file of this length, and whether metadata may remain.
+    /// Returns the replacements in order, for a file of this length. Returns `None` if metadata may remain.
     ///
-    /// Replacements that are too many, overlap, or lie behind the end belong to a damaged file. It is
-    /// left as it is.
-    pub(super) fn finish(mut self, len: u64) -> (Vec<Patch>, bool) {
+    /// Replacements that are too many, overlap, or lie behind the end belong to a damaged file.
+    pub(super) fn finish(mut self, len: u64) -> Option<Vec<Patch>> {
         self.list.sort_by_key(|patch| patch.offset);
         let is_apart = self.list.windows(2).all(|pair| pair[0].end() <= pair[1].offset);
         let is_inside = self.list.last().is_none_or(|last| last.end() <= len);
-        if is_apart && is_inside && self.list.len() <= MAX_PATCHES {
-            (self.list, self.is_partial)
-        } else {
-            (Vec::new(), true)
-        }
+        (is_apart && is_inside && self.list.len() <= MAX_PATCHES && !self.is_partial).then_some(self.list)
     }
 }
 
@@ -246,8 +246,7 @@ mod tests {
         patches.remove(1..2);
         patches.replace(4..6, b"long".to_vec());
         assert_eq!(patches.saved(), 0);
-        let (patches, is_partial) = patches.finish(16);
-        assert!(!is_partial);
+        let patches = patches.finish(16).unwrap();
         assert_eq!(patches.len(), 3);
         assert_eq!(sent(Source::File { patches }, b"0123456789abcdef"), b"23long67x\0\0\0cdef");
     }
@@ -271,12 +270,12 @@ mod tests {
         let mut patches = Patches::default();
         patches.remove(0..5);
         patches.remove(4..6);
-        assert_eq!(patches.finish(100), (Vec::new(), true));
+        assert_eq!(patches.finish(100), None);
         let mut patches = Patches::default();
         patches.remove(0..101);
-        assert_eq!(patches.finish(100), (Vec::new(), true));
+        assert_eq!(patches.finish(100), None);
         let mut patches = Patches::default();
-        (0..10_000).for_each(|n| patches.remove(n * 2..n * 2 + 1));
-        assert_eq!(patches.finish(100_000), (Vec::new(), true));
+        (0..300_000).for_each(|n| patches.remove(n * 2..n * 2 + 1));
+        assert_eq!(patches.finish(1_000_000), None);
     }
 }

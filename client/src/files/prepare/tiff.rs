@@ -2,6 +2,7 @@
 //! same way.
 //!
 //! These files refer to their parts by position. Therefore metadata is overwritten, not removed.
+//! A raw file keeps some: the notes of its maker are needed to develop it.
 
 use std::io;
 use std::io::{BufRead, Seek};
@@ -9,17 +10,21 @@ use std::ops::Range;
 
 use image::metadata::Orientation;
 
-use super::scanner::{Scanner, ended, endless};
+use super::scanner::{Scanner, completed, endless};
 use super::structure::Structure;
 
 /// Maximum number of pages that are read. Also ends a file whose pages form a circle.
-const MAX_PAGES: u32 = 500;
+const MAX_PAGES: u32 = 5000;
 /// Maximum number of entries that are read. A directory has about 50.
 const MAX_ENTRIES: u32 = 100_000;
 /// Length of an entry of a directory, bytes.
 const ENTRY: u64 = 12;
+/// Tag of the directory of EXIF, whose notes of the maker may name the place.
+const EXIF: u16 = 34_665;
+/// Tag of the directory of the place.
+const PLACE: u16 = 34_853;
 
-/// Reads the structure of a TIFF file. The replacements remove the place, XMP and IPTC.
+/// Reads the structure of a TIFF file. The replacements remove the place, EXIF, XMP and IPTC.
 ///
 /// # Errors
 /// Reading the file failed.
@@ -28,7 +33,7 @@ pub(super) fn structure<R: BufRead + Seek>(from: R) -> io::Result<Structure> {
     let big_endian = file.byte()? == b'M';
     // The decoder copies the picture once.
     let mut walk = Walk { file, big_endian, found: Structure::new(true, 2), entries: 0 };
-    if !ended(walk.pages())? {
+    if !completed(walk.pages())? {
         walk.found.patches.set_partial();
     }
     Ok(walk.found)
@@ -57,7 +62,7 @@ impl<R: BufRead + Seek> Walk<R> {
         for page in 0..MAX_PAGES {
             let position = u64::from(self.long()?);
             if position == 0 {
-                break;
+                return Ok(());
             }
             self.found.keep |= page > 0;
             self.file.go_to(position)?;
@@ -68,7 +73,7 @@ impl<R: BufRead + Seek> Walk<R> {
             }
             self.file.go_to(position + 2 + count * ENTRY)?;
         }
-        Ok(())
+        Err(endless())
     }
 
     fn examine(&mut self, entry: &Entry, page: u32) -> io::Result<()> {
@@ -79,12 +84,16 @@ impl<R: BufRead + Seek> Walk<R> {
                 let number = u8::try_from(self.short()?).unwrap_or(0);
                 self.found.orientation = Orientation::from_exif(number).unwrap_or(Orientation::NoTransforms);
             }
-            // Further pictures: the first one of a raw file is a small preview.
-            330 => self.found.keep = true,
-            // XMP, IPTC, and Photoshop's copy of it.
-            700 | 33_723 | 34_377 => self.found.patches.overwrite(entry.place.clone(), Vec::new()),
-            // Place.
-            34_853 => self.remove_directory(u64::from(entry.value))?,
+            // Further pictures, an embedded JPEG file, and the private data of a raw file: each has metadata of its own.
+            330 | 513 | 50_740 => {
+                self.found.keep |= entry.tag == 330;
+                self.found.patches.set_partial();
+            }
+            // XMP, IPTC, Photoshop's copy of it, the position on a map (GeoTIFF), and C2PA.
+            700 | 33_723 | 34_377 | 33_922 | 34_264 | 34_736 | 34_737 | 52_545 => {
+                self.found.patches.overwrite(entry.place.clone(), Vec::new());
+            }
+            EXIF | PLACE => self.remove_directory(u64::from(entry.value))?,
             _ => {}
         }
         Ok(())
@@ -97,6 +106,9 @@ impl<R: BufRead + Seek> Walk<R> {
         let directory = position..(position + 2 + count * ENTRY).min(self.file.len());
         for number in 0..count {
             let entry = self.entry(position + 2 + number * ENTRY)?;
+            if entry.tag == PLACE {
+                self.found.patches.set_partial();
+            }
             if !directory.contains(&entry.place.start) {
                 self.found.patches.overwrite(entry.place, Vec::new());
             }

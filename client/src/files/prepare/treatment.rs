@@ -6,21 +6,22 @@ use std::time::Duration;
 
 use image::{DynamicImage, ImageFormat};
 
-use super::container::Container;
+use super::container::{Container, milliseconds};
 use super::error::PrepareError;
 use super::ffmpeg::Ffmpeg;
 use super::media_type::{Format, MediaType};
 use super::picture::Picture;
 use super::png::Removal;
 use super::prepared::{About, Note, Prepared};
+use super::scale::Bound;
 use super::source::{Patches, Source};
 use super::structure::Structure;
-use super::{audio, file_name, heif, matroska, mp4, picture, picture_format};
+use super::{audio, file_name, heif, jxl, matroska, mp4, picture, picture_format};
 
-/// Longer side of a sent picture, pixels.
-const MAX_SIDE: u32 = 4096;
-/// Longer side of a picture that is only decoded for its preview, pixels.
-const PREVIEW_SOURCE: u32 = 480;
+/// Size of a sent picture. A limit for the longer side would make a long screenshot too narrow to be read.
+const SENT: Bound = Bound::Area(4096 * 4096);
+/// Size of a picture that is only decoded for its preview.
+const PREVIEW_SOURCE: Bound = Bound::Side(480);
 /// Quality of a sent JPEG picture, from 1 to 100.
 const QUALITY: u8 = 90;
 /// Length of a picture without loss, in relation to JPEG, up to which the loss is not worth it.
@@ -28,7 +29,7 @@ const QUALITY: u8 = 90;
 /// A screenshot or drawing is about as short as PNG, and its letters stay sharp. A photo is several
 /// times as long.
 const LOSSLESS: u64 = 2;
-/// Time in which ffmpeg must have found a preview of a video.
+/// Time in which ffmpeg must have found a preview or a duration.
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// Latest time from which a preview of a video is taken, milliseconds.
 const MAX_START: u64 = 3000;
@@ -49,6 +50,11 @@ const FRAME: [&str; 12] = [
 ];
 /// Maximum length of the picture that ffmpeg returns, bytes.
 const MAX_FRAME: u64 = 4 * 1024 * 1024;
+/// Options with which ffmpeg passes over picture and sound without decoding them, and reports how far it is.
+const MEASURE: [&str; 10] =
+    ["-map", "0:V:0?", "-map", "0:a:0?", "-c", "copy", "-progress", "pipe:1", "-f", "null"];
+/// Maximum length of these reports, bytes.
+const MAX_REPORTS: u64 = 64 * 1024;
 
 /// Extensions of pictures that programs display.
 const PICTURES: [&str; 11] =
@@ -57,15 +63,15 @@ const PICTURES: [&str; 11] =
 /// Treatment of a file.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Treatment {
-    /// Makes a picture that every program can display: upright, at most 4,096 pixels wide and high,
+    /// Makes a picture that every program can display: upright, with at most 16.8 million pixels,
     /// as JPEG or PNG, without metadata. Other files are treated as with [`AsFile`](Self::AsFile).
     #[default]
     Standard,
-    /// Keeps the content, and removes the metadata that could contain the place: EXIF, XMP and IPTC
-    /// from pictures, and the place from videos. Of a photo that contains a short video, only the
-    /// photo stays.
+    /// Keeps the content, and removes the metadata of pictures and videos. Of a photo that contains a
+    /// short video, only the photo stays; of a video, only picture and sound. A picture or video that
+    /// may still tell where it was made is refused.
     AsFile,
-    /// Changes nothing.
+    /// Changes nothing, so the place is sent, too.
     Original,
 }
 
@@ -75,8 +81,8 @@ pub enum Treatment {
 /// thread for blocking work.
 ///
 /// # Errors
-/// The file cannot be read, or the treatment is [`Treatment::Standard`] and the picture cannot be
-/// converted.
+/// The file cannot be read, or may keep its place, or the treatment is [`Treatment::Standard`] and the
+/// picture cannot be converted.
 pub(crate) fn prepare(file: &File, name: &str, treatment: Treatment) -> Result<Prepared, PrepareError> {
     prepare_with(file, name, treatment, &Ffmpeg::default())
 }
@@ -111,29 +117,35 @@ impl Job<'_> {
         let is_standard = self.treatment == Treatment::Standard;
         let MediaType { name, format } = media_type;
         match format {
+            // The raw file of a camera is not meant for display, and needs the notes of its maker.
+            Format::Picture(format) if name.starts_with("image/x-") => {
+                let structure = picture_format::structure(self.reader(), format, Removal::All)?;
+                self.kept_picture(name, format, Structure { patches: Patches::partial(), ..structure })
+            }
             Format::Picture(format) if is_standard => self.standard_picture(name, format),
             Format::Picture(format) => {
                 let structure = picture_format::structure(self.reader(), format, Removal::Personal)?;
-                let about = self.about_picture(format, &structure);
-                Ok(self.kept(name, structure.patches, about))
+                self.kept_picture(name, format, structure)
             }
             Format::Heif(format) if is_standard => Err(PrepareError::UnsupportedPicture { format }),
-            Format::Heif(_) => {
-                let patches = heif::without_metadata(self.reader())?;
-                Ok(self.kept(name, patches, About::default()))
+            Format::Heif(_) => self.kept(name, heif::without_metadata(self.reader())?),
+            Format::JpegXl => self.kept(name, jxl::without_metadata(self.reader())?),
+            Format::OtherPicture => self.kept(name, Patches::partial()),
+            Format::Mp4 => self.video_or_sound(name, mp4::read(self.reader())?),
+            Format::Matroska => self.video_or_sound(name, matroska::read(self.reader())?),
+            Format::Video => {
+                let prepared = self.kept(name, Patches::partial())?;
+                Ok(Prepared { about: self.about_video(None, self.measured_ms()), ..prepared })
             }
-            Format::OtherPicture => Ok(self.kept(name, Patches::partial(), About::default())),
-            Format::Mp4 => Ok(self.video(name, mp4::read(self.reader())?)),
-            Format::Matroska => Ok(self.video(name, matroska::read(self.reader())?)),
-            Format::Video => Ok(self.video(name, Container::default())),
             Format::Audio => {
-                let about = About { duration_ms: audio::duration_ms(self.reader()), ..About::default() };
-                Ok(self.kept(name, Patches::default(), about))
+                let duration_ms = audio::duration_ms(self.reader()).or_else(|| self.measured_ms());
+                let about = About { duration_ms, ..About::default() };
+                Ok(Prepared { about, ..self.kept(name, Patches::default())? })
             }
             Format::Other if is_standard && self.len > 0 && self.is_named_like_a_picture() => {
                 Err(PrepareError::BrokenPicture { why: format!("it is {name}") })
             }
-            Format::Other => Ok(self.kept(name, Patches::default(), About::default())),
+            Format::Other => self.kept(name, Patches::default()),
         }
     }
 
@@ -145,43 +157,52 @@ impl Job<'_> {
         PICTURES.contains(&file_name::extension(&self.name).as_str())
     }
 
-    /// Returns the file with its content.
-    fn kept(&self, media_type: String, patches: Patches, about: About) -> Prepared {
-        let (patches, is_partial) = match self.treatment {
-            Treatment::Original => (Vec::new(), false),
-            _ => patches.finish(self.len),
+    /// Returns the file with its content. Every file that is not encoded anew passes here.
+    fn kept(&self, media_type: String, patches: Patches) -> Result<Prepared, PrepareError> {
+        let patches = match self.treatment {
+            Treatment::Original => Vec::new(),
+            _ => patches.finish(self.len).ok_or(PrepareError::MayTellPlace)?,
         };
-        let notes = if is_partial { vec![Note::MetadataStays] } else { Vec::new() };
-        Prepared { name: self.name.clone(), media_type, source: Source::File { patches }, about, notes }
+        let (name, source) = (self.name.clone(), Source::File { patches });
+        Ok(Prepared { name, media_type, source, about: About::default(), notes: Vec::new() })
+    }
+
+    fn kept_picture(
+        &self,
+        media_type: String,
+        format: ImageFormat,
+        mut structure: Structure,
+    ) -> Result<Prepared, PrepareError> {
+        let prepared = self.kept(media_type, std::mem::take(&mut structure.patches))?;
+        Ok(Prepared { about: self.about_picture(format, &structure), ..prepared })
     }
 
     fn standard_picture(&self, media_type: String, format: ImageFormat) -> Result<Prepared, PrepareError> {
         let structure = picture_format::structure(self.reader(), format, Removal::All)?;
-        // The raw file of a camera is not meant for display.
-        if structure.keep || media_type.starts_with("image/x-") {
-            let about = self.about_picture(format, &structure);
-            return Ok(self.kept(media_type, structure.patches, about));
+        if structure.keep {
+            return self.kept_picture(media_type, format, structure);
         }
-        let picture = match Picture::decode(self.reader(), format, &structure, MAX_SIDE) {
+        let picture = match Picture::decode(self.reader(), format, &structure, SENT) {
             // There are more kinds of TIFF files than any program can read, and few are photos.
             Err(PrepareError::BrokenPicture { .. }) if format == ImageFormat::Tiff => {
-                return Ok(self.kept(media_type, structure.patches, About::default()));
+                return self.kept(media_type, structure.patches);
             }
             decoded => decoded?,
         };
         let about = About::of_picture(&picture.pixels);
         let len = self.len.saturating_sub(structure.patches.saved());
-        let mut prepared = self.kept(media_type, structure.patches, about);
-        let mut sent_format = format;
-        if let Some(new) = encoded(&picture, format, structure.lossless, len)? {
-            sent_format = new.format;
-            prepared.media_type = new.format.to_mime_type().to_owned();
-            prepared.source = Source::Bytes(new.bytes);
-            prepared.notes.clear();
-        }
         // Pictures from the web often have a wrong extension, with which some programs refuse them.
-        prepared.name = file_name::with_extension(&self.name, sent_format.extensions_str());
-        Ok(prepared)
+        let name = |format: ImageFormat| file_name::with_extension(&self.name, format.extensions_str());
+        Ok(match encoded(&picture, format, structure.lossless, len)? {
+            Some(Encoded { bytes, format }) => {
+                let (media_type, source) = (format.to_mime_type().to_owned(), Source::Bytes(bytes));
+                Prepared { name: name(format), media_type, source, about, notes: Vec::new() }
+            }
+            None => {
+                let about = About { width: Some(picture.size.0), height: Some(picture.size.1), ..about };
+                Prepared { name: name(format), about, ..self.kept(media_type, structure.patches)? }
+            }
+        })
     }
 
     /// Returns what can be found out about a picture that is kept.
@@ -194,20 +215,42 @@ impl Job<'_> {
         About { width: Some(size.0), height: Some(size.1), ..about }
     }
 
-    fn video(&self, mut media_type: String, container: Container) -> Prepared {
-        let Container { size, duration_ms, patches } = container;
+    fn video_or_sound(&self, media_type: String, container: Container) -> Result<Prepared, PrepareError> {
+        let Container { size, duration_ms, is_fragmented, patches, loses_subtitles } = container;
+        let mut prepared = self.kept(media_type, patches)?;
+        if loses_subtitles && self.treatment != Treatment::Original {
+            prepared.notes.push(Note::SubtitlesRemoved);
+        }
+        let duration_ms =
+            duration_ms.filter(|_| !is_fragmented).or_else(|| self.measured_ms()).or(duration_ms);
         // The same formats are used for recordings.
         if size.is_none() && duration_ms.is_some() {
-            media_type = media_type.replace("video/", "audio/");
+            prepared.media_type = prepared.media_type.replace("video/", "audio/");
         }
-        let frame = if media_type.starts_with("audio/") { None } else { self.frame(duration_ms) };
-        let about = About {
+        prepared.about = if prepared.media_type.starts_with("audio/") {
+            About { duration_ms, ..About::default() }
+        } else {
+            self.about_video(size, duration_ms)
+        };
+        Ok(prepared)
+    }
+
+    fn about_video(&self, size: Option<(u32, u32)>, duration_ms: Option<u64>) -> About {
+        About {
             width: size.map(|size| size.0),
             height: size.map(|size| size.1),
             duration_ms,
-            ..frame.map(|frame| About::of_picture(&frame)).unwrap_or_default()
-        };
-        self.kept(media_type, patches, about)
+            ..self.frame(duration_ms).map(|frame| About::of_picture(&frame)).unwrap_or_default()
+        }
+    }
+
+    /// Returns the duration of a file that does not state it, milliseconds, if ffmpeg is installed and finds it.
+    fn measured_ms(&self) -> Option<u64> {
+        let mut reports = String::new();
+        let running = self.ffmpeg.convert(self.file, &[], &MEASURE, TIMEOUT).ok()?;
+        running.take(MAX_REPORTS).read_to_string(&mut reports).ok()?;
+        let mut lines = reports.strip_suffix("progress=end\n")?.lines().rev();
+        milliseconds(lines.find_map(|line| line.strip_prefix("out_time_us="))?.parse().ok()?, 1_000_000)
     }
 
     /// Returns a picture from a video, if ffmpeg is installed and finds one.
@@ -238,23 +281,29 @@ fn encoded(
     is_lossless: bool,
     len: u64,
 ) -> Result<Option<Encoded>, PrepareError> {
+    if picture.is_for_print {
+        return Ok(None);
+    }
     let png = || Ok(Encoded { bytes: picture::png(&picture.pixels)?, format: ImageFormat::Png });
     let is_usable = !picture.is_changed && !matches!(format, ImageFormat::Tiff | ImageFormat::Bmp);
+    let is_scaled = picture.size != (picture.pixels.width(), picture.pixels.height());
+    // Scaling blurs edges, so a drawing can become longer although it has fewer pixels.
+    let unless_longer = |new: Encoded| (!is_usable || (new.bytes.len() as u64) < len).then_some(new);
     if picture::is_transparent(&picture.pixels) {
-        return if is_usable { Ok(None) } else { png().map(Some) };
+        return if is_usable && !is_scaled { Ok(None) } else { png().map(unless_longer) };
     }
     let jpeg = Encoded { bytes: picture::jpeg(&picture.pixels, QUALITY)?, format: ImageFormat::Jpeg };
     let limit = jpeg.bytes.len() as u64 * if is_lossless { LOSSLESS } else { 1 };
-    if is_usable && len <= limit {
+    if is_usable && !is_scaled && len <= limit {
         return Ok(None);
     }
     if is_lossless {
         let png = png()?;
         if png.bytes.len() as u64 <= limit {
-            return Ok(Some(png));
+            return Ok(unless_longer(png));
         }
     }
-    Ok(Some(jpeg))
+    Ok(unless_longer(jpeg))
 }
 
 #[cfg(test)]
@@ -262,18 +311,10 @@ mod tests {
     use image::metadata::Orientation;
     use image::{ImageDecoder, ImageReader, Rgb, Rgba, RgbaImage};
 
+    use super::super::places::sent;
     use super::super::png::chunk;
     use super::super::samples::*;
     use super::*;
-
-    /// Prepares a file, and returns the result with the bytes that are sent.
-    fn sent(content: &[u8], name: &str, treatment: Treatment) -> (Prepared, Vec<u8>) {
-        let file = file(content);
-        let prepared = prepare(&file, name, treatment).unwrap();
-        let mut bytes = Vec::new();
-        prepared.source.clone().reader(&file).unwrap().read_to_end(&mut bytes).unwrap();
-        (prepared, bytes)
-    }
 
     fn refused(content: &[u8], name: &str) -> PrepareError {
         prepare(&file(content), name, Treatment::Standard).unwrap_err()
@@ -395,11 +436,39 @@ mod tests {
     }
 
     #[test]
-    fn a_large_picture_is_scaled_down() {
-        let (prepared, bytes) = sent(&jpeg(&quarters(4400, 44), 1), "a.jpg", Treatment::Standard);
-        let picture = image::load_from_memory(&bytes).unwrap();
-        assert_eq!((picture.width(), picture.height()), (4096, 41));
-        assert_eq!(prepared.about.width, Some(4096));
+    fn a_long_screenshot_keeps_its_width() {
+        for height in [4400, 17_000] {
+            let page = in_format(&quarters(12, height), ImageFormat::Png);
+            let (prepared, bytes) = sent(&page, "page.png", Treatment::Standard);
+            assert_eq!((prepared.about.width, prepared.about.height, bytes), (Some(12), Some(height), page));
+        }
+    }
+
+    #[test]
+    fn a_large_picture_is_scaled_down_unless_it_becomes_longer() {
+        // A small limit stands for the real one, with which the test would take long.
+        let scaled = |original: &[u8], format, is_lossless| {
+            let structure = Structure::new(is_lossless, 1);
+            let picture = Picture::decode(Cursor::new(original), format, &structure, Bound::Area(110 * 110));
+            let new = encoded(&picture.unwrap(), format, is_lossless, original.len() as u64).unwrap();
+            new.map(|new| image::load_from_memory(&new.bytes).unwrap().width())
+        };
+        assert_eq!(scaled(&jpeg(&photo(440, 110), 1), ImageFormat::Jpeg, false), Some(220));
+        let lines =
+            image::GrayImage::from_fn(120, 120, |x, y| [u8::from(x % 9 > 0 && y % 7 > 0) * 255].into());
+        assert_eq!(scaled(&picture::png(&lines.into()).unwrap(), ImageFormat::Png, true), None);
+    }
+
+    #[test]
+    fn a_picture_for_a_press_keeps_its_profile() {
+        let mut profile = vec![0; 132];
+        profile[12..20].copy_from_slice(b"prtrCMYK");
+        let mut original = Vec::new();
+        let mut encoder = jpeg_encoder::Encoder::new(&mut original, 100);
+        encoder.add_icc_profile(&profile).unwrap();
+        encoder.encode(&photo(80, 60).into_rgba8(), 80, 60, jpeg_encoder::ColorType::Cmyk).unwrap();
+        let (prepared, bytes) = sent(&original, "flyer.jpg", Treatment::Standard);
+        assert_eq!((prepared.about.width, bytes), (Some(80), original));
     }
 
     #[test]
@@ -441,7 +510,7 @@ mod tests {
     #[test]
     fn the_place_in_a_tiff_file_is_overwritten() {
         // Metadata of this form is itself a TIFF file, though one without a picture.
-        let (_, bytes) = sent(&exif(6), "a.dng", Treatment::AsFile);
+        let (_, bytes) = sent(&exif(6), "a.tif", Treatment::AsFile);
         assert!(!contains(&bytes, &LATITUDE) && bytes.len() == exif(6).len());
         assert_eq!(bytes[..38], exif(6)[..38]);
     }
@@ -468,8 +537,8 @@ mod tests {
         assert!(contains(&heic(), &LATITUDE) && !contains(&bytes, &LATITUDE));
         assert_eq!((bytes.len(), prepared.notes), (heic().len(), Vec::new()));
         // Without its tables, nothing says where the metadata is.
-        let (prepared, _) = sent(&make_box(b"ftyp", &[b"heic\0\0\0\0"]), "a.heic", Treatment::AsFile);
-        assert_eq!(prepared.notes, [Note::MetadataStays]);
+        let bare = file(&make_box(b"ftyp", &[b"heic\0\0\0\0"]));
+        assert!(matches!(prepare(&bare, "a.heic", Treatment::AsFile), Err(PrepareError::MayTellPlace)));
     }
 
     #[test]

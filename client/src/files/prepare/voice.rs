@@ -20,6 +20,8 @@ use super::waveform::Waveform;
 const MAX_MINUTES: u64 = 60;
 /// Maximum duration of a voice message, milliseconds.
 const MAX_MS: u64 = MAX_MINUTES * 60 * 1000;
+/// Maximum length of an Ogg Opus file whose sound is kept, bytes. It is copied in memory.
+const MAX_COPIED: u64 = 64 * 1024 * 1024;
 /// Time in which ffmpeg must have converted a recording.
 const TIMEOUT: Duration = Duration::from_secs(10 * 60);
 /// Name of every voice message.
@@ -27,7 +29,7 @@ const NAME: &str = "voice-message.ogg";
 /// Media type of every voice message.
 const MEDIA_TYPE: &str = "audio/ogg; codecs=opus";
 
-/// Prepares a voice message from a recording. Ogg Opus stays as it is, everything else becomes Ogg
+/// Prepares a voice message from a recording. Ogg Opus loses only its tags, everything else becomes Ogg
 /// Opus with one channel and 24 kbit/s. Formats other than WAV are converted by the program `ffmpeg`.
 ///
 /// Takes some seconds for a long recording. An asynchronous program calls it in a thread for blocking
@@ -46,9 +48,9 @@ pub(super) fn voice_with(mut file: &File, ffmpeg: &Ffmpeg) -> Result<Prepared, P
     }
     let media_type = MediaType::of(BufReader::new(file), "")?;
     file.rewind()?;
-    if media_type.name == MEDIA_TYPE {
-        let (duration_ms, waveform) = opus::examine(BufReader::new(file), MAX_MS).map_err(broken)?;
-        return message(Source::File { patches: Vec::new() }, duration_ms, &waveform);
+    if media_type.name == MEDIA_TYPE && file.metadata()?.len() <= MAX_COPIED {
+        let copy = opus::copy(BufReader::new(file), MAX_MS).map_err(broken)?;
+        return message(copy.file, copy.duration_ms, &copy.waveform);
     }
     if media_type.name == "audio/wav" {
         match Wav::new(BufReader::new(file)) {
@@ -59,7 +61,7 @@ pub(super) fn voice_with(mut file: &File, ffmpeg: &Ffmpeg) -> Result<Prepared, P
     }
     if matches!(
         media_type.format,
-        Format::Picture(_) | Format::Heif(_) | Format::OtherPicture | Format::Other
+        Format::Picture(_) | Format::Heif(_) | Format::JpegXl | Format::OtherPicture | Format::Other
     ) {
         return Err(PrepareError::BrokenRecording { why: format!("it is {}", media_type.name) });
     }
@@ -103,10 +105,10 @@ fn encode(mut recording: Wav<impl Read>) -> Result<Prepared, PrepareError> {
         return Err(PrepareError::EmptyRecording);
     }
     encoder.add(&resampler.finish()).map_err(broken)?;
-    message(Source::Bytes(encoder.finish().map_err(broken)?), duration_ms, &waveform)
+    message(encoder.finish().map_err(broken)?, duration_ms, &waveform)
 }
 
-fn message(source: Source, duration_ms: u64, waveform: &Waveform) -> Result<Prepared, PrepareError> {
+fn message(file: Vec<u8>, duration_ms: u64, waveform: &Waveform) -> Result<Prepared, PrepareError> {
     if duration_ms == 0 {
         return Err(PrepareError::EmptyRecording);
     }
@@ -120,7 +122,7 @@ fn message(source: Source, duration_ms: u64, waveform: &Waveform) -> Result<Prep
         ..About::default()
     };
     let (name, media_type) = (NAME.to_owned(), MEDIA_TYPE.to_owned());
-    Ok(Prepared { name, media_type, source, about, notes: Vec::new() })
+    Ok(Prepared { name, media_type, source: Source::Bytes(file), about, notes: Vec::new() })
 }
 
 fn broken(error: opus_pure::Error) -> PrepareError {
@@ -141,7 +143,7 @@ fn unreadable(error: io::Error) -> PrepareError {
 
 #[cfg(test)]
 mod tests {
-    use super::super::samples::{file, jpeg, photo, tone, wav, wav_format};
+    use super::super::samples::{ISO_6709, contains, file, jpeg, photo, tone, wav, wav_format};
     use super::*;
 
     fn bytes(prepared: &Prepared, original: &File) -> Vec<u8> {
@@ -174,6 +176,25 @@ mod tests {
         // An interrupted recording can still be sent.
         let part = voice(&file(&sent[..sent.len() * 3 / 4])).unwrap().about.duration_ms.unwrap();
         assert!(part < duration, "{part}");
+    }
+
+    #[test]
+    fn a_voice_message_loses_the_tags_of_its_recording() {
+        let recording = file(&wav(&wav_format(1, 1, 8000, 16), &tone(8000, 0.2)));
+        let plain = bytes(&voice(&recording).unwrap(), &recording);
+        let mut reader = opus_pure::OggOpusReader::new(plain.as_slice()).unwrap();
+        let mut tags = opus_pure::OpusTags::new();
+        tags.push("LOCATION", std::str::from_utf8(ISO_6709).unwrap()).unwrap();
+        let mut writer =
+            opus_pure::OggOpusWriter::with_tags(Vec::new(), reader.head().clone(), tags).unwrap();
+        reader.packets().for_each(|packet| writer.write_packet(&packet.unwrap().data).unwrap());
+        let tagged = writer.finish().unwrap();
+        assert!(contains(&tagged, ISO_6709));
+
+        let tagged = file(&tagged);
+        let message = voice(&tagged).unwrap();
+        assert!(!contains(&bytes(&message, &tagged), ISO_6709));
+        assert!((200..220).contains(&message.about.duration_ms.unwrap()), "{:?}", message.about);
     }
 
     #[test]
