@@ -50,6 +50,9 @@ impl Exit {
 /// The stable name of a failure: the vault is an older copy of itself, and becomes another device when it is opened again.
 pub(crate) const ROLLED_BACK: &str = "rolled-back";
 
+/// The stable name of a failure: a picture or video is not sent, because the place where it was made cannot be removed.
+pub(crate) const MAY_TELL_PLACE: &str = "file-may-tell-place";
+
 /// A command that failed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Failure {

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use posthouse_client::{Conversation, Direction, Message};
+use posthouse_client::{Conversation, Direction, Message, Treatment};
 use posthouse_spec::Millis;
 
 use super::chats::address_of;
@@ -12,7 +12,7 @@ use super::state::{Mode, Sending, State};
 use super::tasks::{FileJob, Purpose};
 use crate::command::Request;
 use crate::command::message::MessageCommand;
-use crate::failure::Failure;
+use crate::failure::{Failure, MAY_TELL_PLACE};
 use crate::local::programs::has_opener;
 use crate::output::line::Line;
 use crate::output::style::clean;
@@ -79,12 +79,43 @@ impl State {
         }
     }
 
+    /// Returns whether the only attached file was refused because it may tell where it was made.
+    pub(super) fn may_tell_place(&self) -> bool {
+        matches!(self.attached(), [file] if Some(file) == self.files.with_place.as_ref())
+    }
+
+    /// Takes the answer to the question whether this file is sent unchanged.
+    pub(super) fn answer_unchanged(&mut self, is_yes: bool, now: Millis) {
+        self.mode = Mode::Write;
+        self.note = None;
+        if is_yes && self.may_tell_place() {
+            self.send(Treatment::Original, now);
+        } else {
+            self.say("nothing was sent. Esc removes the file", now);
+        }
+    }
+
+    /// Says how to go on with files that were refused because one may tell where it was made.
+    ///
+    /// The question waits for Enter, because a letter that is typed meanwhile must not answer it. An album is not offered,
+    /// because its other files would keep their places, too.
+    fn refused_for_place(&mut self, paths: &[PathBuf], failure: &Failure, now: Millis) {
+        if let [file] = paths {
+            self.files.with_place = Some(file.clone());
+            self.say("not sent: it may tell where it was made. Enter offers to send it unchanged", now);
+        } else {
+            self.say(format!("not sent. Attach this one alone: {}", clean(&failure.message)), now);
+        }
+    }
+
     /// Sends the attached files of the open chat.
-    pub(super) fn send_files(&mut self, with: Conversation, caption: &str) {
+    pub(super) fn send_files(&mut self, with: Conversation, caption: &str, treatment: Treatment) {
+        self.files.with_place = None;
         let paths = self.attached_mut().map(std::mem::take).unwrap_or_default();
         let caption = caption.trim().to_owned();
         let mut command = MessageCommand::send(address_of(&with), vec![caption.clone()]);
-        if let MessageCommand::Send { files, .. } = &mut command {
+        if let MessageCommand::Send { files, original, .. } = &mut command {
+            *original = treatment == Treatment::Original;
             files.clone_from(&paths);
         }
         self.sending.push(Sending { with: with.clone(), text: pending(&caption, &paths), about: None });
@@ -140,9 +171,14 @@ impl State {
                 if done.is_ok() || lines.iter().any(|line| matches!(line, Line::Sent(_))) {
                     self.list.touch(&with, now);
                 } else {
-                    self.files.attached.entry(address_of(&with)).or_default().extend(paths);
+                    self.files.attached.entry(address_of(&with)).or_default().extend(paths.clone());
                     if !caption.is_empty() {
-                        self.text_stored(&with, &caption, done, now);
+                        self.text_stored(&with, &caption, done.clone(), now);
+                    }
+                    if let Err(failure) = &done
+                        && failure.code == MAY_TELL_PLACE
+                    {
+                        self.refused_for_place(&paths, failure, now);
                     }
                 }
             }

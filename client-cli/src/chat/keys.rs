@@ -1,7 +1,7 @@
 //! What keys, the mouse and pasted text do.
 
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
-use posthouse_client::{Conversation, Direction, MessageState, legible};
+use posthouse_client::{Conversation, Direction, MessageState, Treatment, legible};
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
 
@@ -99,6 +99,7 @@ impl State {
                 Mode::React { .. } => self.react_key(key, now),
                 Mode::Attach(_) => self.attach_key(key, now),
                 Mode::Confirm { .. } => self.confirm_key(key, now),
+                Mode::Unchanged => self.answer_unchanged(matches!(key.code, KeyCode::Char('y' | 'Y')), now),
                 Mode::Page { .. } => match key.code {
                     KeyCode::Up => self.scroll(-1),
                     KeyCode::Down => self.scroll(1),
@@ -153,6 +154,10 @@ impl State {
         if key.code == KeyCode::Esc && !self.attached().is_empty() {
             return self.detach();
         }
+        if key.code == KeyCode::Enter && key.modifiers.is_empty() && self.may_tell_place() {
+            self.mode = Mode::Unchanged;
+            return;
+        }
         let width = view::input_width(self);
         let Some(chat) = self.chat_mut() else { return };
         match key.code {
@@ -160,7 +165,7 @@ impl State {
                 chat.input.insert("\n");
             }
             KeyCode::Char('j') if key.modifiers.contains(KeyModifiers::CONTROL) => chat.input.insert("\n"),
-            KeyCode::Enter => return self.send(now),
+            KeyCode::Enter => return self.send(Treatment::Standard, now),
             KeyCode::Up => {
                 if !chat.input.move_row(false, width) && chat.input.is_empty() && chat.messages.select(true) {
                     self.mode = Mode::Select;
@@ -459,7 +464,7 @@ impl State {
             }
             Mode::Search(search) => search.words.insert(text.trim()),
             Mode::Attach(line) => line.insert(&text.replace('\n', " ")),
-            Mode::Select | Mode::Act | Mode::Confirm { .. } | Mode::Page { .. } => {}
+            Mode::Select | Mode::Act | Mode::Confirm { .. } | Mode::Unchanged | Mode::Page { .. } => {}
         }
     }
 

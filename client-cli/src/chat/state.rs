@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use posthouse_client::{
-    Conversation, Message, MessageKind, Request as ContactRequest, RoomSummary, TypingUpdate, Whoami,
-    folded_name,
+    Conversation, Message, MessageKind, Request as ContactRequest, RoomSummary, Treatment, TypingUpdate,
+    Whoami, folded_name,
 };
 use posthouse_spec::{Millis, RoomId};
 
@@ -57,6 +57,8 @@ pub(crate) enum Mode {
     Attach(Editor),
     /// A question, and the command that a yes runs.
     Confirm { question: String, task: Box<Task> },
+    /// The question whether the attached file is sent unchanged, with the place where it was made.
+    Unchanged,
     /// A page to read, and its first row that is shown.
     Page { title: String, text: String, top: usize },
 }
@@ -376,7 +378,7 @@ impl State {
     }
 
     /// Sends the text of the input, and the attached files. A text that looks like a command is sent when Enter is pressed again.
-    pub(super) fn send(&mut self, now: Millis) {
+    pub(super) fn send(&mut self, treatment: Treatment, now: Millis) {
         let doubted = self.doubted.take();
         let has_files = !self.attached().is_empty();
         let Some(chat) = self.chat_mut() else { return };
@@ -411,7 +413,7 @@ impl State {
         let with = chat.with.clone();
         self.store_draft();
         if has_files {
-            self.send_files(with, &text);
+            self.send_files(with, &text, treatment);
         } else {
             self.sending.push(Sending { with: with.clone(), text: text.clone(), about });
             self.run(Purpose::Text(with, text), Request::Message(command));

@@ -1,7 +1,7 @@
 //! Commands that the screen runs on the vault, in the background.
 
 use std::collections::VecDeque;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use posthouse_client::{Conversation, Profile};
@@ -229,11 +229,7 @@ async fn run_job(
         open::discard(&folder);
     }
     // Some files of an album may have been saved.
-    for line in &*lines {
-        if let Line::Saved(copy) = line {
-            open::open(Path::new(&copy.path)).await?;
-        }
-    }
+    open::open_all(lines).await?;
     done
 }
 

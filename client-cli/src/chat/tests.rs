@@ -186,6 +186,33 @@ fn files_that_cannot_be_stored_return_with_their_caption() {
 }
 
 #[test]
+fn a_file_that_may_tell_its_place_is_sent_only_after_a_question() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let mut state = opened((80, 12), Vec::new());
+    state.on_event(Event::Key(KeyEvent::new(KeyCode::Char('o'), KeyModifiers::CONTROL)), NOW);
+    state.on_event(Event::Paste(format!("'{}' ", file.path().display())), NOW);
+    press(&mut state, KeyCode::Enter);
+    press(&mut state, KeyCode::Enter);
+    let (purpose, _) = sent(state.take_tasks()).unwrap();
+    let refused = posthouse_client::FileFault::MayTellPlace { name: "ride.avi".to_owned() };
+    let done = Err(posthouse_client::ClientError::from(refused).into());
+    state.on_answer(Answer { purpose, lines: Vec::new(), done }, NOW);
+    assert!(screen(&state, MONO).ends_with("Enter offers to send it unchanged"), "{}", screen(&state, MONO));
+
+    // Neither what is typed on, nor Enter alone, sends it.
+    write(&mut state, "yesterday");
+    press(&mut state, KeyCode::Enter);
+    assert!(screen(&state, MONO).ends_with("where it was made? [y/N]"), "{}", screen(&state, MONO));
+    press(&mut state, KeyCode::Enter);
+    assert_eq!(sent(state.take_tasks()), None);
+
+    press(&mut state, KeyCode::Enter);
+    write(&mut state, "y");
+    let is_unchanged = |task: &Task| matches!(&task.request, Request::Message(MessageCommand::Send { original: true, texts, .. }) if texts == &["yesterday"]);
+    assert!(state.take_tasks().iter().any(is_unchanged));
+}
+
+#[test]
 fn the_last_row_shows_a_transfer_until_it_is_done() {
     let mut state = opened((80, 12), Vec::new());
     for done in [500, 1000] {

@@ -4,6 +4,7 @@ pub(crate) mod account_deletion;
 pub(crate) mod backups;
 pub(crate) mod devices;
 pub(crate) mod export;
+mod harmless;
 pub(crate) mod hostname;
 mod input;
 pub(crate) mod listen;

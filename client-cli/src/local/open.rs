@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use posthouse_client::{Client, Profile};
 
+use super::harmless::is_harmless;
 use super::programs::open_with_default;
 use crate::command::Request;
 use crate::command::message::MessageCommand;
@@ -16,10 +17,6 @@ use crate::output::Output;
 use crate::output::channel::OutputItem;
 use crate::output::line::Line;
 use crate::vault::access::VaultAccess;
-
-/// Ends of names of files that can run as programs, where the default program for them runs them.
-const PROGRAMS: &[&str] =
-    &["desktop", "sh", "run", "appimage", "jar", "py", "exe", "msi", "bat", "cmd", "command", "app", "url"];
 
 /// `open`
 #[derive(Debug, Args)]
@@ -60,11 +57,10 @@ pub(crate) async fn run(
     }
     let done = done.and(vault.close().await);
     // Some files of an album may have been saved.
-    for line in saved {
-        output.line(&line)?;
-        let Line::Saved(copy) = line else { continue };
-        open(Path::new(&copy.path)).await?;
+    for line in &saved {
+        output.line(line)?;
     }
+    open_all(&saved).await?;
     done
 }
 
@@ -83,15 +79,28 @@ pub(crate) fn discard(folder: &Path) {
     let _ = fs::remove_dir_all(folder);
 }
 
-/// Opens a copy with the default program for it, which gets neither the input nor the output of the terminal.
+/// Opens the copies that these lines report as saved. One that is not opened does not hold back the others.
 ///
 /// # Errors
-/// The file can run as a program, or no program opens it.
-pub(crate) async fn open(path: &Path) -> Result<(), Failure> {
+/// A file is not known to be harmless, or no program opens it.
+pub(crate) async fn open_all(lines: &[Line]) -> Result<(), Failure> {
+    let mut done = Ok(());
+    for line in lines {
+        if let Line::Saved(copy) = line {
+            done = done.and(open(Path::new(&copy.path)).await);
+        }
+    }
+    done
+}
+
+/// Opens a copy with the default program for it, which gets neither the input nor the output of the terminal.
+async fn open(path: &Path) -> Result<(), Failure> {
     let shown = path.display();
-    let end = path.extension().unwrap_or_default().to_string_lossy().to_lowercase();
-    if PROGRAMS.contains(&end.as_str()) {
-        let message = format!("{shown} can run as a program, and is not opened: look at it first");
+    if !is_harmless(path) {
+        let message = format!(
+            "not opened, as it might run as a program: save it, and look at it first. Only pictures, videos, sound, PDF and \
+             plain text are opened. A copy is in {shown}"
+        );
         return Err(Failure::new(Exit::Refused, "is-program", message));
     }
     let target = path.to_owned();

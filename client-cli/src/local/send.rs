@@ -8,7 +8,7 @@ use tokio::io::{AsyncWriteExt as _, BufReader};
 use super::input;
 use crate::command::Request;
 use crate::command::message::MessageCommand;
-use crate::failure::{Exit, Failure};
+use crate::failure::{Exit, Failure, MAY_TELL_PLACE};
 use crate::options::GlobalOptions;
 use crate::output::Output;
 use crate::output::channel::OutputItem;
@@ -64,6 +64,7 @@ pub(crate) async fn run_files(
     output: &mut Output,
 ) -> Result<(), Failure> {
     let mut input = None;
+    let is_voice = matches!(request, Request::Message(MessageCommand::Send { voice: true, .. }));
     if let Request::Message(MessageCommand::Send { text, texts, files, caption, name, names, .. }) =
         &mut request
     {
@@ -76,7 +77,17 @@ pub(crate) async fn run_files(
             files[at].clone_from(&input.insert(StoredInput::read(profile).await?).path);
         }
     }
-    run_one(request, global, profile, output).await
+    run_one(request, global, profile, output).await.map_err(|failure| with_option(failure, is_voice))
+}
+
+/// Names the option that follows the advice of a failure. The advice itself is also read by people who have no command line.
+fn with_option(mut failure: Failure, is_voice: bool) -> Failure {
+    if failure.code == MAY_TELL_PLACE {
+        failure.message.push_str(", with --original");
+    } else if failure.message.ends_with(" as a file instead") {
+        failure.message.push_str(if is_voice { ", without --voice" } else { ", with --as-file" });
+    }
+    failure
 }
 
 /// Standard input as a file, which another process can read. It is deleted when it is dropped; after a crash, with

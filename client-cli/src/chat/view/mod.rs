@@ -262,6 +262,9 @@ fn footer(state: &State, theme: Theme) -> Line<'static> {
     if let Mode::Confirm { question, .. } = &state.mode {
         return urgent(&format!("{question} [y/N]"));
     }
+    if matches!(state.mode, Mode::Unchanged) {
+        return urgent("Send it unchanged, with the place where it was made? [y/N]");
+    }
     if let Some((note, _)) = &state.note {
         return urgent(note);
     }
@@ -290,7 +293,7 @@ fn footer(state: &State, theme: Theme) -> Line<'static> {
         Mode::Search(_) => "Enter search or open  Up, Down choose  Esc back",
         Mode::React { .. } => "Enter react  Esc back",
         Mode::Page { .. } => "Up, Down scroll  any other key: back",
-        Mode::Confirm { .. } => "",
+        Mode::Confirm { .. } | Mode::Unchanged => "",
     };
     Line::styled(format!(" {keys}"), theme.dim())
 }

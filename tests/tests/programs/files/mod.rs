@@ -3,6 +3,7 @@
 mod faults;
 mod kills;
 mod pictures;
+mod places;
 pub(super) mod s3_server;
 mod saving;
 mod sending;
@@ -157,6 +158,8 @@ async fn what_cannot_be_sent_is_refused_with_advice() -> Result<()> {
         let refused = alice.run(&["send", bob.alias(), "--file", text(file)]).await?;
         ensure!(refused.error_code() == Some(code), "{refused:?}");
     }
+    let refused = alice.run(&["send", bob.alias(), "--file", text(&broken)]).await?;
+    ensure!(format!("{refused:?}").contains("as a file instead, with --as-file"), "{refused:?}");
     let missing = alice.run(&["send", bob.alias(), "--file", "nowhere.jpg"]).await?;
     ensure!(missing.error_code() == Some("file-missing"), "{missing:?}");
     alice.deliver(&["send", bob.alias(), "--file", text(&broken), "--as-file"]).await?;
@@ -285,8 +288,16 @@ async fn open_shows_a_private_copy_in_the_default_program() -> Result<()> {
     fs::set_permissions(&opener, fs::Permissions::from_mode(0o755))?;
     bob.set_variable("PATH", &format!("{}:/usr/bin:/bin", programs.display()));
     bob.set_variable("XDG_RUNTIME_DIR", text(&runtime));
-    for name in ["roses.bin", "roses.desktop"] {
-        let roses = random_file(&network, name, 5000)?;
+    let launcher = "[Desktop Entry]\nType=Application\nExec=true\n";
+    for (name, content) in [
+        ("roses.txt", "The roses are out"),
+        ("roses.desktop", launcher),
+        ("roses.html", "<html></html>"),
+        ("invoice", launcher),
+        ("invoice.pdf", launcher),
+    ] {
+        let roses = network.folder().join(name);
+        fs::write(&roses, content)?;
         alice.deliver(&["send", bob.alias(), "--file", text(&roses)]).await?;
         let local = received(&bob, &alice, name).await?.to_string();
         let opened = bob.run(&["open", &local]).await?;
@@ -294,7 +305,7 @@ async fn open_shows_a_private_copy_in_the_default_program() -> Result<()> {
         let copy = Path::new(saved["path"].as_str().context("no path")?);
         let mode = fs::metadata(copy.parent().context("no folder")?)?.permissions().mode();
         ensure!(copy.starts_with(&runtime) && mode & 0o077 == 0, "{saved} {mode:o}");
-        if name == "roses.bin" {
+        if name == "roses.txt" {
             ensure!(opened.code == Some(0) && fs::read(&shown)? == fs::read(&roses)?, "{opened:?}");
             fs::remove_file(&shown)?;
         } else {
@@ -323,8 +334,9 @@ async fn copies_do_not_outlive_their_messages(
     fs::write(&stray, "left over")?;
     make_older(&stray, 25)?;
     let mut copies = Vec::new();
-    for (name, how) in [("kept.bin", None), ("once.bin", Some("--once")), ("deleted.bin", None)] {
-        let file = random_file(network, name, 100)?;
+    for (name, how) in [("kept.txt", None), ("once.txt", Some("--once")), ("deleted.txt", None)] {
+        let file = network.folder().join(name);
+        fs::write(&file, name)?;
         alice.deliver(&[&["send", bob.alias(), "--file", text(&file)][..], how.as_slice()].concat()).await?;
         let opened = bob.ok(&["open", &received(bob, alice, name).await?.to_string()]).await?;
         let copy = opened.iter().find_map(|line| line["path"].as_str()).context("no copy")?;
