@@ -71,6 +71,12 @@ await play(async (cast) => {
   for await (const chunk of await download.createReadStream()) chunks.push(chunk);
   if (Buffer.concat(chunks).toString() !== 'Water on Monday') throw new Error('the file arrived altered');
 
+  console.log('video that may tell its place');
+  await alice.page.locator('input[type=file]').setInputFiles([{name: 'ride.avi', mimeType: 'video/x-msvideo', buffer: Buffer.from('RIFF\0\0\0\0AVI LIST')}]);
+  await alice.page.getByRole('button', {name: 'Send'}).click();
+  await alice.page.getByRole('status').filter({hasText: 'may tell where it was made'}).getByRole('button', {name: 'Send unchanged'}).click();
+  await bob.page.locator('.file-card', {hasText: 'ride.avi'}).waitFor();
+
   console.log('picture');
   const picture = await alice.page.screenshot();
   await alice.page.locator('input[type=file]').setInputFiles([{name: 'garden.png', mimeType: 'image/png', buffer: picture}]);

@@ -1,7 +1,7 @@
 // @ts-check
 /** Where people write: text, files, voice, emoji and mentions. */
 
-import {call} from './connection.js';
+import {CallError, call} from './connection.js';
 import {ask, attempt, menu, note} from './dialog.js';
 import {fill, h, later} from './dom.js';
 import {emojiPicker, findEmoji} from './emoji.js';
@@ -159,9 +159,25 @@ export function composer(chat, conversation) {
       showContext();
       showPicked();
       storeDraft.now();
-      if (!isCancelled(error)) note(errorText(error));
+      if (error instanceof CallError && error.code === 'file-may-tell-place') offerUnchanged(files, how, error.message);
+      else if (!isCancelled(error)) note(errorText(error));
     }
     input.focus();
+  }
+
+  /**
+   * Says that a file may tell its place. No dialog asks, because a key that is typed meanwhile must not answer it.
+   * An album is not offered, because its other files would keep their places, too.
+   * @param {Picked[]} files @param {Record<string, boolean>} how @param {string} why Begins with the name of the file.
+   */
+  function offerUnchanged(files, how, why) {
+    if (files.length > 1) {
+      note(t('send.place.album', {name: files.find(({name}) => why.startsWith(`${name} `))?.name ?? t('file')}));
+      return;
+    }
+    note(t('send.place', {name: files[0].name}), {action: t('send.original'), run: () => {
+      if (picked.length === 1 && picked[0] === files[0]) void send({...how, as_file: false, original: true});
+    }});
   }
 
   /** Offers emoji behind a colon, and people behind an at sign. */
@@ -285,6 +301,7 @@ export function composer(chat, conversation) {
   attach.onclick = () => menu(attach, [
     {label: t('attach.files'), icon: 'attach', run: () => pick.click()},
     picked.length > 0 && {label: t('send.full'), icon: 'file', run: () => void send({as_file: true})},
+    picked.length > 0 && {label: t('send.original'), icon: 'info', run: () => void send({original: true})},
     picked.length > 0 && {label: t('send.once'), icon: 'eye', run: () => void send({once: true})},
     {label: t('poll.new'), icon: 'poll', run: conversation.poll},
   ]);

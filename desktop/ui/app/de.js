@@ -316,6 +316,8 @@ export default {
   'send.full': 'Bilder in voller Größe senden',
   'send.once': 'Zum einmaligen Ansehen senden',
   'send.original': 'Unverändert senden, mit Ort und Kamera',
+  'send.place': 'Es wurde nichts gesendet. {name} verrät vielleicht den Ort der Aufnahme, und er lässt sich nicht entfernen.',
+  'send.place.album': 'Es wurde nichts gesendet. {name} verrät vielleicht den Ort der Aufnahme, und er lässt sich nicht entfernen. Nehmen Sie die Datei heraus, oder senden Sie sie einzeln.',
   'send.reading': '{name} wird gelesen',
   'settings': 'Einstellungen',
   'sign-in': 'Bei Ihrer Organisation anmelden',

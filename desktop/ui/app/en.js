@@ -315,6 +315,8 @@ export default {
   'send.full': 'Send pictures in full size',
   'send.once': 'Send for a single view',
   'send.original': 'Send unchanged, with place and camera',
+  'send.place': 'Nothing was sent. {name} may tell where it was made, and that cannot be removed from it.',
+  'send.place.album': 'Nothing was sent. {name} may tell where it was made, and that cannot be removed from it. Take it out, or send it alone.',
   'send.reading': 'Reading {name}',
   'settings': 'Settings',
   'sign-in': 'Sign in at your organisation',
