@@ -42,7 +42,8 @@ pub use host::{
 };
 pub use node::{
     Attempt, BlobAnswer, BlobDownload, Circuits, Clock, ConductStatus, ConnectionInfo, Federation, HelloInfo,
-    Listening, LookUp, NatStatus, NewSessions, Node, NodeConfig, Obstacle, PeerStatus, ProbeReport, Reachability,
-    Repinned, ReservationStatus, RestoredLane, TestedAddress, Trust, peer_labels, probe_from_outside,
+    Listening, LookUp, NatStatus, NewSessions, Node, NodeConfig, Obstacle, PeerStatus, ProbeReport,
+    Reachability, Repinned, ReservationStatus, RestoredLane, TestedAddress, Trust, peer_labels,
+    probe_from_outside,
 };
 pub use policy::{Policy, Rule};

@@ -203,6 +203,7 @@ impl Accomplice {
     ) -> Result<Decided> {
         group.merge_own(&mut self.keys)?;
         let decision = Decision {
+            time: None,
             room: group.id(),
             epoch: commit.epoch,
             ballot: Ballot(0),

@@ -34,7 +34,11 @@ const SQLITE_ONLY: [&str; 6] = [
 
 #[tokio::test]
 async fn the_tests_of_the_store_pass() -> anyhow::Result<()> {
-    run_again(&["store::tests::"], &[&SQLITE_ONLY[..], &["postgres::", "postgres_servers::", "store_keys::"]].concat()).await
+    run_again(
+        &["store::tests::"],
+        &[&SQLITE_ONLY[..], &["postgres::", "postgres_servers::", "store_keys::"]].concat(),
+    )
+    .await
 }
 
 #[test]
