@@ -1,0 +1,116 @@
+//! Fuzz targets for our own parsers. `POSTHOUSE_FUZZ_TARGET` chooses one, and its seeds are written to the folder
+//! `POSTHOUSE_FUZZ_SEEDS`.
+//!
+//! The parsers of the client are private. So their files are compiled into this program, beside small stand-ins for what they
+//! import. That also spares a build of the whole client with counters.
+#![no_main]
+#![expect(dead_code, reason = "the targets use only the parsing half of the files that they include")]
+#![expect(clippy::unwrap_used, clippy::panic, reason = "a finding is a panic")]
+
+// The backup's files take `sha256` from there.
+extern crate self as posthouse_crypto;
+
+mod backup;
+mod wire;
+
+#[path = "../../client/src/files/prepare"]
+mod prepare {
+    mod audio;
+    mod boxes;
+    mod colour;
+    mod container;
+    mod error;
+    mod exif;
+    mod file_name;
+    mod gif;
+    mod heif;
+    mod jpeg;
+    mod jxl;
+    mod matroska;
+    mod media_type;
+    mod mp4;
+    mod mp4_track;
+    mod opus;
+    mod picture;
+    mod picture_format;
+    mod png;
+    mod prepared;
+    mod preview;
+    mod resampler;
+    mod samples;
+    mod scale;
+    mod scanner;
+    mod source;
+    mod structure;
+    mod tiff;
+    #[expect(unreachable_pub, reason = "the client exports `Treatment`")]
+    mod treatment;
+    mod voice;
+    mod wav;
+    mod waveform;
+    mod webp;
+
+    #[path = "../../../../fuzz/src/no_ffmpeg.rs"]
+    mod ffmpeg;
+    #[path = "../../../../fuzz/src/media.rs"]
+    pub(crate) mod media;
+}
+
+#[path = "../../client/src/vault"]
+mod vault {
+    pub(crate) mod db {
+        pub(crate) mod tables;
+
+        /// Stands in for the conversions of columns.
+        mod columns {
+            pub(super) fn int(value: u64) -> i64 {
+                value.cast_signed()
+            }
+        }
+    }
+}
+
+mod error {
+    /// Stands in for the client's error.
+    #[derive(Debug, thiserror::Error)]
+    pub(crate) enum VaultError {
+        #[error(transparent)]
+        Database(#[from] sqlx::Error),
+        #[error("{0}")]
+        Content(String),
+    }
+}
+
+use std::path::Path;
+use std::sync::LazyLock;
+
+use sha2::{Digest as _, Sha256};
+
+/// A target: inputs to begin with, and what is done with each input.
+struct Target {
+    seeds: fn() -> Vec<Vec<u8>>,
+    run: fn(&[u8]),
+}
+
+static TARGET: LazyLock<Target> =
+    LazyLock::new(|| match std::env::var("POSTHOUSE_FUZZ_TARGET").unwrap_or_default().as_str() {
+        "wire" => Target { seeds: wire::seeds, run: wire::run },
+        "pictures" => Target { seeds: prepare::media::pictures, run: prepare::media::run_picture },
+        "video" => Target { seeds: prepare::media::videos, run: prepare::media::run_file },
+        "sound" => Target { seeds: prepare::media::sounds, run: prepare::media::run_sound },
+        "backup" => Target { seeds: backup::seeds, run: backup::run },
+        other => panic!("there is no target `{other}`: use wire, pictures, video, sound or backup"),
+    });
+
+libfuzzer_sys::fuzz_target!(init: write_seeds(), |input: &[u8]| (TARGET.run)(input));
+
+fn write_seeds() {
+    let Some(folder) = std::env::var_os("POSTHOUSE_FUZZ_SEEDS") else { return };
+    for seed in (TARGET.seeds)() {
+        std::fs::write(Path::new(&folder).join(hex::encode(sha256(&seed))), seed).unwrap();
+    }
+}
+
+fn sha256(bytes: &[u8]) -> [u8; 32] {
+    Sha256::digest(bytes).into()
+}
