@@ -142,7 +142,8 @@ fn exit_of_history(error: &HistoryError) -> Exit {
         | HistoryError::File { .. }
         | HistoryError::NotOurs(_)
         | HistoryError::NoBackup(_)
-        | HistoryError::Damaged { .. } => Exit::Other,
+        | HistoryError::Damaged { .. }
+        | HistoryError::FilesDamaged { .. } => Exit::Other,
         _ => Exit::Usage,
     }
 }

@@ -11,7 +11,7 @@ use crate::command::values::RecoveryWords;
 use crate::failure::Failure;
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::line::BackupAction;
+use crate::output::line::{BackupAction, Line};
 use crate::vault::access::{VaultAccess, run_one};
 use crate::vault::unlock;
 
@@ -28,6 +28,9 @@ pub(crate) async fn run(
     match command {
         BackupCommand::Restore { file } => {
             let report = restore(&file, global, profile).await?;
+            if let Some(warning) = damage_warning(&report) {
+                output.line(&warning)?;
+            }
             output.line(&line(BackupAction::Restored, &file, report))
         }
         BackupCommand::Verify { file, words: true } => {
@@ -56,6 +59,18 @@ pub(crate) async fn run(
         }
         command => run_one(Request::Backup(command), global, profile, output).await,
     }
+}
+
+/// Returns the warning for a backup that was restored although it is damaged.
+pub(super) fn damage_warning(report: &Report) -> Option<Line> {
+    let why = report.damage.as_ref()?;
+    let message = format!(
+        "the backup is damaged among its files: {why}. All messages are restored, but only {} of {} files; another \
+         copy of the backup may have more",
+        report.files.included,
+        report.files.included + report.files.missing
+    );
+    Some(Line::Warning { code: "backup-damaged".to_owned(), message })
 }
 
 async fn restore(file: &Path, global: &GlobalOptions, profile: &Profile) -> Result<Report, Failure> {

@@ -12,6 +12,7 @@ use posthouse_spec::client::linking::SCHEME;
 use posthouse_spec::{Alias, DeviceId};
 use tokio_util::sync::CancellationToken;
 
+use super::backups::damage_warning;
 use super::hostname::hostname;
 use super::input;
 use crate::command::Request;
@@ -181,16 +182,21 @@ pub(crate) async fn recover(
         },
     };
     let attempt = async |unlock: Unlock| {
+        let mut warning = None;
         if let Some(file) = &args.backup {
             match Client::restore_backup(profile, unlock.clone(), file, &words).await {
                 // An interrupted attempt has restored it.
                 Err(ClientError::History(HistoryError::HasVault)) => {}
-                restored => drop(restored?),
+                restored => warning = damage_warning(&restored?),
             }
         }
-        Client::recover(profile, unlock, recovery).await
+        Ok((Client::recover(profile, unlock, recovery).await?, warning))
     };
-    let Recovered { client, revoked } = unlock::with_vault(global, profile, known, attempt).await?;
+    let (Recovered { client, revoked }, warning) =
+        unlock::with_vault(global, profile, known, attempt).await?;
+    if let Some(warning) = warning {
+        output.line(&warning)?;
+    }
     output.line(&Line::Recovered(enrolled(&client, revoked).await?))?;
     Ok(client.close().await?)
 }

@@ -71,6 +71,9 @@ pub struct Report {
     /// Files of the messages.
     #[serde(default)]
     pub files: BackupFiles,
+    /// The damage at which a restore has stopped reading files. The files behind it count as missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub damage: Option<String>,
 }
 
 impl Report {

@@ -120,16 +120,19 @@ impl BackupFile {
 }
 
 impl OpenBackup {
-    /// Decrypts all segments without storing anything.
-    pub(crate) fn check_segments(mut self) -> Result<(), HistoryError> {
-        match io::copy(&mut self.from, &mut io::sink()) {
-            Ok(_) => Ok(()),
-            Err(error) => Err(unreadable(&self.path, error)),
+    /// Decrypts all but the files, without storing anything.
+    pub(crate) fn check_history(mut self) -> Result<(), HistoryError> {
+        loop {
+            match self.next()? {
+                Frame::Head(head) if head.table.as_str() == files::TABLE => return Ok(()),
+                Frame::End(_) => return self.check_end(),
+                _ => {}
+            }
         }
     }
 
     /// Stores everything in the tables, which must be empty, and verifies the result. Files go to
-    /// `folder`; without one they are only checked.
+    /// `folder`; without one they are only checked. Damage among the files is no error, but in the report.
     pub(crate) async fn load(
         mut self,
         db: &mut SqliteConnection,
@@ -137,20 +140,30 @@ impl OpenBackup {
         now: Millis,
     ) -> Result<Report, ClientError> {
         let mut tables: Vec<Contents> = Vec::new();
-        loop {
-            match self.next()? {
-                Frame::Head(head) if head.table.as_str() == files::TABLE => {
-                    tables.push(self.load_files(db, folder, &head, now).await?);
+        let mut is_history_whole = false;
+        let read = async {
+            loop {
+                match self.next()? {
+                    Frame::Head(head) if head.table.as_str() == files::TABLE => {
+                        // The files are the last table.
+                        is_history_whole = true;
+                        tables.push(self.load_files(db, folder, &head, now).await?);
+                    }
+                    Frame::Head(head) if !is_history_whole => tables.push(self.load_table(db, &head).await?),
+                    Frame::Head(head) => {
+                        return Err(newer(&self.path, &format!("it contains {}", head.table.as_str())).into());
+                    }
+                    Frame::End(end) if end.tables == tables.len() as u64 => return Ok(self.check_end()?),
+                    _ => return Err(self.damaged("its frames are out of order").into()),
                 }
-                Frame::Head(head) => tables.push(self.load_table(db, &head).await?),
-                Frame::End(end) if end.tables == tables.len() as u64 => break,
-                _ => return Err(self.damaged("its frames are out of order").into()),
             }
-        }
-        let mut rest = [0];
-        if self.from.read(&mut rest).map_err(|error| unreadable(&self.path, error))? != 0 {
-            return Err(self.damaged("there is data after its end").into());
-        }
+        };
+        let read: Result<(), ClientError> = read.await;
+        let damage = match read {
+            Ok(()) => None,
+            Err(ClientError::History(HistoryError::Damaged { why, .. })) if is_history_whole => Some(why),
+            Err(error) => return Err(error),
+        };
         self.check(db).await?;
         let mut files = BackupFiles::lacking(blobs::count_in_messages(db).await?);
         for file in blobs::of_messages(db).await? {
@@ -164,6 +177,7 @@ impl OpenBackup {
             age_ms: now.0.saturating_sub(created),
             tables,
             files,
+            damage,
         })
     }
 
@@ -256,6 +270,13 @@ impl OpenBackup {
             after = last.local;
         }
         Ok(())
+    }
+
+    fn check_end(&mut self) -> Result<(), HistoryError> {
+        match self.from.read(&mut [0]).map_err(|error| unreadable(&self.path, error))? {
+            0 => Ok(()),
+            _ => Err(self.damaged("there is data after its end")),
+        }
     }
 
     fn next(&mut self) -> Result<Frame, HistoryError> {

@@ -74,7 +74,8 @@ pub(crate) async fn write(
     let end = Frame::End(End { tables: tables.len() as u64 });
     frame::write(&mut out, &end).and_then(|()| out.end()?.flush()).map_err(error("write"))?;
     file.commit().map_err(error("write"))?;
-    Ok(Report { alias: header.alias, account: header.account, created: now, age_ms: 0, tables, files })
+    let Header { alias, account, .. } = header;
+    Ok(Report { alias, account, created: now, age_ms: 0, tables, files, damage: None })
 }
 
 /// Creates a file key, and the header that wraps it.

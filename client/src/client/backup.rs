@@ -71,7 +71,7 @@ impl Client {
     /// # Errors
     /// The backup is damaged, or another vault wrote it.
     pub async fn verify_backup(&self, path: &Path) -> Result<Report, ClientError> {
-        test_restore(BackupFile::at(path)?.open_with_vault(self.0.vault.key())?).await
+        test_restore(path, BackupFile::at(path)?.open_with_vault(self.0.vault.key())?).await
     }
 
     /// Verifies a backup with the 24 words instead of a vault.
@@ -79,14 +79,15 @@ impl Client {
     /// # Errors
     /// The backup is damaged, or the words belong to another account.
     pub async fn verify_backup_with_words(path: &Path, words: &str) -> Result<Report, ClientError> {
-        test_restore(BackupFile::at(path)?.open_with_words(words)?).await
+        test_restore(path, BackupFile::at(path)?.open_with_words(words)?).await
     }
 
     /// Restores a backup into an empty profile. This restores the history. The device is not
-    /// enrolled, and the vault is read-only until it is.
+    /// enrolled, and the vault is read-only until it is. Damage among the files costs only files: see
+    /// [`Report::damage`].
     ///
     /// # Errors
-    /// The profile has a vault, the backup is damaged, the words belong to another account, or the
+    /// The profile has a vault, the history is damaged, the words belong to another account, or the
     /// vault cannot be written.
     pub async fn restore_backup(
         profile: &Profile,
@@ -94,8 +95,8 @@ impl Client {
         path: &Path,
         words: &str,
     ) -> Result<Report, ClientError> {
-        // The whole backup is checked before a vault is created.
-        BackupFile::at(path)?.open_with_words(words)?.check_segments()?;
+        // The whole history is checked before a vault is created.
+        BackupFile::at(path)?.open_with_words(words)?.check_history()?;
         let vault = Vault::create(profile, &unlock).await?;
         let restored = restore_into(&vault, path, words).await;
         vault.close().await?;
@@ -105,22 +106,30 @@ impl Client {
 
 async fn restore_into(vault: &Vault, path: &Path, words: &str) -> Result<Report, ClientError> {
     let mut tx = vault.begin().await?;
-    let db = tx.db()?;
-    if owner::load(&mut *db).await?.is_some() {
+    if owner::load(tx.db()?).await?.is_some() {
         return Err(HistoryError::HasVault.into());
     }
-    let report = BackupFile::at(path)?
-        .open_with_words(words)?
-        .load(&mut *db, Some(vault.files()), clock::now())
-        .await?;
-    tables::settle(db, clock::now()).await?;
-    tx.commit().await?;
-    Ok(report)
+    let opened = BackupFile::at(path)?.open_with_words(words)?;
+    let restore = async move {
+        let report = opened.load(tx.db()?, Some(vault.files()), clock::now()).await?;
+        tables::settle(tx.db()?, clock::now()).await?;
+        tx.commit().await?;
+        Ok::<_, ClientError>(report)
+    };
+    restore.await.inspect_err(|_| {
+        // The files may be what has filled the disk. The first error says more than another one.
+        let _ = vault.files().delete_all();
+    })
 }
 
-async fn test_restore(opened: OpenBackup) -> Result<Report, ClientError> {
+async fn test_restore(path: &Path, opened: OpenBackup) -> Result<Report, ClientError> {
     let mut scratch = Scratch::make().await?;
     let report = opened.load(scratch.db(), None, clock::now()).await;
     scratch.close().await?;
-    report
+    match report? {
+        Report { damage: Some(why), .. } => {
+            Err(HistoryError::FilesDamaged { path: path.to_owned(), why }.into())
+        }
+        report => Ok(report),
+    }
 }

@@ -103,6 +103,17 @@ pub enum HistoryError {
         /// Position and kind of the damage.
         why: String,
     },
+    /// The backup is damaged behind its history, where the files are.
+    #[error(
+        "the backup {path} is damaged among its files: {why}. A restore brings back all messages, but \
+         only the files before the damage; make a new backup, or use another copy of the file"
+    )]
+    FilesDamaged {
+        /// Path of the file.
+        path: PathBuf,
+        /// Position and kind of the damage.
+        why: String,
+    },
     /// The vault's key does not decrypt the backup.
     #[error(
         "this vault's key does not decrypt the backup {0}: another vault wrote it. Enter the 24 \
@@ -138,7 +149,7 @@ impl HistoryError {
             Self::NotOurs(_) => "file-exists",
             Self::NoBackup(_) => "no-backup",
             Self::Newer { .. } => "backup-newer",
-            Self::Damaged { .. } => "backup-damaged",
+            Self::Damaged { .. } | Self::FilesDamaged { .. } => "backup-damaged",
             Self::OtherVault(_) => "backup-of-other-vault",
             Self::HasVault => "vault-exists",
         }

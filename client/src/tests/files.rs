@@ -150,6 +150,58 @@ async fn a_backup_holds_the_files_of_the_device_and_counts_the_others() {
 }
 
 #[tokio::test]
+async fn damage_among_the_files_of_a_backup_costs_only_files() {
+    let alice = World::new().person("alice").await;
+    let to = Conversation::With("bob@h.localhost".parse().unwrap());
+    let first = sends(&alice, &to, "first.bin", &vec![1; 200_000]).await;
+    sends(&alice, &to, "second.bin", &vec![2; 200_000]).await;
+    let other = tempfile::tempdir().unwrap();
+    let (backup, unlock) = (other.path().join("backup"), Unlock::KeyFile(other.path().join("key")));
+    alice.client.create_backup(&backup).await.unwrap();
+    let words = alice.context().owner.recovery.as_ref().unwrap();
+
+    let whole = fs::read(&backup).unwrap();
+    let (mut altered, at) = (whole.clone(), whole.len() - 50_000);
+    altered[at] ^= 1;
+    for (name, spoilt) in [("altered", altered.as_slice()), ("cut", &whole[..at])] {
+        fs::write(&backup, spoilt).unwrap();
+        let fault = alice.client.verify_backup(&backup).await.unwrap_err();
+        assert!(fault.code() == "backup-damaged" && fault.to_string().contains("among its files"), "{fault}");
+
+        let profile = Profile::locate(Some(other.path()), name).unwrap();
+        let report = Client::restore_backup(&profile, unlock.clone(), &backup, words).await.unwrap();
+        assert!(report.damage.is_some());
+        assert_eq!((report.rows("messages"), report.files.included, report.files.missing), (2, 1, 1));
+        let restored = Client::open(&profile, unlock.clone()).await.unwrap();
+        let path = restored.save_file(first, 1, &SaveTo::Folder(other.path().to_owned())).await.unwrap();
+        assert!(fs::read(path).unwrap() == vec![1; 200_000]);
+    }
+}
+
+#[tokio::test]
+async fn a_backup_that_fails_to_restore_leaves_no_files() {
+    let alice = World::new().person("alice").await;
+    sends(&alice, &Conversation::With("bob@h.localhost".parse().unwrap()), "deed.pdf", b"Dear Bob").await;
+    let other = tempfile::tempdir().unwrap();
+    let (backup, unlock) = (other.path().join("backup"), Unlock::KeyFile(other.path().join("key")));
+    alice.client.create_backup(&backup).await.unwrap();
+    let words = alice.context().owner.recovery.as_ref().unwrap();
+
+    // No chunk can be written, because files have the names of their folders.
+    let profile = Profile::locate(Some(other.path()), "new").unwrap();
+    fs::create_dir_all(profile.files()).unwrap();
+    (0..=u8::MAX).for_each(|prefix| fs::write(profile.files().join(hex::encode([prefix])), "").unwrap());
+    Client::restore_backup(&profile, unlock.clone(), &backup, words).await.unwrap_err();
+    assert!(!profile.files().exists());
+
+    let report = Client::restore_backup(&profile, unlock.clone(), &backup, words).await.unwrap();
+    assert_eq!(report.files.included, 1);
+    // A vault with an account keeps its files.
+    Client::restore_backup(&profile, unlock, &backup, words).await.unwrap_err();
+    assert_eq!(chunks(&profile), chunks(&alice.profile));
+}
+
+#[tokio::test]
 async fn what_is_to_be_seen_once_is_not_forwarded() {
     let alice = World::new().person("alice").await;
     let to = Conversation::With("bob@h.localhost".parse().unwrap());
