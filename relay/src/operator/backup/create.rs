@@ -143,7 +143,7 @@ fn copy_files(
     let (media, failure) = match &settings.media.storage {
         // Without the folder, the relay has its files in a place that this command was not told.
         StorageConfig::Folder(media) if with_media && media.exists() => {
-            let (count, failure) = files::share_media(media, &folder.join(MEDIA), |_| false);
+            let (count, failure) = files::share_media(media, &folder.join(MEDIA), files::RESERVE, |_| false);
             (Some(count), failure)
         }
         _ => (None, None),

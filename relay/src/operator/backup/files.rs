@@ -15,6 +15,8 @@ use crate::durable::{PRIVATE, make_folder, sync_folder};
 const PART: usize = 1024 * 1024;
 /// Extension of a file or a backup until it is complete.
 const UNFINISHED: &str = "unfinished";
+/// Space that copies of chunks leave free, bytes. Without it a backup cannot be completed, and a restored relay cannot start.
+pub(super) const RESERVE: u64 = 64 * 1024 * 1024;
 
 /// Returns the temporary name for a path that does not end with a slash.
 pub(super) fn unfinished(path: &Path) -> PathBuf {
@@ -99,11 +101,12 @@ pub(super) fn chunks(media: &Path) -> (Vec<PathBuf>, Option<BackupError>) {
     (chunks, failure)
 }
 
-/// Puts the chunks of `from` into `to`, except those that `skips` names. On the same disk both share them. Returns how many
-/// `to` has of them, and the first error.
+/// Puts the chunks of `from` into `to`, except those that `skips` names. On the same disk both share them; on another one
+/// `reserve` bytes stay free. Returns how many `to` has of them, and the first error.
 pub(super) fn share_media(
     from: &Path,
     to: &Path,
+    reserve: u64,
     skips: impl Fn(&Path) -> bool,
 ) -> (u64, Option<BackupError>) {
     let ((found, mut failure), mut count, mut folders) = (chunks(from), 0, BTreeSet::new());
@@ -113,7 +116,7 @@ pub(super) fn share_media(
             Some(folder) if folders.insert(folder.to_owned()) => make_folder(folder),
             _ => Ok(()),
         };
-        match made.and_then(|()| share(&source, &target)) {
+        match made.and_then(|()| share(&source, &target, reserve)) {
             Ok(()) => count += 1,
             // It was deleted since the folder was read.
             Err(error) if error.kind() == io::ErrorKind::NotFound && !source.exists() => {}
@@ -128,10 +131,19 @@ pub(super) fn share_media(
 }
 
 /// Links a chunk, or copies it to another disk. An existing one is replaced if it has the wrong length.
-fn share(source: &Path, target: &Path) -> io::Result<()> {
+fn share(source: &Path, target: &Path, reserve: u64) -> io::Result<()> {
     match fs::hard_link(source, target) {
         Ok(()) => Ok(()),
         Err(_) if target.exists() && target.metadata()?.len() == source.metadata()?.len() => Ok(()),
+        Err(_) if !has_space(target, source.metadata()?.len().saturating_add(reserve)) => {
+            Err(io::Error::new(io::ErrorKind::StorageFull, "the disk is almost full"))
+        }
         Err(_) => write(File::open(source)?, target),
     }
+}
+
+/// Checks whether the disk for a new file has so many free bytes. Some network file systems do not tell, or state no size.
+fn has_space(file: &Path, bytes: u64) -> bool {
+    let disk = file.parent().and_then(|folder| rustix::fs::statvfs(folder).ok());
+    disk.is_none_or(|disk| disk.f_blocks == 0 || disk.f_bavail.saturating_mul(disk.f_frsize) >= bytes)
 }

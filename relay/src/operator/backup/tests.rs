@@ -8,7 +8,7 @@ use posthouse_spec::Millis;
 use tempfile::TempDir;
 
 use super::description::last_backup_in;
-use super::{BackupError, Restored, create, restore, verify};
+use super::{BackupError, Restored, create, files, restore, verify};
 use crate::config::{Config, Settings};
 use crate::identity::keys::Keys;
 use crate::identity::manifest::{self, Announcement};
@@ -228,6 +228,19 @@ async fn files_that_cannot_be_copied_stop_neither_backup_nor_restore() {
     fs::write(new.path("media"), "").unwrap();
     assert!(new.restore(&made.folder, false).await.unwrap().losses.not_copied.is_some());
     new.open().await.close().await;
+}
+
+#[tokio::test]
+async fn copies_of_files_leave_space_for_the_rest() {
+    let (old, new) = (Machine::used().await, Machine::empty());
+    // A chunk that is there in part is copied, as on another disk.
+    fs::create_dir_all(new.chunk().parent().unwrap()).unwrap();
+    fs::write(new.chunk(), &CHUNK[..5]).unwrap();
+    let copy = |reserve| files::share_media(&old.path("media"), &new.path("media"), reserve, |_| false);
+    let (count, failure) = copy(u64::MAX);
+    assert!(count == 0 && failure.unwrap().to_string().contains("almost full"));
+    assert!(matches!(copy(0), (1, None)));
+    assert_eq!(fs::read(new.chunk()).unwrap(), CHUNK);
 }
 
 #[tokio::test]
