@@ -42,13 +42,25 @@ pub(crate) fn charge(
         return ApiError::from(full).into_response();
     }
     parts.headers.insert(CONTENT_LENGTH, len.into());
-    Response::from_parts(parts, Body::from_stream(ChargedAnswer { unsent, _claim: claim }))
+    Response::from_parts(parts, Body::from_stream(ChargedAnswer { unsent, claim: Arc::new(claim) }))
 }
 
 struct ChargedAnswer {
     /// `None` after the answer has given way to another one.
     unsent: Arc<Mutex<Option<Unsent>>>,
-    _claim: Claim,
+    claim: Arc<Claim>,
+}
+
+/// A piece in the buffer of a connection. The answer is charged until the last one has left it.
+struct Piece {
+    bytes: Vec<u8>,
+    _claim: Arc<Claim>,
+}
+
+impl AsRef<[u8]> for Piece {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
 }
 
 struct Unsent {
@@ -77,9 +89,9 @@ impl Stream for ChargedAnswer {
             }
         }
         // A copy, because a slice would keep the whole answer in memory.
-        let piece = Bytes::copy_from_slice(&rest[..rest.len().min(PIECE)]);
-        rest.advance(piece.len());
-        Poll::Ready(Some(Ok(piece)))
+        let bytes = rest[..rest.len().min(PIECE)].to_vec();
+        rest.advance(bytes.len());
+        Poll::Ready(Some(Ok(Bytes::from_owner(Piece { bytes, _claim: Arc::clone(&self.claim) }))))
     }
 }
 
@@ -103,5 +115,16 @@ mod tests {
         assert_eq!(to_bytes(older.into_body(), usize::MAX).await.unwrap(), bytes);
         assert!(bytes.is_unique(), "the answer that has given way is freed before it is read");
         assert!(to_bytes(newer.into_body(), usize::MAX).await.is_err());
+    }
+
+    #[tokio::test]
+    async fn an_answer_counts_while_a_connection_buffers_it() {
+        let (budget, holder) =
+            (MemoryBudget::new(2 * PIECE, 8 * PIECE), Holder::Account(AccountId::new([1; 32])));
+        let answer = || charge(&budget, holder, Response::new(vec![7_u8; 2 * PIECE].into()), usize::MAX);
+        let buffered: Vec<_> = answer().into_body().into_data_stream().collect().await;
+        assert_eq!(answer().status(), 503);
+        drop(buffered);
+        assert_eq!(answer().status(), 200);
     }
 }

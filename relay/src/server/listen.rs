@@ -17,6 +17,8 @@ use crate::config::Settings;
 const MAX_BUFFER: usize = 64 * 1024;
 /// Maximum number of open streams on an HTTP/2 connection.
 const MAX_HTTP2_STREAMS: u32 = 64;
+/// Bytes of an answer that an HTTP/2 stream takes before it waits for its connection. The system's buffer keeps the line busy.
+const HTTP2_SEND_BUFFER: usize = 16 * 1024;
 /// Idle time after which the system sends the first TCP keepalive probe, and the interval of
 /// further probes. This closes dead connections from which the relay does not expect anything.
 const TCP_KEEPALIVE: [Duration; 2] = [Duration::from_secs(60), Duration::from_secs(20)];
@@ -98,6 +100,7 @@ pub(super) fn with_timeouts<A: Address, Acceptor>(
         .http2()
         .timer(TokioTimer::new())
         .max_concurrent_streams(MAX_HTTP2_STREAMS)
+        .max_send_buf_size(HTTP2_SEND_BUFFER)
         .keep_alive_interval(timeouts.silence)
         .keep_alive_timeout(timeouts.answer);
     server
