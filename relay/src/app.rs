@@ -10,7 +10,7 @@ use posthouse_spec::limits::MAX_HTTP_BODY;
 
 use crate::accounts::Accounts;
 use crate::blobs::Blobs;
-use crate::budget::MemoryBudget;
+use crate::budget::{MemoryBudget, Turns};
 use crate::enrolment::Enrolment;
 use crate::federation::network::Network;
 use crate::hub::RoomService;
@@ -31,6 +31,8 @@ const JSON_OF_ONE: usize = 2 * MAX_HTTP_BODY;
 const JSON_OF_ALL: usize = 64 * MIB;
 /// Maximum number of requests of one account that run at once.
 const REQUESTS_OF_ONE: usize = 128;
+/// Maximum number of logs of rooms that are read for one account at once. An answer is charged only when it is complete.
+const LOG_READS_OF_ONE: usize = 2;
 
 /// The state of the API. Clones share it.
 #[derive(Clone)]
@@ -72,6 +74,8 @@ pub struct RequestIntake {
     pub(crate) answers: Arc<MemoryBudget>,
     /// Running requests by account.
     pub(crate) requests: Arc<Shares<AccountId>>,
+    /// Turns for reading the log of a room.
+    pub(crate) log_reads: Arc<Turns>,
 }
 
 impl RequestIntake {
@@ -84,6 +88,7 @@ impl RequestIntake {
             bodies: MemoryBudget::new(JSON_OF_ONE, JSON_OF_ALL),
             answers: MemoryBudget::new(JSON_OF_ONE, JSON_OF_ALL),
             requests: Shares::for_each(REQUESTS_OF_ONE),
+            log_reads: Arc::new(Turns::new(LOG_READS_OF_ONE)),
         }
     }
 }

@@ -14,7 +14,7 @@ use serde::Deserialize;
 use super::auth::Caller;
 use super::body::{JsonBody, PathParam, QueryParams, body_with};
 use crate::accounts::{Accounts, store_failed};
-use crate::app::Clock;
+use crate::app::{Clock, RequestIntake};
 use crate::error::{ApiError, ApiResult};
 use crate::hub::{RoomInfo, RoomRefused, RoomService};
 
@@ -106,11 +106,13 @@ pub(super) struct CommitsQuery {
     responses((status = 200, description = "The decisions, in order.", body = CommitsResponse))
 )]
 pub(super) async fn missed_commits(
+    State(intake): State<RequestIntake>,
     State(rooms): State<RoomService>,
     caller: Caller,
     PathParam(room): PathParam<RoomId>,
     QueryParams(CommitsQuery { from }): QueryParams<CommitsQuery>,
 ) -> ApiResult<Json<CommitsResponse>> {
+    let _turn = intake.log_reads.take(caller.account).await;
     let decisions = rooms.decided_since(*caller, room, from).await.map_err(refused)?;
     Ok(Json(CommitsResponse { decisions: Base64::of(&decisions) }))
 }

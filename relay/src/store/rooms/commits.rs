@@ -1,6 +1,7 @@
 //! The log of a room's commits, and the snapshots of its public tree from which the log is
 //! replayed.
 
+use posthouse_spec::limits::MAX_HANDSHAKE;
 use posthouse_spec::room::Decided;
 use posthouse_spec::{Cbor, CommitHash, Domain, Epoch, Millis, RoomId};
 
@@ -10,6 +11,9 @@ use crate::store::engine::error::StoreError;
 use crate::store::engine::query::Query;
 use crate::store::engine::tx::Tx;
 use crate::store::handle::Store;
+
+/// Bytes of decisions after which no further one is read at once.
+const MAX_READ: u64 = 2 * MAX_HANDSHAKE as u64;
 
 /// The public tree of a room at an epoch.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,22 +58,33 @@ impl Store {
         .transpose()
     }
 
-    /// Returns at most `limit` successive decisions from an epoch on.
+    /// Returns at most `limit` successive decisions from an epoch on; fewer if they are large.
     pub(crate) async fn decisions(
         &self,
         room: RoomId,
         from: Epoch,
         limit: usize,
     ) -> Result<Vec<Decided>, StoreError> {
-        let rows = Query::new(
+        let read = |text: &'static str, limit: u64| {
+            let query = Query::new(text).bind(room.as_bytes().as_slice()).bind(sql(from.0)).bind(sql(limit));
+            query.fetch_all(self.readers())
+        };
+        let sizes = read(
+            "SELECT CAST(length(decided) AS BIGINT) FROM commits WHERE room = ? AND epoch >= ? ORDER BY epoch LIMIT ?",
+            limit as u64,
+        );
+        let (mut count, mut bytes) = (0, 0);
+        for size in sizes.await.map_err(StoreError::sql("measure a room's log"))? {
+            if bytes < MAX_READ {
+                count += 1;
+                bytes += size.number(0)?;
+            }
+        }
+        let rows = read(
             "SELECT epoch, decided FROM commits WHERE room = ? AND epoch >= ? ORDER BY epoch LIMIT ?",
-        )
-        .bind(room.as_bytes().as_slice())
-        .bind(sql(from.0))
-        .bind(sql(limit as u64))
-        .fetch_all(self.readers())
-        .await
-        .map_err(StoreError::sql("read a room's log"))?;
+            count,
+        );
+        let rows = rows.await.map_err(StoreError::sql("read a room's log"))?;
         let mut decisions = Vec::with_capacity(rows.len());
         for (row, epoch) in rows.iter().zip(from.0..) {
             if row.number(0)? != epoch {

@@ -1,3 +1,5 @@
+use posthouse_spec::cbor::Octets;
+use posthouse_spec::limits::MAX_HANDSHAKE;
 use posthouse_spec::room::Decided;
 use posthouse_spec::{CommitHash, Epoch};
 
@@ -21,6 +23,20 @@ async fn a_removed_relay_gets_no_commit_after_its_removal() {
     assert_eq!(epochs(&shared(0, 9).await.unwrap()), [0, 1]);
     assert_eq!(epochs(&shared(1, 9).await.unwrap()), [1]);
     assert!(shared(2, 9).await.unwrap().is_empty());
+}
+
+#[tokio::test]
+async fn few_large_decisions_are_read_at_once() {
+    let world = World::with_room().await;
+    for epoch in (0..3).map(Epoch) {
+        let large = Decided { commit: Octets::new(vec![7_u8; MAX_HANDSHAKE]).unwrap(), ..decided(epoch) };
+        let written = world.store.write(move |tx| {
+            Box::pin(async move { tx.write_commit(NOW, ROOM, epoch, CommitHash::new([1; 32]), &large).await })
+        });
+        written.await.unwrap();
+    }
+    assert_eq!(epochs(&world.store.decisions(ROOM, Epoch(0), 9).await.unwrap()), [0, 1]);
+    assert_eq!(epochs(&world.store.decisions(ROOM, Epoch(2), 9).await.unwrap()), [2]);
 }
 
 #[tokio::test]
