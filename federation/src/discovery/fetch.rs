@@ -20,8 +20,8 @@ use super::resolve::{FilteringResolver, is_local_name, resolve};
 
 /// Timeout for one fetch, from the resolution of the name to the last byte.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(8);
-/// Maximum number of simultaneous fetches. Hellos of unknown relays cause fetches, too.
-const MAX_FETCHES: usize = 16;
+/// Maximum number of simultaneous fetches. Dials and hellos of unknown relays have lower limits, which leave 8 for accounts.
+const MAX_FETCHES: usize = 32;
 
 /// A manifest that was found and is not verified against the pinned one yet.
 #[derive(Debug)]

@@ -194,7 +194,7 @@ impl Connector {
         let fresh = overridden || pinned.is_none();
         let manifest = match (fresh, pinned) {
             (false, Some(pinned)) => pinned,
-            (_, pinned) => match (self.directory.discover(domain).await, pinned) {
+            (_, pinned) => match (self.directory.discover_for_dial(domain).await, pinned) {
                 (Ok(found), _) => found,
                 (Err(error), Some(pinned)) => {
                     tracing::debug!(%error, "the look-up failed; the pinned manifest is used");
@@ -210,7 +210,7 @@ impl Connector {
             Err(error) => error,
         };
         // The relay's addresses may have changed since its manifest was pinned.
-        match self.directory.discover(domain).await {
+        match self.directory.discover_for_dial(domain).await {
             Ok(newer) if newer.seq > manifest.seq => self.dial_any(domain, &newer, trusted, routes).await,
             _ => Err(failed),
         }

@@ -28,6 +28,9 @@ const MAX_STRANGERS: usize = 8;
 /// Timeout for a permit for such a look-up.
 const STRANGER_TIMEOUT: Duration = Duration::from_secs(4);
 
+/// Maximum number of simultaneous look-ups before dials.
+const MAX_BEFORE_DIALS: usize = 16;
+
 /// Callback for each newly pinned manifest.
 type OnPinned = Box<dyn Fn(&Verified<Manifest>) + Send + Sync>;
 
@@ -44,6 +47,8 @@ pub(crate) struct Directory {
     stranger_permits: Semaphore,
     /// Recent failures of such look-ups.
     pub(super) failures: LookupFailures,
+    /// Permits for look-ups before dials. Lanes repeat them for relays that never answer, and no account is charged for that.
+    dial_permits: Semaphore,
     on_pinned: OnceLock<OnPinned>,
 }
 
@@ -76,6 +81,7 @@ impl Directory {
             pinning: tokio::sync::Mutex::default(),
             stranger_permits: Semaphore::new(MAX_STRANGERS),
             failures: LookupFailures::default(),
+            dial_permits: Semaphore::new(MAX_BEFORE_DIALS),
             on_pinned: OnceLock::new(),
         }
     }
@@ -121,6 +127,13 @@ impl Directory {
     pub(crate) async fn discover(&self, domain: &Domain) -> Result<Verified<Manifest>, PeerError> {
         let found = self.discovery.find(domain).await.map_err(|fault| not_found(domain, &fault))?;
         self.adopt(domain, &found.manifest).await.map_err(|not| not.into_error(domain))
+    }
+
+    /// Does the same before a dial.
+    pub(crate) async fn discover_for_dial(&self, domain: &Domain) -> Result<Verified<Manifest>, PeerError> {
+        // The semaphore is never closed, so a permit is always granted.
+        let _permit = self.dial_permits.acquire().await;
+        self.discover(domain).await
     }
 
     /// Verifies the manifest that a peer presents for its own domain.

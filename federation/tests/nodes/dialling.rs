@@ -46,6 +46,35 @@ async fn a_hundred_relays_that_never_answer_are_called_and_stand_in_nobodys_way(
 }
 
 #[tokio::test]
+async fn dials_whose_look_ups_hang_delay_no_other_look_up() {
+    let network = TestNetwork::new().await;
+    let b = Relay::new(&network, "b.localhost", 2);
+    network.publish(&b.domain, b.manifest());
+    let mut a = Relay::new(&network, "a.localhost", 1);
+    a.start(&network).await;
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let address = listener.local_addr().expect("an address");
+    let names: Vec<String> = (0..SILENT).map(|n| format!("silent{n}.localhost")).collect();
+    let mut overrides = std::fs::read_to_string(network.overrides()).expect("it is there");
+    overrides.extend(names.iter().map(|name| format!("\"{name}\" = \"http://{address}\"\n")));
+    std::fs::write(network.overrides(), overrides).expect("it is written");
+    let mut requests = tokio::task::JoinSet::new();
+    for name in &names {
+        let (federation, domain) = (a.federation(), name.parse().expect("a domain"));
+        let question = KeysRequest::Alias("bob".parse().expect("a name"));
+        requests.spawn(async move { federation.keys(&domain, question).await });
+    }
+    let mut calls = Vec::new();
+    while calls.len() < 16 {
+        calls.push(soon("a look-up", listener.accept()).await.expect("it is accepted").0);
+    }
+    a.federation().manifest(&b.domain).await.expect("it is found");
+    assert!(requests.try_join_next().is_none(), "it has waited for a look-up that hangs");
+    requests.shutdown().await;
+    a.stop().await;
+}
+
+#[tokio::test]
 async fn a_relay_whose_nodes_cannot_be_reached_is_tried_by_circuit_all_the_same() {
     let network = TestNetwork::new().await;
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
