@@ -132,10 +132,18 @@ impl<K: Eq + Hash> RateLimiter<K> {
     /// # Errors
     /// There is no token. The value is the time until there is one, milliseconds.
     pub fn take(&mut self, key: K, now: Millis) -> Result<(), u64> {
+        self.take_many(key, 1, now)
+    }
+
+    /// Takes several tokens of `key`, either all or none.
+    ///
+    /// # Errors
+    /// As for [`RateLimiter::take`].
+    pub fn take_many(&mut self, key: K, tokens: u64, now: Millis) -> Result<(), u64> {
         if self.buckets.len() >= self.max_keys && !self.buckets.contains_key(&key) {
             self.forget_fullest(now);
         }
-        self.buckets.entry(key).or_default().take(self.rate, 1, now)
+        self.buckets.entry(key).or_default().take(self.rate, tokens, now)
     }
 
     /// Forgets the fuller half of the buckets. So the most active keys stay limited, and a new key

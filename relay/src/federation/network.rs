@@ -3,6 +3,7 @@
 //! The services for rooms and accounts are created before the federation node, which needs the
 //! ports first. While a key is replaced, the node is replaced too. Requests wait during that time.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
@@ -11,6 +12,7 @@ use posthouse_crypto::{Verified, follow};
 use posthouse_federation::rate_limit::Rate;
 use posthouse_federation::{BlobAnswer, Federation, LaneId, PeerError};
 use posthouse_spec::client::Refusal;
+use posthouse_spec::limits::MAX_LEAVES;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::peer::ephemeral::EphemeralItem;
 use posthouse_spec::peer::{BlobRequest, KeysRequest, KeysResponse, RoomRequest, RoomResponse};
@@ -19,13 +21,13 @@ use tokio::sync::watch;
 
 use crate::budget::{Turn, Turns};
 use crate::error::{ApiError, ApiResult};
-use crate::hub::{HubLink, LinkError, ManifestLookup};
+use crate::hub::{HubLink, LinkError, ManifestLookup, RoomRefused};
 use crate::identity::manifest_chain::ManifestChain;
 use crate::rules::rate_limit::SharedRateLimiter;
 
 /// Maximum time that a request waits while the federation node is replaced.
 const REPLACEMENT_TIMEOUT: Duration = Duration::from_secs(10);
-/// Maximum number of unknown relays that are looked up for one account at once: a quarter of what discovery does at once.
+/// Maximum number of unknown relays that are looked up for one account at once: half of what discovery keeps for accounts.
 const LOOK_UPS_OF_ONE: usize = 4;
 
 /// The relay's own manifest and its federation node. Clones share them.
@@ -36,6 +38,8 @@ pub struct Network {
     own: Arc<RwLock<Option<Verified<Manifest>>>>,
     node: Arc<watch::Sender<NodeState>>,
     look_up_rate: Option<Arc<SharedRateLimiter<AccountId>>>,
+    /// Accounts of other relays that the commits of one account add. Their relays limit the requests of this one.
+    add_rate: Option<Arc<SharedRateLimiter<AccountId>>>,
     look_up_turns: Arc<Turns>,
 }
 
@@ -61,6 +65,7 @@ impl Network {
             own: Arc::default(),
             node: Arc::new(watch::Sender::new(NodeState::Starting)),
             look_up_rate: None,
+            add_rate: None,
             look_up_turns: Arc::new(Turns::new(LOOK_UPS_OF_ONE)),
         }
     }
@@ -71,11 +76,14 @@ impl Network {
         Self { chain: Some(chain), ..self }
     }
 
-    /// Limits how many unknown relays are looked up for one account in a minute.
+    /// Limits how many unknown relays are looked up for one account in a minute, and how many accounts of other relays it adds to rooms.
     #[must_use]
     pub fn with_look_ups_per_minute(self, look_ups: u32) -> Self {
         let rate = SharedRateLimiter::new(Rate::per_minute(look_ups.into()));
-        Self { look_up_rate: Some(Arc::new(rate)), ..self }
+        // Each add needs a claim, which has the same limit. The rest is for commits that are repeated.
+        let adds = Rate::per_minute(2 * u64::from(look_ups));
+        let adds = SharedRateLimiter::new(adds.with_burst(adds.burst().max(MAX_LEAVES as u64)));
+        Self { look_up_rate: Some(Arc::new(rate)), add_rate: Some(Arc::new(adds)), ..self }
     }
 
     /// The relay's domain.
@@ -290,5 +298,51 @@ impl HubLink for Network {
             Ok(_) => Err(LinkError("it sent an unexpected answer".into())),
             Err(error) => Err(LinkError(error.to_string())),
         }
+    }
+
+    async fn charge(&self, by: AccountId, homes: &[&Domain], now: Millis) -> Result<(), RoomRefused> {
+        let take = |rate: Option<&SharedRateLimiter<AccountId>>, tokens: usize, what: &str| {
+            rate.map_or(Ok(()), |rate| rate.take_many(by, tokens as u64, now)).map_err(|wait| {
+                let why = format!(
+                    "this account adds too many {what}: add fewer at once, or try again in {wait} ms"
+                );
+                RoomRefused::new(Refusal::RateLimited, why)
+            })
+        };
+        take(self.add_rate.as_deref(), homes.len(), "accounts of other relays")?;
+        let node = self.node.borrow().clone();
+        let mut unknown = 0;
+        for home in homes.iter().copied().collect::<BTreeSet<_>>() {
+            let is_known = match &node {
+                NodeState::Running(federation) => federation.is_known(home).await.unwrap_or(false),
+                NodeState::Starting | NodeState::Replacing => false,
+            };
+            unknown += usize::from(!is_known);
+        }
+        take(self.look_up_rate.as_deref(), unknown, "accounts of relays that the hub does not know")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_committer_is_charged_for_accounts_of_other_relays_and_for_unknown_relays() {
+        let network = Network::new("a.example".parse().unwrap()).with_look_ups_per_minute(2);
+        let [b, c, d]: [Domain; 3] =
+            ["b.example", "c.example", "d.example"].map(|name| name.parse().unwrap());
+        let refusal = async |by: u8, homes: &[&Domain]| {
+            network
+                .charge(AccountId::new([by; 32]), homes, Millis(0))
+                .await
+                .err()
+                .map(|refused| refused.reason)
+        };
+        assert_eq!(refusal(1, &[&b, &c, &d]).await, Some(Refusal::RateLimited));
+        assert_eq!(refusal(1, &[&b, &c]).await, None);
+        assert_eq!(refusal(2, &[&b; MAX_LEAVES]).await, None, "the largest group is made at once");
+        assert_eq!(refusal(2, &[&b]).await, Some(Refusal::RateLimited));
+        assert_eq!(refusal(3, &[&b]).await, None);
     }
 }

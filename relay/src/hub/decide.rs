@@ -13,7 +13,7 @@ use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::envelope::{Item, WelcomeItem};
 use posthouse_spec::limits::SNAPSHOT_INTERVAL;
-use posthouse_spec::policy::{Change, Committer, PolicyRule};
+use posthouse_spec::policy::{Change, Committer, Member, PolicyRule};
 use posthouse_spec::room::{CommitClaim, CommitUpload, Decided, Decision, Role, WelcomeBundle};
 use posthouse_spec::{
     AccountId, Ballot, Cbor, DeviceId, Domain, Epoch, KeyPackageHash, ManifestSeq, Millis, RoomId,
@@ -61,7 +61,7 @@ impl RoomService {
             Admission::AlreadyDecided(decided) => return Ok(*decided),
             Admission::Admitted(cached, row, sender) => (cached, *row, sender),
         };
-        let mut checked = self.check_commit(&mut cached, &row, &sender, &upload).await?;
+        let mut checked = self.check_commit(now, &mut cached, &row, &sender, &upload).await?;
         let decided = self.sign_decision(now, &claim, &upload, checked.proofs.take()).await?;
         let (advance, observer) = self.build_advance(&row, &decided, &claim, checked, upload.welcome).await?;
         match self.inner.store.advance_room(now, advance).await? {
@@ -79,6 +79,7 @@ impl RoomService {
 
     async fn check_commit(
         &self,
+        now: Millis,
         cached: &mut CachedObserver,
         row: &RoomRow,
         sender: &MailboxKey,
@@ -99,6 +100,7 @@ impl RoomService {
             true => None,
             false => {
                 check_newcomer_roles(&observer, &validated.change)?;
+                self.charge_adds(now, sender.account, &validated.change.adds).await?;
                 let found = self.find_proofs(&unproven).await?;
                 if found.len() < by_account(&unproven).len() {
                     let why = "no proof that is short enough shows to which account a new device belongs";
@@ -113,6 +115,16 @@ impl RoomService {
         let (sender, upload) = (*sender, upload.clone());
         let checked = blocking(move || apply_and_check(observer, validated, &sender, &upload)).await??;
         Ok(CheckedCommit { proofs, ..checked })
+    }
+
+    /// Charges a committer for the accounts of other relays that it adds. Their homes are asked, and will get lanes.
+    async fn charge_adds(&self, now: Millis, by: AccountId, adds: &[Member]) -> Result<(), RoomRefused> {
+        let homes = by_account(adds).into_keys().map(|(_, home)| home);
+        let homes: Vec<&Domain> = homes.filter(|home| **home != self.inner.own).collect();
+        match self.inner.link.get() {
+            Some(link) if !homes.is_empty() => link.charge(by, &homes, now).await,
+            _ => Ok(()),
+        }
     }
 
     async fn sign_decision(

@@ -169,7 +169,7 @@ pub struct RoomRefused {
 }
 
 impl RoomRefused {
-    pub(super) fn new(reason: Refusal, detail: impl Into<String>) -> Self {
+    pub(crate) fn new(reason: Refusal, detail: impl Into<String>) -> Self {
         Self { reason, detail: detail.into(), decided: None }
     }
 
@@ -242,4 +242,7 @@ pub trait HubLink: Send + Sync {
     /// Requests the chain of an account from its home relay. The chain is not verified. `None`
     /// means that the relay has no such account.
     async fn chain(&self, home: &Domain, account: AccountId) -> Result<Option<Chain>, LinkError>;
+
+    /// Charges an account for the requests that its commit causes: one to each of `homes`, which may repeat.
+    async fn charge(&self, by: AccountId, homes: &[&Domain], now: Millis) -> Result<(), RoomRefused>;
 }

@@ -25,6 +25,14 @@ impl<K: Eq + Hash> SharedRateLimiter<K> {
     /// # Errors
     /// There is no token. The value is the time until there is one, milliseconds.
     pub fn take(&self, key: K, now: Millis) -> Result<(), u64> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).take(key, now)
+        self.take_many(key, 1, now)
+    }
+
+    /// Takes several tokens of `key`, either all or none.
+    ///
+    /// # Errors
+    /// As for [`SharedRateLimiter::take`].
+    pub fn take_many(&self, key: K, tokens: u64, now: Millis) -> Result<(), u64> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).take_many(key, tokens, now)
     }
 }

@@ -11,6 +11,13 @@ use crate::test_relay::{NOW, ROOM};
 use crate::two_relays::TwoRelays;
 
 #[tokio::test]
+async fn a_committer_is_charged_for_the_relays_that_the_hub_asks() {
+    let mut setup = TwoRelays::with_bob().await;
+    setup.alice.commit_renewal(&setup.a).await;
+    assert_eq!(*setup.network.charged.lock().unwrap(), [(setup.alice.who.account, setup.b.domain.clone())]);
+}
+
+#[tokio::test]
 async fn a_retry_gets_the_same_decision_and_a_loser_what_was_decided() {
     let mut setup = TwoRelays::with_bob().await;
     let (_, winning) = setup.alice.renew();

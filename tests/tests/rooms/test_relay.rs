@@ -11,7 +11,7 @@ use posthouse_federation::{Clock, LaneId, ReceiveError};
 use posthouse_relay::config::Config;
 use posthouse_relay::federation::host::{KeysService, RelayHost};
 use posthouse_relay::federation::mailbags::Holder;
-use posthouse_relay::hub::{HubLink, LinkError, ManifestLookup, RoomService};
+use posthouse_relay::hub::{HubLink, LinkError, ManifestLookup, RoomRefused, RoomService};
 use posthouse_relay::sessions::Sessions;
 use posthouse_relay::store::{Store, StoreCallbacks};
 use posthouse_spec::account::Chain;
@@ -43,6 +43,8 @@ pub(crate) struct TestNetwork {
     down: Mutex<BTreeSet<Domain>>,
     /// Pairs of relays that cannot reach each other, the lower domain first.
     apart: Mutex<BTreeSet<(Domain, Domain)>>,
+    /// For each request that a commit has caused: the committer, and the relay that is asked.
+    pub(crate) charged: Mutex<Vec<(AccountId, Domain)>>,
     /// Clock of the relays; `None` for the fixed time [`NOW`]. Real clients need the real time.
     clock: Option<Clock>,
 }
@@ -135,6 +137,15 @@ impl HubLink for HubConnection {
         };
         let record = store.record(&account).await.map_err(|error| LinkError(error.to_string()))?;
         Ok(record.map(|record| record.chain))
+    }
+
+    async fn charge(&self, by: AccountId, homes: &[&Domain], _: Millis) -> Result<(), RoomRefused> {
+        self.network
+            .charged
+            .lock()
+            .expect("not poisoned")
+            .extend(homes.iter().map(|home| (by, (*home).clone())));
+        Ok(())
     }
 }
 
