@@ -56,10 +56,8 @@ impl Accounts {
             ));
         }
         let claim = check_claim(&request.claim, &claimant.account, self.now())?;
-        // An attacker can create any number of domains. Therefore all relays without a shared room
-        // have one limit together.
         if !self.0.store.is_neighbour(from).await.map_err(store_failed("looking up a relay"))? {
-            let taken = self.0.limits.unknown_peers.take((), self.now());
+            let taken = self.0.limits.unknown_peers.take(from, self.now());
             taken.map_err(|wait| ApiError::rate_limited("claims from unknown relays", wait))?;
         }
         self.claim_local(&claim).await

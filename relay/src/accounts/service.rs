@@ -22,6 +22,8 @@ use crate::store::{Store, StoreError};
 /// Rate of claims for all accounts of another relay together, as a multiple of the rate for one
 /// account.
 const PEER_CLAIMS_FACTOR: u32 = 10;
+/// The same for a relay that shares no room with this one.
+const UNKNOWN_PEER_CLAIMS_FACTOR: u32 = 3;
 /// Rate of messages between devices that are being linked, as a multiple of the rate of new
 /// channels: a history has hundreds of messages.
 const LINK_MESSAGES_FACTOR: u32 = 50;
@@ -68,7 +70,29 @@ pub(super) struct Limits {
     pub(super) device_events: SharedRateLimiter<AccountId>,
     pub(super) peers: SharedRateLimiter<Domain>,
     /// Claims of all relays that share no room with this one.
-    pub(super) unknown_peers: SharedRateLimiter<()>,
+    pub(super) unknown_peers: UnknownPeers,
+}
+
+/// Limits the claims of relays that share no room with this one.
+pub(super) struct UnknownPeers {
+    each: SharedRateLimiter<Domain>,
+    /// Anybody can create any number of domains.
+    all: SharedRateLimiter<()>,
+}
+
+impl UnknownPeers {
+    /// Creates the limits from that of one account.
+    fn new(claims_per_minute: u32) -> Self {
+        let rate = |factor| Rate::per_minute(claims_per_minute.saturating_mul(factor).into());
+        let each = SharedRateLimiter::new(rate(UNKNOWN_PEER_CLAIMS_FACTOR));
+        Self { each, all: SharedRateLimiter::new(rate(PEER_CLAIMS_FACTOR)) }
+    }
+
+    /// Counts a claim. The error is the time until there may be another one, milliseconds.
+    pub(super) fn take(&self, from: &Domain, now: Millis) -> Result<(), u64> {
+        self.each.take(from.clone(), now)?;
+        self.all.take((), now)
+    }
 }
 
 impl Accounts {
@@ -99,9 +123,7 @@ impl Accounts {
             peers: SharedRateLimiter::new(Rate::per_minute(u64::from(
                 rates.claims.saturating_mul(PEER_CLAIMS_FACTOR),
             ))),
-            unknown_peers: SharedRateLimiter::new(Rate::per_minute(u64::from(
-                rates.claims.saturating_mul(PEER_CLAIMS_FACTOR),
-            ))),
+            unknown_peers: UnknownPeers::new(rates.claims),
         };
         let challenges = Challenges::new(&mut rand::rng());
         let (link_relay, long_chains) = (LinkRelay::default(), Semaphore::new(1));
@@ -169,6 +191,16 @@ pub(crate) fn store_failed(doing: &'static str) -> impl FnOnce(StoreError) -> Ap
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn one_unknown_relay_leaves_claims_for_the_others() {
+        let limits = UnknownPeers::new(1);
+        let granted = ["b.example", "c.example", "d.example", "e.example"].map(|from| {
+            let from = from.parse().unwrap();
+            (0..20).filter(|_| limits.take(&from, Millis(0)).is_ok()).count()
+        });
+        assert_eq!(granted, [3, 3, 3, 1]);
+    }
 
     #[test]
     fn who_may_come_again_is_told_so() {
