@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
 use posthouse_crypto::{Account, ProvenDevices, account_id};
 use posthouse_spec::account::{DeviceProof, EventBody};
@@ -22,6 +23,9 @@ use crate::store::StoreError;
 const ACTIVE_CHECK_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum number of simultaneous requests.
 const MAX_REQUESTS: usize = 16;
+
+/// A question to the home relay of an account.
+type Check = BoxFuture<'static, Result<(), ProofFault>>;
 
 /// The proofs that belong to a commit.
 pub(super) type Proofs = List<DeviceProof, MAX_LEAVES>;
@@ -89,25 +93,16 @@ impl RoomService {
         proofs: &[DeviceProof],
     ) -> Result<(), ProofFault> {
         let first_homes: BTreeMap<AccountId, Domain> = proofs.iter().filter_map(first_home).collect();
-        let mut asked = Vec::new();
+        let mut asked: BTreeMap<&Domain, Vec<_>> = BTreeMap::new();
         for ((id, home), devices) in by_account(adds) {
             let answer = self.clone().are_active(*id, home.clone(), devices).boxed();
             if first_homes.get(id) == Some(home) {
-                asked.push(answer);
+                asked.entry(home).or_default().push(answer);
             } else {
                 answer.await?;
             }
         }
-        let mut answers = stream::iter(asked).buffer_unordered(MAX_REQUESTS);
-        let all = async {
-            while let Some(answer) = answers.next().await {
-                if !matches!(answer, Err(ProofFault::Unreachable { .. })) {
-                    answer?;
-                }
-            }
-            Ok(())
-        };
-        tokio::time::timeout(ACTIVE_CHECK_TIMEOUT, all).await.unwrap_or(Ok(()))
+        faults_in_time(asked.into_values().collect()).await
     }
 
     async fn are_active(self, id: AccountId, home: Domain, devices: Vec<DeviceId>) -> Result<(), ProofFault> {
@@ -141,6 +136,24 @@ impl RoomService {
     }
 }
 
+/// Runs the checks, which are grouped by relay, and returns the first fault that one finds in time. Each relay has its own queue,
+/// or slow ones would use up the time before the others are asked.
+async fn faults_in_time(by_relay: Vec<Vec<Check>>) -> Result<(), ProofFault> {
+    let mut answers = stream::SelectAll::new();
+    for checks in by_relay {
+        answers.push(stream::iter(checks).buffer_unordered(MAX_REQUESTS));
+    }
+    let all = async {
+        while let Some(answer) = answers.next().await {
+            if !matches!(answer, Err(ProofFault::Unreachable { .. })) {
+                answer?;
+            }
+        }
+        Ok(())
+    };
+    tokio::time::timeout(ACTIVE_CHECK_TIMEOUT, all).await.unwrap_or(Ok(()))
+}
+
 /// Returns the account of a proof, and the home relay in its Genesis.
 fn first_home(proof: &DeviceProof) -> Option<(AccountId, Domain)> {
     let first = proof.events.first()?;
@@ -163,4 +176,19 @@ pub(super) fn unproven_members(adds: &[Member], proofs: Option<&Proofs>) -> Vec<
     }
     let proven = ProvenDevices::check(proofs.map_or(&[][..], |proofs| &proofs[..]));
     proven.missing(adds).into_iter().cloned().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::future::{pending, ready};
+
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_slow_relay_does_not_hide_the_answer_of_another() {
+        let slow = || (0..=MAX_REQUESTS).map(|_| pending().boxed()).collect::<Vec<Check>>();
+        assert!(faults_in_time(vec![slow()]).await.is_ok());
+        let refusal = ready(Err(ProofFault::Store(StoreError::Closed))).boxed();
+        assert!(faults_in_time(vec![slow(), vec![refusal]]).await.is_err());
+    }
 }
