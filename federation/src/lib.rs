@@ -43,7 +43,7 @@ pub use host::{
 pub use node::{
     Attempt, BlobAnswer, BlobDownload, Circuits, Clock, ConductStatus, ConnectionInfo, Federation, HelloInfo,
     Listening, LookUp, NatStatus, NewSessions, Node, NodeConfig, Obstacle, PeerStatus, ProbeReport,
-    Reachability, Repinned, ReservationStatus, RestoredLane, TestedAddress, Trust, peer_labels,
+    Reachability, Repinned, ReservationStatus, RestoredLane, TestedAddress, Trust, lane_labels,
     probe_from_outside,
 };
 pub use policy::{Policy, Rule};

@@ -62,7 +62,7 @@ pub use evidence::{Repinned, Trust};
 pub use handle::Federation;
 pub use mailbags::NewSessions;
 pub use obstacles::Obstacle;
-pub use peer_labels::peer_labels;
+pub use peer_labels::lane_labels;
 pub use probe::{Attempt, LookUp, ProbeReport, probe_from_outside};
 pub use reachability::{NatStatus, Reachability, ReservationStatus, TestedAddress};
 pub use start::{Listening, Node};

@@ -11,6 +11,9 @@ use posthouse_spec::Domain;
 /// Maximum number of relays that have series of their own.
 const MAX_LABELLED: usize = 4096;
 
+/// Number of relays with series from which a domain that may not exist gets none.
+const MAX_WITH_UNKNOWN: usize = MAX_LABELLED / 2;
+
 /// The relays that have series. Like the recorder of metrics, it belongs to the process.
 static LABELLED: Mutex<BTreeSet<Domain>> = Mutex::new(BTreeSet::new());
 
@@ -18,13 +21,20 @@ static LABELLED: Mutex<BTreeSet<Domain>> = Mutex::new(BTreeSet::new());
 ///
 /// Both labels have the same value: dashboards may use either of them, and sums are correct because there is only one series.
 #[must_use]
-pub fn peer_labels(domain: &Domain) -> Option<Vec<Label>> {
-    labels(&mut LABELLED.lock().unwrap_or_else(PoisonError::into_inner), domain)
+pub(super) fn peer_labels(domain: &Domain) -> Option<Vec<Label>> {
+    labels(&mut LABELLED.lock().unwrap_or_else(PoisonError::into_inner), domain, MAX_LABELLED)
 }
 
-fn labels(labelled: &mut BTreeSet<Domain>, domain: &Domain) -> Option<Vec<Label>> {
+/// Returns the labels for metrics about a lane. Any account can make items wait for a domain that does not exist, so such domains
+/// leave series for real relays.
+#[must_use]
+pub fn lane_labels(domain: &Domain) -> Option<Vec<Label>> {
+    labels(&mut LABELLED.lock().unwrap_or_else(PoisonError::into_inner), domain, MAX_WITH_UNKNOWN)
+}
+
+fn labels(labelled: &mut BTreeSet<Domain>, domain: &Domain, max: usize) -> Option<Vec<Label>> {
     if !labelled.contains(domain) {
-        if labelled.len() >= MAX_LABELLED {
+        if labelled.len() >= max {
             return None;
         }
         labelled.insert(domain.clone());
@@ -40,8 +50,10 @@ mod tests {
     fn the_first_relays_keep_their_series_and_later_ones_get_none() {
         let mut labelled = BTreeSet::new();
         let mut has_series =
-            |n: usize| labels(&mut labelled, &format!("r{n}.example").parse().unwrap()).is_some();
-        assert_eq!((0..MAX_LABELLED + 10).filter(|n| has_series(*n)).count(), MAX_LABELLED);
-        assert!(has_series(0));
+            |n: usize, max| labels(&mut labelled, &format!("r{n}.example").parse().unwrap(), max).is_some();
+        assert_eq!((0..MAX_LABELLED).filter(|n| has_series(*n, MAX_WITH_UNKNOWN)).count(), MAX_WITH_UNKNOWN);
+        assert_eq!((0..MAX_LABELLED + 10).filter(|n| has_series(*n, MAX_LABELLED)).count(), MAX_LABELLED);
+        assert!(has_series(0, MAX_LABELLED));
+        assert!(has_series(MAX_LABELLED - 1, MAX_WITH_UNKNOWN), "the lane to a real relay has series");
     }
 }

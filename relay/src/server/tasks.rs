@@ -194,7 +194,7 @@ async fn read_lags(store: &Store, now: Millis) {
     for lane in lanes {
         let waited = lane.oldest.map_or(0, |at| now.0.saturating_sub(at.0) / 1000);
         let seconds = f64::from(u32::try_from(waited).unwrap_or(u32::MAX));
-        if let Some(mut labels) = posthouse_federation::peer_labels(&lane.peer) {
+        if let Some(mut labels) = posthouse_federation::lane_labels(&lane.peer) {
             labels.push(metrics::Label::new("class", lane.class.name()));
             metrics::gauge!(LANE_OLDEST, labels).set(seconds);
         }

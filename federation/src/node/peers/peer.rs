@@ -14,7 +14,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::budget::{Budget, PeerLimits, RequestKind};
 use crate::error::PeerError;
-use crate::node::peer_labels::peer_labels;
+use crate::node::peer_labels::lane_labels;
 use crate::node::status::{ConnectionInfo, HelloInfo, PeerStatus, RestoredLane};
 use crate::retry::Backoff;
 
@@ -181,7 +181,7 @@ impl Peer {
         lock(&self.state).backlog.insert(class, items);
         #[expect(clippy::cast_precision_loss, reason = "a gauge of 2^52 items is precise enough")]
         let items = items as f64;
-        let Some(mut labels) = peer_labels(domain) else { return };
+        let Some(mut labels) = lane_labels(domain) else { return };
         labels.push(metrics::Label::from_static_parts("class", class.name()));
         metrics::gauge!("posthouse_lane_backlog", labels).set(items);
     }
