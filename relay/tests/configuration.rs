@@ -166,6 +166,25 @@ fn init_overwrites_nothing_and_its_file_is_fine() {
 }
 
 #[test]
+fn the_data_of_a_real_domain_is_not_served_without_its_configuration() {
+    let folder = tempfile::tempdir().unwrap();
+    let serve = ["serve", "--data", "data", "--listen", "127.0.0.1:0", "--peer-listen", "127.0.0.1:0"];
+    let mut first = program(folder.path());
+    first.args(serve).args(["--domain", "a.example"]).stdout(Stdio::piped()).stderr(Stdio::null());
+    let mut relay = first.spawn().unwrap();
+    let mut line = String::new();
+    BufReader::new(relay.stdout.take().unwrap()).read_line(&mut line).unwrap();
+    relay.kill().unwrap();
+    relay.wait().unwrap();
+    assert!(line.starts_with("posthouse-relay ready"), "{line}");
+
+    let refused = program(folder.path()).args(serve).output().unwrap();
+    assert!(!refused.status.success() && said(&refused).contains("--domain a.example"), "{}", said(&refused));
+    let status = program(folder.path()).args(["status", "--data", "data"]).output().unwrap();
+    assert!(said(&status).starts_with("a.example"), "{}", said(&status));
+}
+
+#[test]
 fn serve_without_any_configuration_works_and_ends_on_sigterm() {
     let folder = tempfile::tempdir().unwrap();
     let mut relay = program(folder.path())

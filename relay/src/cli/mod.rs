@@ -176,6 +176,13 @@ async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
         Command::Serve { options, ready_file, new_store } => {
             let loaded = options.loaded()?;
             let settings = loaded.config.settings()?;
+            // The defaults would shorten the retention of a real relay, and publish addresses that nobody reaches.
+            anyhow::ensure!(
+                loaded.origins.contains_key("domain") || settings.domain.is_loopback(),
+                "the data folder belongs to {0}, but no configuration names that domain; start it with its \
+                 configuration (--config FILE), or with --domain {0} to use the defaults",
+                settings.domain
+            );
             logging::start(settings.log_format, &settings.log_level);
             for note in config::check::notes(&settings, &loaded.notes) {
                 tracing::warn!("{note}");

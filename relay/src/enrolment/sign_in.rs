@@ -141,7 +141,10 @@ impl SignIn {
                 if error.ends_the_sign_in() {
                     pending.lock().unwrap_or_else(PoisonError::into_inner).remove(&account);
                 }
-                if !matches!(error, ProviderError::Refused | ProviderError::Expired) {
+                if !matches!(
+                    error,
+                    ProviderError::Refused | ProviderError::Expired | ProviderError::NotPermitted(_)
+                ) {
                     store.outages().sign_in.failed(&error);
                 }
                 return Err(failed(&error));
