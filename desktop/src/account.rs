@@ -312,7 +312,8 @@ impl Account {
         }
     }
 
-    /// Recovers an account with the 24 words, with the history of a backup if there is one.
+    /// Recovers an account with the 24 words, with the history of a backup if there is one. Returns how many files
+    /// the backup has not brought back, and whether it is damaged.
     pub(crate) async fn recover(
         &self,
         alias: &Alias,
@@ -321,9 +322,10 @@ impl Account {
         backup: Option<&std::path::Path>,
         old: OldDevices,
         passphrase: Option<Zeroizing<String>>,
-    ) -> Result<(), RpcError> {
+    ) -> Result<Value, RpcError> {
         let step = self.step.lock().await;
         let unlock = self.unlock(passphrase);
+        let mut lacks = Value::Null;
         if let Some(backup) = backup {
             match Client::restore_backup(&self.profile, unlock.clone(), backup, words)
                 .await
@@ -331,7 +333,11 @@ impl Account {
             {
                 // An earlier attempt has restored it, and broke off later.
                 Err(error) if error.code == "vault-exists" => {}
-                restored => drop(restored?),
+                restored => {
+                    let report = restored?;
+                    lacks =
+                        json!({ "missing_files": report.files.missing, "damaged": report.damage.is_some() });
+                }
             }
         }
         let name = posthouse_cli::hostname();
@@ -339,6 +345,6 @@ impl Account {
         let recovered = Box::pin(Client::recover(&self.profile, unlock.clone(), how)).await?;
         recovered.client.close().await?;
         drop(step);
-        self.open_with(unlock).await
+        self.open_with(unlock).await.map(|()| lacks)
     }
 }

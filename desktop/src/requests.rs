@@ -131,9 +131,9 @@ pub(crate) async fn run(app: &App, method: &str, params: Value) -> Result<Value,
             let (alias, relay) = (new.alias()?, new.relay());
             let passphrase = new.passphrase.clone();
             let recovering = account.recover(&alias, relay, &new.words, backup.as_deref(), old, passphrase);
-            Box::pin(recovering).await?;
+            let lacks = Box::pin(recovering).await?;
             app.uploads.forget(new.backup.as_slice());
-            Ok(Value::Null)
+            Ok(lacks)
         }
         "unlock" => account.open(Some(parameters::<Text>(params)?.text)).await.map(done),
         "lock" => {

@@ -109,6 +109,11 @@ async fn two_people_of_one_name_are_told_apart() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_recovery_says_how_many_files_the_backup_lacks() -> Result<()> {
+    run_with("recovery.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn an_administrator_uses_the_page_of_the_relay() -> Result<()> {
     run_with("admin.mjs", &[]).await
 }

@@ -269,6 +269,8 @@ export default {
   'recover.about': 'Die 24 Wörter bringen Ihr Konto auf diesen Computer. Ihr Verlauf kommt aus einer Sicherung oder von einem anderen Gerät.',
   'recover.backup': 'Sicherung',
   'recover.backup.about': 'Falls Sie eine haben.',
+  'recover.damaged': 'Die Sicherung ist bei den Dateien beschädigt. Eine andere Kopie enthält vielleicht mehr.',
+  'recover.missing': 'Ihre Nachrichten sind zurück. Dateien, die nicht in der Sicherung sind: {files}. Sie lassen sich laden, solange ein Relay oder eine andere Person sie hat.',
   'recover.revoke': 'Meine anderen Geräte sind verloren: entfernen',
   'recover.short': 'Sie haben Ihre 24 Wörter.',
   'refuse': 'Ablehnen',

@@ -268,6 +268,8 @@ export default {
   'recover.about': 'The 24 words bring your account to this computer. Your history comes from a backup or from another device.',
   'recover.backup': 'Backup',
   'recover.backup.about': 'If you have one.',
+  'recover.damaged': 'The backup is damaged among its files. Another copy of it may have more.',
+  'recover.missing': 'Your messages are back. Files that are not in the backup: {files}. They load as long as a relay or another person has them.',
   'recover.revoke': 'My other devices are lost: remove them',
   'recover.short': 'You have your 24 words.',
   'refuse': 'Refuse',

@@ -207,11 +207,13 @@ function recover() {
     alias, {element: h('label.field', {}, h('span', {}, t('words')), words)}, backup, {element: h('label.check', {}, revoke, t('recover.revoke'))}, more(relay),
   ], t('recover'), async (passphrase) => {
     const file = backup.input.files?.[0];
-    await call('desktop.recover', {
+    const lacks = await call('desktop.recover', {
       alias: alias.input.value, relay: relay.input.value, words: /** @type {HTMLTextAreaElement} */ (words).value, revoke: revoke.checked, passphrase,
       backup: file ? await upload(file, file.name) : null,
     });
-    opened();
+    if (!lacks?.missing_files && !lacks?.damaged) return opened();
+    page(t('recover'), h('p', {}, t('recover.missing', {files: lacks.missing_files})), lacks.damaged && h('p', {}, t('recover.damaged')),
+      h('div.actions', {}, h('button.button.main', {type: 'button', onclick: () => opened()}, t('next'))));
   }));
 }
 
