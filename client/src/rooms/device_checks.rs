@@ -71,8 +71,10 @@ pub(crate) async fn check_entered(
     let Some(revocation) = revocations::find(inbound.tx.db()?, &chain, &member.device, now).await? else {
         return Ok(());
     };
-    // A device that works through its mailbox may fetch a chain that is newer than the commit.
-    if !inbound.is_live() && now <= revocation.noticed.after(IN_TRANSIT_MS) {
+    // A device that works through its mailbox may fetch a chain that is newer than the commit. Commits
+    // that have waited with an invitation can be of any age.
+    let may_be_older = !inbound.is_live() && now <= revocation.noticed.after(IN_TRANSIT_MS);
+    if may_be_older || inbound.joining == Some(*room) {
         return devices::reconcile(inbound, room, account, Urgency::Soon).await;
     }
     revocations::set_misused(inbound.tx.db()?, account, &member.device).await?;

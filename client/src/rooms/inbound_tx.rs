@@ -50,6 +50,8 @@ pub(crate) struct InboundTx<'a> {
     pub(crate) offers: bool,
     /// Whether files are to be uploaded again, or were deleted.
     pub(crate) files: bool,
+    /// Room that this transaction joins.
+    pub(crate) joining: Option<RoomId>,
     signals: &'a Signals,
     events: Vec<Event>,
     loads: HashMap<RoomId, QueueLoad>,
@@ -67,6 +69,7 @@ impl<'a> InboundTx<'a> {
             guests: false,
             offers: false,
             files: false,
+            joining: None,
             signals: &context.signals,
             events: Vec::new(),
             loads: HashMap::new(),

@@ -92,9 +92,14 @@ pub(crate) async fn join(
         let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
         room_events::put(inbound, &room.room, Some(by), &told, time).await?;
     }
+    inbound.joining = Some(room.room);
     drain(inbound, &mut room).await?;
     drain_with(inbound, &peer.unwrap_or(request.account)).await?;
     devices::reconcile(inbound, &room.room, &own, Urgency::Soon).await?;
+    if welcome.claim.peek().is_ok_and(|claim| !inviter.is_active(&claim.device)) {
+        // The device that replaces it was announced when this one was not in the room yet.
+        devices::reconcile(inbound, &room.room, &inviter.id(), Urgency::Soon).await?;
+    }
     if request.dropped > 0 && room.kind != RoomKind::Own {
         report_dropped(inbound, &room, request).await?;
     }

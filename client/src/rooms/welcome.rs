@@ -5,9 +5,10 @@ use posthouse_crypto::{Account, KnownAccount, Verified, verify};
 use posthouse_spec::account::KeyClaim;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::room::RoomKind;
-use posthouse_spec::{Alias, DeviceId, PublicKey};
+use posthouse_spec::{Alias, DeviceId, Millis, PublicKey};
 use sqlx::sqlite::SqliteConnection;
 
+use super::authorship::IN_TRANSIT_MS;
 use super::inbound_tx::InboundTx;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
@@ -15,7 +16,7 @@ use crate::vault::Tx;
 use crate::vault::messages::deferred;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
-use crate::vault::people::{contacts, requests};
+use crate::vault::people::{contacts, requests, revocations};
 use crate::vault::rooms::{joins, room};
 
 /// Maximum number of members that the hint of an invitation names.
@@ -229,6 +230,28 @@ pub(crate) fn is_theirs(
         && alias.domain == *account.home()
         && request.account == account.id()
         && welcome.claim.peek().is_ok_and(|claim| account.is_active(&claim.device))
+}
+
+/// Checks whether an invitation is from before the revocation of the device that sent it. The hub must
+/// be the account's home, which takes no commit from a revoked device. The revocation must be news:
+/// this account's relay could make up an invitation with a stolen key, and date it back.
+pub(crate) async fn predates_revocation(
+    db: &mut SqliteConnection,
+    account: &Account,
+    welcome: &WelcomeDelivery,
+    now: Millis,
+) -> Result<bool, VaultError> {
+    let (Ok(claim), Ok(room)) = (welcome.claim.peek(), Observer::from_group_info(&welcome.group_info)) else {
+        return Ok(false);
+    };
+    let is_sender =
+        |leaf: &RosterMember| leaf.member.account == account.id() && leaf.member.device == claim.device;
+    if room.context().ordering.leader.domain != *account.home() || !room.members().iter().any(is_sender) {
+        return Ok(false);
+    }
+    let revocation = revocations::find(db, account, &claim.device, now).await?;
+    Ok(revocation
+        .is_some_and(|revocation| !revocation.misused && now <= revocation.noticed.after(IN_TRANSIT_MS)))
 }
 
 /// Checks that the claim is signed by the device that it names, and is for a key package of this

@@ -13,7 +13,7 @@ use posthouse_spec::{Domain, RoomId};
 use reqwest::Method;
 
 use super::emitter::Emitter;
-use crate::context::Context;
+use crate::context::{Context, clock};
 use crate::error::ClientError;
 use crate::identity::manifest_chain::SignatureCheck;
 use crate::identity::{manifest_chain, verification};
@@ -22,7 +22,7 @@ use crate::model::person::Request;
 use crate::rooms::decrypt::drain_with;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::join::join;
-use crate::rooms::welcome::{hint, is_theirs};
+use crate::rooms::welcome::{hint, is_theirs, predates_revocation};
 use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
@@ -101,7 +101,7 @@ async fn process_request(
                 context.signals.want_work();
                 let detail = format!(
                     "a contact request in the name of {} was dropped, because the alias belongs to \
-                     another account",
+                     another account, or the device that sent it is revoked",
                     request.alias
                 );
                 let notice = Notice {
@@ -184,6 +184,7 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
                 return Err(error);
             }
             is_theirs(&request.alias, &known.account, request, &welcome)
+                || predates_revocation(tx.db()?, &known.account, &welcome, clock::now()).await?
         }
         Some(Ok(_)) => false,
         Some(Err(ClientError::Refused {

@@ -187,6 +187,29 @@ async fn a_device_that_enters_after_its_revocation_is_foreign_unless_the_commit_
 }
 
 #[tokio::test]
+async fn a_device_that_came_and_was_revoked_while_the_invitation_waited_is_not_foreign() {
+    let world = World::new();
+    let (alice, bob) = (world.person("alice").await, world.person("bob").await);
+    let founded = world.found(&alice, &bob).await;
+    let (owner, phone) = (&alice.context().owner, NewDeviceKeys::generate());
+    let mut account = Account::clone(&owner.account.now());
+    account.extend(add_device(&account, &owner.device, phone.public(), clock::now())).expect("added");
+    let revocation = revoke_device(&account, &phone.device, phone.device.device_id(), None, clock::now());
+    account.extend(revocation).expect("revoked");
+    owner.account.grow(account);
+    let ghost = Ghost::enters_with(&founded.room, &alice, &alice, &phone.device).await;
+    bob.gets(&[founded.welcome.clone(), world.decided(founded.room, world.decide(&ghost.commit))]).await;
+    bob.knows(&alice).await;
+    bob.finds_out(&founded.room).await;
+
+    bob.context().signals.set_caught_up(true);
+    bob.client.accept(alice.alias()).await.expect("joined");
+    assert_eq!(bob.stands(&founded.room).await, (ghost.commit.epoch.next(), 0));
+    let mut reader = bob.context().vault.read().await.expect("a turn");
+    assert!(!foreign_devices::has_any(reader.db().expect("db"), &founded.room).await.expect("read"));
+}
+
+#[tokio::test]
 async fn a_room_with_a_foreign_device_of_old_is_silent() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);

@@ -47,6 +47,30 @@ async fn a_message_in_transit_arrives_after_the_revocation_and_a_later_one_does_
 }
 
 #[tokio::test]
+async fn a_first_letter_arrives_although_its_device_was_revoked_meanwhile() {
+    for is_news in [true, false] {
+        let hub = Hub::new(World::new()).await;
+        let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
+        alice.client.send(bob.alias(), "a first letter").await.expect("queued");
+        hub.settle(&[&alice]).await;
+        bob.knows(&hub.world().next_device(&alice, true).await).await;
+        if !is_news {
+            let mut tx = bob.context().vault.begin().await.expect("a transaction");
+            let earlier = sqlx::query("UPDATE revocations SET noticed = noticed - 2 * ?");
+            earlier.bind(IN_TRANSIT_MS.cast_signed()).execute(tx.db().expect("db")).await.expect("stored");
+            tx.commit().await.expect("durable");
+        }
+        hub.hand_out(&bob).await;
+        bob.works().await;
+        assert_eq!(bob.client.requests().await.expect("read").len(), usize::from(is_news));
+        if is_news {
+            bob.client.accept(alice.alias()).await.expect("joined");
+            assert_eq!(bob.texts_from(&alice).await, [Some("a first letter".to_owned())]);
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_message_counts_only_from_its_senders_relay_and_no_other_can_suppress_it() {
     let hub = Hub::new(World::new()).await;
     let (_alice, bob, room, message) = letter(&hub).await;
