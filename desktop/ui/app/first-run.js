@@ -2,6 +2,7 @@
 /** The way to an account: register, link this computer, recover, or unlock. */
 
 import {call, upload} from './connection.js';
+import {dialog} from './dialog.js';
 import {fill, h} from './dom.js';
 import {errorText} from './error.js';
 import {icon, qrCode} from './icons.js';
@@ -211,9 +212,11 @@ function recover() {
       alias: alias.input.value, relay: relay.input.value, words: /** @type {HTMLTextAreaElement} */ (words).value, revoke: revoke.checked, passphrase,
       backup: file ? await upload(file, file.name) : null,
     });
-    if (!lacks?.missing_files && !lacks?.damaged) return opened();
-    page(t('recover'), h('p', {}, t('recover.missing', {files: lacks.missing_files})), lacks.damaged && h('p', {}, t('recover.damaged')),
-      h('div.actions', {}, h('button.button.main', {type: 'button', onclick: () => opened()}, t('next'))));
+    opened();
+    if (!lacks?.missing_files && !lacks?.damaged) return;
+    // In a dialog, because the chats replace this page as soon as the vault is open.
+    const box = dialog(t('recover.backup'), h('p', {}, t('recover.missing', {files: lacks.missing_files})), lacks.damaged && h('p', {}, t('recover.damaged')),
+      h('div.actions', {}, h('button.button.main', {type: 'button', autofocus: true, onclick: () => box.close()}, t('next'))));
   }));
 }
 
