@@ -1,7 +1,7 @@
 //! What clients share, divided so that none of them can use it up for the others.
 //!
-//! A [`MemoryBudget`] counts the bytes that transfers really hold, by [`Holder`]. When it is full, those who hold the most give
-//! way. [`Turns`] limits what an account does at once; the rest waits. [`answers`] counts answers until their client has read them.
+//! A `MemoryBudget` counts the bytes that transfers really hold, by [`Holder`]. When it is full, those who hold the most give
+//! way. `Turns` limits what an account does at once; the rest waits. `answers` counts answers until their client has read them.
 
 pub(crate) mod answers;
 mod holder;
