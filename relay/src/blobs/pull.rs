@@ -25,7 +25,7 @@ use super::service::{Blobs, expected_len};
 use super::sources::SourceAnswer;
 use super::storage::ChunkKey;
 use super::traffic::Traffic;
-use super::transfers::{End, Failure, Progress, RETURN, TransferKey};
+use super::transfers::{End, Failure, Progress, RETURN, Running, TransferKey};
 use crate::budget::{Claim, Holder, NoMemory};
 use crate::error::{ApiError, ApiResult};
 use crate::store::{BlobRow, DeletedBlob};
@@ -52,11 +52,15 @@ impl Blobs {
         let (mut progress, to_start) = transfers.join(key);
         match to_start {
             Some(sender) => {
-                let run = self.clone().run(account, key, token.clone(), sources, sender);
-                transfers.tasks.spawn(transfers.stop.clone().run_until_cancelled_owned(async move {
-                    run.await;
+                let (blobs, token) = (self.clone(), token.clone());
+                transfers.tasks.spawn(async move {
+                    let transfers = &blobs.inner.transfers;
+                    // Before the transfer can be cancelled, or its readers would wait for ever.
+                    let running = transfers.run(key, sender.clone());
+                    let run = Box::pin(blobs.run(account, key, token, sources, sender, running));
+                    transfers.stop.run_until_cancelled(run).await;
                     drop(turn);
-                }));
+                });
             }
             None => drop(turn),
         }
@@ -85,15 +89,15 @@ impl Blobs {
 
     /// Transfers a chunk, and caches it.
     async fn run(
-        self,
+        &self,
         account: AccountId,
         key: TransferKey,
         token: BlobToken,
         sources: Vec<Domain>,
         progress: watch::Sender<Progress>,
+        running: Running<'_>,
     ) {
         let transfers = &self.inner.transfers;
-        let running = transfers.run(key, progress.clone());
         // An earlier transfer may have ended since the reader looked into the storage.
         if let Ok(Some(ChunkBody { len, .. })) =
             self.own_chunk(key.0.blob, key.0.chunk, &token, ReadMode::Checked).await

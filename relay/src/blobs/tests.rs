@@ -393,6 +393,9 @@ async fn transfers_end_with_the_relay() {
         world.blobs.clone().end_transfers(stop).await;
     });
     assert_eq!(read, Err("busy".to_owned()));
+    // This transfer is cancelled before it has begun.
+    let late = tokio::time::timeout(Duration::from_secs(60), world.read(&file, &["silent.example"])).await;
+    assert_eq!(late.unwrap(), Err("busy".to_owned()));
 }
 
 #[tokio::test]
