@@ -105,6 +105,8 @@ await play(async (cast) => {
   await page.getByLabel('Write a message').waitFor();
 
   console.log('what a screen reader is told');
+  // The name of the chat follows a moment after the first message.
+  for (const role of ['main', 'option']) await page.getByRole(role, {name: 'Bob Birke'}).waitFor();
   const snapshot = await page.locator('body').ariaSnapshot();
   for (const part of ['navigation "Chats"', 'button "New chat"', 'listbox "Chats"', 'option /Bob Birke', `main "\u2068Bob Birke\u2069 (\u2066${bob.alias}\u2069)"`, 'list "Messages"', 'textbox "Write a message"']) {
     const [role, name] = part.includes('/') ? part.split(' /') : [part, ''];
