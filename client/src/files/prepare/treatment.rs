@@ -157,7 +157,7 @@ impl Job<'_> {
         PICTURES.contains(&file_name::extension(&self.name).as_str())
     }
 
-    /// Returns the file with its content. Every file that is not encoded anew passes here.
+    /// Returns the file with its content. Every file that is not encoded again passes here.
     fn kept(&self, media_type: String, patches: Patches) -> Result<Prepared, PrepareError> {
         let patches = match self.treatment {
             Treatment::Original => Vec::new(),
