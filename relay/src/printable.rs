@@ -1,5 +1,7 @@
 //! Sanitises text from other relays and from people, such as refusals and reports, for terminals and logs.
 
+use posthouse_spec::text::is_invisible_mark;
+
 /// Returns the text as a single line without control characters.
 #[must_use]
 pub fn line(text: &str) -> String {
@@ -15,8 +17,7 @@ pub fn lines(text: &str) -> String {
 /// Checks for control characters, line separators, and characters that change the writing
 /// direction.
 fn is_control(c: char) -> bool {
-    c.is_control()
-        || matches!(c, '\u{061c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    c.is_control() || is_invisible_mark(c) || matches!(c, '\u{2028}' | '\u{2029}')
 }
 
 #[cfg(test)]

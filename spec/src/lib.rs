@@ -15,7 +15,8 @@
 //!   links.
 //! - [`envelope`] is what relays exchange, over the libp2p protocols in [`peer`]. [`client`] is the
 //!   protocol between a client and its relay.
-//! - [`address`] and [`backoff`] are rules for connections that clients and relays share.
+//! - [`address`] and [`backoff`] are rules for connections that clients and relays share, and [`text`] one for
+//!   what they show.
 
 pub mod account;
 pub mod address;
@@ -38,6 +39,7 @@ pub mod registration_link;
 pub mod room;
 pub mod sign1;
 pub mod slot;
+pub mod text;
 
 pub use cbor::{Cbor, Malformed};
 pub use ids::*;

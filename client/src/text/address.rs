@@ -3,6 +3,7 @@
 
 use posthouse_spec::name::BadName;
 use posthouse_spec::registration_link::RegistrationLink;
+use posthouse_spec::text::is_invisible_mark;
 use posthouse_spec::{Alias, Domain};
 use url::Url;
 
@@ -15,10 +16,8 @@ use crate::model::invite_link::LinkFault;
 /// # Errors
 /// The text is not an alias.
 pub fn address(written: &str) -> Result<Alias, BadName> {
-    let invisible = |c: char| {
-        c.is_whitespace()
-            || matches!(c, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
-    };
+    let invisible =
+        |c: char| c.is_whitespace() || is_invisible_mark(c) || matches!(c, '\u{200b}'..='\u{200d}');
     // `Bob <bob@b.example>`, as mail programs copy it.
     let text = written.rsplit_once('<').map_or(written, |(_, address)| address);
     let text =

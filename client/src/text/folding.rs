@@ -6,6 +6,7 @@
 //! written.
 
 use icu_casemap::{CaseMapper, CaseMapperBorrowed};
+use posthouse_spec::text::is_invisible_mark;
 use unicode_normalization::UnicodeNormalization as _;
 
 /// Tables of Unicode's case folding.
@@ -42,15 +43,15 @@ pub fn folded_name(name: &str) -> String {
 /// points, and invisible characters. Marks of other scripts, such as Thai vowels and Japanese
 /// voicing, do distinguish words and stay.
 fn is_left_out(c: char) -> bool {
-    matches!(c,
+    is_invisible_mark(c)
+        || matches!(c,
         // Accents of Latin, Greek and Cyrillic letters, and marks for symbols.
         '\u{300}'..='\u{36f}' | '\u{1ab0}'..='\u{1aff}' | '\u{1dc0}'..='\u{1dff}' | '\u{20d0}'..='\u{20ff}' | '\u{fe20}'..='\u{fe2f}'
         // Points of Hebrew and Arabic.
         | '\u{591}'..='\u{5bd}' | '\u{5bf}' | '\u{5c1}' | '\u{5c2}' | '\u{5c4}' | '\u{5c5}' | '\u{5c7}'
         | '\u{610}'..='\u{61a}' | '\u{640}' | '\u{64b}'..='\u{65f}' | '\u{670}' | '\u{6d6}'..='\u{6dc}' | '\u{6df}'..='\u{6e4}'
-        // Soft hyphens, joiners, direction marks, and variation selectors of emoji.
-        | '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
-        | '\u{fe00}'..='\u{fe0f}' | '\u{feff}')
+        // Soft hyphens, joiners, and variation selectors of emoji.
+        | '\u{ad}' | '\u{200b}'..='\u{200d}' | '\u{2060}'..='\u{206f}' | '\u{fe00}'..='\u{fe0f}')
 }
 
 /// Returns the plain form of letters that Unicode does not decompose, although people also write

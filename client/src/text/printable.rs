@@ -3,6 +3,8 @@
 //!
 //! All output of foreign text uses these functions.
 
+use posthouse_spec::text::is_invisible_mark;
+
 /// Returns a text that is safe to display, with a line feed at the end of each line. Control
 /// characters become replacement characters. Direction marks, which some keyboards and copied
 /// numbers contain, are removed.
@@ -16,7 +18,7 @@ pub fn legible(text: &str) -> String {
             '\n' if before == Some('\r') => {}
             '\n' | '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => shown.push('\n'),
             '\t' => shown.push('\t'),
-            c if is_mark(c) => {}
+            c if is_invisible_mark(c) => {}
             c if c.is_control() => shown.push(char::REPLACEMENT_CHARACTER),
             c => shown.push(c),
         }
@@ -29,11 +31,6 @@ pub fn legible(text: &str) -> String {
 #[must_use]
 pub fn legible_line(text: &str) -> String {
     legible(text).trim_end_matches('\n').replace(['\n', '\t'], " ")
-}
-
-/// Returns whether a character is an invisible direction mark or a byte order mark.
-fn is_mark(c: char) -> bool {
-    matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Names of sent and saved files.
 
+use posthouse_spec::text::is_invisible_mark;
+
 /// Maximum length of a file name, bytes: that of common file systems.
 const MAX_LEN: usize = 255;
 /// Maximum length of an extension that is kept when a name is shortened, bytes.
@@ -18,7 +20,7 @@ pub(super) fn clean(name: &str) -> String {
     let name = name.rsplit(['/', '\\']).next().unwrap_or_default();
     let mut text: String = name
         .chars()
-        .filter(|c| !is_mark(*c))
+        .filter(|c| !is_invisible_mark(*c))
         .map(|c| if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}') { ' ' } else { c })
         .collect();
     // Windows ignores dots and spaces at the end.
@@ -86,11 +88,6 @@ fn is_extension(text: &str) -> bool {
 fn shortened(stem: &str, extension: &str) -> String {
     let stem = &stem[..stem.floor_char_boundary(MAX_LEN - extension.len())];
     format!("{stem}{extension}")
-}
-
-/// Returns whether a character is an invisible direction mark or a byte order mark.
-fn is_mark(c: char) -> bool {
-    matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
 #[cfg(test)]
