@@ -12,7 +12,7 @@ use std::process::{Child, Command, Output, Stdio};
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use nix::sched::{CloneFlags, setns};
-use posthouse_programs::Programs;
+use posthouse_launcher::Programs;
 
 use crate::tools;
 

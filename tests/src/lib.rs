@@ -33,7 +33,7 @@ pub use cli_user::{CliUser, Outcome, PASSPHRASE};
 pub use file_search::FileSearch;
 pub use interactive_command::InteractiveCommand;
 pub use network::Network;
-pub use posthouse_programs::Programs;
+pub use posthouse_launcher::Programs;
 pub use process::{ProcessGuard, signal, tail, terminate, until};
 pub use proxy::Proxy;
 pub use relay_process::RelayProcess;

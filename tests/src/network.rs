@@ -9,7 +9,7 @@ use anyhow::{Context as _, Result, ensure};
 use tempfile::TempDir;
 
 use crate::relay_process::RelayProcess;
-use posthouse_programs::Programs;
+use posthouse_launcher::Programs;
 
 /// A temporary folder with relays, users, and the file that maps each domain to a URL.
 #[derive(Debug)]

@@ -13,7 +13,7 @@ use tun_rs::{DeviceBuilder, Layer, SyncDevice};
 
 use super::wire::Wire;
 use crate::tools;
-use posthouse_programs::Programs;
+use posthouse_launcher::Programs;
 
 /// Prefix of the names of all namespaces. The process id and a number follow.
 const PREFIX: &str = "posthouse-test-";

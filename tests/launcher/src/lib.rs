@@ -208,7 +208,7 @@ mod tests {
 
     #[test]
     fn a_program_is_older_than_a_source_that_has_changed() {
-        let root = std::env::temp_dir().join(format!("posthouse-programs-{}", std::process::id()));
+        let root = std::env::temp_dir().join(format!("posthouse-launcher-{}", std::process::id()));
         fs::create_dir_all(root.join("relay/src")).expect("a folder");
         let (program, source) = (root.join("program"), root.join("relay/src/main.rs"));
         fs::write(&source, "fn main() {}").expect("written");

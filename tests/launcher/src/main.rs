@@ -4,7 +4,7 @@
 use std::io;
 use std::process::{Command, ExitCode};
 
-use posthouse_programs::Programs;
+use posthouse_launcher::Programs;
 
 fn main() -> ExitCode {
     match Programs::build_demo().and_then(|demo| run(Command::new(demo).args(std::env::args_os().skip(1)))) {
