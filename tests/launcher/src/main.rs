@@ -4,16 +4,29 @@
 use std::io;
 use std::process::{Command, ExitCode};
 
-use posthouse_launcher::Programs;
+use posthouse_launcher::Demo;
 
 fn main() -> ExitCode {
-    match Programs::build_demo().and_then(|demo| run(Command::new(demo).args(std::env::args_os().skip(1)))) {
+    match build_and_run() {
         Ok(code) => code,
         Err(error) => {
             eprintln!("cargo demo: {error}");
             ExitCode::FAILURE
         }
     }
+}
+
+fn build_and_run() -> io::Result<ExitCode> {
+    let demo = Demo::locate()?;
+    if let Some(minutes) = demo.minutes_of_first_build() {
+        eprintln!(
+            "Building the relay and the client. The first time, this takes about {minutes} minutes on this machine."
+        );
+        eprintln!(
+            "Then three relays start on this machine, and three people chat over them, step by step.\n"
+        );
+    }
+    run(demo.build()?.args(std::env::args_os().skip(1)))
 }
 
 /// Replaces this process, so that Ctrl-C reaches the demo alone.
