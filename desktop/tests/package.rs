@@ -13,7 +13,7 @@ fn the_package_brings_an_entry_for_the_menu_and_a_program_that_runs() -> Result<
     let Some(_) = tools::require("dpkg-shlibdeps", "apt-get install dpkg-dev")? else { return Ok(()) };
     let Some(system) = CleanSystem::boot()? else { return Ok(()) };
     let programs = Path::new(env!("CARGO_BIN_EXE_posthouse-desktop")).parent().context("no folder")?;
-    let mut command = Command::new(Programs::workspace().join(".ci/package/deb"));
+    let mut command = Command::new(Programs::workspace().join("packaging/deb"));
     command.arg("--out").arg(system.path("/home/admin")).arg("posthouse-desktop");
     let output =
         command.env("POSTHOUSE_PROGRAMS", programs).env("DPKG_DEB_COMPRESSOR_TYPE", "none").output()?;

@@ -14,14 +14,14 @@ use std::sync::OnceLock;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use posthouse_tests::{CleanSystem, Programs, tools};
 
-/// Runs `.ci/package/TOOL` with the programs that the tests use. Returns the folder with what it has made.
+/// Runs `packaging/TOOL` with the programs that the tests use. Returns the folder with what it has made.
 fn pack(tool: &str, folder: &str, names: &[&str]) -> Result<PathBuf> {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(folder);
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
     }
     let programs = Programs::build()?.relay.parent().context("a program is in a folder")?.to_owned();
-    let mut command = Command::new(Programs::workspace().join(".ci/package").join(tool));
+    let mut command = Command::new(Programs::workspace().join("packaging").join(tool));
     command.arg("--out").arg(&folder).args(names).env("POSTHOUSE_PROGRAMS", programs);
     // Compression takes longer than all the rest.
     let output = command.env("DPKG_DEB_COMPRESSOR_TYPE", "none").output().context("running the packager")?;

@@ -25,7 +25,7 @@ impl<'a> Relays<'a> {
         let mut network = Network::new()?;
         network.start("a.localhost").await?;
         network.add_override("b.localhost", URL)?;
-        let unit = fs::read_to_string(Programs::workspace().join(".ci/package/debian").join(UNIT))?;
+        let unit = fs::read_to_string(Programs::workspace().join("packaging/debian").join(UNIT))?;
         system.add_unit(UNIT, &format!("{unit}\n[Service]\nStandardOutput=append:{LOG}\n{changes}\n"))?;
         system.root(
             "id posthouse || useradd --system --user-group posthouse
