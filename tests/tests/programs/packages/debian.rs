@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 
 use super::system_with_packages;
 
-/// Checks the man page, the completions and the licence of a program.
+/// Checks the man page, the completions, the changelog and the licences of a program.
 const BELONGINGS: &str = r#"
     set -e; cd /usr/share
     zcat man/man1/$program.1.gz | grep -q "^.TH $program 1"
@@ -12,6 +12,8 @@ const BELONGINGS: &str = r#"
     grep -q "^#compdef $program" zsh/vendor-completions/_$program
     grep -q "complete -c $program" fish/vendor_completions.d/$program.fish
     test -s doc/$program/copyright
+    zgrep -q '^# Changelog' doc/$program/changelog.gz
+    zgrep -q '^==> aws-lc-sys .*: aws-lc/LICENSE' doc/$program/licences.gz
     dpkg --verify $program"#;
 
 /// Waits until the relay answers its operator.
