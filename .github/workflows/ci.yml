@@ -1,0 +1,57 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  # New advisories appear without a change of ours.
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_call:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  run:
+    name: .ci/run
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      # The `rust-version` of Cargo.toml. Debian, because Ubuntu has Chromium only as a snap.
+      image: rust:1.95-bookworm
+      # As root with all capabilities, tests can make networks, mount disks and start systemd. `--init` reaps what they kill.
+      options: --privileged --init --shm-size=2g
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Prepare the container
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          rustup component add clippy rustfmt
+      - uses: Swatinem/rust-cache@v2
+        with:
+          save-if: ${{ github.ref == 'refs/heads/main' }}
+          cache-on-failure: true
+      - run: .ci/run
+
+  # The container above has neither tool, so `.ci/run` skips these two checks there.
+  lint:
+    name: Dependencies and workflows
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: docker://rhysd/actionlint:1.7.12
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: cargo-deny@0.19
+      - name: Check advisories, bans, licences and sources
+        run: cargo deny --locked check
