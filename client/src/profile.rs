@@ -2,10 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
+use posthouse_media::portable_name;
 use zeroize::Zeroizing;
 
 use crate::error::ClientError;
-use crate::files::prepare::portable_name;
 
 /// Environment variable with the folder of all profiles. Overrides the default.
 const HOME_VARIABLE: &str = "POSTHOUSE_HOME";

@@ -1,7 +1,7 @@
 //! Fuzz targets for our own parsers. `POSTHOUSE_FUZZ_TARGET` chooses one, and its seeds are written to the folder
 //! `POSTHOUSE_FUZZ_SEEDS`.
 //!
-//! The parsers of the client are private. So their files are compiled into this program, beside small stand-ins for what they
+//! The parser of backups is private to the client. So its files are compiled into this program, beside small stand-ins for what they
 //! import. That also spares a build of the whole client with counters.
 #![no_main]
 #![expect(dead_code, reason = "the targets use only the parsing half of the files that they include")]
@@ -12,49 +12,6 @@ extern crate self as posthouse_crypto;
 
 mod backup;
 mod wire;
-
-#[path = "../../client/src/files/prepare"]
-mod prepare {
-    mod audio;
-    mod boxes;
-    mod colour;
-    mod container;
-    mod error;
-    mod exif;
-    mod file_name;
-    mod gif;
-    mod heif;
-    mod jpeg;
-    mod jxl;
-    mod matroska;
-    mod media_type;
-    mod mp4;
-    mod mp4_track;
-    mod opus;
-    mod picture;
-    mod picture_format;
-    mod png;
-    mod prepared;
-    mod preview;
-    mod resampler;
-    mod samples;
-    mod scale;
-    mod scanner;
-    mod source;
-    mod structure;
-    mod tiff;
-    #[expect(unreachable_pub, reason = "the client exports `Treatment`")]
-    mod treatment;
-    mod voice;
-    mod wav;
-    mod waveform;
-    mod webp;
-
-    #[path = "../../../../fuzz/src/no_ffmpeg.rs"]
-    mod ffmpeg;
-    #[path = "../../../../fuzz/src/media.rs"]
-    pub(crate) mod media;
-}
 
 #[path = "../../client/src/vault"]
 mod vault {
@@ -84,6 +41,7 @@ mod error {
 use std::path::Path;
 use std::sync::LazyLock;
 
+use posthouse_media::fuzz as media;
 use sha2::{Digest as _, Sha256};
 
 /// A target: inputs to begin with, and what is done with each input.
@@ -95,9 +53,9 @@ struct Target {
 static TARGET: LazyLock<Target> =
     LazyLock::new(|| match std::env::var("POSTHOUSE_FUZZ_TARGET").unwrap_or_default().as_str() {
         "wire" => Target { seeds: wire::seeds, run: wire::run },
-        "pictures" => Target { seeds: prepare::media::pictures, run: prepare::media::run_picture },
-        "video" => Target { seeds: prepare::media::videos, run: prepare::media::run_file },
-        "sound" => Target { seeds: prepare::media::sounds, run: prepare::media::run_sound },
+        "pictures" => Target { seeds: media::pictures, run: media::run_picture },
+        "video" => Target { seeds: media::videos, run: media::run_file },
+        "sound" => Target { seeds: media::sounds, run: media::run_sound },
         "backup" => Target { seeds: backup::seeds, run: backup::run },
         other => panic!("there is no target `{other}`: use wire, pictures, video, sound or backup"),
     });

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use posthouse_media::{PrepareError, Prepared, Source, Treatment, picture_preview, prepare, voice};
 use posthouse_spec::Millis;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Refusal;
@@ -21,7 +22,6 @@ use crate::context::clock;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::kept::delete_unused;
-use crate::files::prepare::{PrepareError, Prepared, Source, Treatment, picture_preview, prepare, voice};
 use crate::files::seal::{SealedFile, seal};
 use crate::files::transfer::{Transfer, TransferStep};
 use crate::model::body::{Details, MessageBody};

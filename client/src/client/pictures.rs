@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use posthouse_media::picture_type;
 use tokio::time::timeout;
 
 use super::Client;
 use crate::error::ClientError;
 use crate::files::large_picture;
-use crate::files::prepare::picture_type;
 use crate::model::message::Conversation;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 

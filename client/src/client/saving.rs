@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use posthouse_media::thumbhash_to_png;
 use posthouse_spec::Domain;
 use zeroize::Zeroizing;
 
@@ -12,7 +13,6 @@ use crate::error::ClientError;
 use crate::error::file::FileFault;
 use crate::files::download::{Download, blocking};
 use crate::files::kept::delete_unused;
-use crate::files::prepare::thumbhash_to_png;
 use crate::files::save::{SaveTo, save};
 use crate::files::transfer::{Transfer, TransferStep};
 use crate::model::file::StoredFile;

@@ -7,7 +7,8 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
-use super::prepare::numbered_name;
+use posthouse_media::numbered_name;
+
 use crate::vault::db::file::{parent_dir, sync_dir};
 
 /// Maximum number of names that are tried for a new file.

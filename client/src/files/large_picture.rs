@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use posthouse_crypto::{BlobOpener, BlobSealer, BlobSecret};
+use posthouse_media::picture_type;
 use posthouse_spec::Domain;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::content::Attachment;
 use posthouse_spec::limits::MAX_LARGE_PICTURE;
 
 use super::download::Download;
-use super::prepare::{picture_type, picture_versions};
+use super::picture_versions;
 use crate::context::Context;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};

@@ -1,6 +1,6 @@
 //! Files that people send and receive (`spec/media.md`).
 //!
-//! - [`prepare`] makes a file ready to be sent: it scales pictures, removes metadata and makes the preview.
+//! - [`posthouse_media`] makes a file ready to be sent: it scales pictures, removes metadata and makes the preview.
 //! - [`seal`] encrypts it into chunks in the vault's folder. From then on the original is not needed.
 //! - [`download`] fetches the chunks of a received file into the same folder, and [`save`] decrypts them.
 //! - [`kept`] deletes chunks that are not needed any more.
@@ -15,11 +15,12 @@ pub(crate) mod download;
 mod draft;
 pub(crate) mod kept;
 pub(crate) mod large_picture;
-pub(crate) mod prepare;
+mod profile_picture;
 pub(crate) mod save;
 pub(crate) mod seal;
 pub(crate) mod transfer;
 
-pub use prepare::{Treatment, profile_picture};
+pub(crate) use profile_picture::picture_versions;
+pub use profile_picture::profile_picture;
 pub use save::SaveTo;
 pub use transfer::{Transfer, TransferStep};

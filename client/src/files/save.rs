@@ -4,10 +4,10 @@ use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
 use posthouse_crypto::BlobOpener;
+use posthouse_media::portable_name;
 use posthouse_spec::BlobName;
 
 use super::draft::Draft;
-use super::prepare::portable_name;
 use crate::error::ClientError;
 use crate::error::file::FileFault;
 use crate::model::file::StoredFile;

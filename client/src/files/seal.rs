@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::Read;
 
 use posthouse_crypto::{BlobSealer, BlobSecret};
+use posthouse_media::Source;
 use posthouse_spec::BlobName;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
@@ -11,7 +12,6 @@ use posthouse_spec::limits::BLOB_CHUNK;
 use sha2::{Digest as _, Sha256};
 use zeroize::Zeroizing;
 
-use super::prepare::Source;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::vault::files::blobs::BlobRow;

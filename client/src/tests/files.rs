@@ -9,7 +9,6 @@ use posthouse_spec::{Millis, RoomId};
 use super::group_helpers::{change, group, member};
 use super::hub::Hub;
 use super::world::{Person, World};
-use crate::files::prepare::samples::{LATITUDE, contains, jpeg, quarters};
 use crate::history::retention::delete_expired;
 use crate::vault::account::own_profile;
 use crate::vault::delivery::outbox;
@@ -19,6 +18,15 @@ use crate::{
     Client, Conversation, FileToSend, Message, MessageState, Page, PictureChange, Profile, ProfileChange,
     RoomChange, SaveTo, Search, Treatment, Unlock,
 };
+
+/// A picture of 64 × 32 pixels with a red, a green, a blue and a white quarter. Its EXIF data has an orientation and a location.
+const PHOTO: &[u8] = include_bytes!("photo.jpg");
+/// The latitude in that data: 52° 31′ 12″.
+const LATITUDE: &[u8] = b"\0\0\0\x34\0\0\0\x01\0\0\0\x1f\0\0\0\x01\0\0\0\x0c\0\0\0\x01";
+
+fn contains(bytes: &[u8], wanted: &[u8]) -> bool {
+    bytes.windows(wanted.len()).any(|part| part == wanted)
+}
 
 /// Stores a message with a file. Returns its local number.
 async fn sends(person: &Person, to: &Conversation, name: &str, content: &[u8]) -> u64 {
@@ -65,10 +73,9 @@ async fn a_photo_reaches_a_group_its_exports_and_backups_and_disappears() {
     let room = Conversation::Room(group(&hub, &people).await);
     alice.client.set_timer(&room, Some(3600)).await.unwrap();
     // The camera was held upright: the picture is to be turned clockwise.
-    let photo = jpeg(&quarters(64, 32), 6);
-    assert!(contains(&photo, &LATITUDE));
+    assert!(contains(PHOTO, LATITUDE));
     alice.client.set_draft(&room, "Dear all").await.unwrap();
-    sends(&alice, &room, "roses.jpg", &photo).await;
+    sends(&alice, &room, "roses.jpg", PHOTO).await;
     assert_eq!(alice.client.draft(&room).await.unwrap().as_deref(), Some("Dear all"));
     hub.settle(&people).await;
     assert_eq!(last(&bob.client, &room).await.files, [], "it waits for its upload");
@@ -81,7 +88,7 @@ async fn a_photo_reaches_a_group_its_exports_and_backups_and_disappears() {
         let file = &message.files[0];
         assert_eq!((file.width, file.height, file.preview), (Some(32), Some(64), true));
         sent = saved(&person.client, &person.profile, &alice, message.local).await;
-        assert!(!contains(&sent, &LATITUDE) && !contains(&sent, b"Exif"));
+        assert!(!contains(&sent, LATITUDE) && !contains(&sent, b"Exif"));
         let pixels = image::load_from_memory(&sent).unwrap().into_rgb8();
         let colour = |x, y| pixels.get_pixel(x, y).0.map(|value| value > 128);
         assert_eq!([colour(8, 16), colour(24, 16)], [[false, false, true], [true, false, false]]);
@@ -206,7 +213,7 @@ async fn what_is_to_be_seen_once_is_not_forwarded() {
     let alice = World::new().person("alice").await;
     let to = Conversation::With("bob@h.localhost".parse().unwrap());
     let path = alice.key_file.with_file_name("roses.jpg");
-    fs::write(&path, jpeg(&quarters(64, 32), 1)).unwrap();
+    fs::write(&path, PHOTO).unwrap();
     for caption in ["", "only for you"] {
         let file = FileToSend {
             path: path.clone(),

@@ -45,10 +45,11 @@ pub(crate) const CRATES: &[Crate] = &[
         only: None,
         never: &["openmls", "libp2p", "libp2p-stream"],
     },
+    Crate { folder: "media", name: "posthouse-media", siblings: &["posthouse-spec"], only: None, never: IO },
     Crate {
         folder: "client",
         name: "posthouse-client",
-        siblings: &["posthouse-spec", "posthouse-crypto"],
+        siblings: &["posthouse-spec", "posthouse-crypto", "posthouse-media"],
         only: None,
         never: &["openmls", "libp2p", "axum"],
     },

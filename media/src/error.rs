@@ -1,0 +1,73 @@
+//! Errors of preparing a file.
+
+use std::io;
+
+/// Error of preparing a file. The texts say what to do, and leave it to the program to name the
+/// command or button.
+#[derive(Debug, thiserror::Error)]
+pub enum PrepareError {
+    /// The file cannot be read.
+    #[error("cannot read the file: {0}")]
+    Unreadable(#[from] io::Error),
+    /// The file is a device, a socket or the like.
+    #[error("cannot send this: it is not a file, but a device or a connection")]
+    NotAFile,
+    /// The picture has a format that cannot be converted.
+    #[error(
+        "cannot convert {format} pictures, which many programs cannot display: save it as JPEG first, or \
+         send it as a file instead"
+    )]
+    UnsupportedPicture {
+        /// Name of the format.
+        format: &'static str,
+    },
+    /// The file is damaged, or not a picture although its name says so.
+    #[error("cannot read the picture, which may be damaged: {why}. Send it as a file instead")]
+    BrokenPicture {
+        /// Fault of the picture.
+        why: String,
+    },
+    /// The picture has too many pixels.
+    #[error(
+        "cannot convert the picture, because {width} × {height} pixels are too many: make it smaller, or \
+         send it as a file instead"
+    )]
+    PictureTooLarge {
+        /// Width, pixels.
+        width: u32,
+        /// Height, pixels.
+        height: u32,
+    },
+    /// The picture or video may tell where it was made, and that cannot be removed.
+    #[error("it may tell where it was made, and that cannot be removed from it")]
+    MayTellPlace,
+    /// No recognizable picture is as small as wanted.
+    #[error("cannot make the picture as small as {max_bytes} bytes: use a picture with fewer details")]
+    PreviewTooLarge {
+        /// Maximum length that was wanted, bytes.
+        max_bytes: usize,
+    },
+    /// The recording contains no sound.
+    #[error("cannot send the voice message: the recording is empty")]
+    EmptyRecording,
+    /// The recording is too long.
+    #[error(
+        "cannot send the voice message: it is longer than {max_minutes} minutes. Send it as a file instead"
+    )]
+    RecordingTooLong {
+        /// Maximum duration, minutes.
+        max_minutes: u64,
+    },
+    /// The recording cannot be read.
+    #[error("cannot read the recording, which may be damaged: {why}. Send it as a file instead")]
+    BrokenRecording {
+        /// Fault of the recording.
+        why: String,
+    },
+    /// The recording has a format that only ffmpeg can convert, which is not installed.
+    #[error(
+        "cannot convert the recording, because the program ffmpeg is not installed: install it, or convert \
+         the recording elsewhere with `ffmpeg -i RECORDING voice.wav`"
+    )]
+    NoConverter,
+}
