@@ -1,6 +1,6 @@
 //! Shared state of an open client: the vault, the relay, and the identity of this device.
 
-pub(crate) mod clock;
+pub(crate) mod transfers;
 pub(crate) mod typing;
 
 use std::collections::BTreeMap;
@@ -10,13 +10,13 @@ use std::sync::{Arc, PoisonError};
 use posthouse_spec::{AccountId, Millis, RoomId};
 use tokio::sync::{Mutex, Notify};
 
+use self::transfers::Transfers;
 use self::typing::Typing;
+use crate::connection::link_channel::PendingDevice;
 use crate::connection::{Domains, Relay};
-use crate::enrol::link_channel::PendingDevice;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::error::history::HistoryError;
-use crate::files::transfer::Transfers;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
 

@@ -36,6 +36,7 @@
 
 mod backup;
 mod client;
+mod clock;
 mod connection;
 mod context;
 mod enrol;
@@ -65,11 +66,12 @@ pub use error::history::{BadLine, HistoryError};
 pub use error::message::MarkFault;
 pub use error::room::RoomFault;
 pub use error::{Category, ClientError, VaultError};
-pub use files::{SaveTo, Transfer, TransferStep, profile_picture};
+pub use files::{SaveTo, profile_picture};
 pub use former_names::*;
 pub use history::calendar::{Moment, now};
 pub use history::import::Imported;
 pub use history::search::{Found, Search};
+pub use model::address::{address, new_address};
 pub use model::broadcast_list::{BroadcastList, ListFault};
 pub use model::device::{AddedDevices, Device, RevokedDevice};
 pub use model::event::{
@@ -104,9 +106,9 @@ pub use model::room_summary::RoomRules;
 pub use model::room_summary::RoomState;
 pub use model::room_summary::RoomSummary;
 pub use model::shown_name::ShownName;
+pub use model::transfer::{Transfer, TransferStep};
 pub use posthouse_media::Treatment;
 pub use profile::{Profile, Unlock};
-pub use text::address::{address, new_address};
 pub use text::encoding::{NotText, decoded, is_utf16};
 pub use text::folding::{folded, folded_name};
 pub use text::printable::{legible, legible_line};

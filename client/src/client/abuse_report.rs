@@ -12,7 +12,7 @@ use reqwest::Method;
 use serde::{Deserialize, Serialize};
 
 use super::Client;
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::error::message::MarkFault;
 use crate::model::message::Conversation;

@@ -10,7 +10,7 @@ use posthouse_spec::room::{Role, RoomKind};
 
 use super::Client;
 use crate::backup::read;
-use crate::context::clock;
+use crate::clock;
 use crate::enrol::account_chain;
 use crate::error::ClientError;
 use crate::error::room::RoomFault;

@@ -6,7 +6,7 @@ use super::Client;
 use crate::backup::read::{BackupFile, OpenBackup};
 use crate::backup::write::{BackupKeys, Files};
 use crate::backup::{Report, read, write};
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::error::history::HistoryError;
 use crate::profile::{Profile, Unlock};

@@ -6,7 +6,7 @@ use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use super::send::{check_length, check_person, store_outgoing};
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
 use crate::model::broadcast_list::{BroadcastList, ListFault, MAX_LISTS, MAX_PEOPLE, check_list_name};

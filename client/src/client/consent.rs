@@ -4,7 +4,7 @@ use posthouse_crypto::safety_number;
 use posthouse_spec::{AccountId, Alias};
 
 use super::Client;
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::identity::{first_contact, verification};
 use crate::model::person::PeerRef;

@@ -8,12 +8,12 @@ use posthouse_spec::{AccountId, Alias};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
-use crate::context::clock;
+use crate::clock;
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
-use crate::files::large_picture::NewPicture;
 use crate::model::person::{Label, Person, PersonProfile};
 use crate::model::room::{PictureChange, ProfileChange};
+use crate::rooms::large_picture::NewPicture;
 use crate::vault::account::own_profile;
 use crate::vault::people::{contacts, person, profiles};
 

@@ -11,7 +11,7 @@ use super::Client;
 use super::history::conversation_key;
 use super::rooms::{context_and_role, not_allowed, usable_room};
 use super::send::check_person;
-use crate::context::clock;
+use crate::clock;
 use crate::error::message::MarkFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::message::Conversation;

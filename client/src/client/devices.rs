@@ -11,7 +11,7 @@ use reqwest::Method;
 
 use super::Client;
 use crate::backup::read;
-use crate::context::clock;
+use crate::clock;
 use crate::enrol::account_chain;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;

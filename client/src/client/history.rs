@@ -8,7 +8,7 @@ use posthouse_spec::{AccountId, Millis, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
-use crate::context::clock;
+use crate::clock;
 use crate::error::history::HistoryError;
 use crate::error::{ClientError, VaultError};
 use crate::history::import::{Imported, Lines, REPORTED_LINES};

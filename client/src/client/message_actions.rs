@@ -10,7 +10,7 @@ use posthouse_spec::{MessageId, RoomId};
 use super::Client;
 use super::rooms::{context_and_role, usable_room};
 use super::send::{check_length, check_person, check_writes, mentions};
-use crate::context::clock;
+use crate::clock;
 use crate::error::message::MarkFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::kept::delete_unused;

@@ -7,8 +7,8 @@ use tokio::time::timeout;
 
 use super::Client;
 use crate::error::ClientError;
-use crate::files::large_picture;
 use crate::model::message::Conversation;
+use crate::rooms::large_picture;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 
 /// Maximum time for the download of a large picture.

@@ -5,7 +5,7 @@ use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use super::history::conversation_key;
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::model::message::Conversation;
 use crate::model::message::Direction;

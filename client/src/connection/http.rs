@@ -26,7 +26,7 @@ use tokio::time::timeout;
 use super::storage::StorageDownloads;
 use super::url::RelayUrl;
 use super::{diagnosis, http_client};
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::vault::account::owner::Owner;
 

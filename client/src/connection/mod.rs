@@ -5,6 +5,7 @@ mod diagnosis;
 pub(crate) mod domains;
 pub(crate) mod http;
 mod http_client;
+pub(crate) mod link_channel;
 mod resolver;
 pub(crate) mod socket;
 mod storage;

@@ -7,8 +7,8 @@ use posthouse_crypto::identity::{add_device, revoke_device};
 
 use super::account_chain;
 use super::finish::{Enrolment, finish_enrolment};
+use crate::clock;
 use crate::connection::Relay;
-use crate::context::clock;
 use crate::error::ClientError;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;

@@ -4,7 +4,7 @@ use posthouse_crypto::{Account, follow};
 use posthouse_spec::Alias;
 
 use super::account_chain::AccountLookup;
-use crate::context::clock;
+use crate::clock;
 use crate::error::{ClientError, VaultError};
 use crate::vault::Tx;
 use crate::vault::account::enrolments::NewDeviceKeys;

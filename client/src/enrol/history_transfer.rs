@@ -21,9 +21,9 @@ use posthouse_spec::client::http::DevicesResponse;
 use posthouse_spec::client::linking::Side;
 use reqwest::Method;
 
-use super::link_channel::LinkChannel;
 use crate::backup::history_chunk;
 use crate::backup::history_chunk::Chunk;
+use crate::connection::link_channel::LinkChannel;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;

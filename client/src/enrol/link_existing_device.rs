@@ -10,9 +10,10 @@ use posthouse_spec::{DeviceId, SealKey};
 use zeroize::Zeroizing;
 
 use super::account_chain;
-use super::link_channel::{DOING, LinkChannel, PendingDevice};
 use crate::backup::{device_transfer, history_chunk};
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::connection::link_channel::{DOING, LinkChannel, PendingDevice};
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::identity::verification;

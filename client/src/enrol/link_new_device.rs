@@ -8,10 +8,10 @@ use posthouse_spec::{Alias, SealKey};
 
 use super::account_chain::AccountLookup;
 use super::finish::{Enrolment, finish_enrolment};
-use super::link_channel::{DOING, LinkChannel};
 use super::{account_chain, register};
 use crate::backup::{device_transfer, history_chunk};
 use crate::connection::Relay;
+use crate::connection::link_channel::{DOING, LinkChannel};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::identity::verification::have_common_history;

@@ -5,7 +5,7 @@
 //! into an existing account:
 //!
 //! - Another device links it: [`link_new_device`] and [`link_existing_device`], over a
-//!   [`link_channel`].
+//!   [`LinkChannel`](crate::connection::link_channel::LinkChannel).
 //! - The recovery code adds it: [`recovery`].
 //! - A vault that was restored from an old copy replaces its device: [`cloned_vault`].
 //!
@@ -17,7 +17,6 @@ pub(crate) mod account_chain;
 pub(crate) mod cloned_vault;
 pub(crate) mod finish;
 pub(crate) mod history_transfer;
-pub(crate) mod link_channel;
 pub(crate) mod link_existing_device;
 pub(crate) mod link_new_device;
 pub(crate) mod recovery;

@@ -13,8 +13,8 @@ use posthouse_spec::client::http::{Base64, RegisterRequest, RegisterResponse};
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Alias, Domain, Incarnation, Signed};
 
+use crate::clock;
 use crate::connection::{Relay, RelayUrl};
-use crate::context::clock;
 use crate::error::{ClientError, VaultError};
 use crate::vault::Vault;
 use crate::vault::account::owner::{OwnAccount, Owner};

@@ -14,11 +14,12 @@ use posthouse_spec::{BlobName, Domain};
 use zeroize::Zeroizing;
 
 use super::at_once::AtOnce;
-use super::transfer::{Transfer, TransferStep};
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::file::StoredFile;
+use crate::model::transfer::{Transfer, TransferStep};
 use crate::vault::files::blobs;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::rooms::members;

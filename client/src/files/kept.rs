@@ -3,7 +3,7 @@
 use posthouse_spec::Millis;
 
 use super::download::blocking;
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::vault::Vault;
 use crate::vault::files::{blobs, copies};

@@ -4,8 +4,6 @@
 //! - [`seal`] encrypts it into chunks in the vault's folder. From then on the original is not needed.
 //! - [`download`] fetches the chunks of a received file into the same folder, and [`save`] decrypts them.
 //! - [`kept`] deletes chunks that are not needed any more.
-//! - [`large_picture`] handles the large versions of the pictures of people and rooms.
-//! - [`transfer`] tells programs about the progress.
 //!
 //! The sync uploads the chunks before it sends the message (`crate::sync::uploads`).
 
@@ -14,13 +12,10 @@ pub(crate) mod at_once;
 pub(crate) mod download;
 mod draft;
 pub(crate) mod kept;
-pub(crate) mod large_picture;
 mod profile_picture;
 pub(crate) mod save;
 pub(crate) mod seal;
-pub(crate) mod transfer;
 
 pub(crate) use profile_picture::picture_versions;
 pub use profile_picture::profile_picture;
 pub use save::SaveTo;
-pub use transfer::{Transfer, TransferStep};

@@ -5,7 +5,7 @@ use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use posthouse_spec::Millis;
 
-use crate::context::clock;
+use crate::clock;
 
 /// A date with a time of day, to the minute. In UTC unless a method says otherwise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

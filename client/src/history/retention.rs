@@ -4,7 +4,7 @@
 use posthouse_spec::Millis;
 use posthouse_spec::limits::RETENTION_MS;
 
-use crate::context::clock;
+use crate::clock;
 use crate::error::ClientError;
 use crate::files::kept::delete_unused;
 use crate::vault::Vault;

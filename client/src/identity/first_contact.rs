@@ -19,8 +19,9 @@ use tokio::time::timeout;
 
 use super::manifest_chain::fetch_link;
 use super::verification;
+use crate::clock;
 use crate::connection::domains::Site;
-use crate::context::{Context, clock};
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::event::Notice;
 use crate::vault::account::records;

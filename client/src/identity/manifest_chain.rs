@@ -15,7 +15,8 @@ use posthouse_spec::{Domain, ManifestSeq, Signed};
 use reqwest::Method;
 use sqlx::sqlite::SqliteConnection;
 
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::vault::people::relays;
 

@@ -15,7 +15,8 @@ use sqlx::sqlite::SqliteConnection;
 
 use super::manifest_chain;
 use super::manifest_chain::{follow_relay, verified};
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::vault::account::owner::Owner;
 use crate::vault::account::{owner, records};

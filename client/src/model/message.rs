@@ -6,12 +6,12 @@ use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
+use super::address::address;
 use super::file::Attachment;
 use super::reaction::{Quote, Reaction};
 use super::room::{MessageKind, RoomEvent};
 use super::shown_name::{Names, ShownName};
 use crate::error::ClientError;
-use crate::text::address::address;
 
 /// Direction of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

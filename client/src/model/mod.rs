@@ -1,6 +1,7 @@
 //! Public data types. The field names are stable: they appear in the JSON output of the `posthouse`
 //! program, and some of the types are stored as JSON in the vault.
 
+pub(crate) mod address;
 pub(crate) mod body;
 pub(crate) mod broadcast_list;
 pub(crate) mod device;
@@ -16,3 +17,4 @@ pub(crate) mod room_change;
 pub(crate) mod room_summary;
 pub(crate) mod serde_names;
 pub(crate) mod shown_name;
+pub(crate) mod transfer;

@@ -9,9 +9,9 @@ use posthouse_spec::{AccountId, Alias, RoomId};
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
+use super::address::address;
 use super::serde_names;
 use crate::error::ClientError;
-use crate::text::address::address;
 
 /// Reference to a person, by alias, or by account if no alias is known.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -15,7 +15,8 @@ use super::key_packages::{CheckedKeyPackage, ClaimTarget, DEFAULT_SUITE, check_k
 use super::own_commit::{CommitOutcome, failed};
 use super::welcome::is_invited;
 use super::{create, key_packages, own_commit};
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::identity::{first_contact, verification};
 use crate::model::event::Event;

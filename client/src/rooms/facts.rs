@@ -9,9 +9,9 @@ use posthouse_spec::room::{RoomContext, RoomKind};
 use posthouse_spec::{AccountId, MessageId, RoomId};
 
 use super::inbound_tx::InboundTx;
+use super::large_picture::{self, Arrival};
 use super::room_events;
 use crate::error::ClientError;
-use crate::files::large_picture::{self, Arrival};
 use crate::model::room::RoomEvent;
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::PictureOwner;

@@ -7,7 +7,8 @@ use posthouse_crypto::message_id;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::{MessageId, Millis, RoomId};
 
-use crate::context::{Context, Signals, clock};
+use crate::clock;
+use crate::context::{Context, Signals};
 use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
 use crate::vault::Tx;

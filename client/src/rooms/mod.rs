@@ -29,6 +29,7 @@ pub(crate) mod hub_evidence;
 pub(crate) mod inbound_tx;
 pub(crate) mod join;
 pub(crate) mod key_packages;
+pub(crate) mod large_picture;
 pub(crate) mod leaf_renewal;
 pub(crate) mod leaving;
 pub(crate) mod message_actions;

@@ -9,10 +9,10 @@ use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, ChainSeq, MessageId, RoomId};
 
 use super::inbound_tx::InboundTx;
+use super::large_picture::{self, Arrival};
 use super::room_events::{self, OwnChange};
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
-use crate::files::large_picture::{self, Arrival};
 use crate::model::room::RoomEvent;
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};

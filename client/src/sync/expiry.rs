@@ -6,7 +6,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::emitter::Emitter;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::files::kept::delete_copies;
 use crate::history::retention::{delete_expired, delete_old};

@@ -10,10 +10,11 @@ use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::http::BlobStatus;
 use tokio::time::timeout;
 
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::files::announcement::announce;
-use crate::files::large_picture;
+use crate::rooms::large_picture;
 use crate::vault::files::large_pictures::{self, LargePicture};
 
 /// Delay after a temporary failure, and minimum interval between two uploads, milliseconds: five minutes.

@@ -7,7 +7,8 @@ use posthouse_spec::client::Delivery;
 use posthouse_spec::{Alias, ManifestSeq, Millis, PublicKey, RoomId};
 
 use super::emitter::Emitter;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::{manifest_chain, verification};
 use crate::model::event::Event;

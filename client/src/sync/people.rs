@@ -13,7 +13,8 @@ use posthouse_spec::{Domain, RoomId};
 use reqwest::Method;
 
 use super::emitter::Emitter;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::manifest_chain::SignatureCheck;
 use crate::identity::{manifest_chain, verification};

@@ -7,7 +7,8 @@ use futures::{StreamExt as _, stream};
 use posthouse_spec::Millis;
 
 use super::emitter::Emitter;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::rejoin::LONGEST_WAIT_MS;

@@ -7,7 +7,8 @@ use posthouse_spec::{Millis, RoomId};
 
 use super::emitter::Emitter;
 use super::pending::PassOutcome;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::rooms::change;
 use crate::vault::db::deadlines;

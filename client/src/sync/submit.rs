@@ -18,7 +18,8 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use super::emitter::Emitter;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
 use crate::model::message::MessageState;

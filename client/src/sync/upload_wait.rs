@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use super::emitter::Emitter;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::event::{Event, Notice};
 use crate::vault::files::{large_pictures, uploads};

@@ -19,7 +19,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::http_server;
 use super::world::World;
-use crate::context::clock;
+use crate::clock;
 use crate::model::event::{Event, Until};
 
 /// Longer than any timeout of the client. The clock is paused and advances automatically.

@@ -3,7 +3,7 @@
 use posthouse_spec::{Alias, Millis};
 
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::model::message::Conversation;
 use crate::model::presence::PrivacyChange;
 use crate::rooms::device_room;

@@ -6,7 +6,7 @@ use posthouse_spec::client::Delivery;
 use super::message_actions::{carry, found, history, letters};
 use super::world::{Person, World};
 use crate::Conversation;
-use crate::context::clock;
+use crate::clock;
 use crate::history::retention::{delete_expired, delete_old};
 use crate::rooms::device_room;
 use crate::rooms::inbound_tx::InboundTx;

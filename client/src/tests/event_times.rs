@@ -10,7 +10,7 @@ use super::hub::Hub;
 use super::message_actions::{carry, history, letters};
 use super::message_order::a_moment_later;
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::{Conversation, Message, Page, ProfileChange, RoomChange, RoomEvent};
 
 /// A day, milliseconds.

@@ -12,7 +12,7 @@ use posthouse_spec::{AccountId, ManifestSeq, Millis, Number, RoomId};
 
 use super::group_helpers::state;
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::model::event::Event;
 use crate::model::message::Conversation;
 use crate::model::message::Message;

@@ -8,7 +8,7 @@ use rand::{RngExt as _, SeedableRng as _};
 use serde_json::Value;
 
 use super::world::{Founded, Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::history::retention;
 use crate::model::body::{Details, MessageBody};
 use crate::model::file::StoredFile;

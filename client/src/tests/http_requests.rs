@@ -12,8 +12,8 @@ use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 
 use super::world::World;
+use crate::clock;
 use crate::connection::{Relay, RelayUrl};
-use crate::context::clock;
 use crate::identity::verification;
 use crate::model::event::Until;
 use crate::model::file::tests::roses;

@@ -19,7 +19,7 @@ use tokio::task::JoinHandle;
 use super::http_server;
 use super::http_server::Refused;
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::vault::delivery::outbox::Outgoing;
 
 /// Relay and hub of one [`World`].

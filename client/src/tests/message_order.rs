@@ -4,7 +4,7 @@ use posthouse_spec::Millis;
 use posthouse_spec::content::{Extras, MimiContent};
 
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;

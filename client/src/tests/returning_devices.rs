@@ -9,7 +9,7 @@ use posthouse_spec::{Millis, RoomId};
 use super::group_helpers::{lines, says, state, wanted};
 use super::hub::Hub;
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::model::room_summary::RoomState;
 use crate::rooms::key_packages::{CheckedKeyPackage, DEFAULT_SUITE, check_key_packages};
 use crate::sync;

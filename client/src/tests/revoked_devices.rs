@@ -10,7 +10,7 @@ use posthouse_spec::{ChainSeq, RoomId};
 use super::group_helpers::{group, says};
 use super::hub::Hub;
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::identity::verification;
 use crate::model::message::{Conversation, Page};
 use crate::rooms::authorship::IN_TRANSIT_MS;

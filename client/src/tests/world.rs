@@ -28,7 +28,8 @@ use tempfile::TempDir;
 use tokio::sync::mpsc;
 
 use crate::client::Client;
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::enrol::register;
 use crate::model::event::Event;
 use crate::model::message::Conversation;

@@ -1,41 +1,13 @@
-//! Progress of uploads and downloads.
+//! Reports of the progress of uploads and downloads.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use serde::{Deserialize, Serialize};
 use tokio::sync::broadcast;
+
+use crate::model::transfer::Transfer;
 
 /// Maximum number of reports that wait for a slow reader. It misses older ones.
 const BACKLOG: usize = 256;
-
-/// What is being done to a file.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum TransferStep {
-    /// It is encrypted, before its message is stored.
-    Encrypting,
-    /// It is uploaded.
-    Uploading,
-    /// It is downloaded.
-    Downloading,
-    /// It is decrypted into the file that the user has named.
-    Decrypting,
-}
-
-/// Progress of a file that is sent or saved.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Transfer {
-    /// Local number of the message; 0 while a file is encrypted, before its message is stored.
-    pub local: u64,
-    /// Name of the file.
-    pub name: String,
-    /// The step. Each one counts from 0.
-    pub step: TransferStep,
-    /// Bytes that are done.
-    pub done: u64,
-    /// Bytes in total.
-    pub total: u64,
-}
 
 /// The transfers of a client.
 pub(crate) struct Transfers {

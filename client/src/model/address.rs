@@ -6,8 +6,8 @@ use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::{Alias, Domain};
 use url::Url;
 
+use super::invite_link::LinkFault;
 use crate::error::ClientError;
-use crate::model::invite_link::LinkFault;
 
 /// Parses an alias as people write it: in any case, with surrounding white space or brackets, with
 /// a leading `@` or a trailing full stop, and with an internationalised domain.

@@ -10,7 +10,7 @@ use posthouse_spec::limits::LINK_LIFETIME_MS;
 use reqwest::Method;
 use tokio::time::{Instant, sleep};
 
-use crate::connection::Relay;
+use super::Relay;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 

@@ -9,13 +9,13 @@ use posthouse_spec::blob::BlobShape;
 use posthouse_spec::content::Attachment;
 use posthouse_spec::limits::MAX_LARGE_PICTURE;
 
-use super::download::Download;
-use super::picture_versions;
+use super::inbound_tx::InboundTx;
 use crate::context::Context;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
+use crate::files::download::Download;
+use crate::files::picture_versions;
 use crate::model::file::StoredFile;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::own_profile;
 use crate::vault::files::large_pictures::{self, LargePicture, PictureOwner};
 
