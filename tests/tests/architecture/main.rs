@@ -10,7 +10,7 @@ mod tree;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use table::{CRATES, MODULES};
+use table::{CRATES, MODULES, PAIRS};
 use tree::Tree;
 
 fn root() -> PathBuf {
@@ -35,6 +35,28 @@ fn modules_import_only_what_lies_below_them() {
 #[test]
 fn no_files_import_each_other() {
     hold(CRATES.iter().flat_map(|row| rules::cycles(&Tree::read(&root(), row.folder))).collect());
+}
+
+#[test]
+fn no_folders_import_each_other() {
+    let violations = CRATES.iter().flat_map(|row| {
+        let allowed: Vec<_> = PAIRS.iter().filter(|pair| pair.folder == row.folder).collect();
+        rules::mutual_folders(&Tree::read(&root(), row.folder), &allowed)
+    });
+    hold(violations.collect());
+}
+
+#[test]
+fn every_allowed_pair_of_folders_is_needed() {
+    for pair in PAIRS {
+        let tree = Tree::read(&root(), pair.folder);
+        let is_needed = rules::mutual_folders(&tree, &[pair]) != rules::mutual_folders(&tree, &[]);
+        assert!(
+            is_needed,
+            "{:?} of {} are untied, so this is obsolete: {}",
+            pair.modules, pair.folder, pair.why
+        );
+    }
 }
 
 #[test]
@@ -66,9 +88,9 @@ fn the_relay_is_built_without_the_members_side() {
 }
 
 mod the_rules_bite {
-    use crate::rules::{cycles, dependencies, imports};
+    use crate::rules::{cycles, dependencies, imports, mutual_folders};
     use crate::scan::references;
-    use crate::table::{CRATES, Crate, MODULES};
+    use crate::table::{CRATES, Crate, MODULES, PAIRS};
     use crate::tree::Tree;
 
     fn row(folder: &str) -> &'static Crate {
@@ -181,6 +203,30 @@ mod the_rules_bite {
         let files =
             [("room/mod.rs", "mod a;\npub use a::A;\npub struct Error;"), ("room/a.rs", "use super::Error;")];
         assert_eq!(cycles(&tree("crypto", &files)), Vec::<String>::new());
+    }
+
+    #[test]
+    fn on_two_folders_whose_files_form_no_cycle() {
+        let folders = |back: &str| {
+            let files = [
+                ("error/a.rs", ""),
+                ("error/b.rs", "\nuse crate::model::c::C;"),
+                ("model/c.rs", ""),
+                ("model/d.rs", back),
+            ];
+            tree("client", &files)
+        };
+        assert_eq!(mutual_folders(&folders("use super::c::C;"), &[]), Vec::<String>::new());
+        for back in
+            ["use crate::error::a::A;", "pub use crate::error::a::A;", "fn f(_: crate::error::a::A) {}"]
+        {
+            let tree = folders(back);
+            assert_eq!(cycles(&tree), Vec::<String>::new());
+            let found = mutual_folders(&tree, &[]);
+            assert_eq!(found.len(), 2, "{back}: {found:?}");
+            assert!(found[0].starts_with("client/src/error/b.rs:2: `error` imports `model`"), "{found:?}");
+            assert_eq!(mutual_folders(&tree, &[&PAIRS[0]]), Vec::<String>::new());
+        }
     }
 
     #[test]

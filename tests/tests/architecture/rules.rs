@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::table::{Crate, Module};
+use crate::table::{Crate, Module, Pair};
 use crate::tree::{File, Tree};
 
 /// Returns the dependencies in a manifest that the crate's row forbids.
@@ -95,6 +95,35 @@ pub(crate) fn cycles(tree: &Tree) -> Vec<String> {
                     "{from}:{line}: imports {to}, which imports it in turn: cycles between files are not allowed"
                 ));
             }
+        }
+    }
+    violations
+}
+
+/// Returns the imports between two folders in a crate's `src` that import each other: for each direction, the first one.
+pub(crate) fn mutual_folders(tree: &Tree, allowed: &[&Pair]) -> Vec<String> {
+    let folders: BTreeSet<&String> =
+        tree.files.keys().filter(|module| module.len() > 1).map(|module| &module[0]).collect();
+    let folder_of =
+        |file: &File| file.module.first().and_then(|first| folders.get(first)).map(|name| name.as_str());
+    let mut edges: BTreeMap<[&str; 2], String> = BTreeMap::new();
+    for file in tree.files.values() {
+        for reference in &file.references {
+            let target = tree.absolute(file, &reference.path).and_then(|path| tree.file_of(&path));
+            if let (Some(from), Some(to)) = (folder_of(file), target.and_then(folder_of))
+                && from != to
+            {
+                edges.entry([from, to]).or_insert_with(|| format!("{}:{}", file.path, reference.line));
+            }
+        }
+    }
+    let mut violations = Vec::new();
+    for (&[from, to], at) in &edges {
+        let is_allowed = allowed.iter().any(|pair| pair.modules == [from, to] || pair.modules == [to, from]);
+        if edges.contains_key(&[to, from]) && !is_allowed {
+            violations.push(format!(
+                "{at}: `{from}` imports `{to}`, which imports it in turn: move what both need below them"
+            ));
         }
     }
     violations

@@ -69,6 +69,20 @@ pub(crate) const CRATES: &[Crate] = &[
     },
 ];
 
+/// Two folders of a crate that may import each other.
+pub(crate) struct Pair {
+    /// Folder of the crate.
+    pub(crate) folder: &'static str,
+    pub(crate) modules: [&'static str; 2],
+    pub(crate) why: &'static str,
+}
+
+pub(crate) const PAIRS: &[Pair] = &[Pair {
+    folder: "client",
+    modules: ["error", "model"],
+    why: "`ClientError` contains errors of the model, and is the error of the model's public parsers",
+}];
+
 /// The one crate that alone may switch on the member's side of rooms in what is shipped.
 pub(crate) const MEMBER_SIDE: &str = "client";
 
