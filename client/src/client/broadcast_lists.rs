@@ -12,7 +12,7 @@ use crate::model::body::MessageBody;
 use crate::model::broadcast_list::{BroadcastList, ListFault, MAX_LISTS, MAX_PEOPLE, check_list_name};
 use crate::model::message::MessageState;
 use crate::model::message::Sent;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::text::folding::folded_name;
 use crate::vault::account::broadcast_lists;
 use crate::vault::delivery::outgoing;
@@ -128,9 +128,9 @@ impl Client {
     /// # Errors
     /// There is no such list, it is empty, the text is too long, or the vault cannot be written.
     pub async fn send_to_list(&self, name: &str, text: &str) -> Result<Vec<Sent>, ClientError> {
-        let (mut inbound, people) = self.begin_list_message(name, text).await?;
-        let sent = store_for_each(&mut inbound, people, &MessageBody::of(text)).await?;
-        self.finish(inbound).await?;
+        let (mut tx, people) = self.begin_list_message(name, text).await?;
+        let sent = store_for_each(&mut tx, people, &MessageBody::of(text)).await?;
+        self.finish(tx).await?;
         Ok(sent)
     }
 
@@ -141,9 +141,9 @@ impl Client {
     /// There is no such message, it says nothing, or as for [`Client::send_to_list`].
     pub async fn forward_to_list(&self, local: u64, name: &str) -> Result<Vec<Sent>, ClientError> {
         let body = self.forwarded_body(local).await?;
-        let (mut inbound, people) = self.begin_list_message(name, &body.text).await?;
-        let sent = store_for_each(&mut inbound, people, &body).await?;
-        self.finish_with_uploads(inbound, &body, &queued(&sent)).await?;
+        let (mut tx, people) = self.begin_list_message(name, &body.text).await?;
+        let sent = store_for_each(&mut tx, people, &body).await?;
+        self.finish_with_uploads(tx, &body, &queued(&sent)).await?;
         Ok(sent)
     }
 
@@ -152,15 +152,15 @@ impl Client {
         &self,
         name: &str,
         text: &str,
-    ) -> Result<(InboundTx<'_>, Vec<Alias>), ClientError> {
+    ) -> Result<(ClientTx<'_>, Vec<Alias>), ClientError> {
         self.0.enrolled()?;
         check_length(text)?;
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let list = find(inbound.tx.db()?, name).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let list = find(tx.vault.db()?, name).await?;
         if list.people.is_empty() {
             return Err(ListFault::Empty(list.name).into());
         }
-        Ok((inbound, list.people))
+        Ok((tx, list.people))
     }
 
     async fn put(&self, db: &mut SqliteConnection, list: &str, people: &[Alias]) -> Result<(), ClientError> {
@@ -179,13 +179,13 @@ impl Client {
 
 /// Stores a message for each person. Those to blocked people fail at once.
 pub(super) async fn store_for_each(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     people: Vec<Alias>,
     body: &MessageBody,
 ) -> Result<Vec<Sent>, ClientError> {
     let mut sent = Vec::new();
     for alias in people {
-        sent.push(send_one(inbound, alias, body).await?);
+        sent.push(send_one(tx, alias, body).await?);
     }
     Ok(sent)
 }
@@ -195,19 +195,15 @@ pub(super) fn queued(sent: &[Sent]) -> Vec<u64> {
     sent.iter().filter(|sent| sent.state == MessageState::Queued).map(|sent| sent.local).collect()
 }
 
-async fn send_one(
-    inbound: &mut InboundTx<'_>,
-    alias: Alias,
-    body: &MessageBody,
-) -> Result<Sent, ClientError> {
+async fn send_one(tx: &mut ClientTx<'_>, alias: Alias, body: &MessageBody) -> Result<Sent, ClientError> {
     let to = To::Person(alias.clone());
-    let (local, state) = match check_person(inbound, &alias).await {
-        Ok(()) => (store_outgoing(inbound, &to, body.clone()).await?, MessageState::Queued),
+    let (local, state) = match check_person(tx, &alias).await {
+        Ok(()) => (store_outgoing(tx, &to, body.clone()).await?, MessageState::Queued),
         Err(error @ ClientError::Blocked(_)) => {
-            let (own, now) = (inbound.owner.account.id(), inbound.now);
-            let local = outgoing::insert(inbound.tx.db()?, &to, &own, body, now).await?;
+            let (own, now) = (tx.owner.account.id(), tx.now);
+            let local = outgoing::insert(tx.vault.db()?, &to, &own, body, now).await?;
             let (state, why) = (MessageState::Failed, error.to_string());
-            message::set_state(inbound.tx.db()?, local, state, Some(&why)).await?;
+            message::set_state(tx.vault.db()?, local, state, Some(&why)).await?;
             (local, state)
         }
         Err(error) => return Err(error),

@@ -15,8 +15,8 @@ use crate::clock;
 use crate::error::message::MarkFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::message::Conversation;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::facts::settle;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::room_events::OwnChange;
 use crate::vault::account::records;
 use crate::vault::delivery::outgoing::To;
@@ -111,39 +111,39 @@ impl Client {
         fact: impl FnOnce(u64) -> Fact,
     ) -> Result<u64, ClientError> {
         self.0.enrolled()?;
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let within = conversation_key(inbound.tx.db()?, of).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let within = conversation_key(tx.vault.db()?, of).await?;
         let (to, room) = match within {
             ConversationId::Peer(peer) => {
-                let to = alias_of(inbound.tx.db()?, of, &peer).await?;
+                let to = alias_of(tx.vault.db()?, of, &peer).await?;
                 if let To::Person(alias) = &to {
-                    check_person(&mut inbound, alias).await?;
+                    check_person(&mut tx, alias).await?;
                 }
-                let room = room::direct(inbound.tx.db()?, &peer).await?;
+                let room = room::direct(tx.vault.db()?, &peer).await?;
                 (to, room.ok_or_else(|| ClientError::UnknownConversation(format!("with account {peer}")))?)
             }
             ConversationId::Room(room) => {
-                let row = usable_room(&mut inbound, &room).await?;
-                let (context, role) = context_and_role(&mut inbound, &row).await?;
+                let row = usable_room(&mut tx, &room).await?;
+                let (context, role) = context_and_role(&mut tx, &row).await?;
                 if role < context.policy.change {
                     return Err(not_allowed("change its settings", context.policy.change, role));
                 }
                 (To::Room(room), row)
             }
         };
-        let stands = facts::find(inbound.tx.db()?, &within, &subject).await?;
-        let change = OwnChange::after(&mut inbound, &within, stands.map_or(0, |fact| fact.version)).await?;
+        let stands = facts::find(tx.vault.db()?, &within, &subject).await?;
+        let change = OwnChange::after(&mut tx, &within, stands.map_or(0, |fact| fact.version)).await?;
         let fact = fact(change.version);
         let content = change.date(MimiContent::fact(rand::random(), &fact)).to_cbor();
-        let (own, now) = (self.0.owner.account.id(), inbound.now);
+        let (own, now) = (self.0.owner.account.id(), tx.now);
         let id = message_id(&own, &room.room, &content);
         let about = if let Subject::Pin(message) = &subject { Some(message) } else { None };
         let mark =
             outgoing::Outgoing { to: &to, author: &own, id: &id, about, content: &content, quiet: false };
-        let place = outgoing::insert_mark(inbound.tx.db()?, &mark, now).await?;
-        outbox::intend_to(inbound.tx.db()?, place, &to).await?;
-        settle(&mut inbound, &room, own, id, change.version, &fact, change.happened(id)).await?;
-        self.finish(inbound).await?;
+        let place = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+        outbox::intend_to(tx.vault.db()?, place, &to).await?;
+        settle(&mut tx, &room, own, id, change.version, &fact, change.happened(id)).await?;
+        self.finish(tx).await?;
         Ok(place)
     }
 }

@@ -17,9 +17,9 @@ use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::identity::verification;
 use crate::model::device::{AddedDevices, Device, RevokedDevice};
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::devices;
 use crate::rooms::devices::Urgency;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::text::folding::folded_name;
 use crate::vault::account::{device_names, owner};
 
@@ -139,14 +139,14 @@ impl Client {
         let doing = "revoke a device";
         let after =
             account_chain::extend(&self.0.relay, &owner.alias, (*account).clone(), doing, &goes).await?;
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        verification::update_own_account(inbound.tx.db()?, owner, &after).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        verification::update_own_account(tx.vault.db()?, owner, &after).await?;
         if found.own {
-            owner::set_revoked(inbound.tx.db()?, clock::now()).await?;
+            owner::set_revoked(tx.vault.db()?, clock::now()).await?;
         } else {
-            devices::follow(&mut inbound, &owner.account.id(), Urgency::Now).await?;
+            devices::follow(&mut tx, &owner.account.id(), Urgency::Now).await?;
         }
-        inbound.commit().await?;
+        tx.commit().await?;
         self.0.signals.want_work();
         let mut with = after.revoked_since(account.seq());
         with.retain(|gone| *gone != device);

@@ -27,7 +27,7 @@ use crate::model::body::{Details, MessageBody};
 use crate::model::file::StoredFile;
 use crate::model::message::Conversation;
 use crate::model::transfer::{Transfer, TransferStep};
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::files::folder::ChunkFolder;
@@ -106,10 +106,10 @@ impl Client {
         // Refused before a large file is read.
         drop(self.begin_message(&to, text).await?);
         let mut message = Box::pin(self.seal_message(files, text)).await?;
-        let mut inbound = self.begin_message(&to, text).await?;
-        self.store_blobs(&mut inbound, &mut message).await?;
-        let local = store_or_hold(&mut inbound, &to, message.body.clone()).await?;
-        Box::pin(self.finish_with_files(inbound, &mut message, &[local])).await?;
+        let mut tx = self.begin_message(&to, text).await?;
+        self.store_blobs(&mut tx, &mut message).await?;
+        let local = store_or_hold(&mut tx, &to, message.body.clone()).await?;
+        Box::pin(self.finish_with_files(tx, &mut message, &[local])).await?;
         Ok(StoredFiles { local, notes: message.notes })
     }
 
@@ -127,10 +127,10 @@ impl Client {
         // Refused before a large file is read.
         drop(self.begin_list_message(name, text).await?);
         let mut message = Box::pin(self.seal_message(files, text)).await?;
-        let (mut inbound, people) = self.begin_list_message(name, text).await?;
-        self.store_blobs(&mut inbound, &mut message).await?;
-        let sent = store_for_each(&mut inbound, people, &message.body).await?;
-        Box::pin(self.finish_with_files(inbound, &mut message, &queued(&sent))).await?;
+        let (mut tx, people) = self.begin_list_message(name, text).await?;
+        self.store_blobs(&mut tx, &mut message).await?;
+        let sent = store_for_each(&mut tx, people, &message.body).await?;
+        Box::pin(self.finish_with_files(tx, &mut message, &queued(&sent))).await?;
         Ok(sent.iter().map(|sent| StoredFiles { local: sent.local, notes: message.notes.clone() }).collect())
     }
 
@@ -216,15 +216,15 @@ impl Client {
     /// Stores the blobs of a message. A file that was sent before gets its earlier blob instead.
     async fn store_blobs(
         &self,
-        inbound: &mut InboundTx<'_>,
+        tx: &mut ClientTx<'_>,
         message: &mut SealedMessage,
     ) -> Result<(), ClientError> {
         let now = clock::now();
         for (file, sealed) in message.body.details.files.iter_mut().zip(&message.files) {
-            let before = uploads::sent_before(inbound.tx.db()?, &sealed.digest).await?;
+            let before = uploads::sent_before(tx.vault.db()?, &sealed.digest).await?;
             let before = before.filter(|before| before.size == sealed.size && !file.once);
             let known = match &before {
-                Some(before) => blobs::find(inbound.tx.db()?, &before.blob).await?,
+                Some(before) => blobs::find(tx.vault.db()?, &before.blob).await?,
                 None => None,
             };
             let folder = self.0.vault.files();
@@ -232,7 +232,7 @@ impl Client {
             // The same content again needs no other upload.
             match before.filter(|_| known.as_ref().is_some_and(is_here)) {
                 Some(before) => (file.blob, file.secret) = (before.blob, before.secret),
-                None => blobs::put(inbound.tx.db()?, &sealed.blob, true, now).await?,
+                None => blobs::put(tx.vault.db()?, &sealed.blob, true, now).await?,
             }
         }
         Ok(())
@@ -241,17 +241,17 @@ impl Client {
     /// Stores that the files are to be uploaded for these messages, commits, and keeps the new chunks.
     async fn finish_with_files(
         &self,
-        mut inbound: InboundTx<'_>,
+        mut tx: ClientTx<'_>,
         message: &mut SealedMessage,
         locals: &[u64],
     ) -> Result<(), ClientError> {
         let SealedMessage { body, files, .. } = message;
         if let Some(local) = locals.last() {
             for (file, sealed) in body.details.files.iter().zip(files.iter()) {
-                uploads::remember(inbound.tx.db()?, &sealed.digest, &file.blob, *local).await?;
+                uploads::remember(tx.vault.db()?, &sealed.digest, &file.blob, *local).await?;
             }
         }
-        self.finish_with_uploads(inbound, body, locals).await?;
+        self.finish_with_uploads(tx, body, locals).await?;
         for (file, sealed) in body.details.files.iter().zip(files.iter_mut()) {
             if file.blob == sealed.blob.blob {
                 sealed.written.keep();

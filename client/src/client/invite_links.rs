@@ -11,7 +11,7 @@ use crate::error::ClientError;
 use crate::model::invite_link::{Applicant, Join, JoinState, LinkFault, LinkTerms, MAX_LINKS, RoomLink};
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange};
 use crate::rooms::admission;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::vault::account::owner::Owner;
 use crate::vault::people::contacts;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
@@ -30,17 +30,17 @@ impl Client {
     /// There is no such room, it is closed, the role does not permit adding members, there are too
     /// many links, or the vault cannot be written.
     pub async fn create_link(&self, room: &RoomId, terms: LinkTerms) -> Result<RoomLink, ClientError> {
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let row = usable_room(&mut inbound, room).await?;
-        let (context, role) = context_and_role(&mut inbound, &row).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let row = usable_room(&mut tx, room).await?;
+        let (context, role) = context_and_role(&mut tx, &row).await?;
         if role < context.policy.add {
             return Err(not_allowed("add people", context.policy.add, role));
         }
-        let links = invite_links::all(inbound.tx.db()?).await?;
+        let links = invite_links::all(tx.vault.db()?).await?;
         if links.iter().filter(|link| !link.revoked).count() >= MAX_LINKS {
             return Err(LinkFault::TooMany.into());
         }
-        let now = inbound.now;
+        let now = tx.now;
         let mut link = LinkRow {
             id: 0,
             room: *room,
@@ -51,8 +51,8 @@ impl Client {
             expires: terms.days.map(|days| now.after(days.saturating_mul(DAY))),
             revoked: false,
         };
-        link.id = invite_links::insert(inbound.tx.db()?, &link, now).await?;
-        inbound.commit().await?;
+        link.id = invite_links::insert(tx.vault.db()?, &link, now).await?;
+        tx.commit().await?;
         Ok(shown(&self.0.owner, &link))
     }
 
@@ -86,14 +86,14 @@ impl Client {
     /// # Errors
     /// The vault cannot be read.
     pub async fn applicants(&self, room: &RoomId) -> Result<Vec<Applicant>, ClientError> {
-        let mut inbound = InboundTx::begin(&self.0).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
         let mut shown = Vec::new();
-        for applicant in applicants::in_state(inbound.tx.db()?, ApplicantState::Asking).await? {
+        for applicant in applicants::in_state(tx.vault.db()?, ApplicantState::Asking).await? {
             if applicant.room == *room {
-                shown.push(admission::shown(&mut inbound, &applicant).await?);
+                shown.push(admission::shown(&mut tx, &applicant).await?);
             }
         }
-        inbound.commit().await?;
+        tx.commit().await?;
         Ok(shown)
     }
 
@@ -103,15 +103,15 @@ impl Client {
     /// The person has not asked, the room is closed, the role does not permit adding members, or
     /// the vault cannot be written.
     pub async fn admit(&self, room: &RoomId, alias: &Alias) -> Result<ChangeStatus, ClientError> {
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let row = usable_room(&mut inbound, room).await?;
-        let (context, role) = context_and_role(&mut inbound, &row).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let row = usable_room(&mut tx, room).await?;
+        let (context, role) = context_and_role(&mut tx, &row).await?;
         if role < context.policy.add {
             return Err(not_allowed("add people", context.policy.add, role));
         }
-        let applicant = asking(&mut inbound, room, alias).await?;
-        let id = admission::let_in(&mut inbound, applicant).await?;
-        self.finish(inbound).await?;
+        let applicant = asking(&mut tx, room, alias).await?;
+        let id = admission::let_in(&mut tx, applicant).await?;
+        self.finish(tx).await?;
         let change = RoomChange::Add { alias: alias.clone() };
         Ok(ChangeStatus { id, room: *room, change, state: ChangeState::Waiting, reason: None })
     }
@@ -122,11 +122,11 @@ impl Client {
     /// # Errors
     /// The person has not asked, or the vault cannot be written.
     pub async fn refuse(&self, room: &RoomId, alias: &Alias) -> Result<Applicant, ClientError> {
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let applicant = asking(&mut inbound, room, alias).await?;
-        let shown = admission::shown(&mut inbound, &applicant).await?;
-        admission::reject(&mut inbound, applicant, JoinOutcome::Refused).await?;
-        self.finish(inbound).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let applicant = asking(&mut tx, room, alias).await?;
+        let shown = admission::shown(&mut tx, &applicant).await?;
+        admission::reject(&mut tx, applicant, JoinOutcome::Refused).await?;
+        self.finish(tx).await?;
         Ok(shown)
     }
 
@@ -143,13 +143,13 @@ impl Client {
         if link.maker == self.0.owner.alias {
             return Err(LinkFault::OwnLink.into());
         }
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        if let Some(room) = leads_to(&mut inbound, &link).await? {
+        let mut tx = ClientTx::begin(&self.0).await?;
+        if let Some(room) = leads_to(&mut tx, &link).await? {
             return Err(LinkFault::Member(room).into());
         }
-        let before = joins::find(inbound.tx.db()?, &link.key).await?;
+        let before = joins::find(tx.vault.db()?, &link.key).await?;
         if let Some(before) = before.filter(|before| !before.state.is_over()) {
-            self.finish(inbound).await?;
+            self.finish(tx).await?;
             return Ok(before.shown());
         }
         let join = JoinRow {
@@ -157,34 +157,30 @@ impl Client {
             maker: link.maker,
             tag: link.tag,
             secret: SealSecret::generate(&mut rand::rng()),
-            asked: inbound.now,
+            asked: tx.now,
             again: Millis(0),
             state: JoinState::Asking,
             outcome: None,
             reason: None,
             room: None,
         };
-        joins::put(inbound.tx.db()?, &join).await?;
-        self.finish(inbound).await?;
+        joins::put(tx.vault.db()?, &join).await?;
+        self.finish(tx).await?;
         Ok(join.shown())
     }
 }
 
 /// Returns the room of a link if this account is a member.
-async fn leads_to(inbound: &mut InboundTx<'_>, link: &InviteLink) -> Result<Option<RoomId>, ClientError> {
-    let Some(maker) = contacts::by_alias(inbound.tx.db()?, &link.maker).await? else { return Ok(None) };
+async fn leads_to(tx: &mut ClientTx<'_>, link: &InviteLink) -> Result<Option<RoomId>, ClientError> {
+    let Some(maker) = contacts::by_alias(tx.vault.db()?, &link.maker).await? else { return Ok(None) };
     let maker = maker.account.id();
-    let rooms = room::list(inbound.tx.db()?).await?;
+    let rooms = room::list(tx.vault.db()?).await?;
     let here = rooms.iter().map(|listed| &listed.row).filter(|room| room.is_in_use());
     Ok(here.map(|room| room.room).find(|room| link_tag(&maker, room) == link.tag))
 }
 
-async fn asking(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomId,
-    alias: &Alias,
-) -> Result<ApplicantRow, ClientError> {
-    let asking = applicants::in_state(inbound.tx.db()?, ApplicantState::Asking).await?;
+async fn asking(tx: &mut ClientTx<'_>, room: &RoomId, alias: &Alias) -> Result<ApplicantRow, ClientError> {
+    let asking = applicants::in_state(tx.vault.db()?, ApplicantState::Asking).await?;
     let found = asking.into_iter().find(|applicant| applicant.room == *room && applicant.alias == *alias);
     Ok(found.ok_or_else(|| LinkFault::NoApplicant(alias.clone()))?)
 }

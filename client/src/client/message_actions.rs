@@ -17,7 +17,7 @@ use crate::files::kept::delete_unused;
 use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::model::room::MessageKind;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::message_actions::do_own;
 use crate::vault::account::records;
 use crate::vault::delivery::outgoing::To;
@@ -44,11 +44,11 @@ impl Client {
         if message.text.is_none() {
             return Err(MarkFault::NoText(local).into());
         }
-        let mut inbound = self.begin_at(&to).await?;
+        let mut tx = self.begin_at(&to).await?;
         let content = MimiContent::reaction(rand::random(), id, with).map_err(unwritable)?;
         let action = OwnAction { text: Some(with.to_owned()), ..OwnAction::of(ActionKind::Reaction, id) };
-        let place = apply_and_queue(&mut inbound, &message, &to, &content, action).await?;
-        self.finish(inbound).await?;
+        let place = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        self.finish(tx).await?;
         Ok(place)
     }
 
@@ -59,19 +59,19 @@ impl Client {
     /// There is no such message or reaction, or the vault cannot be written.
     pub async fn take_back(&self, local: u64, with: Option<&str>) -> Result<Vec<u64>, ClientError> {
         let (message, id, to) = self.sent_message(local).await?;
-        let mut inbound = self.begin_at(&to).await?;
+        let mut tx = self.begin_at(&to).await?;
         let mut places = Vec::new();
-        for reaction in actions::own_reactions(inbound.tx.db()?, &id).await? {
+        for reaction in actions::own_reactions(tx.vault.db()?, &id).await? {
             if with.is_none() || with == reaction.text.as_deref() {
                 let content = MimiContent::deletion(rand::random(), reaction.id);
                 let action = OwnAction::of(ActionKind::Deletion, reaction.id);
-                places.push(apply_and_queue(&mut inbound, &message, &to, &content, action).await?);
+                places.push(apply_and_queue(&mut tx, &message, &to, &content, action).await?);
             }
         }
         if places.is_empty() {
             return Err(MarkFault::NoReaction(local).into());
         }
-        self.finish(inbound).await?;
+        self.finish(tx).await?;
         Ok(places)
     }
 
@@ -120,19 +120,19 @@ impl Client {
             return Err(MarkFault::NoText(local).into());
         }
         let to = self.recipient_of(&message).await?;
-        let mut inbound = self.begin_at(&to).await?;
+        let mut tx = self.begin_at(&to).await?;
         if let To::Room(room) = &to {
-            check_writes(&mut inbound, room).await?;
+            check_writes(&mut tx, room).await?;
         }
-        let mentions = mentions(&mut inbound, &to, text).await?;
-        if outbox::is_unsealed(inbound.tx.db()?, local).await? {
-            outgoing::rewrite(inbound.tx.db()?, local, text, &mentions).await?;
-            self.finish(inbound).await?;
+        let mentions = mentions(&mut tx, &to, text).await?;
+        if outbox::is_unsealed(tx.vault.db()?, local).await? {
+            outgoing::rewrite(tx.vault.db()?, local, text, &mentions).await?;
+            self.finish(tx).await?;
             return Ok(local);
         }
         let id = message.id.ok_or(MarkFault::NotSent(local))?;
         let within = conversation(&message)?;
-        let stands = actions::target(inbound.tx.db()?, &within, &id).await?;
+        let stands = actions::target(tx.vault.db()?, &within, &id).await?;
         let revision = stands.map_or(0, |target| target.revision.0) + 1;
         let mentions = (!mentions.is_empty()).then_some(mentions);
         let extras = Extras { revision: Some(revision), mentions, ..Extras::default() };
@@ -141,8 +141,8 @@ impl Client {
         let content = MimiContent { replaces: Some(id), in_reply_to, ..content };
         let action =
             OwnAction { text: Some(text.to_owned()), revision, ..OwnAction::of(ActionKind::Edit, id) };
-        let place = apply_and_queue(&mut inbound, &message, &to, &content, action).await?;
-        self.finish(inbound).await?;
+        let place = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        self.finish(tx).await?;
         Ok(place)
     }
 
@@ -167,11 +167,11 @@ impl Client {
             return Ok(None);
         };
         let to = self.place_of(&message).await?;
-        let mut inbound = self.begin_at(&to).await?;
+        let mut tx = self.begin_at(&to).await?;
         let moderates = match &to {
             To::Room(room) => {
-                let row = usable_room(&mut inbound, room).await?;
-                context_and_role(&mut inbound, &row).await?.1 >= Role::Admin
+                let row = usable_room(&mut tx, room).await?;
+                context_and_role(&mut tx, &row).await?.1 >= Role::Admin
             }
             To::Person(_) => false,
         };
@@ -180,8 +180,8 @@ impl Client {
         }
         let content = MimiContent::deletion(rand::random(), id);
         let action = OwnAction { moderates, ..OwnAction::of(ActionKind::Deletion, id) };
-        let place = apply_and_queue(&mut inbound, &message, &to, &content, action).await?;
-        self.finish(inbound).await?;
+        let place = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        self.finish(tx).await?;
         delete_unused(&self.0.vault).await?;
         self.0.signals.files.notify_waiters();
         Ok(Some(place))
@@ -234,14 +234,14 @@ impl Client {
     }
 
     /// Starts a transaction after checking that the conversation is open.
-    async fn begin_at(&self, to: &To) -> Result<InboundTx<'_>, ClientError> {
+    async fn begin_at(&self, to: &To) -> Result<ClientTx<'_>, ClientError> {
         self.0.enrolled()?;
-        let mut inbound = InboundTx::begin(&self.0).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
         match to {
-            To::Person(alias) => check_person(&mut inbound, alias).await?,
-            To::Room(room) => drop(usable_room(&mut inbound, room).await?),
+            To::Person(alias) => check_person(&mut tx, alias).await?,
+            To::Room(room) => drop(usable_room(&mut tx, room).await?),
         }
-        Ok(inbound)
+        Ok(tx)
     }
 }
 
@@ -262,17 +262,17 @@ impl OwnAction {
 
 /// Applies the action locally, and queues the notification for the others.
 async fn apply_and_queue(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     message: &Message,
     to: &To,
     content: &MimiContent,
     action: OwnAction,
 ) -> Result<u64, ClientError> {
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
+    let (own, now) = (tx.owner.account.id(), tx.now);
     let within = conversation(message)?;
     let room = match &within {
         ConversationId::Room(room) => Some(*room),
-        ConversationId::Peer(peer) => room::direct(inbound.tx.db()?, peer).await?.map(|row| row.room),
+        ConversationId::Peer(peer) => room::direct(tx.vault.db()?, peer).await?.map(|row| row.room),
     };
     let content = content.to_cbor();
     // If the room does not exist yet, the id is corrected when the notification is encrypted.
@@ -286,12 +286,12 @@ async fn apply_and_queue(
         content: &content,
         quiet: false,
     };
-    let place = outgoing::insert_mark(inbound.tx.db()?, &mark, now).await?;
-    outbox::intend_to(inbound.tx.db()?, place, to).await?;
+    let place = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+    outbox::intend_to(tx.vault.db()?, place, to).await?;
     let OwnAction { kind, target, text, revision, moderates } = action;
     let (account, own, mentioned, sent) = (own, true, false, now);
     let mark = ActionRow { id, kind, target, account, own, revision, text, mentioned, moderates, sent };
-    do_own(inbound, &within, &mark).await?;
+    do_own(tx, &within, &mark).await?;
     Ok(place)
 }
 

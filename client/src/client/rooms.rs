@@ -14,7 +14,7 @@ use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 use crate::model::room_summary::RoomRules;
 use crate::model::room_summary::RoomState;
 use crate::model::shown_name::Names;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{after_commit, closed, create, decisions, leaving, profile};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
@@ -40,16 +40,16 @@ impl Client {
     /// The name or description is too long, an invited person is blocked or is this account, or the
     /// vault cannot be written.
     pub async fn create_room(&self, wanted: &NewRoom) -> Result<CreatedRoom, ClientError> {
-        let mut inbound = InboundTx::begin(&self.0).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
         for alias in &wanted.members {
-            check_newcomer(&mut inbound, &RoomChange::Add { alias: alias.clone() }).await?;
+            check_newcomer(&mut tx, &RoomChange::Add { alias: alias.clone() }).await?;
         }
-        let (room, invited) = create::create(&mut inbound, wanted).await?;
+        let (room, invited) = create::create(&mut tx, wanted).await?;
         let mut noted = Vec::new();
         for change in invited {
-            noted.extend(changes::by_id(inbound.tx.db()?, change).await?.map(|row| row.shown()));
+            noted.extend(changes::by_id(tx.vault.db()?, change).await?.map(|row| row.shown()));
         }
-        self.finish(inbound).await?;
+        self.finish(tx).await?;
         Ok(CreatedRoom { room, changes: noted })
     }
 
@@ -60,17 +60,17 @@ impl Client {
     /// There is no such room, it is closed, the role does not permit the change, the person is not
     /// a member, or the vault cannot be written.
     pub async fn change_room(&self, room: &RoomId, change: &RoomChange) -> Result<ChangeStatus, ClientError> {
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let row = usable_room(&mut inbound, room).await?;
-        check_change(&mut inbound, &row, change).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let row = usable_room(&mut tx, room).await?;
+        check_change(&mut tx, &row, change).await?;
         let account = match change.about() {
             Some(Who::Account(account)) => Some(account),
             Some(Who::Alias(alias)) if alias == self.0.owner.alias => Some(self.0.owner.account.id()),
             _ => None,
         };
-        let now = inbound.now;
-        let id = changes::insert(inbound.tx.db()?, room, change, account.as_ref(), now).await?;
-        self.finish(inbound).await?;
+        let now = tx.now;
+        let id = changes::insert(tx.vault.db()?, room, change, account.as_ref(), now).await?;
+        self.finish(tx).await?;
         let (change, state) = (change.clone(), ChangeState::Waiting);
         Ok(ChangeStatus { id, room: *room, change, state, reason: None })
     }
@@ -107,10 +107,10 @@ impl Client {
         drop(reader);
         if listed.is_empty() && matches!(row.state, RoomState::Founding | RoomState::Active) {
             // The room was joined by a version that did not store members.
-            let mut inbound = InboundTx::begin(&self.0).await?;
-            after_commit::record(&mut inbound, room).await?;
-            listed = members::list(inbound.tx.db()?, room).await?;
-            self.finish(inbound).await?;
+            let mut tx = ClientTx::begin(&self.0).await?;
+            after_commit::record(&mut tx, room).await?;
+            listed = members::list(tx.vault.db()?, room).await?;
+            self.finish(tx).await?;
         }
         let owner = &self.0.owner;
         let shown = listed.into_iter().map(|listed| {
@@ -162,13 +162,13 @@ impl Client {
         change: &ProfileChange,
     ) -> Result<RoomProfile, ClientError> {
         let new_picture = self.new_picture(&change.picture).await?;
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let row = usable_room(&mut inbound, room).await?;
-        let (context, role) = context_and_role(&mut inbound, &row).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let row = usable_room(&mut tx, room).await?;
+        let (context, role) = context_and_role(&mut tx, &row).await?;
         if !profile::may_change(&context, role) {
             return Err(not_allowed("change its name, description or picture", context.policy.change, role));
         }
-        let before = profiles::find(inbound.tx.db()?, room).await?;
+        let before = profiles::find(tx.vault.db()?, room).await?;
         let (name, description, picture) =
             before.map(|row| (row.name, row.description, row.picture)).unwrap_or_default();
         let name = change.name.clone().unwrap_or(name);
@@ -178,11 +178,11 @@ impl Client {
         } else {
             let (small, large) = new_picture.map_or((None, None), |new| (Some(new.small), new.large));
             let owner = PictureOwner::Room(*room);
-            inbound.files |= large_pictures::replace(inbound.tx.db()?, owner, large.as_ref(), true).await?;
+            tx.files |= large_pictures::replace(tx.vault.db()?, owner, large.as_ref(), true).await?;
             small
         };
-        profile::change(&mut inbound, room, &name, &description, picture.as_deref(), true).await?;
-        self.finish(inbound).await?;
+        profile::change(&mut tx, room, &name, &description, picture.as_deref(), true).await?;
+        self.finish(tx).await?;
         Ok(RoomProfile { name, description, picture: picture.map(Base64) })
     }
 
@@ -193,34 +193,34 @@ impl Client {
     /// There is no such room, it is closed, this account is its last owner, or the vault cannot be
     /// written.
     pub async fn leave(&self, room: &RoomId) -> Result<(), ClientError> {
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        let mut row = usable_room(&mut inbound, room).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let mut row = usable_room(&mut tx, room).await?;
         // The announcement to leave must be signed for the current epoch.
         if row.state == RoomState::Broken {
             return Err(closed(row));
         }
         let own = self.0.owner.account.id();
-        let others: Vec<Role> = members::list(inbound.tx.db()?, room)
+        let others: Vec<Role> = members::list(tx.vault.db()?, room)
             .await?
             .into_iter()
             .filter(|member| member.row.account != own)
             .map(|member| member.row.role)
             .collect();
-        let (_, role) = context_and_role(&mut inbound, &row).await?;
+        let (_, role) = context_and_role(&mut tx, &row).await?;
         if role == Role::Owner && !others.is_empty() && !others.contains(&Role::Owner) {
             return Err(RoomFault::LastOwner.into());
         }
-        closed::close(&mut inbound, &mut row, RoomState::Left, leaving::LEFT).await?;
+        closed::close(&mut tx, &mut row, RoomState::Left, leaving::LEFT).await?;
         if !others.is_empty() {
-            leaving::queue_leave_claim(&mut inbound, &row).await?;
+            leaving::queue_leave_claim(&mut tx, &row).await?;
         }
-        decisions::emit_room_changed(&mut inbound, &row).await?;
-        self.finish(inbound).await
+        decisions::emit_room_changed(&mut tx, &row).await?;
+        self.finish(tx).await
     }
 
-    pub(super) async fn finish(&self, inbound: InboundTx<'_>) -> Result<(), ClientError> {
+    pub(super) async fn finish(&self, tx: ClientTx<'_>) -> Result<(), ClientError> {
         // The events are dropped: the caller knows what it did.
-        inbound.commit().await?;
+        tx.commit().await?;
         self.0.signals.connection.notify_one();
         self.0.signals.want_work();
         Ok(())
@@ -234,14 +234,14 @@ fn by_name(member: &RoomMember) -> (bool, Option<String>, AccountId) {
 
 /// Returns a group or announcement room if actions are possible. While this device rejoins the
 /// room, actions are accepted and wait.
-pub(super) async fn usable_room(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<RoomRow, ClientError> {
-    let row = room::by_id(inbound.tx.db()?, room).await?;
+pub(super) async fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<RoomRow, ClientError> {
+    let row = room::by_id(tx.vault.db()?, room).await?;
     let row = row.filter(|row| matches!(row.kind, RoomKind::Group | RoomKind::Announcement));
     let row = row.ok_or(RoomFault::Unknown(*room))?;
     match row.state {
         RoomState::Founding | RoomState::Active => Ok(row),
-        RoomState::Broken if rejoins::is_wanted(inbound.tx.db()?, room).await? => Ok(row),
-        _ if room::is_awaited(inbound.tx.db()?, room).await? => {
+        RoomState::Broken if rejoins::is_wanted(tx.vault.db()?, room).await? => Ok(row),
+        _ if room::is_awaited(tx.vault.db()?, room).await? => {
             let reason = row.reason.unwrap_or_default();
             Err(RoomFault::Over { state: "not open to this device yet", reason }.into())
         }
@@ -255,13 +255,13 @@ fn closed(row: RoomRow) -> ClientError {
 
 /// Returns the room's context (roles, permissions and bans), and the role of this account.
 pub(super) async fn context_and_role(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
 ) -> Result<(RoomContext, Role), ClientError> {
-    let own = inbound.owner.account.id();
-    let context = match contexts::at(inbound.tx.db()?, &room.room, room.epoch).await? {
+    let own = tx.owner.account.id();
+    let context = match contexts::at(tx.vault.db()?, &room.room, room.epoch).await? {
         Some(context) => context,
-        None => inbound.tx.room(&room.room)?.0.context().clone(),
+        None => tx.vault.room(&room.room)?.0.context().clone(),
     };
     let role = context.role(&own);
     Ok((context, role))
@@ -271,12 +271,8 @@ pub(super) fn not_allowed(doing: &'static str, least: Role, role: Role) -> Clien
     RoomFault::NotAllowed { doing, least, role }.into()
 }
 
-async fn check_change(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomRow,
-    change: &RoomChange,
-) -> Result<(), ClientError> {
-    let (context, role) = context_and_role(inbound, room).await?;
+async fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange) -> Result<(), ClientError> {
+    let (context, role) = context_and_role(tx, room).await?;
     let (doing, least) = match change {
         RoomChange::Add { .. } => ("add people", context.policy.add),
         RoomChange::Remove { .. } => ("remove people", Role::Admin),
@@ -292,22 +288,22 @@ async fn check_change(
         return Err(not_allowed(doing, least, role));
     }
     match change {
-        RoomChange::Add { .. } => check_newcomer(inbound, change).await,
+        RoomChange::Add { .. } => check_newcomer(tx, change).await,
         RoomChange::Policy { write: None, add: None, change: None } => Err(RoomFault::EmptyPolicy.into()),
         RoomChange::Remove { member }
         | RoomChange::Role { member, .. }
         | RoomChange::Devices { member }
-        | RoomChange::Transfer { member } => check_member(inbound, room, member).await,
+        | RoomChange::Transfer { member } => check_member(tx, room, member).await,
         RoomChange::Policy { .. } | RoomChange::Ban { .. } | RoomChange::Unban { .. } => Ok(()),
     }
 }
 
-async fn check_newcomer(inbound: &mut InboundTx<'_>, change: &RoomChange) -> Result<(), ClientError> {
+async fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<(), ClientError> {
     let RoomChange::Add { alias } = change else { return Ok(()) };
-    if *alias == inbound.owner.alias {
+    if *alias == tx.owner.alias {
         return Err(ClientError::OwnAlias(alias.clone()));
     }
-    match contacts::by_alias(inbound.tx.db()?, alias).await? {
+    match contacts::by_alias(tx.vault.db()?, alias).await? {
         Some(contact) if contact.standing == Relationship::Blocked => {
             Err(ClientError::Blocked(alias.clone()))
         }
@@ -316,20 +312,20 @@ async fn check_newcomer(inbound: &mut InboundTx<'_>, change: &RoomChange) -> Res
 }
 
 /// Checks that the person of a change is a member, or that their addition was requested.
-async fn check_member(inbound: &mut InboundTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
+async fn check_member(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
     let account = match member {
         Who::Account(account) => Some(*account),
-        Who::Alias(alias) if *alias == inbound.owner.alias => Some(inbound.owner.account.id()),
+        Who::Alias(alias) if *alias == tx.owner.alias => Some(tx.owner.account.id()),
         Who::Alias(alias) => {
-            contacts::by_alias(inbound.tx.db()?, alias).await?.map(|contact| contact.account.id())
+            contacts::by_alias(tx.vault.db()?, alias).await?.map(|contact| contact.account.id())
         }
     };
     if let Some(account) = account
-        && members::find(inbound.tx.db()?, &room.room, &account).await?.is_some()
+        && members::find(tx.vault.db()?, &room.room, &account).await?.is_some()
     {
         return Ok(());
     }
-    let wanted = changes::of_room(inbound.tx.db()?, &room.room).await?;
+    let wanted = changes::of_room(tx.vault.db()?, &room.room).await?;
     let comes = wanted.iter().any(|row| {
         matches!(row.state, ChangeState::Waiting | ChangeState::Deciding)
             && matches!((&row.change, member), (RoomChange::Add { alias }, Who::Alias(named)) if alias == named)

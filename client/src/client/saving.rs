@@ -18,7 +18,7 @@ use crate::model::file::StoredFile;
 use crate::model::message::{Direction, Message};
 use crate::model::transfer::{Transfer, TransferStep};
 use crate::profile::Profile;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::undecrypted::ask_for_file;
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::uploads;
@@ -125,9 +125,9 @@ impl Client {
     pub async fn request_file(&self, local: u64, number: u64) -> Result<(), ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
         let Some(room) = message.room else { return Ok(()) };
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        ask_for_file(&mut inbound, &room, file.blob).await?;
-        self.finish(inbound).await
+        let mut tx = ClientTx::begin(&self.0).await?;
+        ask_for_file(&mut tx, &room, file.blob).await?;
+        self.finish(tx).await
     }
 
     /// Returns the small picture of a file, which came with its message: JPEG, or PNG if it is only blurred.

@@ -19,7 +19,7 @@ use crate::model::message::MessageState;
 use crate::model::message::Sent;
 use crate::model::message::SentToRoom;
 use crate::model::room::MessageKind;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::slots::rounded;
 use crate::text::mention::mentioned;
 use crate::vault::account::records;
@@ -79,9 +79,9 @@ impl Client {
             Conversation::With(alias) => To::Person(alias.clone()),
             Conversation::Room(room) => To::Room(*room),
         };
-        let mut inbound = self.begin_message(&to, &body.text).await?;
-        let new = store_or_hold(&mut inbound, &to, body.clone()).await?;
-        self.finish_with_uploads(inbound, &body, &[new]).await?;
+        let mut tx = self.begin_message(&to, &body.text).await?;
+        let new = store_or_hold(&mut tx, &to, body.clone()).await?;
+        self.finish_with_uploads(tx, &body, &[new]).await?;
         Ok(new)
     }
 
@@ -101,16 +101,16 @@ impl Client {
     /// Stores that the own relay is to keep the files of `body` for each of these messages, and commits.
     pub(super) async fn finish_with_uploads(
         &self,
-        mut inbound: InboundTx<'_>,
+        mut tx: ClientTx<'_>,
         body: &MessageBody,
         locals: &[u64],
     ) -> Result<(), ClientError> {
         for local in locals {
             for file in &body.details.files {
-                uploads::put(inbound.tx.db()?, *local, &file.blob).await?;
+                uploads::put(tx.vault.db()?, *local, &file.blob).await?;
             }
         }
-        self.finish(inbound).await?;
+        self.finish(tx).await?;
         self.0.signals.files.notify_waiters();
         Ok(())
     }
@@ -122,52 +122,52 @@ impl Client {
     /// There is no such message, it has not failed, or as for [`Client::send`] and [`Client::send_to_room`].
     pub async fn retry(&self, local: u64) -> Result<u64, ClientError> {
         let to = self.recipient_of(&self.message(local).await?).await?;
-        let mut inbound = self.begin_message(&to, "").await?;
+        let mut tx = self.begin_message(&to, "").await?;
         // Read in the transaction, so that two calls send it once.
-        let failed = message::by_local(inbound.tx.db()?, local).await?;
+        let failed = message::by_local(tx.vault.db()?, local).await?;
         let failed = failed.ok_or(ClientError::UnknownMessage(local))?;
         if failed.state != MessageState::Failed {
             return Err(MarkFault::NotFailed(local).into());
         }
         let text =
             failed.text.filter(|_| failed.kind == MessageKind::Text).ok_or(MarkFault::NoText(local))?;
-        let details = message::details(inbound.tx.db()?, local).await?;
+        let details = message::details(tx.vault.db()?, local).await?;
         let blobs: Vec<_> = details.files.iter().map(|file| file.blob).collect();
         let in_reply_to = failed.answers.map(|answered| answered.id);
         let body = MessageBody { in_reply_to, details, ..MessageBody::of(&text) };
-        let new = store_or_hold(&mut inbound, &to, body).await?;
+        let new = store_or_hold(&mut tx, &to, body).await?;
         for blob in &blobs {
-            uploads::put(inbound.tx.db()?, new, blob).await?;
+            uploads::put(tx.vault.db()?, new, blob).await?;
         }
-        uploads::release(inbound.tx.db()?, local).await?;
-        actions::hide(inbound.tx.db()?, local).await?;
+        uploads::release(tx.vault.db()?, local).await?;
+        actions::hide(tx.vault.db()?, local).await?;
         if let Some(id) = failed.id {
-            let now = inbound.now;
-            records::set(inbound.tx.db()?, &format!("hidden/{id}"), Some("true".to_owned()), now).await?;
+            let now = tx.now;
+            records::set(tx.vault.db()?, &format!("hidden/{id}"), Some("true".to_owned()), now).await?;
         }
-        self.finish(inbound).await?;
+        self.finish(tx).await?;
         self.share_changes();
         self.0.signals.files.notify_waiters();
         Ok(new)
     }
 
     async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
-        let mut inbound = self.begin_message(to, &body.text).await?;
-        let local = store_or_hold(&mut inbound, to, body).await?;
-        self.finish(inbound).await?;
+        let mut tx = self.begin_message(to, &body.text).await?;
+        let local = store_or_hold(&mut tx, to, body).await?;
+        self.finish(tx).await?;
         Ok(local)
     }
 
     /// Begins a transaction for a text that may be said there.
-    pub(super) async fn begin_message(&self, to: &To, text: &str) -> Result<InboundTx<'_>, ClientError> {
+    pub(super) async fn begin_message(&self, to: &To, text: &str) -> Result<ClientTx<'_>, ClientError> {
         self.0.enrolled()?;
         check_length(text)?;
-        let mut inbound = InboundTx::begin(&self.0).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
         match to {
-            To::Person(alias) => check_person(&mut inbound, alias).await?,
-            To::Room(room) => check_writes(&mut inbound, room).await?,
+            To::Person(alias) => check_person(&mut tx, alias).await?,
+            To::Room(room) => check_writes(&mut tx, room).await?,
         }
-        Ok(inbound)
+        Ok(tx)
     }
 
     /// Returns the recipient of an own message, also if it was not sent yet.
@@ -192,38 +192,38 @@ impl Client {
 
 /// Stores what is said to whom it may be said to, with the reason if it has to wait; returns its place.
 pub(super) async fn store_or_hold(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     to: &To,
     body: MessageBody,
 ) -> Result<u64, ClientError> {
-    let local = store_outgoing(inbound, to, body).await?;
+    let local = store_outgoing(tx, to, body).await?;
     if let To::Room(room) = to
-        && room::is_awaited(inbound.tx.db()?, room).await?
+        && room::is_awaited(tx.vault.db()?, room).await?
     {
-        message::set_state(inbound.tx.db()?, local, MessageState::Queued, Some(NOT_LET_IN)).await?;
+        message::set_state(tx.vault.db()?, local, MessageState::Queued, Some(NOT_LET_IN)).await?;
     }
     Ok(local)
 }
 
 /// Stores what is said to whom it may be said to; returns its place.
 pub(super) async fn store_outgoing(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     to: &To,
     mut body: MessageBody,
 ) -> Result<u64, ClientError> {
-    let within = conversation_of(inbound, to).await?;
+    let within = conversation_of(tx, to).await?;
     if let Some(within) = &within {
-        let (db, now) = (inbound.tx.db()?, inbound.now);
+        let (db, now) = (tx.vault.db()?, tx.now);
         let timer = facts::find(db, within, &Subject::Timer).await?.and_then(|fact| fact.value);
         body.expiry = timer.map(Expiry::AfterReading);
         finish_draft(db, within, &body.text, now).await?;
     }
-    body.mentions = mentions(inbound, to, &body.text).await?;
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
-    introduce(inbound, to, within.as_ref()).await?;
-    let local = outgoing::insert(inbound.tx.db()?, to, &own, &body, now).await?;
-    outbox::intend_to(inbound.tx.db()?, local, to).await?;
-    slot_state::set_active(inbound.tx.db()?, rounded(now)).await?;
+    body.mentions = mentions(tx, to, &body.text).await?;
+    let (own, now) = (tx.owner.account.id(), tx.now);
+    introduce(tx, to, within.as_ref()).await?;
+    let local = outgoing::insert(tx.vault.db()?, to, &own, &body, now).await?;
+    outbox::intend_to(tx.vault.db()?, local, to).await?;
+    slot_state::set_active(tx.vault.db()?, rounded(now)).await?;
     Ok(local)
 }
 
@@ -261,13 +261,13 @@ pub(super) fn check_length(text: &str) -> Result<(), ClientError> {
 }
 
 /// Somebody can be written to.
-pub(super) async fn check_person(inbound: &mut InboundTx<'_>, alias: &Alias) -> Result<(), ClientError> {
-    if *alias == inbound.owner.alias {
+pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
+    if *alias == tx.owner.alias {
         return Err(ClientError::OwnAlias(alias.clone()));
     }
-    match contacts::named(inbound.tx.db()?, alias).await? {
+    match contacts::named(tx.vault.db()?, alias).await? {
         Some((_, Relationship::Blocked)) => Err(ClientError::Blocked(alias.clone())),
-        Some((account, _)) if deleted_accounts::find(inbound.tx.db()?, &account).await?.is_some() => {
+        Some((account, _)) if deleted_accounts::find(tx.vault.db()?, &account).await?.is_some() => {
             Err(ClientError::AccountDeleted(alias.clone()))
         }
         _ => Ok(()),
@@ -275,12 +275,12 @@ pub(super) async fn check_person(inbound: &mut InboundTx<'_>, alias: &Alias) -> 
 }
 
 /// This account writes in a room of many. What is written while a member is still to let this device in waits for that.
-pub(super) async fn check_writes(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    if room::is_awaited(inbound.tx.db()?, room).await? {
+pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    if room::is_awaited(tx.vault.db()?, room).await? {
         return Ok(());
     }
-    let row = usable_room(inbound, room).await?;
-    let (context, role) = context_and_role(inbound, &row).await?;
+    let row = usable_room(tx, room).await?;
+    let (context, role) = context_and_role(tx, &row).await?;
     if role < context.policy.write {
         return Err(not_allowed("write", context.policy.write, role));
     }
@@ -289,55 +289,48 @@ pub(super) async fn check_writes(inbound: &mut InboundTx<'_>, room: &RoomId) -> 
 
 /// Says who this account is where nobody has heard it, or it has changed since. Somebody who has never answered is not told.
 async fn introduce(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     to: &To,
     within: Option<&ConversationId>,
 ) -> Result<(), ClientError> {
     match within {
-        Some(ConversationId::Peer(peer)) if !message::has_written(inbound.tx.db()?, peer).await? => {
+        Some(ConversationId::Peer(peer)) if !message::has_written(tx.vault.db()?, peer).await? => {
             return Ok(());
         }
         Some(_) => {}
         None => return Ok(()),
     }
-    let Some(profile) = published_profile(inbound.tx.db()?).await? else { return Ok(()) };
-    if !profiles::introduce(inbound.tx.db()?, &to.to_string(), profile.version).await? {
+    let Some(profile) = published_profile(tx.vault.db()?).await? else { return Ok(()) };
+    if !profiles::introduce(tx.vault.db()?, &to.to_string(), profile.version).await? {
         return Ok(());
     }
     let content = MimiContent::fact(rand::random(), &Fact::Profile(Box::new(profile))).to_cbor();
-    let (author, now) = (inbound.owner.account.id(), inbound.now);
+    let (author, now) = (tx.owner.account.id(), tx.now);
     // It gets its id when it is sealed; nothing refers to it before.
     let id = MessageId::new(rand::random());
     let mark =
         outgoing::Outgoing { to, author: &author, id: &id, about: None, content: &content, quiet: true };
-    let place = outgoing::insert_mark(inbound.tx.db()?, &mark, now).await?;
-    Ok(outbox::intend_to(inbound.tx.db()?, place, to).await?)
+    let place = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+    Ok(outbox::intend_to(tx.vault.db()?, place, to).await?)
 }
 
 /// The conversation to which something goes, if there is one yet.
-async fn conversation_of(
-    inbound: &mut InboundTx<'_>,
-    to: &To,
-) -> Result<Option<ConversationId>, ClientError> {
+async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
     Ok(match to {
         To::Room(room) => Some(ConversationId::Room(*room)),
         To::Person(alias) => {
-            contacts::named(inbound.tx.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
+            contacts::named(tx.vault.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
         }
     })
 }
 
 /// Whom a text mentions of those who will read it.
-pub(super) async fn mentions(
-    inbound: &mut InboundTx<'_>,
-    to: &To,
-    text: &str,
-) -> Result<Mentions, ClientError> {
+pub(super) async fn mentions(tx: &mut ClientTx<'_>, to: &To, text: &str) -> Result<Mentions, ClientError> {
     let To::Room(room) = to else { return Ok(Mentions::default()) };
     if !text.contains('@') {
         return Ok(Mentions::default());
     }
-    let listed = members::list(inbound.tx.db()?, room).await?;
+    let listed = members::list(tx.vault.db()?, room).await?;
     let people: Vec<(Alias, AccountId)> =
         listed.into_iter().filter_map(|member| Some((member.alias?, member.row.account))).collect();
     List::new(mentioned(text, &people))

@@ -27,7 +27,7 @@ use crate::connection::link_channel::LinkChannel;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::message_actions;
 use crate::vault::account::history_transfers;
 use crate::vault::account::history_transfers::{IncomingHistory, OutgoingHistory, Wanted};
@@ -131,23 +131,23 @@ async fn store_chunk(
     context: &Context,
     chunk: &Chunk,
 ) -> Result<Option<(Wanted, Option<Wanted>)>, ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    let Some(taken) = history_transfers::taken(inbound.tx.db()?).await? else {
-        inbound.commit().await?;
+    let mut tx = ClientTx::begin(context).await?;
+    let Some(taken) = history_transfers::taken(tx.vault.db()?).await? else {
+        tx.commit().await?;
         return Ok(None);
     };
-    let now = inbound.now;
-    history_chunk::unpack(inbound.tx.db()?, chunk, now).await?;
+    let now = tx.now;
+    history_chunk::unpack(tx.vault.db()?, chunk, now).await?;
     let (above, below) = (chunk.below.unwrap_or_default(), taken.wanted.below);
-    history_transfers::settle(inbound.tx.db()?, above, below).await?;
-    message_actions::catch_up_between(&mut inbound, above, below).await?;
+    history_transfers::settle(tx.vault.db()?, above, below).await?;
+    message_actions::catch_up_between(&mut tx, above, below).await?;
     let next = history_chunk::remaining(&taken.wanted, chunk);
     match &next {
-        Some(wanted) => history_transfers::set_progress(inbound.tx.db()?, wanted).await?,
-        None => history_transfers::end(inbound.tx.db()?).await?,
+        Some(wanted) => history_transfers::set_progress(tx.vault.db()?, wanted).await?,
+        None => history_transfers::end(tx.vault.db()?).await?,
     }
     // No events for the messages: they are old.
-    inbound.commit().await?;
+    tx.commit().await?;
     context.signals.timers.notify_one();
     Ok(Some((taken.wanted, next)))
 }

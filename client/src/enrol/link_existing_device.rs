@@ -17,9 +17,9 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::identity::verification;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::devices;
 use crate::rooms::devices::Urgency;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::{device_names, history_transfers, records};
 use crate::vault::people::relays;
 
@@ -73,9 +73,9 @@ pub(crate) async fn admit(
     // By then the device has uploaded key packages, or the relay will report them.
     channel.receive_encrypted(relay, &linked.keys, Segment::Last(3)).await?;
     channel.close(relay).await;
-    let mut inbound = InboundTx::begin(context).await?;
-    devices::follow(&mut inbound, &context.owner.account.id(), Urgency::Now).await?;
-    inbound.commit().await?;
+    let mut tx = ClientTx::begin(context).await?;
+    devices::follow(&mut tx, &context.owner.account.id(), Urgency::Now).await?;
+    tx.commit().await?;
     context.signals.want_work();
     Ok((newcomer.keys.device, newcomer.name))
 }

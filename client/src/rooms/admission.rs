@@ -4,8 +4,8 @@ use posthouse_crypto::seal_card;
 use posthouse_spec::Millis;
 use posthouse_spec::card::{Card, JoinAnswer, JoinOutcome};
 
+use super::client_tx::ClientTx;
 use super::desync;
-use super::inbound_tx::InboundTx;
 use super::own_commit::failed;
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -51,67 +51,61 @@ pub(crate) fn join_outcome(link: &LinkRow, conditions: &JoinConditions, now: Mil
 }
 
 /// Decides on an applicant whose identity is verified.
-pub(crate) async fn decide(inbound: &mut InboundTx<'_>, applicant: ApplicantRow) -> Result<(), ClientError> {
-    let outcome = current_outcome(inbound, &applicant).await?;
+pub(crate) async fn decide(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<(), ClientError> {
+    let outcome = current_outcome(tx, &applicant).await?;
     match outcome {
         JoinOutcome::Admitted => {
-            let_in(inbound, applicant).await?;
+            let_in(tx, applicant).await?;
         }
         JoinOutcome::Waits => {
             let asking = ApplicantRow { standing: ApplicantState::Asking, ..applicant };
-            applicants::put(inbound.tx.db()?, &asking).await?;
-            send_answer(inbound, &asking, outcome).await?;
-            let shown = shown(inbound, &asking).await?;
-            inbound.emit(Event::Applicant(shown));
+            applicants::put(tx.vault.db()?, &asking).await?;
+            send_answer(tx, &asking, outcome).await?;
+            let shown = shown(tx, &asking).await?;
+            tx.emit(Event::Applicant(shown));
         }
-        _ => reject(inbound, applicant, outcome).await?,
+        _ => reject(tx, applicant, outcome).await?,
     }
     Ok(())
 }
 
 /// Admits an applicant: queues a change that adds them to the room, and returns its id.
-pub(crate) async fn let_in(inbound: &mut InboundTx<'_>, applicant: ApplicantRow) -> Result<u64, ClientError> {
-    let (add, now) = (RoomChange::Add { alias: applicant.alias.clone() }, inbound.now);
+pub(crate) async fn let_in(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<u64, ClientError> {
+    let (add, now) = (RoomChange::Add { alias: applicant.alias.clone() }, tx.now);
     let account = applicant.account;
-    let change = changes::insert(inbound.tx.db()?, &applicant.room, &add, Some(&account), now).await?;
-    invite_links::count_use(inbound.tx.db()?, applicant.link).await?;
+    let change = changes::insert(tx.vault.db()?, &applicant.room, &add, Some(&account), now).await?;
+    invite_links::count_use(tx.vault.db()?, applicant.link).await?;
     let admitted = ApplicantRow { standing: ApplicantState::Admitted, change: Some(change), ..applicant };
-    applicants::put(inbound.tx.db()?, &admitted).await?;
-    send_answer(inbound, &admitted, JoinOutcome::Admitted).await?;
-    inbound.work = true;
+    applicants::put(tx.vault.db()?, &admitted).await?;
+    send_answer(tx, &admitted, JoinOutcome::Admitted).await?;
+    tx.work = true;
     Ok(change)
 }
 
 /// Refuses an applicant.
 pub(crate) async fn reject(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     applicant: ApplicantRow,
     outcome: JoinOutcome,
 ) -> Result<(), ClientError> {
     let over = ApplicantRow { standing: ApplicantState::Over, ..applicant };
-    applicants::put(inbound.tx.db()?, &over).await?;
-    send_answer(inbound, &over, outcome).await
+    applicants::put(tx.vault.db()?, &over).await?;
+    send_answer(tx, &over, outcome).await
 }
 
 /// Withdraws an admission, because the applicant could not be added.
-pub(crate) async fn take_back(
-    inbound: &mut InboundTx<'_>,
-    applicant: ApplicantRow,
-) -> Result<(), ClientError> {
-    invite_links::give_back(inbound.tx.db()?, applicant.link).await?;
-    let outcome = match current_outcome(inbound, &applicant).await? {
+pub(crate) async fn take_back(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<(), ClientError> {
+    invite_links::give_back(tx.vault.db()?, applicant.link).await?;
+    let outcome = match current_outcome(tx, &applicant).await? {
         JoinOutcome::Waits | JoinOutcome::Admitted => JoinOutcome::Refused,
         why => why,
     };
-    reject(inbound, applicant, outcome).await
+    reject(tx, applicant, outcome).await
 }
 
 /// Returns the applicant in the form that is shown to the user.
-pub(crate) async fn shown(
-    inbound: &mut InboundTx<'_>,
-    applicant: &ApplicantRow,
-) -> Result<Applicant, ClientError> {
-    let info = profiles::find(inbound.tx.db()?, &applicant.room).await?;
+pub(crate) async fn shown(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<Applicant, ClientError> {
+    let info = profiles::find(tx.vault.db()?, &applicant.room).await?;
     Ok(Applicant {
         room: applicant.room,
         room_name: info.map(|info| info.name),
@@ -123,27 +117,24 @@ pub(crate) async fn shown(
 }
 
 async fn current_outcome(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     applicant: &ApplicantRow,
 ) -> Result<JoinOutcome, ClientError> {
-    let Some(link) = invite_links::by_id(inbound.tx.db()?, applicant.link).await? else {
+    let Some(link) = invite_links::by_id(tx.vault.db()?, applicant.link).await? else {
         return Ok(JoinOutcome::Revoked);
     };
-    let conditions = conditions(inbound, applicant).await?;
-    Ok(join_outcome(&link, &conditions, inbound.now))
+    let conditions = conditions(tx, applicant).await?;
+    Ok(join_outcome(&link, &conditions, tx.now))
 }
 
-async fn conditions(
-    inbound: &mut InboundTx<'_>,
-    applicant: &ApplicantRow,
-) -> Result<JoinConditions, ClientError> {
+async fn conditions(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<JoinConditions, ClientError> {
     let closed = JoinConditions { may_add: false, member: false, banned: false, full: false };
-    let usable = room::by_id(inbound.tx.db()?, &applicant.room).await?.is_some_and(|room| room.is_in_use());
-    if !usable || !desync::check(inbound, &applicant.room).await? {
+    let usable = room::by_id(tx.vault.db()?, &applicant.room).await?.is_some_and(|room| room.is_in_use());
+    if !usable || !desync::check(tx, &applicant.room).await? {
         return Ok(closed);
     }
-    let own = inbound.owner.account.id();
-    let (state, _) = inbound.tx.room(&applicant.room)?;
+    let own = tx.owner.account.id();
+    let (state, _) = tx.vault.room(&applicant.room)?;
     let (context, members) = (state.context(), state.members());
     Ok(JoinConditions {
         may_add: context.role(&own) >= context.policy.add,
@@ -154,14 +145,14 @@ async fn conditions(
 }
 
 async fn send_answer(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     applicant: &ApplicantRow,
     outcome: JoinOutcome,
 ) -> Result<(), ClientError> {
     let card = Card::JoinAnswer(JoinAnswer { outcome });
     let sealed = seal_card(&applicant.reply, &card).map_err(|error| failed("answer an applicant", &error))?;
-    cards::push(inbound.tx.db()?, &applicant.account, &applicant.alias.domain, &sealed).await?;
-    inbound.work = true;
+    cards::push(tx.vault.db()?, &applicant.account, &applicant.alias.domain, &sealed).await?;
+    tx.work = true;
     Ok(())
 }
 

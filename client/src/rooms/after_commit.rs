@@ -9,8 +9,8 @@ use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 
+use super::client_tx::ClientTx;
 use super::devices::Urgency;
-use super::inbound_tx::InboundTx;
 use super::{closed, device_checks, devices, facts, leaving, profile, roles, room_events, slots};
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -49,11 +49,11 @@ impl RoomSnapshot {
     }
 
     /// Returns the last state that this device saw before it could no longer follow the room.
-    pub(crate) async fn remembered(inbound: &mut InboundTx<'_>, room: &RoomRow) -> Result<Self, ClientError> {
-        let context = contexts::at(inbound.tx.db()?, &room.room, room.epoch).await?;
-        let (state, _) = inbound.tx.room(&room.room)?;
+    pub(crate) async fn remembered(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Self, ClientError> {
+        let context = contexts::at(tx.vault.db()?, &room.room, room.epoch).await?;
+        let (state, _) = tx.vault.room(&room.room)?;
         let now = Self::of(state, false);
-        let known = members::list(inbound.tx.db()?, &room.room).await?;
+        let known = members::list(tx.vault.db()?, &room.room).await?;
         // No members are stored for rooms that were joined by an early version. Then no change can
         // be found.
         let accounts = match known.is_empty() {
@@ -65,8 +65,8 @@ impl RoomSnapshot {
 }
 
 /// Stores the members and the context of a room, and requests unknown or outdated account chains.
-pub(crate) async fn record(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let (state, _) = inbound.tx.room(room)?;
+pub(crate) async fn record(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let (state, _) = tx.vault.room(room)?;
     let (epoch, context, leaves) = (state.epoch(), state.context().clone(), state.members());
     let mut rows: BTreeMap<AccountId, MemberRow> = BTreeMap::new();
     let mut newest: BTreeMap<AccountId, (ChainSeq, Domain)> = BTreeMap::new();
@@ -84,23 +84,23 @@ pub(crate) async fn record(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result
         seq.0 = seq.0.max(leaf.claim.seq);
     }
     let rows: Vec<MemberRow> = rows.into_values().collect();
-    members::replace(inbound.tx.db()?, room, &rows).await?;
-    contexts::put(inbound.tx.db()?, room, epoch, &context).await?;
+    members::replace(tx.vault.db()?, room, &rows).await?;
+    contexts::put(tx.vault.db()?, room, epoch, &context).await?;
     let devices: Vec<DeviceId> = leaves.iter().map(|leaf| leaf.member.device).collect();
-    members::set_devices(inbound.tx.db()?, room, epoch, &devices).await?;
-    foreign_devices::retain_present(inbound.tx.db()?, room, &devices).await?;
-    slots::keep_key(inbound, room).await?;
-    slot_state::want(inbound.tx.db()?, room, SlotKind::LastSeen).await?;
-    let own = inbound.owner.account.now();
+    members::set_devices(tx.vault.db()?, room, epoch, &devices).await?;
+    foreign_devices::retain_present(tx.vault.db()?, room, &devices).await?;
+    slots::keep_key(tx, room).await?;
+    slot_state::want(tx.vault.db()?, room, SlotKind::LastSeen).await?;
+    let own = tx.owner.account.now();
     for (account, (seq, home)) in newest {
         let known = if account == own.id() {
             Some(own.seq())
         } else {
-            contacts::seq(inbound.tx.db()?, &account).await?
+            contacts::seq(tx.vault.db()?, &account).await?
         };
         if known.is_none_or(|known| known < seq) {
-            wanted_chains::want(inbound.tx.db()?, &account, &home).await?;
-            inbound.work = true;
+            wanted_chains::want(tx.vault.db()?, &account, &home).await?;
+            tx.work = true;
         }
     }
     Ok(())
@@ -108,7 +108,7 @@ pub(crate) async fn record(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result
 
 /// Handles the effects of a merged commit.
 pub(crate) async fn handle(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     before: RoomSnapshot,
     change: &Change,
@@ -116,23 +116,23 @@ pub(crate) async fn handle(
     time: EventTime,
 ) -> Result<(), ClientError> {
     let by = committer(change);
-    let (state, _) = inbound.tx.room(&room.room)?;
+    let (state, _) = tx.vault.room(&room.room)?;
     if state.own_leaf().is_none() {
-        return close_removed(inbound, room, by, change, time).await;
+        return close_removed(tx, room, by, change, time).await;
     }
     let after = RoomSnapshot::of(state, false);
-    let is_forged = is_by_foreign_device(inbound, &room.room, change).await?;
-    record(inbound, &room.room).await?;
+    let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
+    record(tx, &room.room).await?;
     for member in &change.adds {
-        device_checks::check_entered(inbound, &room.room, member).await?;
+        device_checks::check_entered(tx, &room.room, member).await?;
         if !is_own && !before.accounts.contains(&member.account) {
-            device_checks::refresh_newcomer(inbound, member).await?;
+            device_checks::refresh_newcomer(tx, member).await?;
         }
     }
     let is_back = matches!(change.committer, Committer::External(_));
     if is_back && room.kind != RoomKind::Own {
         let told = RoomEvent::Returned { account: by, here: is_own };
-        room_events::put(inbound, &room.room, Some(by), &told, time).await?;
+        room_events::put(tx, &room.room, Some(by), &told, time).await?;
     }
     if matches!(room.kind, RoomKind::Group | RoomKind::Announcement) {
         // Changes that this device missed, or that a foreign device made, are not a member's.
@@ -143,112 +143,110 @@ pub(crate) async fn handle(
                 RoomEvent::Left { accounts } => accounts.first().copied(),
                 _ => by,
             };
-            room_events::put(inbound, &room.room, by, &told, time).await?;
+            room_events::put(tx, &room.room, by, &told, time).await?;
         }
     }
     for came in after.accounts.difference(&before.accounts) {
-        receipts::set_joined(inbound.tx.db()?, &room.room, came).await?;
+        receipts::set_joined(tx.vault.db()?, &room.room, came).await?;
     }
     if !change.adds.is_empty() {
-        profiles::forget_introduction(inbound.tx.db()?, &room.room.to_string()).await?;
+        profiles::forget_introduction(tx.vault.db()?, &room.room.to_string()).await?;
     }
     for gone in before.accounts.difference(&after.accounts) {
-        members::remove_leaving(inbound.tx.db()?, &room.room, gone).await?;
+        members::remove_leaving(tx.vault.db()?, &room.room, gone).await?;
     }
     if is_own {
-        finish_own_changes(inbound, room, &before, &after, change).await?;
+        finish_own_changes(tx, room, &before, &after, change).await?;
     } else if before.had_own {
-        retry_own_changes(inbound, &room.room).await?;
+        retry_own_changes(tx, &room.room).await?;
     }
     if room.state == RoomState::Left {
-        return leaving::renew_leave_claim(inbound, room).await;
+        return leaving::renew_leave_claim(tx, room).await;
     }
-    roles::end_absent(inbound, &room.room).await
+    roles::end_absent(tx, &room.room).await
 }
 
 /// Checks whether a commit is by a device that does not belong to the account that it names.
 async fn is_by_foreign_device(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     change: &Change,
 ) -> Result<bool, ClientError> {
     let (Committer::Member(by) | Committer::External(by)) = &change.committer;
-    Ok(foreign_devices::of_account(inbound.tx.db()?, room, &by.account).await?.contains(&by.device))
+    Ok(foreign_devices::of_account(tx.vault.db()?, room, &by.account).await?.contains(&by.device))
 }
 
 /// Closes the room after this device was removed from it.
 async fn close_removed(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     by: AccountId,
     change: &Change,
     time: EventTime,
 ) -> Result<(), ClientError> {
-    let own = inbound.owner.account.id();
+    let own = tx.owner.account.id();
     let went = change.removes.iter().find(|gone| gone.account == own);
     let left = room.state == RoomState::Left || went.is_some_and(|gone| change.left.contains(&gone.leaf));
     if left {
-        return closed::close(inbound, room, RoomState::Left, leaving::LEFT).await;
+        return closed::close(tx, room, RoomState::Left, leaving::LEFT).await;
     }
-    let who = room_events::name(inbound, &by).await?;
-    closed::close(inbound, room, RoomState::Removed, &format!("{who} removed you from the room")).await?;
+    let who = room_events::name(tx, &by).await?;
+    closed::close(tx, room, RoomState::Removed, &format!("{who} removed you from the room")).await?;
     if room.kind == RoomKind::Own {
         return Ok(());
     }
     let told = RoomEvent::Removed { by: Some(by), accounts: vec![own] };
-    room_events::put(inbound, &room.room, Some(by), &told, time).await
+    room_events::put(tx, &room.room, Some(by), &told, time).await
 }
 
 /// Marks the changes of a decided own commit as done.
 async fn finish_own_changes(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     before: &RoomSnapshot,
     after: &RoomSnapshot,
     change: &Change,
 ) -> Result<(), ClientError> {
     let mut reconciled = Vec::new();
-    for mut row in changes::in_state(inbound.tx.db()?, &room.room, ChangeState::Deciding).await? {
+    for mut row in changes::in_state(tx.vault.db()?, &room.room, ChangeState::Deciding).await? {
         let left_out = match (&row.change, &row.account) {
-            (RoomChange::Add { .. }, Some(account)) => {
-                devices::describe_missing(inbound, room, account).await?
-            }
+            (RoomChange::Add { .. }, Some(account)) => devices::describe_missing(tx, room, account).await?,
             _ => None,
         };
-        changes::set_state(inbound.tx.db()?, row.id, ChangeState::Done, left_out.as_deref()).await?;
+        changes::set_state(tx.vault.db()?, row.id, ChangeState::Done, left_out.as_deref()).await?;
         reconciled.extend(row.account.filter(|_| matches!(row.change, RoomChange::Devices { .. })));
         (row.state, row.reason) = (ChangeState::Done, left_out);
         if room.kind != RoomKind::Own {
-            inbound.emit(Event::Change(row.shown()));
+            tx.emit(Event::Change(row.shown()));
         }
     }
-    changes::prune(inbound.tx.db()?, &room.room).await?;
+    changes::prune(tx.vault.db()?, &room.room).await?;
     for account in after.accounts.difference(&before.accounts).chain(&reconciled) {
-        key_package_claims::remove(inbound.tx.db()?, Some(&room.room), account).await?;
+        key_package_claims::remove(tx.vault.db()?, Some(&room.room), account).await?;
     }
     for account in &reconciled {
         // If the account's new device does not remove a revoked one, an admin does.
-        devices::reconcile(inbound, &room.room, account, Urgency::Later).await?;
+        devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
     if !change.adds.is_empty() {
-        profile::offer(inbound, &room.room).await?;
-        facts::offer(inbound, room).await?;
+        profile::offer(tx, &room.room).await?;
+        facts::offer(tx, room).await?;
         if room.kind == RoomKind::Own {
-            records::mark_all_unsynced(inbound.tx.db()?).await?;
+            records::mark_all_unsynced(tx.vault.db()?).await?;
         }
     }
-    inbound.work = true;
+    tx.work = true;
     Ok(())
 }
 
 /// Requeues the changes of an own commit after the hub decided another one.
-async fn retry_own_changes(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let deciding = changes::in_state(inbound.tx.db()?, room, ChangeState::Deciding).await?;
+async fn retry_own_changes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let deciding = changes::in_state(tx.vault.db()?, room, ChangeState::Deciding).await?;
     let losses = deciding.iter().map(|change| change.attempts).max().unwrap_or(0);
-    let due = inbound.now.after(retry_delay(losses, rand::random()));
-    changes::requeue(inbound.tx.db()?, room, due, false).await?;
-    members::delay_leaving(inbound.tx.db()?, room, due).await?;
-    inbound.work = true;
+    let due = tx.now.after(retry_delay(losses, rand::random()));
+    changes::requeue(tx.vault.db()?, room, due, false).await?;
+    members::delay_leaving(tx.vault.db()?, room, due).await?;
+    tx.work = true;
     Ok(())
 }
 

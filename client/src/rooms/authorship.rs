@@ -8,8 +8,8 @@
 use posthouse_crypto::Account;
 use posthouse_spec::policy::Member;
 
+use super::client_tx::ClientTx;
 use super::devices;
-use super::inbound_tx::InboundTx;
 use crate::error::ClientError;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::people::revocations;
@@ -32,16 +32,16 @@ pub(crate) enum Authorship {
 
 /// Judges a message by the best known chain of its sender's account.
 pub(crate) async fn of_message(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     message: &Unattributed,
 ) -> Result<Authorship, ClientError> {
-    let chain = devices::account_of(inbound, &message.account).await?;
+    let chain = devices::account_of(tx, &message.account).await?;
     let Some(chain) = chain.filter(|chain| chain.had(&message.device) && *chain.home() == message.home)
     else {
         return Ok(Authorship::Unlisted);
     };
-    let (now, relay_time) = (inbound.now, inbound.time());
-    let Some(revocation) = revocations::find(inbound.tx.db()?, &chain, &message.device, now).await? else {
+    let (now, relay_time) = (tx.now, tx.time());
+    let Some(revocation) = revocations::find(tx.vault.db()?, &chain, &message.device, now).await? else {
         return Ok(Authorship::Confirmed);
     };
     let limit = revocation.noticed.after(if revocation.misused { 0 } else { IN_TRANSIT_MS });

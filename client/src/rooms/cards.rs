@@ -7,7 +7,7 @@ use posthouse_spec::card::{Card, JoinAsk, JoinOutcome};
 use posthouse_spec::client::delivery::CardDelivery;
 use posthouse_spec::{PublicKey, Signed};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
@@ -21,17 +21,17 @@ use crate::vault::rooms::{applicants, invite_links, joins};
 const MAX_APPLICANTS: u64 = 10_000;
 
 /// Processes a card.
-pub(crate) async fn take(inbound: &mut InboundTx<'_>, card: &CardDelivery) -> Result<(), ClientError> {
-    for link in invite_links::all(inbound.tx.db()?).await? {
+pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(), ClientError> {
+    for link in invite_links::all(tx.vault.db()?).await? {
         match open_card(&link.secret, &card.sealed) {
-            Ok(Card::JoinAsk(ask)) => return take_join_request(inbound, &link, &ask, card).await,
+            Ok(Card::JoinAsk(ask)) => return take_join_request(tx, &link, &ask, card).await,
             Ok(Card::JoinAnswer(_)) | Err(CardError::Malformed(_)) => return Ok(()),
             Err(CardError::Seal(_)) => {}
         }
     }
-    for join in joins::open(inbound.tx.db()?).await? {
+    for join in joins::open(tx.vault.db()?).await? {
         match open_card(&join.secret, &card.sealed) {
-            Ok(Card::JoinAnswer(answer)) => return take_answer(inbound, join, answer.outcome).await,
+            Ok(Card::JoinAnswer(answer)) => return take_answer(tx, join, answer.outcome).await,
             Ok(Card::JoinAsk(_)) | Err(CardError::Malformed(_)) => return Ok(()),
             Err(CardError::Seal(_)) => {}
         }
@@ -41,27 +41,27 @@ pub(crate) async fn take(inbound: &mut InboundTx<'_>, card: &CardDelivery) -> Re
 
 /// Stores an applicant. Alias and device are verified before they get an answer.
 async fn take_join_request(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     link: &LinkRow,
     signed: &Signed<JoinAsk>,
     card: &CardDelivery,
 ) -> Result<(), ClientError> {
     let signer = signed.peek().map(|ask| PublicKey::from(ask.device));
     let Some(ask) = signer.ok().and_then(|signer| verify(signed, &signer).ok()) else { return Ok(()) };
-    if ask.link != link.secret.public() || ask.account == inbound.owner.account.id() {
+    if ask.link != link.secret.public() || ask.account == tx.owner.account.id() {
         return Ok(());
     }
-    let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &ask.account).await?;
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &ask.account).await?;
     if standing == contacts::Relationship::Blocked {
         return Ok(());
     }
-    let before = applicants::find(inbound.tx.db()?, &link.room, &ask.account).await?;
+    let before = applicants::find(tx.vault.db()?, &link.room, &ask.account).await?;
     if before.as_ref().is_some_and(|before| before.asked >= ask.created) {
         return Ok(());
     }
-    if before.is_none() && applicants::count(inbound.tx.db()?, &link.room).await? >= MAX_APPLICANTS {
+    if before.is_none() && applicants::count(tx.vault.db()?, &link.room).await? >= MAX_APPLICANTS {
         let detail = "too many people ask to join a room: withdraw its links with `room unlink`";
-        inbound.notice("too-many-applicants", detail.to_owned(), Some(link.room));
+        tx.notice("too-many-applicants", detail.to_owned(), Some(link.room));
         return Ok(());
     }
     let applicant = ApplicantRow {
@@ -76,23 +76,19 @@ async fn take_join_request(
         standing: ApplicantState::Unchecked,
         change: None,
     };
-    applicants::put(inbound.tx.db()?, &applicant).await?;
-    inbound.work = true;
+    applicants::put(tx.vault.db()?, &applicant).await?;
+    tx.work = true;
     Ok(())
 }
 
-async fn take_answer(
-    inbound: &mut InboundTx<'_>,
-    join: JoinRow,
-    outcome: JoinOutcome,
-) -> Result<(), ClientError> {
+async fn take_answer(tx: &mut ClientTx<'_>, join: JoinRow, outcome: JoinOutcome) -> Result<(), ClientError> {
     let state = match outcome {
         JoinOutcome::Waits => JoinState::Waiting,
         JoinOutcome::Admitted => JoinState::Admitted,
         _ => JoinState::Refused,
     };
     let answered = JoinRow { state, outcome: Some(outcome), reason: None, ..join };
-    joins::put(inbound.tx.db()?, &answered).await?;
-    inbound.emit(Event::Join(answered.shown()));
+    joins::put(tx.vault.db()?, &answered).await?;
+    tx.emit(Event::Join(answered.shown()));
     Ok(())
 }

@@ -13,9 +13,9 @@ use posthouse_spec::limits::MAX_DEPARTURES;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, DeviceId, Domain, RoomId};
 
+use super::client_tx::ClientTx;
 use super::desync::Progress;
 use super::devices::Urgency;
-use super::inbound_tx::InboundTx;
 use super::key_packages::CheckedKeyPackage;
 use super::own_commit::CommitOutcome;
 use super::plan::{Plan, RoomView};
@@ -153,13 +153,13 @@ async fn propose(
     progress: &mut Progress,
 ) -> Result<Option<OwnCommit>, ClientError> {
     loop {
-        let mut inbound = InboundTx::begin(context).await?;
-        let wanted = changes::in_state(inbound.tx.db()?, id, ChangeState::Waiting).await?;
-        let leaving_members = members::leaving(inbound.tx.db()?, id).await?;
-        let now = inbound.now;
-        let revoked = revoked(&mut inbound, id, &wanted).await?;
-        let renewal = leaf_renewals::is_due(inbound.tx.db()?, id, now).await?;
-        let (state, keys) = inbound.tx.room(id)?;
+        let mut tx = ClientTx::begin(context).await?;
+        let wanted = changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await?;
+        let leaving_members = members::leaving(tx.vault.db()?, id).await?;
+        let now = tx.now;
+        let revoked = revoked(&mut tx, id, &wanted).await?;
+        let renewal = leaf_renewals::is_due(tx.vault.db()?, id, now).await?;
+        let (state, keys) = tx.vault.room(id)?;
         let renewed = state.has_renewed() || state.context().kind == RoomKind::Own;
         let mut leaves: BTreeMap<AccountId, Vec<u32>> = BTreeMap::new();
         for leaf in state.members() {
@@ -190,10 +190,10 @@ async fn propose(
         plan.contents.renew = !renewed;
         if plan.is_empty() && plan.contents.leaves.is_empty() && (renewed || !renewal) {
             if renewed {
-                leaf_renewals::remove(inbound.tx.db()?, id).await?;
+                leaf_renewals::remove(tx.vault.db()?, id).await?;
             }
-            record_results(&mut inbound, id, &plan).await?;
-            progress.events.extend(inbound.commit().await?.0);
+            record_results(&mut tx, id, &plan).await?;
+            progress.events.extend(tx.commit().await?.0);
             if plan.refused.is_empty() {
                 return Ok(None);
             }
@@ -202,21 +202,21 @@ async fn propose(
         }
         match state.propose(keys, &plan.contents) {
             Ok(proposed) => {
-                record_results(&mut inbound, id, &plan).await?;
+                record_results(&mut tx, id, &plan).await?;
                 if renewal {
-                    leaf_renewal::postpone(&mut inbound, id).await?;
+                    leaf_renewal::postpone(&mut tx, id).await?;
                 }
                 for change in &plan.taken {
-                    changes::set_state(inbound.tx.db()?, *change, ChangeState::Deciding, None).await?;
+                    changes::set_state(tx.vault.db()?, *change, ChangeState::Deciding, None).await?;
                 }
                 let commit =
-                    own_commit::store(&mut inbound.tx, &context.owner, id, proposed, &plan.fit).await?;
-                progress.events.extend(inbound.commit().await?.0);
+                    own_commit::store(&mut tx.vault, &context.owner, id, proposed, &plan.fit).await?;
+                progress.events.extend(tx.commit().await?.0);
                 return Ok(Some(commit));
             }
             Err(error) => {
-                reject_or_split(&mut inbound, id, &plan, &error).await?;
-                progress.events.extend(inbound.commit().await?.0);
+                reject_or_split(&mut tx, id, &plan, &error).await?;
+                progress.events.extend(tx.commit().await?.0);
             }
         }
     }
@@ -235,77 +235,77 @@ fn packages_to_add(
 
 /// Returns the leaves of revoked devices, for the accounts whose devices are to be updated.
 async fn revoked(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     id: &RoomId,
     wanted: &[ChangeRow],
 ) -> Result<BTreeMap<AccountId, Vec<u32>>, ClientError> {
     let mut revoked = BTreeMap::new();
     let about = wanted.iter().filter(|row| matches!(row.change, RoomChange::Devices { .. }));
     for account in about.filter_map(|row| row.account).collect::<BTreeSet<_>>() {
-        revoked.insert(account, devices::revoked_leaves(inbound, id, &account).await?);
+        revoked.insert(account, devices::revoked_leaves(tx, id, &account).await?);
     }
     Ok(revoked)
 }
 
 /// Stores the results of the changes that need no commit.
-async fn record_results(inbound: &mut InboundTx<'_>, id: &RoomId, plan: &Plan) -> Result<(), ClientError> {
+async fn record_results(tx: &mut ClientTx<'_>, id: &RoomId, plan: &Plan) -> Result<(), ClientError> {
     for change in &plan.done {
-        finish_change(inbound, *change, ChangeState::Done, None).await?;
+        finish_change(tx, *change, ChangeState::Done, None).await?;
     }
     for (change, why) in &plan.refused {
-        finish_change(inbound, *change, ChangeState::Refused, Some(why)).await?;
+        finish_change(tx, *change, ChangeState::Refused, Some(why)).await?;
     }
     for change in &plan.behind {
         let why = "it waits for an earlier change about the same person";
-        changes::set_state(inbound.tx.db()?, *change, ChangeState::Waiting, Some(why)).await?;
+        changes::set_state(tx.vault.db()?, *change, ChangeState::Waiting, Some(why)).await?;
     }
-    Ok(changes::prune(inbound.tx.db()?, id).await?)
+    Ok(changes::prune(tx.vault.db()?, id).await?)
 }
 
 async fn finish_change(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     change: u64,
     state: ChangeState,
     why: Option<&str>,
 ) -> Result<(), ClientError> {
-    changes::set_state(inbound.tx.db()?, change, state, why).await?;
-    let Some(row) = changes::by_id(inbound.tx.db()?, change).await? else { return Ok(()) };
+    changes::set_state(tx.vault.db()?, change, state, why).await?;
+    let Some(row) = changes::by_id(tx.vault.db()?, change).await? else { return Ok(()) };
     if let (RoomChange::Add { .. } | RoomChange::Devices { .. }, Some(account)) = (&row.change, &row.account)
     {
-        key_package_claims::remove(inbound.tx.db()?, Some(&row.room), account).await?;
+        key_package_claims::remove(tx.vault.db()?, Some(&row.room), account).await?;
     }
-    inbound.emit(Event::Change(row.shown()));
+    tx.emit(Event::Change(row.shown()));
     Ok(())
 }
 
 /// Handles a commit that MLS or the room policy rejects. Several changes are split into a commit
 /// each; a single change is refused.
 async fn reject_or_split(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     id: &RoomId,
     plan: &Plan,
     error: &RoomError,
 ) -> Result<(), ClientError> {
-    record_results(inbound, id, plan).await?;
+    record_results(tx, id, plan).await?;
     match (&plan.taken[..], plan.contents.leaves.is_empty()) {
         (_, false) => {
             // Invalid leave claims must not block other changes. A member who still wants to leave
             // sends a new one.
             tracing::info!(room = %id, %error, "cannot commit a leave claim");
-            Ok(members::clear_leaving(inbound.tx.db()?, id).await?)
+            Ok(members::clear_leaving(tx.vault.db()?, id).await?)
         }
         ([], true) => {
             tracing::info!(room = %id, %error, "cannot renew the own leaf");
-            Ok(leaf_renewals::remove(inbound.tx.db()?, id).await?)
+            Ok(leaf_renewals::remove(tx.vault.db()?, id).await?)
         }
         ([one], true) => {
             let why = match error {
                 RoomError::Policy(rule) => plan::in_words(*rule),
                 error => error.to_string(),
             };
-            finish_change(inbound, *one, ChangeState::Refused, Some(&why)).await
+            finish_change(tx, *one, ChangeState::Refused, Some(&why)).await
         }
-        (several, true) => Ok(changes::set_alone(inbound.tx.db()?, several).await?),
+        (several, true) => Ok(changes::set_alone(tx.vault.db()?, several).await?),
     }
 }
 
@@ -316,30 +316,30 @@ async fn handle_refusal(
     error: &ClientError,
     progress: &mut Progress,
 ) -> Result<(), ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    own_commit::drop_own(&mut inbound.tx, id).await?;
-    let deciding = changes::in_state(inbound.tx.db()?, id, ChangeState::Deciding).await?;
+    let mut tx = ClientTx::begin(context).await?;
+    own_commit::drop_own(&mut tx.vault, id).await?;
+    let deciding = changes::in_state(tx.vault.db()?, id, ChangeState::Deciding).await?;
     let no_ticket = lacks_ticket(error);
     let one = deciding.len() == 1;
     for change in &deciding {
         let adds = matches!(change.change, RoomChange::Add { .. } | RoomChange::Devices { .. });
         if let (true, true, Some(account)) = (no_ticket, adds, &change.account) {
             // The commit may succeed with other key packages.
-            key_package_claims::remove(inbound.tx.db()?, Some(id), account).await?;
+            key_package_claims::remove(tx.vault.db()?, Some(id), account).await?;
         }
         // `attempts` also counts commits that lost to others, so it limits only this kind of
         // refusal.
         let last = no_ticket && change.attempts + 1 >= MAX_ATTEMPTS;
         if (one && !no_ticket) || last {
-            finish_change(&mut inbound, change.id, ChangeState::Refused, Some(&error.to_string())).await?;
+            finish_change(&mut tx, change.id, ChangeState::Refused, Some(&error.to_string())).await?;
         }
     }
-    let now = inbound.now;
-    changes::requeue(inbound.tx.db()?, id, now, !no_ticket).await?;
+    let now = tx.now;
+    changes::requeue(tx.vault.db()?, id, now, !no_ticket).await?;
     if deciding.is_empty() {
-        members::clear_leaving(inbound.tx.db()?, id).await?;
+        members::clear_leaving(tx.vault.db()?, id).await?;
     }
-    progress.events.extend(inbound.commit().await?.0);
+    progress.events.extend(tx.commit().await?.0);
     Ok(())
 }
 
@@ -349,19 +349,19 @@ fn lacks_ticket(error: &ClientError) -> bool {
 
 /// Activates a room that was created here, once its first members have joined or if there are none.
 async fn activate_if_ready(context: &Context, id: &RoomId) -> Result<(), ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    let tx = &mut inbound.tx;
-    let founding = room::by_id(tx.db()?, id).await?.is_some_and(|room| room.state == RoomState::Founding);
+    let mut tx = ClientTx::begin(context).await?;
+    let founding =
+        room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| room.state == RoomState::Founding);
     let mut expected = false;
     for state in [ChangeState::Waiting, ChangeState::Deciding] {
-        let wanted = changes::in_state(tx.db()?, id, state).await?;
+        let wanted = changes::in_state(tx.vault.db()?, id, state).await?;
         expected |= wanted.iter().any(|change| matches!(change.change, RoomChange::Add { .. }));
     }
     if founding && !expected {
-        room::set_state(tx.db()?, id, RoomState::Active, None).await?;
-        devices::reconcile(&mut inbound, id, &context.owner.account.id(), Urgency::Now).await?;
+        room::set_state(tx.vault.db()?, id, RoomState::Active, None).await?;
+        devices::reconcile(&mut tx, id, &context.owner.account.id(), Urgency::Now).await?;
     }
-    if inbound.commit().await?.1 {
+    if tx.commit().await?.1 {
         context.signals.want_work();
     }
     context.signals.connection.notify_one();

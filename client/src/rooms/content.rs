@@ -10,7 +10,7 @@ use posthouse_spec::room::{RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Domain};
 
 use super::authorship::Authorship;
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use super::undecrypted::ResendOutcome;
 use super::{
     authorship, device_room, device_room_history, facts, leaving, message_actions, profile, room_events,
@@ -38,45 +38,45 @@ const REVOKED: &str = "a message of a device that its account has revoked; who w
 
 /// Takes an opened message: at once where its sender is known, and else when they are.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: Unattributed,
 ) -> Result<(), ClientError> {
-    let authorship = authorship::of_message(inbound, &message).await?;
+    let authorship = authorship::of_message(tx, &message).await?;
     if authorship == Authorship::Confirmed {
-        return store(inbound, room, &message).await;
+        return store(tx, room, &message).await;
     }
-    let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &message.account).await?;
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &message.account).await?;
     if standing == Relationship::Blocked {
         return Ok(());
     }
     if authorship == Authorship::Revoked {
-        return refuse(inbound, room, &message, REVOKED).await;
+        return refuse(tx, room, &message, REVOKED).await;
     }
-    if unattributed::count(inbound.tx.db()?, &room.room).await? >= MAX_UNATTRIBUTED {
+    if unattributed::count(tx.vault.db()?, &room.room).await? >= MAX_UNATTRIBUTED {
         let reason =
             "too many messages of people wait whose account could not be fetched; ask for this one again";
-        return refuse(inbound, room, &message, reason).await;
+        return refuse(tx, room, &message, reason).await;
     }
-    unattributed::push(inbound.tx.db()?, &message).await?;
-    wanted_chains::want(inbound.tx.db()?, &message.account, &message.home).await?;
-    inbound.work = true;
+    unattributed::push(tx.vault.db()?, &message).await?;
+    wanted_chains::want(tx.vault.db()?, &message.account, &message.home).await?;
+    tx.work = true;
     Ok(())
 }
 
 /// Takes what waited for an account's chain from the relay `home`: it is here now, or cannot be had, and `why` says so.
 pub(crate) async fn attribute(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     account: &AccountId,
     home: &Domain,
     why: Option<&str>,
 ) -> Result<(), ClientError> {
-    room_events::rename(inbound, account).await?;
-    for message in unattributed::take(inbound.tx.db()?, account, home).await? {
-        let Some(mut room) = room::by_id(inbound.tx.db()?, &message.room).await? else { continue };
-        let reason = match (authorship::of_message(inbound, &message).await?, why) {
+    room_events::rename(tx, account).await?;
+    for message in unattributed::take(tx.vault.db()?, account, home).await? {
+        let Some(mut room) = room::by_id(tx.vault.db()?, &message.room).await? else { continue };
+        let reason = match (authorship::of_message(tx, &message).await?, why) {
             (Authorship::Confirmed, _) => {
-                store(inbound, &mut room, &message).await?;
+                store(tx, &mut room, &message).await?;
                 continue;
             }
             (Authorship::Revoked, _) => REVOKED.to_owned(),
@@ -85,67 +85,63 @@ pub(crate) async fn attribute(
             }
             (Authorship::Unlisted, None) => UNLISTED.to_owned(),
         };
-        refuse(inbound, &room, &message, &reason).await?;
+        refuse(tx, &room, &message, &reason).await?;
     }
     Ok(())
 }
 
-async fn store(
-    inbound: &mut InboundTx<'_>,
-    room: &mut RoomRow,
-    message: &Unattributed,
-) -> Result<(), ClientError> {
+async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed) -> Result<(), ClientError> {
     let sender = &message.account;
-    let context = contexts::at(inbound.tx.db()?, &room.room, message.epoch).await?;
+    let context = contexts::at(tx.vault.db()?, &room.room, message.epoch).await?;
     let content = match MimiContent::from_cbor(&message.content) {
         Ok(content) => content,
         Err(fault) => {
-            return show_reason(inbound, room, message, &malformed(&fault)).await;
+            return show_reason(tx, room, message, &malformed(&fault)).await;
         }
     };
-    match undecrypted::take(inbound, room, message, &content).await? {
+    match undecrypted::take(tx, room, message, &content).await? {
         ResendOutcome::No => {}
         ResendOutcome::Done => return Ok(()),
-        ResendOutcome::Late(late) => return Box::pin(store(inbound, room, &late)).await,
+        ResendOutcome::Late(late) => return Box::pin(store(tx, room, &late)).await,
     }
     if room.kind == RoomKind::Own {
         return match content.as_own_history() {
-            Some(Ok(said)) => device_room_history::take(inbound, message, said).await,
-            _ => device_room::take(inbound, message, &content).await,
+            Some(Ok(said)) => device_room_history::take(tx, message, said).await,
+            _ => device_room::take(tx, message, &content).await,
         };
     }
     if let Some(context) = &context
-        && take_control(inbound, room, context, message, &content).await?
+        && take_control(tx, room, context, message, &content).await?
     {
         return Ok(());
     }
-    let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, sender).await?;
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, sender).await?;
     if standing == Relationship::Blocked || room.state == RoomState::Left {
         return Ok(());
     }
     match content.as_fact() {
-        Some(Ok(fact)) => return facts::take(inbound, room, context.as_ref(), message, &content, fact).await,
-        Some(Err(fault)) => return show_reason(inbound, room, message, &malformed(&fault)).await,
+        Some(Ok(fact)) => return facts::take(tx, room, context.as_ref(), message, &content, fact).await,
+        Some(Err(fault)) => return show_reason(tx, room, message, &malformed(&fault)).await,
         None => {}
     }
     if let Some(mark) = content.mark() {
-        return message_actions::take(inbound, room, context.as_ref(), message, &content, mark).await;
+        return message_actions::take(tx, room, context.as_ref(), message, &content, mark).await;
     }
     if let Some(context) = &context
         && room.kind != RoomKind::Direct
         && context.role(sender) < context.policy.write
     {
         // Relays let the clients of those who do not write talk to each other; people are not bothered with it.
-        inbound.note_control(message).await?;
+        tx.note_control(message).await?;
         tracing::info!(room = %room.room, account = %sender, "ignored a message from a member without permission to write");
         return Ok(());
     }
     match MessageBody::from_content(&content) {
-        Ok(Some(body)) => put(inbound, room, message, true, Ok(&body)).await,
+        Ok(Some(body)) => put(tx, room, message, true, Ok(&body)).await,
         Ok(None) => {
-            show_reason(inbound, room, message, "a message of a kind that this version does not show").await
+            show_reason(tx, room, message, "a message of a kind that this version does not show").await
         }
-        Err(fault) => show_reason(inbound, room, message, &malformed(&fault)).await,
+        Err(fault) => show_reason(tx, room, message, &malformed(&fault)).await,
     }
 }
 
@@ -155,7 +151,7 @@ fn malformed(fault: &Malformed) -> String {
 
 /// Takes what members' clients say to each other; `false` where it is something for people.
 async fn take_control(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     context: &RoomContext,
     message: &Unattributed,
@@ -168,13 +164,13 @@ async fn take_control(
     if info.is_none() && leave.is_none() {
         return Ok(false);
     }
-    let Some(id) = inbound.note_control(message).await? else { return Ok(true) };
+    let Some(id) = tx.note_control(message).await? else { return Ok(true) };
     match (info, leave) {
         (Some(Ok(info)), _) => {
             let time = room_events::time_of_change(content, id, info.version, message.received);
-            profile::take(inbound, &room.room, context, &message.account, id, &info, time).await?
+            profile::take(tx, &room.room, context, &message.account, id, &info, time).await?
         }
-        (_, Some(Ok(claim))) => leaving::take(inbound, room, &message.account, claim).await?,
+        (_, Some(Ok(claim))) => leaving::take(tx, room, &message.account, claim).await?,
         (Some(Err(fault)), _) | (_, Some(Err(fault))) => {
             tracing::info!(room = %room.room, %fault, "malformed content between clients");
         }
@@ -185,26 +181,26 @@ async fn take_control(
 
 /// Stores a line with the reason why a message is not shown.
 async fn show_reason(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
     reason: &str,
 ) -> Result<(), ClientError> {
-    put(inbound, room, message, true, Err(reason)).await
+    put(tx, room, message, true, Err(reason)).await
 }
 
 /// Shows a line for a message that counts as nobody's.
 async fn refuse(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
     reason: &str,
 ) -> Result<(), ClientError> {
-    put(inbound, room, message, false, Err(reason)).await
+    put(tx, room, message, false, Err(reason)).await
 }
 
 async fn put(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
     theirs: bool,
@@ -212,7 +208,7 @@ async fn put(
 ) -> Result<(), ClientError> {
     if room.kind == RoomKind::Own {
         // People see nothing of that room.
-        return inbound.note_control(message).await.map(drop);
+        return tx.note_control(message).await.map(drop);
     }
     let id = message_id(&message.account, &room.room, &message.content);
     let extras = MimiContent::from_cbor(&message.content).and_then(|content| content.extras());
@@ -221,29 +217,29 @@ async fn put(
         peer: room.peer.as_ref(),
         account: theirs.then_some(&message.account),
         id: theirs.then_some(&id),
-        own: theirs && message.account == inbound.owner.account.id(),
+        own: theirs && message.account == tx.owner.account.id(),
         sent: message.received,
         written: extras.ok().and_then(|extras| extras.written),
         content: Some(&message.content),
         body: body.ok(),
-        mentioned: body.is_ok_and(|body| body.mentions.contains(&inbound.owner.account.id())),
+        mentioned: body.is_ok_and(|body| body.mentions.contains(&tx.owner.account.id())),
         state: MessageState::Received,
         reason: body.err(),
         body_hash: Some(message.body_hash),
     };
-    let now = inbound.now;
+    let now = tx.now;
     // The same id again is a message that its sender sealed twice, because it could not know of the first.
-    let Some(local) = message::insert_incoming(inbound.tx.db()?, &stored, now).await? else { return Ok(()) };
+    let Some(local) = message::insert_incoming(tx.vault.db()?, &stored, now).await? else { return Ok(()) };
     if !theirs {
-        return Ok(inbound.emit_message(local).await?);
+        return Ok(tx.emit_message(local).await?);
     }
-    slots::hear(inbound, &room.room, (&message.device, &message.account), local).await?;
+    slots::hear(tx, &room.room, (&message.device, &message.account), local).await?;
     let disappears = body.is_ok_and(|body| body.expiry.is_some());
-    if message_actions::catch_up(inbound, room, &id).await?
-        && device_room::catch_up(inbound, &id, local).await?
-        && (!disappears || timers::catch_up(inbound, &stored, local).await?)
+    if message_actions::catch_up(tx, room, &id).await?
+        && device_room::catch_up(tx, &id, local).await?
+        && (!disappears || timers::catch_up(tx, &stored, local).await?)
     {
-        inbound.emit_message(local).await?;
+        tx.emit_message(local).await?;
     }
     Ok(())
 }

@@ -8,8 +8,8 @@ use posthouse_spec::room::{RelayRef, RoomContext, RoomKind, Suite};
 use posthouse_spec::{ManifestSeq, RoomId};
 use reqwest::Method;
 
+use super::client_tx::ClientTx;
 use super::devices::Urgency;
-use super::inbound_tx::InboundTx;
 use super::key_packages::leaf_identity;
 use super::own_commit::failed;
 use super::{after_commit, devices, profile};
@@ -28,38 +28,37 @@ use crate::vault::rooms::{changes, room};
 /// # Errors
 /// Name or description are too long, or the kind is neither group nor announcement room.
 pub(crate) async fn create(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     wanted: &NewRoom,
 ) -> Result<(RoomId, Vec<u64>), ClientError> {
     if !matches!(wanted.kind, RoomKind::Group | RoomKind::Announcement) {
         return Err(RoomFault::NotAGroup(wanted.kind).into());
     }
     profile::check(&wanted.name, &wanted.description, None)?;
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
+    let (own, now) = (tx.owner.account.id(), tx.now);
     let id =
-        create_local(inbound, wanted.kind, wanted.suite, |hub| RoomContext::group(wanted.kind, hub, own))
-            .await?;
-    profile::change(inbound, &id, &wanted.name, &wanted.description, None, false).await?;
+        create_local(tx, wanted.kind, wanted.suite, |hub| RoomContext::group(wanted.kind, hub, own)).await?;
+    profile::change(tx, &id, &wanted.name, &wanted.description, None, false).await?;
     // One commit adds the account's other devices together with the first members.
-    devices::reconcile(inbound, &id, &own, Urgency::Now).await?;
+    devices::reconcile(tx, &id, &own, Urgency::Now).await?;
     let mut invited = Vec::new();
     for alias in &wanted.members {
         let change = RoomChange::Add { alias: alias.clone() };
-        invited.push(changes::insert(inbound.tx.db()?, &id, &change, None, now).await?);
+        invited.push(changes::insert(tx.vault.db()?, &id, &change, None, now).await?);
     }
     Ok((id, invited))
 }
 
 /// Creates a room whose only member is this device. Its hub is the own relay.
 pub(super) async fn create_local(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     kind: RoomKind,
     suite: Suite,
     context: impl FnOnce(RelayRef) -> RoomContext,
 ) -> Result<RoomId, ClientError> {
-    let (owner, now) = (inbound.owner, inbound.now);
+    let (owner, now) = (tx.owner, tx.now);
     let domain = &owner.alias.domain;
-    let hub = verification::pinned_relay(inbound.tx.db()?, domain).await?;
+    let hub = verification::pinned_relay(tx.vault.db()?, domain).await?;
     let hub = hub.ok_or_else(|| {
         failed("create a room", &format!("the manifest of {domain} is missing: sync first"))
     })?;
@@ -67,7 +66,7 @@ pub(super) async fn create_local(
     let context = context(hub.clone());
     let id = RoomId::new(rand::random());
     let (room, group_info) =
-        Room::found(inbound.tx.keys(), &leaf_identity(owner), id, suite, &context, &mut rand::rng(), now)
+        Room::found(tx.vault.keys(), &leaf_identity(owner), id, suite, &context, &mut rand::rng(), now)
             .map_err(|error| failed("create a room", &error))?;
     let row = RoomRow {
         room: id,
@@ -81,10 +80,10 @@ pub(super) async fn create_local(
         manifest: ManifestSeq(0),
         reason: None,
     };
-    inbound.tx.put_room(room);
-    room::insert(inbound.tx.db()?, &row, now).await?;
-    room::insert_unpublished(inbound.tx.db()?, &id, &group_info).await?;
-    after_commit::record(inbound, &id).await?;
+    tx.vault.put_room(room);
+    room::insert(tx.vault.db()?, &row, now).await?;
+    room::insert_unpublished(tx.vault.db()?, &id, &group_info).await?;
+    after_commit::record(tx, &id).await?;
     Ok(id)
 }
 

@@ -10,9 +10,9 @@ use posthouse_spec::room::{Decided, Decision, RelayRef, RoomKind};
 use posthouse_spec::{Domain, Epoch};
 
 use super::after_commit::RoomSnapshot;
+use super::client_tx::{ClientTx, ItemOutcome};
 use super::device_checks::Ownership;
 use super::devices::Urgency;
-use super::inbound_tx::{InboundTx, ItemOutcome};
 use super::{after_commit, desync, device_checks, devices};
 use crate::error::ClientError;
 use crate::identity::manifest_chain::SignatureCheck;
@@ -36,40 +36,40 @@ enum DecisionCheck {
 
 /// Processes a commit with its decision.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     delivery: &DecidedDelivery,
 ) -> Result<ItemOutcome, ClientError> {
     let Ok(decision) = delivery.decided.decision.peek() else {
         let detail = "received a malformed decision; it was dropped".to_owned();
-        inbound.notice("bad-decision", detail, Some(room.room));
+        tx.notice("bad-decision", detail, Some(room.room));
         return Ok(ItemOutcome::Done);
     };
     if decision.epoch > room.epoch {
         // The relay delivers decisions in order, so an earlier one is missing or was deferred, too.
-        inbound.work = true;
+        tx.work = true;
         return Ok(ItemOutcome::Later);
     }
     if decision.epoch == room.epoch {
-        match check(inbound, room, &delivery.decided, &decision).await? {
+        match check(tx, room, &delivery.decided, &decision).await? {
             DecisionCheck::Good => {
-                if apply(inbound, room, &delivery.decided, &decision).await? == ItemOutcome::Later {
+                if apply(tx, room, &delivery.decided, &decision).await? == ItemOutcome::Later {
                     return Ok(ItemOutcome::Later);
                 }
             }
             DecisionCheck::NeedsManifest => {
-                inbound.work = true;
+                tx.work = true;
                 return Ok(ItemOutcome::Later);
             }
             DecisionCheck::Bad(why) => {
                 let detail =
                     format!("received a decision that the room's hub did not make; it was dropped: {why}");
-                inbound.notice("bad-decision", detail, Some(room.room));
+                tx.notice("bad-decision", detail, Some(room.room));
                 return Ok(ItemOutcome::Done);
             }
         }
     }
-    expect_epoch_ends(inbound, room, decision.epoch, &delivery.relays).await?;
+    expect_epoch_ends(tx, room, decision.epoch, &delivery.relays).await?;
     Ok(ItemOutcome::Done)
 }
 
@@ -79,15 +79,15 @@ pub(crate) fn is_hub(manifest: &Verified<Manifest>, hub: &RelayRef) -> bool {
 }
 
 async fn check(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     decided: &Decided,
     decision: &Decision,
 ) -> Result<DecisionCheck, ClientError> {
-    let Some(manifest) = verification::pinned_relay(inbound.tx.db()?, &room.hub).await? else {
+    let Some(manifest) = verification::pinned_relay(tx.vault.db()?, &room.hub).await? else {
         return Ok(DecisionCheck::NeedsManifest);
     };
-    let (state, _) = inbound.tx.room(&room.room)?;
+    let (state, _) = tx.vault.room(&room.room)?;
     if !is_hub(&manifest, &state.context().ordering.leader) {
         return Ok(DecisionCheck::Bad(format!(
             "{} is no longer the relay that the room names as its hub",
@@ -100,7 +100,7 @@ async fn check(
             format!("it names manifest {}, but the previous one named {}", decision.manifest, room.manifest);
         return Ok(DecisionCheck::Bad(why));
     }
-    Ok(match manifest_chain::check_decision(inbound.tx.db()?, &manifest, decided).await? {
+    Ok(match manifest_chain::check_decision(tx.vault.db()?, &manifest, decided).await? {
         SignatureCheck::Holds(decision) if decision.room == room.room => DecisionCheck::Good,
         SignatureCheck::Holds(_) => DecisionCheck::Bad("it is for another room".to_owned()),
         SignatureCheck::NeedsManifest => DecisionCheck::NeedsManifest,
@@ -111,22 +111,22 @@ async fn check(
 /// Applies a checked decision. Returns [`ItemOutcome::Later`] if the commit adds a device that is not yet
 /// known to belong to its account.
 async fn apply(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     decided: &Decided,
     decision: &Decision,
 ) -> Result<ItemOutcome, ClientError> {
-    let own = own_commits::of_room(inbound.tx.db()?, &room.room).await?;
+    let own = own_commits::of_room(tx.vault.db()?, &room.room).await?;
     let is_own = own.as_ref().is_some_and(|own| own.hash == decision.commit);
     // The own commit is the one by which this device rejoins the room.
     let is_back = is_own && room.state == RoomState::Broken;
-    let remembered = if is_back { Some(RoomSnapshot::remembered(inbound, room).await?) } else { None };
-    let (state, _) = inbound.tx.room(&room.room)?;
+    let remembered = if is_back { Some(RoomSnapshot::remembered(tx, room).await?) } else { None };
+    let (state, _) = tx.vault.room(&room.room)?;
     let before = remembered.unwrap_or_else(|| RoomSnapshot::of(state, own.is_some()));
-    let change = match merge(inbound, room, decided, is_own).await? {
+    let change = match merge(tx, room, decided, is_own).await? {
         MergeOutcome::Done(change) => *change,
         MergeOutcome::Later => {
-            inbound.work = true;
+            tx.work = true;
             return Ok(ItemOutcome::Later);
         }
         MergeOutcome::Foreign(who) => {
@@ -135,40 +135,40 @@ async fn apply(
                  new room, at another relay if you can",
                 room.hub
             );
-            return desync::mark_broken(inbound, room, &why).await.map(|()| ItemOutcome::Done);
+            return desync::mark_broken(tx, room, &why).await.map(|()| ItemOutcome::Done);
         }
         MergeOutcome::Lost(error) => {
             let why = format!("this device cannot follow the room into its next epoch: {error}");
-            return desync::mark_desynced(inbound, room, &why).await.map(|()| ItemOutcome::Done);
+            return desync::mark_desynced(tx, room, &why).await.map(|()| ItemOutcome::Done);
         }
     };
-    let epoch = inbound.tx.room(&room.room)?.0.epoch();
+    let epoch = tx.vault.room(&room.room)?.0.epoch();
     if own.is_some() {
-        own_commits::remove(inbound.tx.db()?, &room.room).await?;
+        own_commits::remove(tx.vault.db()?, &room.room).await?;
     }
-    room::set_epoch(inbound.tx.db()?, &room.room, epoch, decision.manifest).await?;
+    room::set_epoch(tx.vault.db()?, &room.room, epoch, decision.manifest).await?;
     (room.epoch, room.manifest) = (epoch, decision.manifest);
     if is_back {
-        room::set_rejoined(inbound.tx.db()?, &room.room, epoch).await?;
-        rejoins::remove(inbound.tx.db()?, &room.room).await?;
+        room::set_rejoined(tx.vault.db()?, &room.room, epoch).await?;
+        rejoins::remove(tx.vault.db()?, &room.room).await?;
         (room.state, room.first_epoch, room.reason) = (RoomState::Active, epoch, None);
     }
     let founded = is_own && room.state == RoomState::Founding;
     if founded {
-        room::set_state(inbound.tx.db()?, &room.room, RoomState::Active, None).await?;
+        room::set_state(tx.vault.db()?, &room.room, RoomState::Active, None).await?;
         room.state = RoomState::Active;
         if let Some(peer) = &room.peer {
-            direct_rooms::remove(inbound.tx.db()?, peer).await?;
-            key_package_claims::remove(inbound.tx.db()?, None, peer).await?;
+            direct_rooms::remove(tx.vault.db()?, peer).await?;
+            key_package_claims::remove(tx.vault.db()?, None, peer).await?;
         }
     }
-    after_commit::handle(inbound, room, before, &change, is_own, EventTime::Decided(decision.time)).await?;
+    after_commit::handle(tx, room, before, &change, is_own, EventTime::Decided(decision.time)).await?;
     if founded {
-        let own = inbound.owner.account.id();
-        key_package_claims::remove(inbound.tx.db()?, Some(&room.room), &own).await?;
-        devices::reconcile(inbound, &room.room, &own, Urgency::Now).await?;
+        let own = tx.owner.account.id();
+        key_package_claims::remove(tx.vault.db()?, Some(&room.room), &own).await?;
+        devices::reconcile(tx, &room.room, &own, Urgency::Now).await?;
     }
-    emit_room_changed(inbound, room).await.map(|()| ItemOutcome::Done)
+    emit_room_changed(tx, room).await.map(|()| ItemOutcome::Done)
 }
 
 /// Result of merging a decided commit.
@@ -184,13 +184,13 @@ enum MergeOutcome {
 
 /// Merges a decided commit, if all devices that it adds belong to their accounts.
 async fn merge(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     decided: &Decided,
     is_own: bool,
 ) -> Result<MergeOutcome, ClientError> {
     if is_own {
-        let (state, keys) = inbound.tx.room(&room.room)?;
+        let (state, keys) = tx.vault.room(&room.room)?;
         return Ok(state
             .merge_own(keys)
             .map_or_else(MergeOutcome::Lost, |change| MergeOutcome::Done(Box::new(change))));
@@ -199,7 +199,7 @@ async fn merge(
     let mut proven = ProvenDevices::check(proofs);
     loop {
         let mut unproven = Vec::new();
-        let (state, keys) = inbound.tx.room(&room.room)?;
+        let (state, keys) = tx.vault.room(&room.room)?;
         let merged = state.apply_if(keys, &decided.commit, |change| {
             unproven = proven.missing(&change.adds).into_iter().cloned().collect();
             match unproven.is_empty() {
@@ -210,7 +210,7 @@ async fn merge(
         if unproven.is_empty() {
             return Ok(merged.map_or_else(MergeOutcome::Lost, |change| MergeOutcome::Done(Box::new(change))));
         }
-        match device_checks::check_added(inbound, &mut proven, &unproven).await? {
+        match device_checks::check_added(tx, &mut proven, &unproven).await? {
             Ownership::Confirmed => {}
             Ownership::Unknown => return Ok(MergeOutcome::Later),
             Ownership::Foreign(who) => return Ok(MergeOutcome::Foreign(who)),
@@ -219,26 +219,23 @@ async fn merge(
 }
 
 /// Reports that a room was created, joined or changed.
-pub(crate) async fn emit_room_changed(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomRow,
-) -> Result<(), ClientError> {
+pub(crate) async fn emit_room_changed(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     if room.kind == RoomKind::Own {
         return Ok(());
     }
     let peer = match &room.peer {
-        Some(peer) => contacts::alias_and_standing(inbound.tx.db()?, peer).await?.0,
+        Some(peer) => contacts::alias_and_standing(tx.vault.db()?, peer).await?.0,
         None => None,
     };
-    let name = profiles::find(inbound.tx.db()?, &room.room).await?.map(|info| info.name);
-    inbound.emit(Event::RoomChanged { room: room.room, peer, name });
+    let name = profiles::find(tx.vault.db()?, &room.room).await?.map(|info| info.name);
+    tx.emit(Event::RoomChanged { room: room.room, peer, name });
     Ok(())
 }
 
 /// Merges an own commit with the decision from the hub's answer, after the usual checks. Returns
 /// [`ItemOutcome::Later`] if the stored manifest of the hub is too old.
 pub(crate) async fn take_own(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     decided: &Decided,
 ) -> Result<ItemOutcome, ClientError> {
@@ -246,8 +243,8 @@ pub(crate) async fn take_own(
     if decision.epoch < room.epoch {
         return Ok(ItemOutcome::Done);
     }
-    match check(inbound, room, decided, &decision).await? {
-        DecisionCheck::Good if decision.epoch == room.epoch => apply(inbound, room, decided, &decision).await,
+    match check(tx, room, decided, &decision).await? {
+        DecisionCheck::Good if decision.epoch == room.epoch => apply(tx, room, decided, &decision).await,
         DecisionCheck::Good => {
             Err(invalid_decision(room, "it is for an epoch that the room has not reached"))
         }
@@ -262,43 +259,39 @@ fn invalid_decision(room: &RoomRow, why: &str) -> ClientError {
 
 /// Records that a relay has sent its last message of an epoch.
 pub(crate) async fn epoch_end(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     end: &EpochEndDelivery,
 ) -> Result<ItemOutcome, ClientError> {
     if end.epoch >= room.first_epoch {
-        epochs::set_ended(inbound.tx.db()?, &room.room, end.epoch, &end.origin).await?;
-        forget_ended_epoch(inbound, room, end.epoch).await?;
+        epochs::set_ended(tx.vault.db()?, &room.room, end.epoch, &end.origin).await?;
+        forget_ended_epoch(tx, room, end.epoch).await?;
     }
     Ok(ItemOutcome::Done)
 }
 
 async fn expect_epoch_ends(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     epoch: Epoch,
     relays: &[Domain],
 ) -> Result<(), ClientError> {
     if epoch >= room.first_epoch && (epoch < room.epoch || room.is_over()) {
-        epochs::expect(inbound.tx.db()?, &room.room, epoch, relays).await?;
-        forget_ended_epoch(inbound, room, epoch).await?;
+        epochs::expect(tx.vault.db()?, &room.room, epoch, relays).await?;
+        forget_ended_epoch(tx, room, epoch).await?;
     }
     Ok(())
 }
 
 /// Deletes the secrets of a past epoch once no relay sends messages of it.
-async fn forget_ended_epoch(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomRow,
-    epoch: Epoch,
-) -> Result<(), ClientError> {
+async fn forget_ended_epoch(tx: &mut ClientTx<'_>, room: &RoomRow, epoch: Epoch) -> Result<(), ClientError> {
     let removed = room.is_over() && epoch == room.epoch;
-    if (removed || epoch < room.epoch) && epochs::take_if_ended(inbound.tx.db()?, &room.room, epoch).await? {
+    if (removed || epoch < room.epoch) && epochs::take_if_ended(tx.vault.db()?, &room.room, epoch).await? {
         if removed {
             // No more items arrive for this room.
-            return inbound.tx.delete_room(&room.room);
+            return tx.vault.delete_room(&room.room);
         }
-        let (state, keys) = inbound.tx.room(&room.room)?;
+        let (state, keys) = tx.vault.room(&room.room)?;
         state.forget_epoch(keys, epoch).map_err(|error| ClientError::Room {
             doing: format!("forget epoch {epoch} of room {}", room.room),
             why: error.to_string(),

@@ -9,7 +9,7 @@ use posthouse_spec::client::delivery::MessageDelivery;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, BodyHash};
 
-use super::inbound_tx::{InboundTx, ItemOutcome};
+use super::client_tx::{ClientTx, ItemOutcome};
 use super::{content, decisions, desync, hub_evidence};
 use crate::error::ClientError;
 use crate::model::message::MessageState;
@@ -26,15 +26,15 @@ const DRAIN_PAGE: u32 = 64;
 
 /// Processes one item of a room.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     item: &Delivery,
 ) -> Result<ItemOutcome, ClientError> {
     match item {
-        Delivery::Message(message) => decrypt(inbound, room, message).await,
-        Delivery::Decided(delivery) => decisions::take(inbound, room, delivery).await,
-        Delivery::EpochEnd(end) => decisions::epoch_end(inbound, room, end).await,
-        Delivery::Contradiction(told) => hub_evidence::take(inbound, room, told).await,
+        Delivery::Message(message) => decrypt(tx, room, message).await,
+        Delivery::Decided(delivery) => decisions::take(tx, room, delivery).await,
+        Delivery::EpochEnd(end) => decisions::epoch_end(tx, room, end).await,
+        Delivery::Contradiction(told) => hub_evidence::take(tx, room, told).await,
         Delivery::Welcome(_) | Delivery::Notice(_) | Delivery::Account(_) | Delivery::Card(_) => {
             Ok(ItemOutcome::Done)
         }
@@ -42,16 +42,16 @@ pub(crate) async fn take(
 }
 
 /// Processes the deferred items of a room, and repeats this as long as they lead to a later epoch.
-pub(crate) async fn drain(inbound: &mut InboundTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
+pub(crate) async fn drain(tx: &mut ClientTx<'_>, room: &mut RoomRow) -> Result<(), ClientError> {
     loop {
         let (epoch, mut after) = (room.epoch, 0);
         loop {
-            let page = deferred::next(inbound.tx.db()?, &room.room, after, DRAIN_PAGE).await?;
+            let page = deferred::next(tx.vault.db()?, &room.room, after, DRAIN_PAGE).await?;
             let Some(last) = page.last() else { break };
             after = last.id;
             for held in &page {
-                if take(inbound, room, &held.item).await? == ItemOutcome::Done {
-                    deferred::remove(inbound.tx.db()?, held.id).await?;
+                if take(tx, room, &held.item).await? == ItemOutcome::Done {
+                    deferred::remove(tx.vault.db()?, held.id).await?;
                 }
             }
         }
@@ -63,10 +63,10 @@ pub(crate) async fn drain(inbound: &mut InboundTx<'_>, room: &mut RoomRow) -> Re
 
 /// Checks whether items of later epochs are deferred, but not the decision that ends the current
 /// epoch.
-pub(crate) async fn is_cut_off(inbound: &mut InboundTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+pub(crate) async fn is_cut_off(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     let (mut after, mut ahead) = (0, false);
     loop {
-        let page = deferred::next(inbound.tx.db()?, &room.room, after, DRAIN_PAGE).await?;
+        let page = deferred::next(tx.vault.db()?, &room.room, after, DRAIN_PAGE).await?;
         let Some(last) = page.last() else { return Ok(ahead) };
         after = last.id;
         for held in &page {
@@ -86,11 +86,11 @@ pub(crate) async fn is_cut_off(inbound: &mut InboundTx<'_>, room: &RoomRow) -> R
 
 /// Processes the deferred items of all rooms with an account. A room that fails does not block the
 /// others.
-pub(crate) async fn drain_with(inbound: &mut InboundTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
-    for mut room in room::with_peer(inbound.tx.db()?, peer).await? {
-        match drain(inbound, &mut room).await {
+pub(crate) async fn drain_with(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
+    for mut room in room::with_peer(tx.vault.db()?, peer).await? {
+        match drain(tx, &mut room).await {
             Err(ClientError::Room { doing, why }) => {
-                desync::mark_desynced(inbound, &mut room, &format!("could not {doing}: {why}")).await?;
+                desync::mark_desynced(tx, &mut room, &format!("could not {doing}: {why}")).await?;
             }
             drained => drained?,
         }
@@ -99,7 +99,7 @@ pub(crate) async fn drain_with(inbound: &mut InboundTx<'_>, peer: &AccountId) ->
 }
 
 async fn decrypt(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     message: &MessageDelivery,
 ) -> Result<ItemOutcome, ClientError> {
@@ -109,13 +109,13 @@ async fn decrypt(
     }
     if message.epoch > room.epoch {
         // The decision that leads to this epoch is sent before the message, unless it is lost.
-        inbound.work = true;
+        tx.work = true;
         return Ok(ItemOutcome::Later);
     }
-    if waits_for_other_room(inbound, room).await? {
+    if waits_for_other_room(tx, room).await? {
         return Ok(ItemOutcome::Later);
     }
-    let opened = match inbound.tx.room(&room.room) {
+    let opened = match tx.vault.room(&room.room) {
         Ok((state, keys)) => {
             state.open_from(keys, &message.origin, &message.body).map_err(|error| match error {
                 RoomError::WrongEpoch { .. } => format!("{error}; the secrets of that epoch are deleted"),
@@ -125,13 +125,13 @@ async fn decrypt(
         Err(error) => Err(error.to_string()),
     };
     if let Err(why) = &opened
-        && inbound.tx.room(&room.room).is_err()
+        && tx.vault.room(&room.room).is_err()
     {
-        desync::mark_desynced(inbound, room, why).await?;
+        desync::mark_desynced(tx, room, why).await?;
     }
     match opened {
-        Ok(opened) => content::take(inbound, room, unattributed(room, message, opened)).await?,
-        Err(why) => store_undecrypted(inbound, room, message, &why).await?,
+        Ok(opened) => content::take(tx, room, unattributed(room, message, opened)).await?,
+        Err(why) => store_undecrypted(tx, room, message, &why).await?,
     }
     Ok(ItemOutcome::Done)
 }
@@ -152,15 +152,15 @@ fn unattributed(room: &RoomRow, message: &MessageDelivery, opened: DecryptedMess
 
 /// Checks whether another room with the same peer is about to be joined. Their messages there are
 /// older: if both sides create a room at the same time, both continue in the one with the lower id.
-async fn waits_for_other_room(inbound: &mut InboundTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+async fn waits_for_other_room(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
     match &room.peer {
-        Some(peer) => Ok(requests::is_joining(inbound.tx.db()?, peer).await?),
+        Some(peer) => Ok(requests::is_joining(tx.vault.db()?, peer).await?),
         None => Ok(false),
     }
 }
 
 async fn store_undecrypted(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &MessageDelivery,
     why: &str,
@@ -168,23 +168,21 @@ async fn store_undecrypted(
     let hash = sha256(&message.body);
     // A ciphertext that arrives twice cannot be decrypted again, because its key was deleted after
     // use. Nothing is lost.
-    if message::was_opened(inbound.tx.db()?, &hash).await?
-        || unattributed::has(inbound.tx.db()?, &hash).await?
-    {
+    if message::was_opened(tx.vault.db()?, &hash).await? || unattributed::has(tx.vault.db()?, &hash).await? {
         return Ok(());
     }
     let reason = format!("a message from {} could not be opened: {why}", message.origin);
-    let Some(local) = put_line(inbound, room, message, &reason, Some(hash)).await? else { return Ok(()) };
+    let Some(local) = put_line(tx, room, message, &reason, Some(hash)).await? else { return Ok(()) };
     let body = BodyHash::new(hash);
-    undecrypted::put(inbound.tx.db()?, local, &room.room, &body, message.epoch).await?;
+    undecrypted::put(tx.vault.db()?, local, &room.room, &body, message.epoch).await?;
     // Its sender will be asked to send it again.
-    inbound.work = true;
+    tx.work = true;
     Ok(())
 }
 
 /// Stores a placeholder for a message that cannot be shown, and returns its local id.
 pub(crate) async fn put_line(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &MessageDelivery,
     reason: &str,
@@ -205,16 +203,16 @@ pub(crate) async fn put_line(
         reason: Some(reason),
         body_hash,
     };
-    let now = inbound.now;
-    let local = message::insert_incoming(inbound.tx.db()?, &line, now).await?;
+    let now = tx.now;
+    let local = message::insert_incoming(tx.vault.db()?, &line, now).await?;
     if let Some(local) = local {
-        let live = inbound.is_live();
-        order::put_undated(inbound.tx.db()?, local, live, message.received).await?;
+        let live = tx.is_live();
+        order::put_undated(tx.vault.db()?, local, live, message.received).await?;
     }
     match local {
         // The device room is hidden from the user.
-        Some(local) if room.kind == RoomKind::Own => message::conceal(inbound.tx.db()?, local).await?,
-        Some(local) => inbound.emit_message(local).await?,
+        Some(local) if room.kind == RoomKind::Own => message::conceal(tx.vault.db()?, local).await?,
+        Some(local) => tx.emit_message(local).await?,
         None => {}
     }
     Ok(local)

@@ -4,7 +4,7 @@
 use posthouse_crypto::identity::Deleted;
 use posthouse_spec::AccountId;
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use super::{closed, room_events};
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
@@ -14,25 +14,23 @@ use crate::vault::rooms::{members, room};
 
 /// Processes a verified account deletion.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     account: &AccountId,
     deleted: Deleted,
 ) -> Result<(), ClientError> {
-    if *account == inbound.owner.account.id()
-        || !deleted_accounts::put(inbound.tx.db()?, account, deleted).await?
-    {
+    if *account == tx.owner.account.id() || !deleted_accounts::put(tx.vault.db()?, account, deleted).await? {
         return Ok(());
     }
     let told = RoomEvent::Deleted { account: *account, by_owner: deleted.by_owner };
-    let time = EventTime::At { time: order::believed(Some(deleted.at), inbound.time()), id: None };
-    for room in members::rooms_of(inbound.tx.db()?, account).await? {
-        room_events::put(inbound, &room, Some(*account), &told, time).await?;
+    let time = EventTime::At { time: order::believed(Some(deleted.at), tx.time()), id: None };
+    for room in members::rooms_of(tx.vault.db()?, account).await? {
+        room_events::put(tx, &room, Some(*account), &told, time).await?;
     }
     // Messages that they sent before may still arrive, so the room stays open.
-    if let Some(room) = room::direct(inbound.tx.db()?, account).await? {
-        let (alias, _) = contacts::alias_and_standing(inbound.tx.db()?, account).await?;
+    if let Some(room) = room::direct(tx.vault.db()?, account).await? {
+        let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
         let who = alias.map_or_else(|| "their account".to_owned(), |alias| alias.to_string());
-        closed::fail_waiting(inbound, &room.room, "account-deleted", &format!("{who} was deleted")).await?;
+        closed::fail_waiting(tx, &room.room, "account-deleted", &format!("{who} was deleted")).await?;
     }
     Ok(())
 }

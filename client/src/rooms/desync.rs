@@ -5,8 +5,8 @@ use posthouse_spec::client::Delivery;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Millis, RoomId};
 
+use super::client_tx::ClientTx;
 use super::closed;
-use super::inbound_tx::InboundTx;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -16,29 +16,29 @@ use crate::vault::rooms::{changes, own_commits, rejoins, room};
 
 /// Marks the stored state of a room as unusable. An active room will be rejoined.
 pub(crate) async fn mark_desynced(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     why: &str,
 ) -> Result<(), ClientError> {
     match room.state {
         RoomState::Active => {}
         // Nobody else is in a room that is being created, so there is nothing to rejoin.
-        RoomState::Founding => return mark_broken(inbound, room, why).await,
+        RoomState::Founding => return mark_broken(tx, room, why).await,
         // This device can no longer sign a leave claim.
-        RoomState::Left => return closed::close(inbound, room, RoomState::Left, why).await,
+        RoomState::Left => return closed::close(tx, room, RoomState::Left, why).await,
         RoomState::Waiting | RoomState::Broken | RoomState::Removed => return Ok(()),
     }
     let id = room.room;
-    let now = inbound.now;
-    changes::requeue(inbound.tx.db()?, &id, now, false).await?;
-    own_commits::remove(inbound.tx.db()?, &id).await?;
-    rejoins::begin(inbound.tx.db()?, &id, true, Millis::default()).await?;
+    let now = tx.now;
+    changes::requeue(tx.vault.db()?, &id, now, false).await?;
+    own_commits::remove(tx.vault.db()?, &id).await?;
+    rejoins::begin(tx.vault.db()?, &id, true, Millis::default()).await?;
     let reason = format!("{why}. This device will rejoin the room automatically");
-    room::set_state(inbound.tx.db()?, &id, RoomState::Broken, Some(&reason)).await?;
+    room::set_state(tx.vault.db()?, &id, RoomState::Broken, Some(&reason)).await?;
     room.state = RoomState::Broken;
-    inbound.work = true;
+    tx.work = true;
     if room.kind != RoomKind::Own {
-        inbound.notice("room-lost", reason, Some(id));
+        tx.notice("room-lost", reason, Some(id));
     }
     Ok(())
 }
@@ -49,11 +49,11 @@ pub(crate) async fn report_desynced(
     id: &RoomId,
     why: &str,
 ) -> Result<Vec<Event>, ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    if let Some(mut room) = room::by_id(inbound.tx.db()?, id).await? {
-        mark_desynced(&mut inbound, &mut room, why).await?;
+    let mut tx = ClientTx::begin(context).await?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
+        mark_desynced(&mut tx, &mut room, why).await?;
     }
-    let (events, _) = inbound.commit().await?;
+    let (events, _) = tx.commit().await?;
     context.signals.want_work();
     context.signals.connection.notify_one();
     Ok(events)
@@ -74,35 +74,35 @@ pub(crate) async fn check_readable(
 
 /// Checks whether the stored MLS state of a room can be read. If not, an active room will be
 /// rejoined.
-pub(crate) async fn check(inbound: &mut InboundTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
-    let why = match inbound.tx.room(id) {
+pub(crate) async fn check(tx: &mut ClientTx<'_>, id: &RoomId) -> Result<bool, ClientError> {
+    let why = match tx.vault.room(id) {
         Ok(_) => return Ok(true),
         Err(error) => error.to_string(),
     };
-    if let Some(mut room) = room::by_id(inbound.tx.db()?, id).await? {
-        mark_desynced(inbound, &mut room, &why).await?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
+        mark_desynced(tx, &mut room, &why).await?;
     }
     Ok(false)
 }
 
 /// Marks a room as permanently unusable on this device.
 pub(crate) async fn mark_broken(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     why: &str,
 ) -> Result<(), ClientError> {
-    rejoins::remove(inbound.tx.db()?, &room.room).await?;
-    own_commits::remove(inbound.tx.db()?, &room.room).await?;
+    rejoins::remove(tx.vault.db()?, &room.room).await?;
+    own_commits::remove(tx.vault.db()?, &room.room).await?;
     if room.peer.is_some() {
         // Waiting messages go to the next direct room with this peer.
-        room::set_state(inbound.tx.db()?, &room.room, RoomState::Broken, Some(why)).await?;
+        room::set_state(tx.vault.db()?, &room.room, RoomState::Broken, Some(why)).await?;
         room.state = RoomState::Broken;
-        inbound.work = true;
+        tx.work = true;
     } else {
-        closed::close(inbound, room, RoomState::Broken, why).await?;
+        closed::close(tx, room, RoomState::Broken, why).await?;
     }
     if room.kind != RoomKind::Own {
-        inbound.notice("room-broken", why.to_owned(), Some(room.room));
+        tx.notice("room-broken", why.to_owned(), Some(room.room));
     }
     Ok(())
 }
@@ -110,7 +110,7 @@ pub(crate) async fn mark_broken(
 /// Checks whether a desynchronised or closed room ignores an item. A desynchronised room still
 /// needs the decision for the commit by which this device rejoins.
 pub(crate) async fn ignores(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     item: &Delivery,
 ) -> Result<bool, ClientError> {
@@ -118,7 +118,7 @@ pub(crate) async fn ignores(
     match room.state {
         RoomState::Removed => Ok(true),
         RoomState::Broken => {
-            let own = own_commits::of_room(inbound.tx.db()?, &room.room).await?;
+            let own = own_commits::of_room(tx.vault.db()?, &room.room).await?;
             let decided = delivery.decided.decision.peek().ok();
             Ok(own.zip(decided).is_none_or(|(own, decided)| own.hash != decided.commit))
         }

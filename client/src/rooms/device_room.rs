@@ -13,10 +13,10 @@ use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, Millis, RoomId};
 use serde::de::DeserializeOwned;
 
+use super::client_tx::ClientTx;
 use super::create::create_local;
 use super::devices;
 use super::devices::Urgency;
-use super::inbound_tx::InboundTx;
 use super::key_packages::DEFAULT_SUITE;
 use super::timers;
 use crate::error::{ClientError, VaultError};
@@ -43,82 +43,80 @@ const MAX_MESSAGES: usize = 16;
 
 /// Creates the room if there is none, and queues changed records for the other devices. Returns
 /// `true` if there is something to send.
-pub(crate) async fn queue_changed_records(inbound: &mut InboundTx<'_>) -> Result<bool, ClientError> {
-    let account = inbound.owner.account.now();
+pub(crate) async fn queue_changed_records(tx: &mut ClientTx<'_>) -> Result<bool, ClientError> {
+    let account = tx.owner.account.now();
     if account.devices().len() < 2 {
         return Ok(false);
     }
-    let now = inbound.now;
-    let Some(room) = room::device_room(inbound.tx.db()?).await? else {
-        let device = inbound.owner.device.device_id();
+    let now = tx.now;
+    let Some(room) = room::device_room(tx.vault.db()?).await? else {
+        let device = tx.owner.device.device_id();
         let before = account.devices().iter().take_while(|keys| keys.device != device).count() as u64;
-        let since = inbound.owner.registered.unwrap_or_default();
-        if !room::expects_device_room(inbound.tx.db()?, now).await?
+        let since = tx.owner.registered.unwrap_or_default();
+        if !room::expects_device_room(tx.vault.db()?, now).await?
             && now >= since.after(before * CREATE_DELAY_MS)
         {
-            create_device_room(inbound).await?;
+            create_device_room(tx).await?;
         }
         return Ok(false);
     };
-    let there = members::find(inbound.tx.db()?, &room, &account.id()).await?;
+    let there = members::find(tx.vault.db()?, &room, &account.id()).await?;
     if there.is_none_or(|there| there.devices < 2) {
         return Ok(false);
     }
-    records::mirror(inbound.tx.db()?, now).await?;
-    system_messages::delete_old_control(inbound.tx.db()?, &room, now).await?;
+    records::mirror(tx.vault.db()?, now).await?;
+    system_messages::delete_old_control(tx.vault.db()?, &room, now).await?;
     for told in 0..MAX_MESSAGES {
-        if !send_records(inbound, &room).await? {
+        if !send_records(tx, &room).await? {
             return Ok(told > 0);
         }
     }
-    inbound.work = true;
+    tx.work = true;
     Ok(true)
 }
 
-async fn create_device_room(inbound: &mut InboundTx<'_>) -> Result<(), ClientError> {
-    let (own, kind) = (inbound.owner.account.id(), RoomKind::Own);
+async fn create_device_room(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    let (own, kind) = (tx.owner.account.id(), RoomKind::Own);
     let room =
-        create_local(inbound, kind, DEFAULT_SUITE, |hub| RoomContext { kind, ..RoomContext::direct(hub) })
-            .await?;
-    devices::reconcile(inbound, &room, &own, Urgency::Now).await
+        create_local(tx, kind, DEFAULT_SUITE, |hub| RoomContext { kind, ..RoomContext::direct(hub) }).await?;
+    devices::reconcile(tx, &room, &own, Urgency::Now).await
 }
 
 /// Queues one message with records that the other devices do not have. Returns `false` if there are
 /// none.
-async fn send_records(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
+async fn send_records(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
     let (mut length, mut told) = (0, Vec::new());
-    let unsynced = records::unsynced(inbound.tx.db()?, MAX_RECORDS).await?;
+    let unsynced = records::unsynced(tx.vault.db()?, MAX_RECORDS).await?;
     let any = !unsynced.is_empty();
     for record in unsynced {
         let Ok(encoded) = encode(&record) else {
             // For example, a draft of the maximum message length: it stays on this device.
-            records::set_synced(inbound.tx.db()?, &record).await?;
+            records::set_synced(tx.vault.db()?, &record).await?;
             continue;
         };
         length += encoded.to_cbor().len();
         if length > MAX_RECORD && !told.is_empty() {
             break;
         }
-        records::set_synced(inbound.tx.db()?, &record).await?;
+        records::set_synced(tx.vault.db()?, &record).await?;
         told.push(encoded);
     }
     if !told.is_empty() {
         let records = List::new(told).map_err(|fault| too_large(&fault))?;
-        send(inbound, room, &MimiContent::own_records(rand::random(), &OwnRecords { records })).await?;
+        send(tx, room, &MimiContent::own_records(rand::random(), &OwnRecords { records })).await?;
     }
     Ok(any)
 }
 
 /// Queues content for the other devices.
 pub(super) async fn send(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     content: &MimiContent,
 ) -> Result<(), ClientError> {
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
-    let local =
-        system_messages::insert_control(inbound.tx.db()?, room, &own, &content.to_cbor(), now).await?;
-    Ok(outbox::intend_for_room(inbound.tx.db()?, local).await?)
+    let (own, now) = (tx.owner.account.id(), tx.now);
+    let local = system_messages::insert_control(tx.vault.db()?, room, &own, &content.to_cbor(), now).await?;
+    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
 }
 
 fn encode(record: &Record) -> Result<OwnRecord, posthouse_spec::Malformed> {
@@ -133,11 +131,11 @@ pub(super) fn too_large(fault: &posthouse_spec::Malformed) -> VaultError {
 
 /// Processes content from another device.
 pub(super) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     message: &Unattributed,
     content: &MimiContent,
 ) -> Result<(), ClientError> {
-    if inbound.note_control(message).await?.is_none() {
+    if tx.note_control(message).await?.is_none() {
         return Ok(());
     }
     match content.as_own_records() {
@@ -148,7 +146,7 @@ pub(super) async fn take(
                     time: told.time,
                     value: told.value.as_ref().map(|value| value.as_str().to_owned()),
                 };
-                hear(inbound, &record).await?;
+                hear(tx, &record).await?;
             }
         }
         Some(Err(fault)) => tracing::info!(%fault, "received malformed records from another own device"),
@@ -160,7 +158,7 @@ pub(super) async fn take(
 
 /// Merges a record of another device. A malformed record is dropped, because it would break every
 /// reader.
-pub(crate) async fn hear(inbound: &mut InboundTx<'_>, record: &Record) -> Result<(), ClientError> {
+pub(crate) async fn hear(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError> {
     if !is_valid(record) {
         // Logs only the kind: the full name may be private, such as the name of a list.
         let kind = record.name.split('/').next();
@@ -168,8 +166,8 @@ pub(crate) async fn hear(inbound: &mut InboundTx<'_>, record: &Record) -> Result
         return Ok(());
     }
     // Of two devices that have read a message, the first one counts, although its record is older.
-    if records::merge(inbound.tx.db()?, record).await? || record.name.starts_with("expiry/") {
-        apply(inbound, record).await?;
+    if records::merge(tx.vault.db()?, record).await? || record.name.starts_with("expiry/") {
+        apply(tx, record).await?;
     }
     Ok(())
 }
@@ -193,41 +191,41 @@ fn is_valid(record: &Record) -> bool {
 }
 
 /// Applies a change that another device made.
-async fn apply(inbound: &mut InboundTx<'_>, record: &Record) -> Result<(), ClientError> {
+async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError> {
     if own_profile::has_record(&record.name) {
-        let account = inbound.owner.account.id();
-        inbound.files |= own_profile::follow_records(inbound.tx.db()?, account).await?;
+        let account = tx.owner.account.id();
+        tx.files |= own_profile::follow_records(tx.vault.db()?, account).await?;
     }
     let Some((kind, of)) = record.name.split_once('/') else { return Ok(()) };
-    let (value, now) = (record.value.as_deref(), inbound.now);
+    let (value, now) = (record.value.as_deref(), tx.now);
     match kind {
         "hidden" if value.is_some() => {
             if let Some(id) = MessageId::from_slice(&decode_hex(of)) {
-                actions::hide_named(inbound.tx.db()?, &id).await?;
+                actions::hide_named(tx.vault.db()?, &id).await?;
             }
         }
         "expiry" => {
             if let (Some(id), Some(expires)) = (MessageId::from_slice(&decode_hex(of)), json::<u64>(value)) {
-                timers::follow(inbound, &id, Millis(expires)).await?;
+                timers::follow(tx, &id, Millis(expires)).await?;
             }
         }
         "read" => {
             if let Some(until) = json::<u64>(value) {
-                mark_read(inbound, &decode_hex(of), Millis(until), record.time.min(now)).await?;
+                mark_read(tx, &decode_hex(of), Millis(until), record.time.min(now)).await?;
             }
         }
         "refused" => {
             let Some(room) = RoomId::from_slice(&decode_hex(of)) else { return Ok(()) };
             if value.is_some() {
-                requests::reject(inbound.tx.db()?, &room).await?;
-                deferred::clear(inbound.tx.db()?, &room).await?;
-            } else if let Some(request) = requests::by_room(inbound.tx.db()?, &room).await? {
-                requests::reopen(inbound.tx.db()?, &request.account).await?;
-                let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &request.account).await?;
+                requests::reject(tx.vault.db()?, &room).await?;
+                deferred::clear(tx.vault.db()?, &room).await?;
+            } else if let Some(request) = requests::by_room(tx.vault.db()?, &room).await? {
+                requests::reopen(tx.vault.db()?, &request.account).await?;
+                let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?;
                 if standing == Relationship::Contact {
-                    requests::answer(inbound.tx.db()?, &request.account, Answer::Accepted).await?;
+                    requests::answer(tx.vault.db()?, &request.account, Answer::Accepted).await?;
                 }
-                inbound.work = true;
+                tx.work = true;
             }
         }
         "contact" => {
@@ -235,14 +233,14 @@ async fn apply(inbound: &mut InboundTx<'_>, record: &Record) -> Result<(), Clien
             if let (Some(account), Some([consent, blocked])) =
                 (AccountId::from_slice(&decode_hex(of)), standing)
             {
-                set_contact(inbound, &account, consent == 1, blocked == 1).await?;
+                set_contact(tx, &account, consent == 1, blocked == 1).await?;
             }
         }
         "retention" => {
             if let Some(room) = RoomId::from_slice(&decode_hex(of)) {
                 // The id may also be that of an account: both have the same length.
                 let days = json::<u64>(value).filter(|days| *days > 0);
-                retention::set(inbound.tx.db()?, &ConversationId::Room(room), days).await?;
+                retention::set(tx.vault.db()?, &ConversationId::Room(room), days).await?;
             }
         }
         "privacy" => {
@@ -256,23 +254,23 @@ async fn apply(inbound: &mut InboundTx<'_>, record: &Record) -> Result<(), Clien
             };
             let within = RoomId::from_slice(&decode_hex(of)).map(ConversationId::Room);
             if of.is_empty() || within.is_some() {
-                privacy::set(inbound.tx.db()?, within.as_ref(), &change).await?;
-                slot_state::want_all(inbound.tx.db()?).await?;
+                privacy::set(tx.vault.db()?, within.as_ref(), &change).await?;
+                slot_state::want_all(tx.vault.db()?).await?;
             }
         }
         "list" => {
-            broadcast_lists::delete(inbound.tx.db()?, of).await?;
+            broadcast_lists::delete(tx.vault.db()?, of).await?;
             if let Some(people) = json::<Vec<Alias>>(value) {
-                broadcast_lists::insert(inbound.tx.db()?, of, now).await?;
+                broadcast_lists::insert(tx.vault.db()?, of, now).await?;
                 for alias in people {
-                    broadcast_lists::add(inbound.tx.db()?, of, &alias).await?;
+                    broadcast_lists::add(tx.vault.db()?, of, &alias).await?;
                 }
             }
         }
         "device" => {
             if let (Some(device), Some(name)) = (DeviceId::from_slice(&decode_hex(of)), json::<String>(value))
             {
-                device_names::put(inbound.tx.db()?, &device, &name).await?;
+                device_names::put(tx.vault.db()?, &device, &name).await?;
             }
         }
         // All other records are read directly from their table.
@@ -293,15 +291,15 @@ fn json<T: DeserializeOwned>(value: Option<&str>) -> Option<T> {
 /// Marks messages up to a time as read, because they were read on another device, `at` the latest.
 /// This starts their timers if that device is of a version that sends no `expiry` records.
 async fn mark_read(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     conversation: &[u8],
     until: Millis,
     at: Millis,
 ) -> Result<(), ClientError> {
-    for (local, room) in message::read_until(inbound.tx.db()?, conversation, until).await? {
-        inbound.timers |= expiry::start(inbound.tx.db()?, local, at).await?.is_some();
+    for (local, room) in message::read_until(tx.vault.db()?, conversation, until).await? {
+        tx.timers |= expiry::start(tx.vault.db()?, local, at).await?.is_some();
         if let Some(room) = room {
-            slot_state::want(inbound.tx.db()?, &room, SlotKind::Receipts).await?;
+            slot_state::want(tx.vault.db()?, &room, SlotKind::Receipts).await?;
         }
     }
     Ok(())
@@ -309,12 +307,12 @@ async fn mark_read(
 
 /// Sets whether an account is a contact, and whether it is blocked.
 async fn set_contact(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     account: &AccountId,
     consent: bool,
     blocked: bool,
 ) -> Result<(), ClientError> {
-    let db = inbound.tx.db()?;
+    let db = tx.vault.db()?;
     // The values must be exactly those of the record. Otherwise the devices would correct each
     // other forever.
     if consent {
@@ -335,23 +333,19 @@ async fn set_contact(
         requests::reopen(&mut *db, account).await?;
         requests::answer(&mut *db, account, Answer::Accepted).await?;
     }
-    inbound.work = true;
+    tx.work = true;
     Ok(())
 }
 
 /// Hides a new message that another device has already hidden. Returns `false` if it did.
-pub(super) async fn catch_up(
-    inbound: &mut InboundTx<'_>,
-    id: &MessageId,
-    local: u64,
-) -> Result<bool, ClientError> {
-    if inbound.owner.account.now().devices().len() < 2 {
+pub(super) async fn catch_up(tx: &mut ClientTx<'_>, id: &MessageId, local: u64) -> Result<bool, ClientError> {
+    if tx.owner.account.now().devices().len() < 2 {
         return Ok(true);
     }
-    let hidden = records::find(inbound.tx.db()?, &format!("hidden/{id}")).await?;
+    let hidden = records::find(tx.vault.db()?, &format!("hidden/{id}")).await?;
     if hidden.is_none_or(|hidden| hidden.value.is_none()) {
         return Ok(true);
     }
-    actions::hide(inbound.tx.db()?, local).await?;
+    actions::hide(tx.vault.db()?, local).await?;
     Ok(false)
 }

@@ -7,8 +7,8 @@ use posthouse_spec::content::{HistoryOffer, MimiContent, OwnHistory};
 use posthouse_spec::{DeviceId, RoomId};
 use zeroize::Zeroizing;
 
+use super::client_tx::ClientTx;
 use super::device_room;
-use super::inbound_tx::InboundTx;
 use crate::backup::history_chunk;
 use crate::error::ClientError;
 use crate::vault::account::history_transfers;
@@ -17,76 +17,72 @@ use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::rooms::{members, room};
 
 /// Asks another device for its history. Returns `false` if the device room does not exist yet.
-pub(crate) async fn ask(inbound: &mut InboundTx<'_>, device: DeviceId) -> Result<bool, ClientError> {
-    let Some(room) = room::device_room(inbound.tx.db()?).await? else { return Ok(false) };
-    let there = members::find(inbound.tx.db()?, &room, &inbound.owner.account.id()).await?;
+pub(crate) async fn ask(tx: &mut ClientTx<'_>, device: DeviceId) -> Result<bool, ClientError> {
+    let Some(room) = room::device_room(tx.vault.db()?).await? else { return Ok(false) };
+    let there = members::find(tx.vault.db()?, &room, &tx.owner.account.id()).await?;
     if there.is_none_or(|there| there.devices < 2) {
         return Ok(false);
     }
-    send(inbound, &room, OwnHistory { device, offer: None }).await?;
-    history_transfers::note_asked(inbound.tx.db()?, &device, inbound.now).await?;
+    send(tx, &room, OwnHistory { device, offer: None }).await?;
+    history_transfers::note_asked(tx.vault.db()?, &device, tx.now).await?;
     Ok(true)
 }
 
 /// Processes a request or an offer of another device.
 pub(super) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     message: &Unattributed,
     said: OwnHistory,
 ) -> Result<(), ClientError> {
-    if inbound.note_control(message).await?.is_none() || said.device != inbound.owner.device.device_id() {
+    if tx.note_control(message).await?.is_none() || said.device != tx.owner.device.device_id() {
         return Ok(());
     }
     match said.offer {
-        None => offer(inbound, message).await,
-        Some(offer) => accept(inbound, message.device, &offer).await,
+        None => offer(tx, message).await,
+        Some(offer) => accept(tx, message.device, &offer).await,
     }
 }
 
-async fn offer(inbound: &mut InboundTx<'_>, message: &Unattributed) -> Result<(), ClientError> {
-    let last = history_transfers::last_local_id(inbound.tx.db()?).await?;
+async fn offer(tx: &mut ClientTx<'_>, message: &Unattributed) -> Result<(), ClientError> {
+    let last = history_transfers::last_local_id(tx.vault.db()?).await?;
     // A device that is still receiving its own history does not answer. The other device asks again
     // later.
-    let whole = history_transfers::taken(inbound.tx.db()?).await?.is_none()
-        && history_transfers::pending_request(inbound.tx.db()?).await?.is_none();
+    let whole = history_transfers::taken(tx.vault.db()?).await?.is_none()
+        && history_transfers::pending_request(tx.vault.db()?).await?.is_none();
     if !whole {
         return Ok(());
     }
-    let before = history_transfers::given(inbound.tx.db()?, inbound.now).await?;
+    let before = history_transfers::given(tx.vault.db()?, tx.now).await?;
     let before = before.into_iter().find(|given| given.device == message.device);
     let secret = before.map_or_else(|| Zeroizing::new(rand::random()), |given| given.secret);
-    history_transfers::give(inbound.tx.db()?, &message.device, &secret, inbound.now).await?;
+    history_transfers::give(tx.vault.db()?, &message.device, &secret, tx.now).await?;
     let offer = HistoryOffer {
         secret: Octets::new(secret.to_vec()).map_err(|fault| device_room::too_large(&fault))?,
         last,
     };
-    send(inbound, &message.room, OwnHistory { device: message.device, offer: Some(offer) }).await?;
-    inbound.guests = true;
+    send(tx, &message.room, OwnHistory { device: message.device, offer: Some(offer) }).await?;
+    tx.guests = true;
     Ok(())
 }
 
-async fn accept(
-    inbound: &mut InboundTx<'_>,
-    giver: DeviceId,
-    offer: &HistoryOffer,
-) -> Result<(), ClientError> {
+async fn accept(tx: &mut ClientTx<'_>, giver: DeviceId, offer: &HistoryOffer) -> Result<(), ClientError> {
     let Ok(secret) = <[u8; 32]>::try_from(offer.secret.as_ref()) else { return Ok(()) };
-    let Some(sought) = history_transfers::pending_request(inbound.tx.db()?).await? else {
+    let Some(sought) = history_transfers::pending_request(tx.vault.db()?).await? else {
         // Several devices were asked, and another one answered first.
         return Ok(());
     };
-    if offer.last < sought.first && inbound.owner.account.now().is_active(&giver) {
+    if offer.last < sought.first && tx.owner.account.now().is_active(&giver) {
         let wanted = history_chunk::everything(offer.last, sought.first);
         history_transfers::find(
-            inbound.tx.db()?,
+            tx.vault.db()?,
             &IncomingHistory { giver, secret: Zeroizing::new(secret), wanted },
         )
         .await?;
-        inbound.offers = true;
+        tx.offers = true;
     }
     Ok(())
 }
 
-async fn send(inbound: &mut InboundTx<'_>, room: &RoomId, said: OwnHistory) -> Result<(), ClientError> {
-    device_room::send(inbound, room, &MimiContent::own_history(rand::random(), &said)).await
+async fn send(tx: &mut ClientTx<'_>, room: &RoomId, said: OwnHistory) -> Result<(), ClientError> {
+    device_room::send(tx, room, &MimiContent::own_history(rand::random(), &said)).await
 }

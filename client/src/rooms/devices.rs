@@ -13,8 +13,8 @@ use posthouse_spec::policy::Member;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, DeviceId, RoomId};
 
+use super::client_tx::ClientTx;
 use super::desync;
-use super::inbound_tx::InboundTx;
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::people::{contacts, deleted_accounts};
@@ -44,13 +44,13 @@ pub(crate) enum Urgency {
 
 /// Reconciles an account's devices in all rooms with it.
 pub(crate) async fn follow(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     account: &AccountId,
     turn: Urgency,
 ) -> Result<(), ClientError> {
-    for room in members::rooms_of(inbound.tx.db()?, account).await? {
-        if desync::check(inbound, &room).await? {
-            reconcile(inbound, &room, account, turn).await?;
+    for room in members::rooms_of(tx.vault.db()?, account).await? {
+        if desync::check(tx, &room).await? {
+            reconcile(tx, &room, account, turn).await?;
         }
     }
     Ok(())
@@ -58,38 +58,38 @@ pub(crate) async fn follow(
 
 /// Queues a change if an account's devices in a room differ from its chain.
 pub(crate) async fn reconcile(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
     turn: Urgency,
 ) -> Result<(), ClientError> {
-    let own = inbound.owner.account.id();
-    let Some(chain) = chain_of(inbound, account).await? else { return Ok(()) };
-    let found = compare_with(inbound, room, chain).await?;
-    let (state, _) = inbound.tx.room(room)?;
+    let own = tx.owner.account.id();
+    let Some(chain) = chain_of(tx, account).await? else { return Ok(()) };
+    let found = compare_with(tx, room, chain).await?;
+    let (state, _) = tx.vault.room(room)?;
     let people = state.members().iter().map(|leaf| leaf.member.account).collect::<BTreeSet<_>>().len() as u64;
     let goes = found.has_revoked && may_remove(state.context(), &own, account);
     if found.missing.is_empty() && !goes {
         return Ok(());
     }
-    let now = inbound.now;
+    let now = tx.now;
     let mut due = now.after(commit_delay(turn, *account == own, people, rand::random()));
     // Key packages may have been claimed for a waiting change before its account had this new device,
     // or before the device had any. So the change is replaced, and they are claimed again.
-    for open in changes::in_state(inbound.tx.db()?, room, ChangeState::Waiting).await? {
+    for open in changes::in_state(tx.vault.db()?, room, ChangeState::Waiting).await? {
         if matches!(open.change, RoomChange::Devices { .. }) && open.account == Some(*account) {
             due = due.min(open.due);
-            changes::remove(inbound.tx.db()?, open.id).await?;
-            key_package_claims::remove(inbound.tx.db()?, Some(room), account).await?;
+            changes::remove(tx.vault.db()?, open.id).await?;
+            key_package_claims::remove(tx.vault.db()?, Some(room), account).await?;
         }
     }
     let change = RoomChange::Devices { member: Who::Account(*account) };
-    let id = changes::insert(inbound.tx.db()?, room, &change, Some(account), now).await?;
+    let id = changes::insert(tx.vault.db()?, room, &change, Some(account), now).await?;
     if due > now {
         let why = "their other devices go first";
-        changes::delay(inbound.tx.db()?, id, due, why).await?;
+        changes::delay(tx.vault.db()?, id, due, why).await?;
     }
-    inbound.work = true;
+    tx.work = true;
     Ok(())
 }
 
@@ -117,22 +117,22 @@ pub(crate) struct DeviceComparison {
 /// Compares the devices of an account with those in a room. Returns `None` if the account is
 /// unknown.
 pub(crate) async fn compare(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Option<DeviceComparison>, ClientError> {
-    let Some(chain) = chain_of(inbound, account).await? else { return Ok(None) };
-    Ok(Some(compare_with(inbound, room, chain).await?))
+    let Some(chain) = chain_of(tx, account).await? else { return Ok(None) };
+    Ok(Some(compare_with(tx, room, chain).await?))
 }
 
 async fn compare_with(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     chain: KnownChain,
 ) -> Result<DeviceComparison, ClientError> {
     let account = chain.account.id();
-    let foreign = foreign_devices::of_account(inbound.tx.db()?, room, &account).await?;
-    let (state, _) = inbound.tx.room(room)?;
+    let foreign = foreign_devices::of_account(tx.vault.db()?, room, &account).await?;
+    let (state, _) = tx.vault.room(room)?;
     let leaves = state.members().into_iter().map(|leaf| leaf.member);
     let there: Vec<Member> = leaves.filter(|leaf| leaf.account == account).collect();
     // A foreign leaf must not draw the account's real devices into a room.
@@ -149,11 +149,11 @@ async fn compare_with(
 
 /// Describes which devices of a new member are not in the room, and why. Returns `None` if all are.
 pub(crate) async fn describe_missing(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
 ) -> Result<Option<String>, ClientError> {
-    let missing = compare(inbound, &room.room, account).await?.map_or_else(Vec::new, |found| found.missing);
+    let missing = compare(tx, &room.room, account).await?.map_or_else(Vec::new, |found| found.missing);
     if missing.is_empty() {
         return Ok(None);
     }
@@ -169,13 +169,13 @@ pub(crate) async fn describe_missing(
 /// Returns the leaves of an account's revoked devices that this account may remove. They include
 /// devices that the account never had, and those that name another relay.
 pub(crate) async fn revoked_leaves(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Vec<u32>, ClientError> {
-    let own = inbound.owner.account.id();
-    let Some(chain) = chain_of(inbound, account).await? else { return Ok(Vec::new()) };
-    let (state, _) = inbound.tx.room(room)?;
+    let own = tx.owner.account.id();
+    let Some(chain) = chain_of(tx, account).await? else { return Ok(Vec::new()) };
+    let (state, _) = tx.vault.room(room)?;
     if !may_remove(state.context(), &own, account) {
         return Ok(Vec::new());
     }
@@ -198,24 +198,21 @@ impl KnownChain {
     }
 }
 
-async fn chain_of(
-    inbound: &mut InboundTx<'_>,
-    account: &AccountId,
-) -> Result<Option<KnownChain>, ClientError> {
-    if *account == inbound.owner.account.id() {
-        return Ok(Some(KnownChain { account: inbound.owner.account.now(), is_deleted: false }));
+async fn chain_of(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<Option<KnownChain>, ClientError> {
+    if *account == tx.owner.account.id() {
+        return Ok(Some(KnownChain { account: tx.owner.account.now(), is_deleted: false }));
     }
-    let is_deleted = deleted_accounts::find(inbound.tx.db()?, account).await?.is_some();
-    let contact = contacts::by_account(inbound.tx.db()?, account).await?;
+    let is_deleted = deleted_accounts::find(tx.vault.db()?, account).await?.is_some();
+    let contact = contacts::by_account(tx.vault.db()?, account).await?;
     Ok(contact.map(|contact| KnownChain { account: Arc::new(contact.account), is_deleted }))
 }
 
 /// Returns an account, as far as its chain is known here.
 pub(crate) async fn account_of(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     account: &AccountId,
 ) -> Result<Option<Arc<Account>>, ClientError> {
-    Ok(chain_of(inbound, account).await?.map(|known| known.account))
+    Ok(chain_of(tx, account).await?.map(|known| known.account))
 }
 
 /// Checks whether the room allows this account to remove devices of another one, or its own.

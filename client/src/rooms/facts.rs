@@ -8,7 +8,7 @@ use posthouse_spec::limits::MAX_TIMER;
 use posthouse_spec::room::{RoomContext, RoomKind};
 use posthouse_spec::{AccountId, MessageId, RoomId};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use super::large_picture::{self, Arrival};
 use super::room_events;
 use crate::error::ClientError;
@@ -30,28 +30,28 @@ const UNCONFIRMED: u64 = 0;
 
 /// Processes a fact from a member.
 pub(super) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: Option<&RoomContext>,
     message: &Unattributed,
     content: &MimiContent,
     fact: Fact,
 ) -> Result<(), ClientError> {
-    let Some(id) = inbound.note_control(message).await? else { return Ok(()) };
+    let Some(id) = tx.note_control(message).await? else { return Ok(()) };
     if let Fact::Profile(profile) = fact {
         let row = ProfileRow {
             name: profile.name.as_str().to_owned(),
             status: profile.status.as_str().to_owned(),
             picture: profile.picture.map(|picture| picture.to_vec()),
         };
-        let before = profiles::find(inbound.tx.db()?, &message.account).await?;
-        let wins = profiles::put(inbound.tx.db()?, &message.account, profile.version, &id, &row).await?;
+        let before = profiles::find(tx.vault.db()?, &message.account).await?;
+        let wins = profiles::put(tx.vault.db()?, &message.account, profile.version, &id, &row).await?;
         // The own picture follows the record that the account's devices share.
-        if message.account != inbound.owner.account.id() {
+        if message.account != tx.owner.account.id() {
             let arrival =
                 Arrival { wins, same_picture: before.is_some_and(|before| before.picture == row.picture) };
             let owner = PictureOwner::Person(message.account);
-            large_picture::take(inbound, owner, profile.large_picture.as_ref(), arrival).await?;
+            large_picture::take(tx, owner, profile.large_picture.as_ref(), arrival).await?;
         }
         return Ok(());
     }
@@ -59,8 +59,7 @@ pub(super) async fn take(
     let role = context.map(|context| (context.role(&message.account), &context.policy));
     let version = match role {
         Some((role, policy)) if role < policy.change => {
-            let unknown =
-                facts::find(inbound.tx.db()?, &room.conversation(), &Subject::Timer).await?.is_none();
+            let unknown = facts::find(tx.vault.db()?, &room.conversation(), &Subject::Timer).await?.is_none();
             if !unknown || role < policy.add || !matches!(fact, Fact::Timer(_)) {
                 tracing::info!(room = %room.room, "ignored a fact from a member who may not change the room");
                 return Ok(());
@@ -70,12 +69,12 @@ pub(super) async fn take(
         _ => fact.version().max(UNCONFIRMED + 1),
     };
     let time = room_events::time_of_change(content, id, fact.version(), message.received);
-    settle(inbound, room, message.account, id, version, &fact, time).await
+    settle(tx, room, message.account, id, version, &fact, time).await
 }
 
 /// Stores a fact, and adds a system message if it changes anything.
 pub(crate) async fn settle(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: AccountId,
     id: MessageId,
@@ -93,8 +92,8 @@ pub(crate) async fn settle(
         // Profiles are stored by account.
         Fact::Profile(_) => return Ok(()),
     };
-    let before = facts::find(inbound.tx.db()?, &within, &subject).await?.and_then(|fact| fact.value);
-    let newer = facts::put(inbound.tx.db()?, &within, &subject, &FactRow { version, id, value }).await?;
+    let before = facts::find(tx.vault.db()?, &within, &subject).await?.and_then(|fact| fact.value);
+    let newer = facts::put(tx.vault.db()?, &within, &subject, &FactRow { version, id, value }).await?;
     if !newer || before == value {
         return Ok(());
     }
@@ -103,20 +102,20 @@ pub(crate) async fn settle(
         Subject::Timer => RoomEvent::Timer { by, seconds: value },
         Subject::Pin(_) => RoomEvent::Pinned { by, pinned: value.is_some() },
     };
-    room_events::put(inbound, &room.room, by, &told, time).await
+    room_events::put(tx, &room.room, by, &told, time).await
 }
 
 /// Sends the message timer again, for members whom this device has just added.
-pub(super) async fn offer(inbound: &mut InboundTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    let timer = facts::find(inbound.tx.db()?, &room.conversation(), &Subject::Timer).await?;
+pub(super) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let timer = facts::find(tx.vault.db()?, &room.conversation(), &Subject::Timer).await?;
     let Some(FactRow { version, value: Some(seconds), .. }) = timer else { return Ok(()) };
     let fact = Fact::Timer(Timer { version, seconds: Some(seconds) });
     let content = MimiContent::fact(rand::random(), &fact).to_cbor();
-    queue(inbound, &room.room, &content).await
+    queue(tx, &room.room, &content).await
 }
 
-async fn queue(inbound: &mut InboundTx<'_>, room: &RoomId, content: &[u8]) -> Result<(), ClientError> {
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
-    let local = system_messages::insert_control(inbound.tx.db()?, room, &own, content, now).await?;
-    Ok(outbox::intend_for_room(inbound.tx.db()?, local).await?)
+async fn queue(tx: &mut ClientTx<'_>, room: &RoomId, content: &[u8]) -> Result<(), ClientError> {
+    let (own, now) = (tx.owner.account.id(), tx.now);
+    let local = system_messages::insert_control(tx.vault.db()?, room, &own, content, now).await?;
+    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
 }

@@ -5,7 +5,7 @@ use posthouse_spec::RoomId;
 use posthouse_spec::client::delivery::ContradictionDelivery;
 use posthouse_spec::room::Decision;
 
-use super::inbound_tx::{InboundTx, ItemOutcome};
+use super::client_tx::{ClientTx, ItemOutcome};
 use super::{decisions, desync};
 use crate::error::ClientError;
 use crate::identity::manifest_chain::SignatureCheck;
@@ -17,36 +17,35 @@ use crate::vault::rooms::{contexts, rejoins};
 /// Processes evidence that the own relay has found. It counts only if the hub signed both
 /// decisions.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     told: &ContradictionDelivery,
 ) -> Result<ItemOutcome, ClientError> {
     // If this device is about to rejoin the room, it would send messages there again.
-    let given_up =
-        room.state == RoomState::Broken && !rejoins::is_wanted(inbound.tx.db()?, &room.room).await?;
+    let given_up = room.state == RoomState::Broken && !rejoins::is_wanted(tx.vault.db()?, &room.room).await?;
     if room.is_over() || given_up {
         return Ok(ItemOutcome::Done);
     }
-    let hub = verification::pinned_relay(inbound.tx.db()?, &room.hub).await?;
-    let leader = match contexts::at(inbound.tx.db()?, &room.room, room.epoch).await? {
+    let hub = verification::pinned_relay(tx.vault.db()?, &room.hub).await?;
+    let leader = match contexts::at(tx.vault.db()?, &room.room, room.epoch).await? {
         Some(agreed) => agreed.ordering.leader,
-        None => inbound.tx.room(&room.room)?.0.context().ordering.leader.clone(),
+        None => tx.vault.room(&room.room)?.0.context().ordering.leader.clone(),
     };
     let Some(hub) = hub.filter(|hub| decisions::is_hub(hub, &leader)) else {
-        inbound.work = true;
+        tx.work = true;
         return Ok(ItemOutcome::Later);
     };
     let mut signed = Vec::with_capacity(2);
     for decided in [&told.followed, &told.other] {
-        match manifest_chain::check_decision(inbound.tx.db()?, &hub, decided).await? {
+        match manifest_chain::check_decision(tx.vault.db()?, &hub, decided).await? {
             SignatureCheck::Holds(decision) => signed.push(*decision),
             SignatureCheck::NeedsManifest => {
-                inbound.work = true;
+                tx.work = true;
                 return Ok(ItemOutcome::Later);
             }
             SignatureCheck::Bad(why) => {
                 let detail = format!("received invalid evidence against {}: {why}", room.hub);
-                inbound.notice("bad-evidence", detail, Some(room.room));
+                tx.notice("bad-evidence", detail, Some(room.room));
                 return Ok(ItemOutcome::Done);
             }
         }
@@ -59,7 +58,7 @@ pub(crate) async fn take(
              here; go on in a new room, at another relay if you can",
             room.hub
         );
-        desync::mark_broken(inbound, room, &why).await?;
+        desync::mark_broken(tx, room, &why).await?;
     }
     Ok(ItemOutcome::Done)
 }

@@ -8,10 +8,10 @@ use posthouse_spec::policy::Member;
 use posthouse_spec::room::{Decision, RoomKind};
 use posthouse_spec::{AccountId, RoomId};
 
+use super::client_tx::ClientTx;
 use super::decisions::{emit_room_changed, is_hub};
 use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
-use super::inbound_tx::InboundTx;
 use super::{after_commit, device_checks, devices, leaf_renewal, room_events};
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -33,7 +33,7 @@ use crate::vault::rooms::{direct_rooms, foreign_devices, joins, own_commits, roo
 /// # Errors
 /// [`ClientError::Room`]: the invitation is invalid. Then the transaction must be dropped.
 pub(crate) async fn join(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     request: &RequestRow,
     welcome: &WelcomeDelivery,
     inviter: &Account,
@@ -44,14 +44,14 @@ pub(crate) async fn join(
         doing: format!("join the room to which {} invited", request.alias),
         why,
     };
-    let state = Room::join(inbound.tx.keys(), &welcome.welcome, &welcome.group_info)
+    let state = Room::join(tx.vault.keys(), &welcome.welcome, &welcome.group_info)
         .map_err(|error| invalid(error.to_string()))?;
-    let account = inbound.owner.account.now();
+    let account = tx.owner.account.now();
     let own = request.account == account.id();
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
     check_leaves(&state, &account, inviter).map_err(invalid)?;
     // If a device of this account is in the room already, there is no new member.
-    let (own, device) = (account.id(), inbound.owner.device.device_id());
+    let (own, device) = (account.id(), tx.owner.device.device_id());
     let members: Vec<Member> = state.members().into_iter().map(|leaf| leaf.member).collect();
     let further = members.iter().any(|member| member.account == own && member.device != device);
     let other = members.iter().map(|member| member.account).find(|member| *member != own);
@@ -68,54 +68,50 @@ pub(crate) async fn join(
         manifest: decision.manifest,
         reason: None,
     };
-    inbound.tx.put_room(state);
-    let now = inbound.now;
-    room::insert(inbound.tx.db()?, &room, now).await?;
-    if let Some(asked) = joins::asked_for(inbound.tx.db()?, &request.account, &request.room).await? {
-        finish_link_join(inbound, asked, &room.room).await?;
+    tx.vault.put_room(state);
+    let now = tx.now;
+    room::insert(tx.vault.db()?, &room, now).await?;
+    if let Some(asked) = joins::asked_for(tx.vault.db()?, &request.account, &request.room).await? {
+        finish_link_join(tx, asked, &room.room).await?;
     }
-    requests::remove(inbound.tx.db()?, &request.room).await?;
-    after_commit::record(inbound, &room.room).await?;
+    requests::remove(tx.vault.db()?, &request.room).await?;
+    after_commit::record(tx, &room.room).await?;
     for member in members.iter().filter(|member| member.account != request.account) {
-        device_checks::refresh_newcomer(inbound, member).await?;
+        device_checks::refresh_newcomer(tx, member).await?;
     }
     if room.kind != RoomKind::Own {
-        leaf_renewal::schedule(inbound, &room.room, members.len()).await?;
+        leaf_renewal::schedule(tx, &room.room, members.len()).await?;
     }
-    foreign_devices::check_later(inbound.tx.db()?, &room.room).await?;
-    inbound.work = true;
+    foreign_devices::check_later(tx.vault.db()?, &room.room).await?;
+    tx.work = true;
     if let Some(peer) = &peer {
-        drop_unpublished_room(inbound, peer).await?;
+        drop_unpublished_room(tx, peer).await?;
     } else if !further {
         let by = request.account;
         let told = RoomEvent::Added { by: Some(by), accounts: vec![own] };
         let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
-        room_events::put(inbound, &room.room, Some(by), &told, time).await?;
+        room_events::put(tx, &room.room, Some(by), &told, time).await?;
     }
-    inbound.joining = Some(room.room);
-    drain(inbound, &mut room).await?;
-    drain_with(inbound, &peer.unwrap_or(request.account)).await?;
-    devices::reconcile(inbound, &room.room, &own, Urgency::Soon).await?;
+    tx.joining = Some(room.room);
+    drain(tx, &mut room).await?;
+    drain_with(tx, &peer.unwrap_or(request.account)).await?;
+    devices::reconcile(tx, &room.room, &own, Urgency::Soon).await?;
     if welcome.claim.peek().is_ok_and(|claim| !inviter.is_active(&claim.device)) {
         // The device that replaces it was announced when this one was not in the room yet.
-        devices::reconcile(inbound, &room.room, &inviter.id(), Urgency::Soon).await?;
+        devices::reconcile(tx, &room.room, &inviter.id(), Urgency::Soon).await?;
     }
     if request.dropped > 0 && room.kind != RoomKind::Own {
-        report_dropped(inbound, &room, request).await?;
+        report_dropped(tx, &room, request).await?;
     }
-    emit_room_changed(inbound, &room).await
+    emit_room_changed(tx, &room).await
 }
 
 /// Marks an invite link as joined.
-async fn finish_link_join(
-    inbound: &mut InboundTx<'_>,
-    asked: JoinRow,
-    room: &RoomId,
-) -> Result<(), ClientError> {
+async fn finish_link_join(tx: &mut ClientTx<'_>, asked: JoinRow, room: &RoomId) -> Result<(), ClientError> {
     let (outcome, reason) = (None, None);
     let joined = JoinRow { state: JoinState::Joined, outcome, reason, room: Some(*room), ..asked };
-    joins::put(inbound.tx.db()?, &joined).await?;
-    inbound.emit(Event::Join(joined.shown()));
+    joins::put(tx.vault.db()?, &joined).await?;
+    tx.emit(Event::Join(joined.shown()));
     Ok(())
 }
 
@@ -181,23 +177,23 @@ fn check_leaves(state: &Room, own: &Account, inviter: &Account) -> Result<(), St
 }
 
 /// Deletes a direct room that was created here and to which the peer was not invited yet.
-async fn drop_unpublished_room(inbound: &mut InboundTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
-    let Some(founding) = direct_rooms::find(inbound.tx.db()?, peer).await? else { return Ok(()) };
+async fn drop_unpublished_room(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
+    let Some(founding) = direct_rooms::find(tx.vault.db()?, peer).await? else { return Ok(()) };
     if let Some((room, _)) = founding.room {
-        if own_commits::of_room(inbound.tx.db()?, &room).await?.is_some() {
+        if own_commits::of_room(tx.vault.db()?, &room).await?.is_some() {
             // The hub may have decided the commit already. It is asked again, and then there are
             // two rooms.
             return Ok(());
         }
-        inbound.tx.delete_room(&room)?;
-        room::remove(inbound.tx.db()?, &room).await?;
+        tx.vault.delete_room(&room)?;
+        room::remove(tx.vault.db()?, &room).await?;
     }
-    direct_rooms::remove(inbound.tx.db()?, peer).await?;
+    direct_rooms::remove(tx.vault.db()?, peer).await?;
     Ok(())
 }
 
 async fn report_dropped(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     request: &RequestRow,
 ) -> Result<(), ClientError> {
@@ -211,7 +207,7 @@ async fn report_dropped(
         account: None,
         id: None,
         own: false,
-        sent: inbound.now,
+        sent: tx.now,
         written: None,
         content: None,
         body: None,
@@ -220,9 +216,9 @@ async fn report_dropped(
         reason: Some(&reason),
         body_hash: None,
     };
-    let now = inbound.now;
-    if let Some(local) = message::insert_incoming(inbound.tx.db()?, &line, now).await? {
-        inbound.emit_message(local).await?;
+    let now = tx.now;
+    if let Some(local) = message::insert_incoming(tx.vault.db()?, &line, now).await? {
+        tx.emit_message(local).await?;
     }
     Ok(())
 }

@@ -9,7 +9,7 @@ use posthouse_spec::blob::BlobShape;
 use posthouse_spec::content::Attachment;
 use posthouse_spec::limits::MAX_LARGE_PICTURE;
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::context::Context;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
@@ -62,7 +62,7 @@ pub(crate) struct Arrival {
 /// An older client omits the reference when it sends a room's profile again, and a linked device gets profiles without their
 /// references. So a reference stays, or is added, as long as the small picture is the same.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     owner: PictureOwner,
     reference: Option<&Attachment>,
     arrival: Arrival,
@@ -71,12 +71,12 @@ pub(crate) async fn take(
         reference.and_then(StoredFile::from_content).filter(|file| file.size <= MAX_LARGE_PICTURE as u64);
     let replaces = match (arrival.wins, arrival.same_picture) {
         (true, same_picture) => !same_picture || file.is_some(),
-        (false, true) => large_pictures::find(inbound.tx.db()?, owner).await?.is_none(),
+        (false, true) => large_pictures::find(tx.vault.db()?, owner).await?.is_none(),
         (false, false) => false,
     };
     if replaces {
         let large = file.map(|file| LargePicture { file, sealed: None });
-        inbound.files |= large_pictures::replace(inbound.tx.db()?, owner, large.as_ref(), false).await?;
+        tx.files |= large_pictures::replace(tx.vault.db()?, owner, large.as_ref(), false).await?;
     }
     Ok(())
 }

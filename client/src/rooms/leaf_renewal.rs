@@ -6,7 +6,7 @@
 
 use posthouse_spec::{Millis, RoomId};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::vault::rooms::leaf_renewals;
 
@@ -19,19 +19,15 @@ const FOR_EACH_PAIR_MS: u64 = 50;
 const AGAIN_MS: u64 = 60_000;
 
 /// Schedules the renewal after joining a room with this number of leaves.
-pub(super) async fn schedule(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomId,
-    leaves: usize,
-) -> Result<(), ClientError> {
-    let due = inbound.now.after(renewal_delay(leaves as u64, rand::random()));
-    Ok(leaf_renewals::put(inbound.tx.db()?, room, due).await?)
+pub(super) async fn schedule(tx: &mut ClientTx<'_>, room: &RoomId, leaves: usize) -> Result<(), ClientError> {
+    let due = tx.now.after(renewal_delay(leaves as u64, rand::random()));
+    Ok(leaf_renewals::put(tx.vault.db()?, room, due).await?)
 }
 
 /// Postpones the next attempt, because one is being made.
-pub(super) async fn postpone(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let due: Millis = inbound.now.after(AGAIN_MS);
-    Ok(leaf_renewals::put(inbound.tx.db()?, room, due).await?)
+pub(super) async fn postpone(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let due: Millis = tx.now.after(AGAIN_MS);
+    Ok(leaf_renewals::put(tx.vault.db()?, room, due).await?)
 }
 
 fn renewal_delay(leaves: u64, chance: u16) -> u64 {

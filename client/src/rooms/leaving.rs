@@ -9,8 +9,8 @@ use posthouse_spec::content::MimiContent;
 use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, Signed};
 
+use super::client_tx::ClientTx;
 use super::closed;
-use super::inbound_tx::InboundTx;
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
@@ -29,7 +29,7 @@ pub(crate) const LEFT: &str = "you left the room";
 
 /// Processes a member's leave claim.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     sender: &AccountId,
     claim: Signed<LeaveClaim>,
@@ -37,7 +37,7 @@ pub(crate) async fn take(
     if room.is_over() {
         return Ok(());
     }
-    let (state, _) = inbound.tx.room(&room.room)?;
+    let (state, _) = tx.vault.room(&room.room)?;
     let goes = match claim.peek() {
         Ok(claimed) if claimed.account != *sender => {
             Err("it names another account than the sender".to_owned())
@@ -50,21 +50,19 @@ pub(crate) async fn take(
             Ok(())
         }
         // Another device of this account left for all of them.
-        Ok(_) if *sender == inbound.owner.account.id() => {
-            closed::close(inbound, room, RoomState::Left, LEFT).await
-        }
+        Ok(_) if *sender == tx.owner.account.id() => closed::close(tx, room, RoomState::Left, LEFT).await,
         Ok(_) => {
-            let own = inbound.owner.account.id();
-            let role = members::find(inbound.tx.db()?, &room.room, &own).await?.map(|member| member.role);
-            let due = inbound.now.after(commit_delay(role.unwrap_or(Role::Member), rand::random()));
+            let own = tx.owner.account.id();
+            let role = members::find(tx.vault.db()?, &room.room, &own).await?.map(|member| member.role);
+            let due = tx.now.after(commit_delay(role.unwrap_or(Role::Member), rand::random()));
             let leaving = Leaving { account: *sender, claim, due };
-            members::put_leaving(inbound.tx.db()?, &room.room, &leaving).await?;
-            inbound.work = true;
+            members::put_leaving(tx.vault.db()?, &room.room, &leaving).await?;
+            tx.work = true;
             Ok(())
         }
         Err(why) => {
             let detail = format!("received an invalid leave claim; it was dropped: {why}");
-            inbound.notice("bad-leave", detail, Some(room.room));
+            tx.notice("bad-leave", detail, Some(room.room));
             Ok(())
         }
     }
@@ -79,30 +77,24 @@ fn commit_delay(role: Role, chance: u16) -> u64 {
 }
 
 /// Queues a leave claim of this account for the current state of the room.
-pub(crate) async fn queue_leave_claim(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomRow,
-) -> Result<(), ClientError> {
-    let owner = inbound.owner;
-    let (state, _) = inbound.tx.room(&room.room)?;
+pub(crate) async fn queue_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let owner = tx.owner;
+    let (state, _) = tx.vault.room(&room.room)?;
     let claim = state.leave_claim(&owner.device).map_err(|error| ClientError::Room {
         doing: format!("leave room {}", room.room),
         why: error.to_string(),
     })?;
     let content = MimiContent::leave(rand::random(), &claim).to_cbor();
-    let (own, now) = (owner.account.id(), inbound.now);
-    let local = system_messages::insert_control(inbound.tx.db()?, &room.room, &own, &content, now).await?;
-    Ok(outbox::intend_for_room(inbound.tx.db()?, local).await?)
+    let (own, now) = (owner.account.id(), tx.now);
+    let local = system_messages::insert_control(tx.vault.db()?, &room.room, &own, &content, now).await?;
+    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
 }
 
 /// Queues a new leave claim if this device is still in the room after a commit, unless one is still
 /// waiting.
-pub(crate) async fn renew_leave_claim(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomRow,
-) -> Result<(), ClientError> {
-    if outbox::waits_in(inbound.tx.db()?, &room.room).await? {
+pub(crate) async fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    if outbox::waits_in(tx.vault.db()?, &room.room).await? {
         return Ok(());
     }
-    queue_leave_claim(inbound, room).await
+    queue_leave_claim(tx, room).await
 }

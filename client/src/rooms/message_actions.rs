@@ -8,7 +8,7 @@ use posthouse_spec::content::{Extras, MessageAction, MimiContent};
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, MessageId};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::event::{Event, MessageUpdate, MessageUpdateKind};
 use crate::vault::messages::actions::{ActionKind, ActionRow};
@@ -36,14 +36,14 @@ pub(super) fn mentions(extras: &Extras, account: &AccountId) -> bool {
 
 /// Processes a message that acts on another one.
 pub(super) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     context: Option<&RoomContext>,
     message: &Unattributed,
     content: &MimiContent,
     mark: MessageAction<'_>,
 ) -> Result<(), ClientError> {
-    let Some(id) = inbound.note_control(message).await? else { return Ok(()) };
+    let Some(id) = tx.note_control(message).await? else { return Ok(()) };
     let context = context.filter(|_| room.kind != RoomKind::Direct);
     let role = context.map(|context| context.role(&message.account));
     let extras = content.extras();
@@ -52,10 +52,10 @@ pub(super) async fn take(
         kind: ActionKind::Reaction,
         target: id,
         account: message.account,
-        own: message.account == inbound.owner.account.id(),
+        own: message.account == tx.owner.account.id(),
         revision: extras.as_ref().map_or(1, |extras| extras.revision.unwrap_or(1)),
         text: None,
-        mentioned: extras.is_ok_and(|extras| mentions(&extras, &inbound.owner.account.id())),
+        mentioned: extras.is_ok_and(|extras| mentions(&extras, &tx.owner.account.id())),
         moderates: role.is_some_and(|role| role >= Role::Admin),
         sent: message.received,
     };
@@ -66,25 +66,24 @@ pub(super) async fn take(
         }
         MessageAction::Edit { of, text } => {
             let edit = ActionRow { kind: ActionKind::Edit, target: of, text: Some(text.to_owned()), ..row };
-            apply_and_report(inbound, room, &edit).await
+            apply_and_report(tx, room, &edit).await
         }
         MessageAction::Deletion { of } => {
-            apply_and_report(inbound, room, &ActionRow { kind: ActionKind::Deletion, target: of, ..row })
-                .await
+            apply_and_report(tx, room, &ActionRow { kind: ActionKind::Deletion, target: of, ..row }).await
         }
         MessageAction::Reaction { to, with, instead_of } => {
             if let Some(of) = instead_of {
                 let end =
                     ActionRow { kind: ActionKind::Deletion, target: of, moderates: false, ..row.clone() };
-                apply_and_report(inbound, room, &end).await?;
+                apply_and_report(tx, room, &end).await?;
             }
             let within = room.conversation();
-            let waited = actions::take_waiting(inbound.tx.db()?, &within, &id).await?;
+            let waited = actions::take_waiting(tx.vault.db()?, &within, &id).await?;
             if waited.iter().any(|mark| deletes(mark, Some(&row.account))) {
                 return Ok(());
             }
             let text = Some(with.to_owned());
-            apply_and_report(inbound, room, &ActionRow { target: to, text, ..row }).await
+            apply_and_report(tx, room, &ActionRow { target: to, text, ..row }).await
         }
     }
 }
@@ -92,14 +91,14 @@ pub(super) async fn take(
 /// Applies waiting actions to a message that has just arrived. Returns `false` if one of them
 /// deletes it.
 pub(super) async fn catch_up(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     id: &MessageId,
 ) -> Result<bool, ClientError> {
     let within = room.conversation();
     let mut stands = true;
-    for mark in actions::take_waiting(inbound.tx.db()?, &within, id).await? {
-        let done = apply_action(inbound, &within, &mark).await?;
+    for mark in actions::take_waiting(tx.vault.db()?, &within, id).await? {
+        let done = apply_action(tx, &within, &mark).await?;
         stands &= done.is_none_or(|done| done.deed != MessageUpdateKind::Deleted);
     }
     Ok(stands)
@@ -108,65 +107,65 @@ pub(super) async fn catch_up(
 /// Applies waiting actions to messages that another own device transferred, and deletes reactions
 /// that were taken back.
 pub(crate) async fn catch_up_between(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     above: u64,
     below: u64,
 ) -> Result<(), ClientError> {
-    for (room, id) in actions::targets_between(inbound.tx.db()?, above, below).await? {
-        if let Some(room) = room::by_id(inbound.tx.db()?, &room).await? {
-            catch_up(inbound, &room, &id).await?;
+    for (room, id) in actions::targets_between(tx.vault.db()?, above, below).await? {
+        if let Some(room) = room::by_id(tx.vault.db()?, &room).await? {
+            catch_up(tx, &room, &id).await?;
         }
     }
-    Ok(actions::delete_ended_reactions(inbound.tx.db()?).await?)
+    Ok(actions::delete_ended_reactions(tx.vault.db()?).await?)
 }
 
 /// Applies an action, and reports its effect.
 async fn apply_and_report(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     mark: &ActionRow,
 ) -> Result<(), ClientError> {
-    if let Some(done) = apply_action(inbound, &room.conversation(), mark).await?
-        && let Some(message) = message::by_local(inbound.tx.db()?, done.local).await?
+    if let Some(done) = apply_action(tx, &room.conversation(), mark).await?
+        && let Some(message) = message::by_local(tx.vault.db()?, done.local).await?
     {
         let alias = if mark.own {
-            Some(inbound.owner.alias.clone())
+            Some(tx.owner.alias.clone())
         } else {
-            contacts::alias_and_standing(inbound.tx.db()?, &mark.account).await?.0
+            contacts::alias_and_standing(tx.vault.db()?, &mark.account).await?.0
         };
         let (deed, reaction, account) = (done.deed, done.reaction, mark.account);
-        inbound.emit(Event::Marked(Box::new(MessageUpdate { deed, reaction, alias, account, message })));
+        tx.emit(Event::Marked(Box::new(MessageUpdate { deed, reaction, alias, account, message })));
     }
     Ok(())
 }
 
 /// Applies an action of this account, or stores it until its target arrives.
 pub(crate) async fn do_own(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     within: &ConversationId,
     mark: &ActionRow,
 ) -> Result<(), ClientError> {
-    apply_action(inbound, within, mark).await.map(drop)
+    apply_action(tx, within, mark).await.map(drop)
 }
 
 async fn apply_action(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     within: &ConversationId,
     mark: &ActionRow,
 ) -> Result<Option<Effect>, ClientError> {
-    let now = inbound.now;
-    let target = actions::target(inbound.tx.db()?, within, &mark.target).await?;
+    let now = tx.now;
+    let target = actions::target(tx.vault.db()?, within, &mark.target).await?;
     let Some(target) = target else {
-        if actions::count_unmatched(inbound.tx.db()?, within).await? < MAX_STRAYS {
-            actions::put(inbound.tx.db()?, within, mark, now).await?;
+        if actions::count_unmatched(tx.vault.db()?, within).await? < MAX_STRAYS {
+            actions::put(tx.vault.db()?, within, mark, now).await?;
         } else {
             let detail = "too many reactions and changes refer to missing messages; one was dropped";
-            inbound.notice("too-many-marks", detail.to_owned(), None);
+            tx.notice("too-many-marks", detail.to_owned(), None);
         }
         return Ok(None);
     };
     let effect = |deed, reaction| Some(Effect { deed, local: target.local, reaction });
-    let db = inbound.tx.db()?;
+    let db = tx.vault.db()?;
     Ok(match mark.kind {
         ActionKind::Reaction if target.is_text && !target.deleted => {
             actions::put(db, within, mark, now).await?;
@@ -183,7 +182,7 @@ async fn apply_action(
         }
         ActionKind::Deletion if target.is_text && deletes(mark, target.account.as_ref()) => {
             actions::delete_for_all(db, target.local, mark).await?;
-            inbound.files = true;
+            tx.files = true;
             if target.deleted { None } else { effect(MessageUpdateKind::Deleted, None) }
         }
         // The target is a reaction, which is taken back.

@@ -1,6 +1,6 @@
 //! Room operations, between the items from the relay and the vault.
 //!
-//! - Incoming items are processed in one transaction (`inbound_tx`): messages (`decrypt`,
+//! - Incoming items are processed in one transaction (`client_tx`): messages (`decrypt`,
 //!   `content`), commits (`decisions`, `after_commit`), invitations (`welcome`, `join`), cards
 //!   (`cards`, `admission`) and slots.
 //! - A change that the user wants (`change`, `prepare_change`, `plan`) becomes a commit
@@ -12,6 +12,7 @@ pub(crate) mod after_commit;
 pub(crate) mod authorship;
 pub(crate) mod cards;
 pub(crate) mod change;
+pub(crate) mod client_tx;
 pub(crate) mod closed;
 pub(crate) mod content;
 pub(crate) mod create;
@@ -26,7 +27,6 @@ pub(crate) mod devices;
 pub(crate) mod direct_room;
 pub(crate) mod facts;
 pub(crate) mod hub_evidence;
-pub(crate) mod inbound_tx;
 pub(crate) mod join;
 pub(crate) mod key_packages;
 pub(crate) mod large_picture;

@@ -13,8 +13,8 @@ use posthouse_spec::room::{CommitClaim, CommitUpload, Decided, WelcomeBundle};
 use posthouse_spec::{Malformed, Millis, RoomId};
 use reqwest::Method;
 
+use super::client_tx::{ClientTx, ItemOutcome};
 use super::decisions;
-use super::inbound_tx::{InboundTx, ItemOutcome};
 use super::key_packages::CheckedKeyPackage;
 use crate::clock;
 use crate::context::Context;
@@ -122,13 +122,13 @@ pub(crate) async fn finish(
 ) -> Result<Vec<Event>, ClientError> {
     let mut asked = false;
     loop {
-        let mut inbound = InboundTx::begin(context).await?;
-        let row = room::by_id(inbound.tx.db()?, id).await?;
+        let mut tx = ClientTx::begin(context).await?;
+        let row = room::by_id(tx.vault.db()?, id).await?;
         let mut row =
             row.ok_or_else(|| VaultError::Content("the room of an own commit is missing".to_owned()))?;
-        match decisions::take_own(&mut inbound, &mut row, decided).await? {
+        match decisions::take_own(&mut tx, &mut row, decided).await? {
             ItemOutcome::Done => {
-                let (events, work) = inbound.commit().await?;
+                let (events, work) = tx.commit().await?;
                 if work {
                     context.signals.want_work();
                 }
@@ -137,7 +137,7 @@ pub(crate) async fn finish(
             }
             // The hub has replaced a key since its manifest was pinned here.
             ItemOutcome::Later if !asked => {
-                inbound.commit().await?;
+                tx.commit().await?;
                 verification::relay_for(context, &row.hub, decided).await?;
                 asked = true;
             }

@@ -9,8 +9,8 @@ use posthouse_crypto::KnownAccount;
 use posthouse_spec::room::{Role, Suite};
 use posthouse_spec::{AccountId, Alias, Millis};
 
+use super::client_tx::ClientTx;
 use super::desync::Progress;
-use super::inbound_tx::InboundTx;
 use super::key_packages::{CheckedKeyPackage, ClaimTarget, check_key_packages};
 use super::{devices, key_packages};
 use crate::clock;
@@ -271,9 +271,9 @@ async fn prepare_devices(
     let Some(account) = change.account.filter(|_| change.due <= clock::now()) else {
         return Ok(Prepared::TooEarly);
     };
-    let mut inbound = InboundTx::begin(context).await?;
-    let found = devices::compare(&mut inbound, &room.room, &account).await?;
-    inbound.commit().await?;
+    let mut tx = ClientTx::begin(context).await?;
+    let found = devices::compare(&mut tx, &room.room, &account).await?;
+    tx.commit().await?;
     let Some(found) = found.filter(|found| !found.missing.is_empty()) else {
         return Ok(Prepared::Ready);
     };

@@ -8,7 +8,7 @@ use posthouse_spec::limits::{MAX_PICTURE, MAX_ROOM_DESCRIPTION, MAX_ROOM_NAME};
 use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, ChainSeq, MessageId, RoomId};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use super::large_picture::{self, Arrival};
 use super::room_events::{self, OwnChange};
 use crate::error::room::RoomFault;
@@ -41,7 +41,7 @@ pub(crate) fn check(name: &str, description: &str, picture: Option<&[u8]>) -> Re
 
 /// Processes a room profile from a member.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     context: &RoomContext,
     sender: &AccountId,
@@ -49,11 +49,11 @@ pub(crate) async fn take(
     info: &RoomInfo,
     time: EventTime,
 ) -> Result<(), ClientError> {
-    let before = profiles::find(inbound.tx.db()?, room).await?;
+    let before = profiles::find(tx.vault.db()?, room).await?;
     let role = context.role(sender);
     let version = if role >= context.policy.change {
         info.version.max(UNCONFIRMED + 1)
-    } else if before.is_none() && (role >= context.policy.add || is_linked_device(inbound)) {
+    } else if before.is_none() && (role >= context.policy.add || is_linked_device(tx)) {
         UNCONFIRMED
     } else {
         tracing::info!(%room, "ignored a profile from a member who may not change the room");
@@ -69,23 +69,23 @@ pub(crate) async fn take(
     let wins = before.as_ref().is_none_or(|before| (row.version, row.id) > (before.version, before.id));
     let same_picture = before.as_ref().is_some_and(|before| before.picture == row.picture);
     let large = info.large_picture.as_ref();
-    large_picture::take(inbound, PictureOwner::Room(*room), large, Arrival { wins, same_picture }).await?;
+    large_picture::take(tx, PictureOwner::Room(*room), large, Arrival { wins, same_picture }).await?;
     if wins {
-        profiles::put(inbound.tx.db()?, room, &row).await?;
-        report_change(inbound, room, before.as_ref(), &row, *sender, time).await?;
+        profiles::put(tx.vault.db()?, room, &row).await?;
+        report_change(tx, room, before.as_ref(), &row, *sender, time).await?;
     }
     Ok(())
 }
 
 /// Checks whether this device joined an existing account. Then any member may have added it to the
 /// room, and sent the profile.
-fn is_linked_device(inbound: &InboundTx<'_>) -> bool {
-    inbound.owner.account.now().seq() > ChainSeq(0)
+fn is_linked_device(tx: &ClientTx<'_>) -> bool {
+    tx.owner.account.now().seq() > ChainSeq(0)
 }
 
 /// Changes the profile, and sends it to the members if `spread` is set.
 pub(crate) async fn change(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     name: &str,
     description: &str,
@@ -93,12 +93,12 @@ pub(crate) async fn change(
     spread: bool,
 ) -> Result<(), ClientError> {
     check(name, description, picture)?;
-    let before = profiles::find(inbound.tx.db()?, room).await?;
+    let before = profiles::find(tx.vault.db()?, room).await?;
     let replaced = before.as_ref().map_or(0, |before| before.version);
-    let change = OwnChange::after(inbound, &ConversationId::Room(*room), replaced).await?;
-    let info = info(inbound, room, change.version, name, description, picture).await?;
+    let change = OwnChange::after(tx, &ConversationId::Room(*room), replaced).await?;
+    let info = info(tx, room, change.version, name, description, picture).await?;
     let content = change.date(MimiContent::room_info(rand::random(), &info)).to_cbor();
-    let own = inbound.owner.account.id();
+    let own = tx.owner.account.id();
     let row = RoomProfileRow {
         version: info.version,
         id: message_id(&own, room, &content),
@@ -106,37 +106,37 @@ pub(crate) async fn change(
         description: description.to_owned(),
         picture: picture.map(<[u8]>::to_vec),
     };
-    profiles::put(inbound.tx.db()?, room, &row).await?;
+    profiles::put(tx.vault.db()?, room, &row).await?;
     if spread {
-        queue(inbound, room, &content).await?;
+        queue(tx, room, &content).await?;
     }
-    report_change(inbound, room, before.as_ref(), &row, own, change.happened(row.id)).await
+    report_change(tx, room, before.as_ref(), &row, own, change.happened(row.id)).await
 }
 
 /// Sends the profile again, for members whom this device has just added.
-pub(crate) async fn offer(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let Some(row) = profiles::find(inbound.tx.db()?, room).await? else { return Ok(()) };
-    let info = info(inbound, room, row.version, &row.name, &row.description, row.picture.as_deref()).await?;
+pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let Some(row) = profiles::find(tx.vault.db()?, room).await? else { return Ok(()) };
+    let info = info(tx, room, row.version, &row.name, &row.description, row.picture.as_deref()).await?;
     let content = MimiContent::room_info(rand::random(), &info).to_cbor();
-    queue(inbound, room, &content).await
+    queue(tx, room, &content).await
 }
 
-async fn queue(inbound: &mut InboundTx<'_>, room: &RoomId, content: &[u8]) -> Result<(), ClientError> {
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
-    let local = system_messages::insert_control(inbound.tx.db()?, room, &own, content, now).await?;
-    Ok(outbox::intend_for_room(inbound.tx.db()?, local).await?)
+async fn queue(tx: &mut ClientTx<'_>, room: &RoomId, content: &[u8]) -> Result<(), ClientError> {
+    let (own, now) = (tx.owner.account.id(), tx.now);
+    let local = system_messages::insert_control(tx.vault.db()?, room, &own, content, now).await?;
+    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
 }
 
 /// Returns a profile as it is sent, with the room's large picture.
 async fn info(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     version: u64,
     name: &str,
     description: &str,
     picture: Option<&[u8]>,
 ) -> Result<RoomInfo, VaultError> {
-    let large = large_pictures::find(inbound.tx.db()?, PictureOwner::Room(*room)).await?;
+    let large = large_pictures::find(tx.vault.db()?, PictureOwner::Room(*room)).await?;
     let fault = |fault| VaultError::Content(format!("the profile of a room: {fault}"));
     Ok(RoomInfo {
         version,
@@ -148,7 +148,7 @@ async fn info(
 }
 
 async fn report_change(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     before: Option<&RoomProfileRow>,
     now: &RoomProfileRow,
@@ -156,16 +156,16 @@ async fn report_change(
     time: EventTime,
 ) -> Result<(), ClientError> {
     // New members get the profile from the inviter, who may not have written it.
-    let first = before.is_none() && by != inbound.owner.account.id();
+    let first = before.is_none() && by != tx.owner.account.id();
     let renamed = before.map_or("", |before| before.name.as_str()) != now.name;
     let same =
         |before: &RoomProfileRow| before.description == now.description && before.picture == now.picture;
     let by = Some(by);
     if renamed && !first {
         let told = RoomEvent::Named { by, name: now.name.clone() };
-        room_events::put(inbound, room, by, &told, time).await
+        room_events::put(tx, room, by, &told, time).await
     } else if before.is_some_and(|before| !same(before)) {
-        room_events::put(inbound, room, by, &RoomEvent::Described { by }, time).await
+        room_events::put(tx, room, by, &RoomEvent::Described { by }, time).await
     } else {
         Ok(())
     }

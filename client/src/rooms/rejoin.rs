@@ -16,8 +16,8 @@ use posthouse_spec::peer::room::Decisions;
 use posthouse_spec::room::{Entrance, RoomKind};
 use reqwest::Method;
 
+use super::client_tx::{ClientTx, ItemOutcome};
 use super::desync::Progress;
-use super::inbound_tx::{InboundTx, ItemOutcome};
 use super::key_packages::leaf_identity;
 use super::own_commit::{CommitOutcome, failed};
 use super::{closed, decisions, decrypt, desync, own_commit};
@@ -152,17 +152,17 @@ async fn forget(context: &Context, id: &RoomId) -> Result<(), RejoinError> {
 /// Finishes after all commits of the relay are merged. If deferred items need commits that the
 /// relay does not know, another attempt follows.
 async fn finish_catch_up(context: &Context, id: &RoomId) -> Result<(), RejoinError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    let room = room::by_id(inbound.tx.db()?, id).await?.filter(|room| room.state == RoomState::Active);
+    let mut tx = ClientTx::begin(context).await?;
+    let room = room::by_id(tx.vault.db()?, id).await?.filter(|room| room.state == RoomState::Active);
     let cut_off = match &room {
-        Some(room) => decrypt::is_cut_off(&mut inbound, room).await?,
+        Some(room) => decrypt::is_cut_off(&mut tx, room).await?,
         None => false,
     };
     if !cut_off {
-        rejoins::remove(inbound.tx.db()?, id).await?;
+        rejoins::remove(tx.vault.db()?, id).await?;
     }
-    room::set_current(inbound.tx.db()?, id).await?;
-    inbound.commit().await?;
+    room::set_current(tx.vault.db()?, id).await?;
+    tx.commit().await?;
     context.signals.connection.notify_one();
     if cut_off {
         let why = "a deferred item needs a commit that the relay does not know".to_owned();
@@ -188,25 +188,25 @@ async fn give_up(
     why: RejoinError,
     progress: &mut Progress,
 ) -> Result<(), ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    rejoins::remove(inbound.tx.db()?, id).await?;
-    if let Some(mut room) = room::by_id(inbound.tx.db()?, id).await? {
+    let mut tx = ClientTx::begin(context).await?;
+    rejoins::remove(tx.vault.db()?, id).await?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
         match why {
-            RejoinError::Impossible(why) => desync::mark_broken(&mut inbound, &mut room, &why).await?,
+            RejoinError::Impossible(why) => desync::mark_broken(&mut tx, &mut room, &why).await?,
             // Nobody is removed from a direct room, so the relay has lost it for good. Waiting
             // messages go to a new one.
             RejoinError::NotMember if room.kind == RoomKind::Direct => {
                 let why = "the relay no longer knows the room; a new one is created";
-                desync::mark_broken(&mut inbound, &mut room, why).await?;
+                desync::mark_broken(&mut tx, &mut room, why).await?;
             }
             _ => {
                 let why = "this device is no longer in the room";
-                closed::close(&mut inbound, &mut room, RoomState::Removed, why).await?;
+                closed::close(&mut tx, &mut room, RoomState::Removed, why).await?;
             }
         }
-        decisions::emit_room_changed(&mut inbound, &room).await?;
+        decisions::emit_room_changed(&mut tx, &room).await?;
     }
-    let (events, _) = inbound.commit().await?;
+    let (events, _) = tx.commit().await?;
     context.signals.want_work();
     progress.events.extend(events);
     Ok(())
@@ -251,29 +251,28 @@ async fn apply_decisions(
     decisions: Decisions,
     progress: &mut Progress,
 ) -> Result<(), ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    if let Some(mut room) = room::by_id(inbound.tx.db()?, id).await? {
+    let mut tx = ClientTx::begin(context).await?;
+    if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
         for decided in decisions.decided.into_vec() {
             let delivery = DecidedDelivery { room: *id, decided, relays: List::default() };
             let taken = match room.state {
-                RoomState::Active => decisions::take(&mut inbound, &mut room, &delivery).await,
+                RoomState::Active => decisions::take(&mut tx, &mut room, &delivery).await,
                 _ => break,
             };
             match taken {
                 Ok(ItemOutcome::Done) => {}
                 Ok(ItemOutcome::Later) => break,
                 Err(ClientError::Room { doing, why }) => {
-                    desync::mark_desynced(&mut inbound, &mut room, &format!("could not {doing}: {why}"))
-                        .await?;
+                    desync::mark_desynced(&mut tx, &mut room, &format!("could not {doing}: {why}")).await?;
                 }
                 Err(error) => return Err(error),
             }
         }
         if room.state == RoomState::Active {
-            decrypt::drain(&mut inbound, &mut room).await?;
+            decrypt::drain(&mut tx, &mut room).await?;
         }
     }
-    let (events, work) = inbound.commit().await?;
+    let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
     }

@@ -7,7 +7,7 @@
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, RoomId};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::rooms::changes;
@@ -15,9 +15,9 @@ use crate::vault::rooms::changes;
 /// Queues a change for each account that has a role and no device in the room, if this account is
 /// an owner. It is a change of devices, which is planned from the state of the room at that time.
 /// A change of the role would also demote an account that was added and promoted meanwhile.
-pub(crate) async fn end_absent(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
-    let (state, _) = inbound.tx.room(room)?;
+pub(crate) async fn end_absent(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let (own, now) = (tx.owner.account.id(), tx.now);
+    let (state, _) = tx.vault.room(room)?;
     let context = state.context();
     if context.role(&own) != Role::Owner {
         return Ok(());
@@ -28,10 +28,10 @@ pub(crate) async fn end_absent(inbound: &mut InboundTx<'_>, room: &RoomId) -> Re
         holders.filter(|account| leaves.iter().all(|leaf| leaf.member.account != *account)).collect();
     for account in absent {
         let change = RoomChange::Devices { member: Who::Account(account) };
-        let waiting = changes::in_state(inbound.tx.db()?, room, ChangeState::Waiting).await?;
+        let waiting = changes::in_state(tx.vault.db()?, room, ChangeState::Waiting).await?;
         if waiting.iter().all(|row| row.change != change || row.due > now) {
-            changes::insert(inbound.tx.db()?, room, &change, Some(&account), now).await?;
-            inbound.work = true;
+            changes::insert(tx.vault.db()?, room, &change, Some(&account), now).await?;
+            tx.work = true;
         }
     }
     Ok(())

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
 use crate::vault::messages::order::{self, EventTime};
@@ -20,19 +20,19 @@ const DIGITS: usize = 8;
 
 /// Adds a system message to the history of a room.
 pub(crate) async fn put(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     by: Option<AccountId>,
     news: &RoomEvent,
     time: EventTime,
 ) -> Result<(), ClientError> {
-    let text = describe(inbound, news).await?;
-    let own = by == Some(inbound.owner.account.id());
-    let live = own || inbound.is_live();
+    let text = describe(tx, news).await?;
+    let own = by == Some(tx.owner.account.id());
+    let live = own || tx.is_live();
     let line = SystemMessage { room, by: by.as_ref(), own, news, text: &text, time, live };
-    let now = inbound.time();
-    let local = system_messages::insert(inbound.tx.db()?, &line, now).await?;
-    Ok(inbound.emit_message(local).await?)
+    let now = tx.time();
+    let local = system_messages::insert(tx.vault.db()?, &line, now).await?;
+    Ok(tx.emit_message(local).await?)
 }
 
 /// Version and time of an own change of a setting, such as the timer or the name of a room.
@@ -48,12 +48,12 @@ pub(crate) struct OwnChange {
 impl OwnChange {
     /// Dates a change that replaces the version `before`.
     pub(crate) async fn after(
-        inbound: &mut InboundTx<'_>,
+        tx: &mut ClientTx<'_>,
         within: &ConversationId,
         before: u64,
     ) -> Result<Self, ClientError> {
-        let now = inbound.time();
-        let time = order::next(inbound.tx.db()?, within, now).await?;
+        let now = tx.time();
+        let time = order::next(tx.vault.db()?, within, now).await?;
         Ok(Self { version: time.0.max(before.saturating_add(1)), time })
     }
 
@@ -78,29 +78,29 @@ pub(super) fn time_of_change(content: &MimiContent, id: MessageId, version: u64,
 }
 
 /// Updates system messages about an account whose alias is now known.
-pub(crate) async fn rename(inbound: &mut InboundTx<'_>, account: &AccountId) -> Result<(), ClientError> {
-    for (local, news) in system_messages::about_account(inbound.tx.db()?, account).await? {
-        let text = describe(inbound, &news).await?;
-        system_messages::set_text(inbound.tx.db()?, local, &text).await?;
+pub(crate) async fn rename(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<(), ClientError> {
+    for (local, news) in system_messages::about_account(tx.vault.db()?, account).await? {
+        let text = describe(tx, &news).await?;
+        system_messages::set_text(tx.vault.db()?, local, &text).await?;
     }
     Ok(())
 }
 
-async fn describe(inbound: &mut InboundTx<'_>, news: &RoomEvent) -> Result<String, ClientError> {
+async fn describe(tx: &mut ClientTx<'_>, news: &RoomEvent) -> Result<String, ClientError> {
     let mut names = BTreeMap::new();
     for account in news.accounts() {
-        let name = name(inbound, &account).await?;
+        let name = name(tx, &account).await?;
         names.insert(account, name);
     }
     Ok(news.line(&|account| names.get(account).cloned().unwrap_or_default()))
 }
 
 /// Returns the name under which an account is shown.
-pub(crate) async fn name(inbound: &mut InboundTx<'_>, account: &AccountId) -> Result<String, ClientError> {
-    if *account == inbound.owner.account.id() {
+pub(crate) async fn name(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<String, ClientError> {
+    if *account == tx.owner.account.id() {
         return Ok("you".to_owned());
     }
-    let (alias, _) = contacts::alias_and_standing(inbound.tx.db()?, account).await?;
+    let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
     Ok(alias.map_or_else(
         || {
             let digits: String = account.to_string().chars().take(DIGITS).collect();

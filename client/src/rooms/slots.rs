@@ -10,7 +10,7 @@ use posthouse_spec::room::RoomKind;
 use posthouse_spec::slot::{LastSeen, Receipt, Receipts, SlotBody, SlotKind};
 use posthouse_spec::{AccountId, DeviceId, Epoch, Millis, RoomId, SlotVersion};
 
-use super::inbound_tx::{InboundTx, ItemOutcome};
+use super::client_tx::{ClientTx, ItemOutcome};
 use super::{authorship, desync};
 use crate::error::{ClientError, VaultError};
 use crate::model::event::Event;
@@ -36,66 +36,62 @@ pub(crate) fn is_now(at: Millis, now: Millis) -> bool {
 
 /// Stores the slot key of the current epoch, so that its slots can be decrypted after the next
 /// commit.
-pub(crate) async fn keep_key(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let (state, keys) = inbound.tx.room(room)?;
+pub(crate) async fn keep_key(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let (state, keys) = tx.vault.room(room)?;
     let epoch = state.epoch();
     // A device that was removed from the room needs no slot key.
     let Ok(key) = state.slot_key(keys) else { return Ok(()) };
-    Ok(slot_state::keep_key(inbound.tx.db()?, room, epoch, key.as_bytes()).await?)
+    Ok(slot_state::keep_key(tx.vault.db()?, room, epoch, key.as_bytes()).await?)
 }
 
-async fn key(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomId,
-    epoch: Epoch,
-) -> Result<Option<SlotKey>, ClientError> {
-    if let Some(key) = slot_state::key(inbound.tx.db()?, room, epoch).await? {
+async fn key(tx: &mut ClientTx<'_>, room: &RoomId, epoch: Epoch) -> Result<Option<SlotKey>, ClientError> {
+    if let Some(key) = slot_state::key(tx.vault.db()?, room, epoch).await? {
         return Ok(Some(SlotKey::from_bytes(key)));
     }
-    if inbound.tx.room(room)?.0.epoch() == epoch {
+    if tx.vault.room(room)?.0.epoch() == epoch {
         // The room was joined by a version without slots.
-        keep_key(inbound, room).await?;
+        keep_key(tx, room).await?;
     }
-    Ok(slot_state::key(inbound.tx.db()?, room, epoch).await?.map(SlotKey::from_bytes))
+    Ok(slot_state::key(tx.vault.db()?, room, epoch).await?.map(SlotKey::from_bytes))
 }
 
 /// Records a message of another account's device, for which a receipt is due.
 pub(crate) async fn hear(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     (device, account): (&DeviceId, &AccountId),
     local: u64,
 ) -> Result<(), ClientError> {
-    if *account != inbound.owner.account.id() {
-        receipts::set_newest(inbound.tx.db()?, room, device, account, local).await?;
-        slot_state::want(inbound.tx.db()?, room, SlotKind::Receipts).await?;
+    if *account != tx.owner.account.id() {
+        receipts::set_newest(tx.vault.db()?, room, device, account, local).await?;
+        slot_state::want(tx.vault.db()?, room, SlotKind::Receipts).await?;
     }
     Ok(())
 }
 
 /// Processes a slot. Returns [`ItemOutcome::Later`] if the commit that made its epoch is missing. A slot
 /// that cannot be read is ignored, because its next version may be readable.
-pub(crate) async fn take(inbound: &mut InboundTx<'_>, push: &SlotPush) -> Result<ItemOutcome, ClientError> {
+pub(crate) async fn take(tx: &mut ClientTx<'_>, push: &SlotPush) -> Result<ItemOutcome, ClientError> {
     if push.body.is_empty() {
-        slot_state::set_stored(inbound.tx.db()?, &push.room, push.kind, push.version).await?;
+        slot_state::set_stored(tx.vault.db()?, &push.room, push.kind, push.version).await?;
         return Ok(ItemOutcome::Done);
     }
-    let Some(room) = room::by_id(inbound.tx.db()?, &push.room).await? else { return Ok(ItemOutcome::Done) };
+    let Some(room) = room::by_id(tx.vault.db()?, &push.room).await? else { return Ok(ItemOutcome::Done) };
     if room.state != RoomState::Active {
         return Ok(ItemOutcome::Done);
     }
     if push.epoch > room.epoch {
         return Ok(ItemOutcome::Later);
     }
-    if desync::check(inbound, &push.room).await? {
-        decrypt(inbound, &room, push).await?;
+    if desync::check(tx, &push.room).await? {
+        decrypt(tx, &room, push).await?;
     }
     Ok(ItemOutcome::Done)
 }
 
-async fn decrypt(inbound: &mut InboundTx<'_>, room: &RoomRow, push: &SlotPush) -> Result<(), ClientError> {
-    let Some(key) = key(inbound, &push.room, push.epoch).await? else { return Ok(()) };
-    let (state, _) = inbound.tx.room(&push.room)?;
+async fn decrypt(tx: &mut ClientTx<'_>, room: &RoomRow, push: &SlotPush) -> Result<(), ClientError> {
+    let Some(key) = key(tx, &push.room, push.epoch).await? else { return Ok(()) };
+    let (state, _) = tx.vault.room(&push.room)?;
     let opened = match state.open_slot(&key, push.epoch, &push.body) {
         Ok(opened) => opened,
         Err(error) => {
@@ -104,45 +100,41 @@ async fn decrypt(inbound: &mut InboundTx<'_>, room: &RoomRow, push: &SlotPush) -
         }
     };
     let as_said = (opened.content.version, opened.content.body.kind()) == (push.version, push.kind);
-    if as_said && is_valid_writer(inbound, &opened).await? {
-        apply(inbound, room, opened).await?;
+    if as_said && is_valid_writer(tx, &opened).await? {
+        apply(tx, room, opened).await?;
     }
     Ok(())
 }
 
 /// Checks whether the writer is another account that is not blocked, and whose active device this is.
-async fn is_valid_writer(inbound: &mut InboundTx<'_>, opened: &DecryptedSlot) -> Result<bool, ClientError> {
+async fn is_valid_writer(tx: &mut ClientTx<'_>, opened: &DecryptedSlot) -> Result<bool, ClientError> {
     let writer = &opened.writer;
-    if writer.account == inbound.owner.account.id() {
+    if writer.account == tx.owner.account.id() {
         return Ok(false);
     }
-    let contact = contacts::by_account(inbound.tx.db()?, &writer.account).await?;
+    let contact = contacts::by_account(tx.vault.db()?, &writer.account).await?;
     Ok(contact.is_some_and(|contact| {
         contact.standing != Relationship::Blocked && authorship::is_current(&contact.account, writer)
     }))
 }
 
-async fn apply(
-    inbound: &mut InboundTx<'_>,
-    room: &RoomRow,
-    opened: DecryptedSlot,
-) -> Result<(), ClientError> {
+async fn apply(tx: &mut ClientTx<'_>, room: &RoomRow, opened: DecryptedSlot) -> Result<(), ClientError> {
     let DecryptedSlot { writer, content } = opened;
-    let allowed = privacy::find(inbound.tx.db()?, Some(&room.conversation())).await?;
+    let allowed = privacy::find(tx.vault.db()?, Some(&room.conversation())).await?;
     match content.body {
         SlotBody::Receipts(told) if allowed.receipts => {
-            apply_receipts(inbound, room, &writer.account, &told).await
+            apply_receipts(tx, room, &writer.account, &told).await
         }
         SlotBody::LastSeen(LastSeen { at }) => {
             let who = (&writer.device, &writer.account);
-            let before = last_seen::of(inbound.tx.db()?, &writer.account).await?;
-            last_seen::note(inbound.tx.db()?, &room.room, who, content.version, at).await?;
-            let last_seen = last_seen::of(inbound.tx.db()?, &writer.account).await?;
+            let before = last_seen::of(tx.vault.db()?, &writer.account).await?;
+            last_seen::note(tx.vault.db()?, &room.room, who, content.version, at).await?;
+            let last_seen = last_seen::of(tx.vault.db()?, &writer.account).await?;
             if allowed.last_seen && last_seen != before {
-                let (alias, _) = contacts::alias_and_standing(inbound.tx.db()?, &writer.account).await?;
-                let now = last_seen.is_some_and(|at| is_now(at, inbound.now));
+                let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, &writer.account).await?;
+                let now = last_seen.is_some_and(|at| is_now(at, tx.now));
                 let account = writer.account;
-                inbound.emit(Event::Presence(Presence { alias, account, last_seen, now }));
+                tx.emit(Event::Presence(Presence { alias, account, last_seen, now }));
             }
             Ok(())
         }
@@ -151,71 +143,68 @@ async fn apply(
 }
 
 async fn apply_receipts(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
     told: &Receipts,
 ) -> Result<(), ClientError> {
-    let own = inbound.owner.account.id();
+    let own = tx.owner.account.id();
     let (mut news, mut last) = (false, (0, 0));
     for receipt in told.newest.iter() {
         // Most receipts are for messages of other accounts.
-        let Some(had) = receipts::find_own(inbound.tx.db()?, &own, &room.room, &receipt.delivered).await?
+        let Some(had) = receipts::find_own(tx.vault.db()?, &own, &room.room, &receipt.delivered).await?
         else {
             continue;
         };
         let read = match &receipt.read {
-            Some(stub) => receipts::find_own(inbound.tx.db()?, &own, &room.room, stub).await?,
+            Some(stub) => receipts::find_own(tx.vault.db()?, &own, &room.room, stub).await?,
             None => None,
         };
-        news |= set_reached(inbound, room, account, had.elsewhere, (had.local, 0)).await?;
+        news |= set_reached(tx, room, account, had.elsewhere, (had.local, 0)).await?;
         last.0 = last.0.max(had.local);
         if let Some(read) = read {
-            news |= set_reached(inbound, room, account, read.elsewhere, (read.local, read.local)).await?;
+            news |= set_reached(tx, room, account, read.elsewhere, (read.local, read.local)).await?;
             last.1 = last.1.max(read.local);
         }
     }
     if news {
-        let (alias, _) = contacts::alias_and_standing(inbound.tx.db()?, account).await?;
+        let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
         let (delivered, read) = last;
         let told = ReceiptUpdate { room: room.room, alias, account: *account, delivered, read };
-        inbound.emit(Event::Receipt(told));
+        tx.emit(Event::Receipt(told));
     }
     Ok(())
 }
 
 async fn set_reached(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
     elsewhere: bool,
     places: (u64, u64),
 ) -> Result<bool, VaultError> {
-    receipts::set_reached(inbound.tx.db()?, &room.room, account, elsewhere, places).await
+    receipts::set_reached(tx.vault.db()?, &room.room, account, elsewhere, places).await
 }
 
 /// Returns the encrypted contents of at most `limit` slots that have changed.
-pub(crate) async fn encrypt_changed(
-    inbound: &mut InboundTx<'_>,
-    limit: u32,
-) -> Result<Vec<SlotPut>, ClientError> {
+pub(crate) async fn encrypt_changed(tx: &mut ClientTx<'_>, limit: u32) -> Result<Vec<SlotPut>, ClientError> {
     let mut puts = Vec::new();
-    for slot in slot_state::wanted(inbound.tx.db()?, limit).await? {
-        let body = if desync::check(inbound, &slot.room).await? { body(inbound, &slot).await? } else { None };
+    for slot in slot_state::wanted(tx.vault.db()?, limit).await? {
+        let body = if desync::check(tx, &slot.room).await? { body(tx, &slot).await? } else { None };
         let Some(body) = body.filter(|body| needs_upload(&slot, body)) else {
-            slot_state::set_written(inbound.tx.db()?, &slot, None).await?;
+            slot_state::set_written(tx.vault.db()?, &slot, None).await?;
             continue;
         };
         let (said, version) = (body.to_cbor(), slot.version.next());
-        let Some(key) = current_key(inbound, &slot.room).await? else {
-            slot_state::set_written(inbound.tx.db()?, &slot, None).await?;
+        let Some(key) = current_key(tx, &slot.room).await? else {
+            slot_state::set_written(tx.vault.db()?, &slot, None).await?;
             continue;
         };
-        let (state, _) = inbound.tx.room(&slot.room)?;
+        let (state, _) = tx.vault.room(&slot.room)?;
         let epoch = state.epoch();
         let sealed =
             state.seal_slot(&key, version, body, &mut rand::rng()).map_err(|error| failed(&slot, &error))?;
-        slot_state::set_written(inbound.tx.db()?, &slot, Some((version, &said))).await?;
+        slot_state::set_written(tx.vault.db()?, &slot, Some((version, &said))).await?;
         let body = posthouse_spec::cbor::Octets::new(sealed).map_err(|error| failed(&slot, &error))?;
         let OwnSlot { room, kind, tag, .. } = slot;
         puts.push(SlotPut { room, epoch, tag, kind, version, body });
@@ -227,9 +216,9 @@ fn failed(slot: &OwnSlot, error: &impl std::fmt::Display) -> ClientError {
     ClientError::Room { doing: format!("write a slot of room {}", slot.room), why: error.to_string() }
 }
 
-async fn current_key(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<Option<SlotKey>, ClientError> {
-    let epoch = inbound.tx.room(room)?.0.epoch();
-    key(inbound, room, epoch).await
+async fn current_key(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<Option<SlotKey>, ClientError> {
+    let epoch = tx.vault.room(room)?.0.epoch();
+    key(tx, room, epoch).await
 }
 
 /// Checks whether the relay needs the content: it is new, or the relay has not confirmed it.
@@ -238,28 +227,28 @@ fn needs_upload(slot: &OwnSlot, body: &SlotBody) -> bool {
 }
 
 /// Returns the content for a slot of this device, or `None` if nothing is to be published.
-async fn body(inbound: &mut InboundTx<'_>, slot: &OwnSlot) -> Result<Option<SlotBody>, ClientError> {
-    let Some(room) = room::by_id(inbound.tx.db()?, &slot.room).await? else { return Ok(None) };
+async fn body(tx: &mut ClientTx<'_>, slot: &OwnSlot) -> Result<Option<SlotBody>, ClientError> {
+    let Some(room) = room::by_id(tx.vault.db()?, &slot.room).await? else { return Ok(None) };
     if room.state != RoomState::Active || room.kind == RoomKind::Own {
         return Ok(None);
     }
-    if foreign_devices::has_any(inbound.tx.db()?, &room.room).await? {
+    if foreign_devices::has_any(tx.vault.db()?, &room.room).await? {
         return Ok(None);
     }
     let standing = match &room.peer {
-        Some(peer) => Some(contacts::alias_and_standing(inbound.tx.db()?, peer).await?.1),
+        Some(peer) => Some(contacts::alias_and_standing(tx.vault.db()?, peer).await?.1),
         None => None,
     };
     if standing == Some(Relationship::Blocked) {
         return Ok(None);
     }
-    let allowed = privacy::find(inbound.tx.db()?, Some(&room.conversation())).await?;
+    let allowed = privacy::find(tx.vault.db()?, Some(&room.conversation())).await?;
     match slot.kind {
-        SlotKind::Receipts if allowed.receipts => receipts_of(inbound, &room.room).await,
+        SlotKind::Receipts if allowed.receipts => receipts_of(tx, &room.room).await,
         SlotKind::Receipts => Ok(None),
         SlotKind::LastSeen => {
             // An account that stops publishing last seen says so once.
-            let at = slot_state::active(inbound.tx.db()?).await?;
+            let at = slot_state::active(tx.vault.db()?).await?;
             let at = Some(at)
                 .filter(|at| allowed.last_seen && standing == Some(Relationship::Contact) && at.0 > 0);
             let silent = at.is_none() && slot.version == SlotVersion(0);
@@ -268,14 +257,14 @@ async fn body(inbound: &mut InboundTx<'_>, slot: &OwnSlot) -> Result<Option<Slot
     }
 }
 
-async fn receipts_of(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<Option<SlotBody>, ClientError> {
-    let leaves = inbound.tx.room(room)?.0.members();
+async fn receipts_of(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<Option<SlotBody>, ClientError> {
+    let leaves = tx.vault.room(room)?.0.members();
     if leaves.len() > MAX_SLOT_LEAVES {
         return Ok(None);
     }
     let leaves: BTreeMap<DeviceId, u32> =
         leaves.iter().map(|leaf| (leaf.member.device, leaf.member.leaf)).collect();
-    let heard = receipts::newest_messages(inbound.tx.db()?, room, MAX_RECEIPTS).await?;
+    let heard = receipts::newest_messages(tx.vault.db()?, room, MAX_RECEIPTS).await?;
     let newest: Vec<Receipt> = heard
         .iter()
         .filter_map(|heard| {

@@ -5,7 +5,7 @@
 
 use posthouse_spec::{MessageId, Millis};
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::vault::account::records;
 use crate::vault::messages::message::Incoming;
@@ -13,35 +13,35 @@ use crate::vault::messages::{actions, expiry};
 
 /// Applies the time at which a message expires on another device, by the relay's clock.
 pub(super) async fn follow(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     id: &MessageId,
     expires: Millis,
 ) -> Result<(), ClientError> {
-    let (expires, now) = (inbound.local_time(expires), inbound.now);
-    inbound.timers |= expiry::bring_forward(inbound.tx.db()?, id, expires, now).await?;
+    let (expires, now) = (tx.local_time(expires), tx.now);
+    tx.timers |= expiry::bring_forward(tx.vault.db()?, id, expires, now).await?;
     Ok(())
 }
 
 /// Starts the timer of a new message that another own device has written or read. Deletes the
 /// message and returns `false` if its time is over.
 pub(super) async fn catch_up(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     message: &Incoming<'_>,
     local: u64,
 ) -> Result<bool, ClientError> {
     if message.own {
-        let sent = inbound.local_time(message.sent).min(inbound.now);
-        expiry::start(inbound.tx.db()?, local, sent).await?;
+        let sent = tx.local_time(message.sent).min(tx.now);
+        expiry::start(tx.vault.db()?, local, sent).await?;
     } else if let Some(id) = message.id
-        && let Some(record) = records::find(inbound.tx.db()?, &records::expiry(id)).await?
+        && let Some(record) = records::find(tx.vault.db()?, &records::expiry(id)).await?
         && let Some(expires) = record.value.and_then(|value| value.parse().ok())
     {
-        follow(inbound, id, Millis(expires)).await?;
+        follow(tx, id, Millis(expires)).await?;
     }
-    let Some(expires) = expiry::of(inbound.tx.db()?, local).await? else { return Ok(true) };
-    inbound.timers = true;
-    if expires <= inbound.now {
-        actions::hide(inbound.tx.db()?, local).await?;
+    let Some(expires) = expiry::of(tx.vault.db()?, local).await? else { return Ok(true) };
+    tx.timers = true;
+    if expires <= tx.now {
+        actions::hide(tx.vault.db()?, local).await?;
     }
-    Ok(expires > inbound.now)
+    Ok(expires > tx.now)
 }

@@ -12,7 +12,7 @@ use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::{BlobName, BodyHash, DeviceId, Millis, RoomId, SealKey};
 use sqlx::sqlite::SqliteConnection;
 
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::{outbox, sent_ciphertexts};
@@ -49,15 +49,15 @@ pub(crate) enum ResendOutcome {
 }
 
 /// Requests the messages of a room that could not be decrypted.
-pub(crate) async fn ask(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    let now = inbound.now;
+pub(crate) async fn ask(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let now = tx.now;
     for _ in 0..MAX_QUESTIONS {
-        let bodies = undecrypted::ask(inbound.tx.db()?, room, MAX_UNREAD, now).await?;
+        let bodies = undecrypted::ask(tx.vault.db()?, room, MAX_UNREAD, now).await?;
         let Ok(bodies) = List::new(bodies) else { return Ok(()) };
         if bodies.is_empty() {
             return Ok(());
         }
-        send(inbound, room, &MimiContent::unread(rand::random(), &Unread { bodies, files: None })).await?;
+        send(tx, room, &MimiContent::unread(rand::random(), &Unread { bodies, files: None })).await?;
     }
     Ok(())
 }
@@ -78,26 +78,25 @@ pub(crate) async fn waiting(
 
 /// Asks the others in a room to upload a file again that no relay has any more.
 pub(crate) async fn ask_for_file(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomId,
     blob: BlobName,
 ) -> Result<(), ClientError> {
     let files = List::new(vec![blob]).ok();
-    send(inbound, room, &MimiContent::unread(rand::random(), &Unread { files, ..Unread::default() })).await?;
+    send(tx, room, &MimiContent::unread(rand::random(), &Unread { files, ..Unread::default() })).await?;
     Ok(())
 }
 
-async fn send(inbound: &mut InboundTx<'_>, room: &RoomId, content: &MimiContent) -> Result<u64, ClientError> {
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
-    let local =
-        system_messages::insert_control(inbound.tx.db()?, room, &own, &content.to_cbor(), now).await?;
-    outbox::intend_for_room(inbound.tx.db()?, local).await?;
+async fn send(tx: &mut ClientTx<'_>, room: &RoomId, content: &MimiContent) -> Result<u64, ClientError> {
+    let (own, now) = (tx.owner.account.id(), tx.now);
+    let local = system_messages::insert_control(tx.vault.db()?, room, &own, &content.to_cbor(), now).await?;
+    outbox::intend_for_room(tx.vault.db()?, local).await?;
     Ok(local)
 }
 
 /// Processes a request for messages, or the answer to one.
 pub(crate) async fn take(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     room: &RoomRow,
     message: &Unattributed,
     content: &MimiContent,
@@ -106,20 +105,20 @@ pub(crate) async fn take(
     if unread.is_none() && again.is_none() {
         return Ok(ResendOutcome::No);
     }
-    if inbound.note_control(message).await?.is_none() || room.state != RoomState::Active {
+    if tx.note_control(message).await?.is_none() || room.state != RoomState::Active {
         return Ok(ResendOutcome::Done);
     }
     match (unread, again) {
         (Some(Ok(unread)), _) => {
-            let later = inbound.now.after(rand::random_range(OTHERS_WAIT_MS));
+            let later = tx.now.after(rand::random_range(OTHERS_WAIT_MS));
             for blob in unread.files.iter().flat_map(|files| files.iter()) {
-                uploads::request(inbound.tx.db()?, &room.room, blob, inbound.now, later).await?;
-                inbound.files = true;
+                uploads::request(tx.vault.db()?, &room.room, blob, tx.now, later).await?;
+                tx.files = true;
             }
-            resend(inbound, message, &unread).await?;
+            resend(tx, message, &unread).await?;
         }
-        (_, Some(Ok(again))) if again.device == inbound.owner.device.device_id() => {
-            return decrypt_resent(inbound, message, &again).await;
+        (_, Some(Ok(again))) if again.device == tx.owner.device.device_id() => {
+            return decrypt_resent(tx, message, &again).await;
         }
         // Malformed, or for another device.
         _ => {}
@@ -128,35 +127,31 @@ pub(crate) async fn take(
 }
 
 /// Resends messages of this device to one that could not decrypt them.
-async fn resend(
-    inbound: &mut InboundTx<'_>,
-    message: &Unattributed,
-    unread: &Unread,
-) -> Result<(), ClientError> {
-    let (device, room, now) = (message.device, message.room, inbound.now);
-    let Some(key) = key_of(inbound, message).await? else { return Ok(()) };
-    if !members::has_devices(inbound.tx.db()?, &room).await? {
-        let (state, _) = inbound.tx.room(&room)?;
+async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) -> Result<(), ClientError> {
+    let (device, room, now) = (message.device, message.room, tx.now);
+    let Some(key) = key_of(tx, message).await? else { return Ok(()) };
+    if !members::has_devices(tx.vault.db()?, &room).await? {
+        let (state, _) = tx.vault.room(&room)?;
         let (epoch, members) = (state.epoch(), state.members());
         let devices: Vec<DeviceId> = members.iter().map(|leaf| leaf.member.device).collect();
-        members::set_devices(inbound.tx.db()?, &room, epoch, &devices).await?;
+        members::set_devices(tx.vault.db()?, &room, epoch, &devices).await?;
     }
-    let Some(since) = members::device_since(inbound.tx.db()?, &room, &device).await? else { return Ok(()) };
+    let Some(since) = members::device_since(tx.vault.db()?, &room, &device).await? else { return Ok(()) };
     let day = Millis(now.0.saturating_sub(DAY_MS));
-    let (to_device, to_all) = sent_ciphertexts::resent_since(inbound.tx.db()?, &device, day).await?;
+    let (to_device, to_all) = sent_ciphertexts::resent_since(tx.vault.db()?, &device, day).await?;
     let mut left = MAX_RESENT.saturating_sub(to_device).min(MAX_RESENT_TO_ALL.saturating_sub(to_all));
     for body in unread.bodies.iter() {
-        let Some(sealed) = sent_ciphertexts::find(inbound.tx.db()?, body).await? else { continue };
+        let Some(sealed) = sent_ciphertexts::find(tx.vault.db()?, body).await? else { continue };
         // A device may not read messages from before it joined.
         let theirs = sealed.room == room && sealed.epoch >= since;
-        if !theirs || left == 0 || sent_ciphertexts::was_resent(inbound.tx.db()?, &device, body).await? {
+        if !theirs || left == 0 || sent_ciphertexts::was_resent(tx.vault.db()?, &device, body).await? {
             continue;
         }
         left -= 1;
         let inner = sealed.content.and_then(|content| seal(&key, &room, body, &content));
         let again = MimiContent::again(rand::random(), &Again { device, body: *body, sealed: inner });
-        let local = send(inbound, &room, &again).await?;
-        sent_ciphertexts::set_resent(inbound.tx.db()?, &device, body, local, now).await?;
+        let local = send(tx, &room, &again).await?;
+        sent_ciphertexts::set_resent(tx.vault.db()?, &device, body, local, now).await?;
     }
     Ok(())
 }
@@ -172,36 +167,36 @@ fn seal<const MAX: usize>(
 }
 
 /// Returns the encryption key of the device that sent a message.
-async fn key_of(inbound: &mut InboundTx<'_>, message: &Unattributed) -> Result<Option<SealKey>, ClientError> {
+async fn key_of(tx: &mut ClientTx<'_>, message: &Unattributed) -> Result<Option<SealKey>, ClientError> {
     let find = |account: &Account| {
         account.devices().iter().find(|keys| keys.device == message.device).map(|keys| keys.seal)
     };
-    if message.account == inbound.owner.account.id() {
-        return Ok(find(&inbound.owner.account.now()));
+    if message.account == tx.owner.account.id() {
+        return Ok(find(&tx.owner.account.now()));
     }
-    let contact = contacts::by_account(inbound.tx.db()?, &message.account).await?;
+    let contact = contacts::by_account(tx.vault.db()?, &message.account).await?;
     Ok(contact.and_then(|contact| find(&contact.account)))
 }
 
 /// Decrypts a message that was resent. It replaces the placeholder.
 async fn decrypt_resent(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     message: &Unattributed,
     again: &Again,
 ) -> Result<ResendOutcome, ClientError> {
     let room = message.room;
     // Only messages that were requested are accepted, and only once.
-    let Some(gap) = undecrypted::find(inbound.tx.db()?, &room, &again.body).await? else {
+    let Some(gap) = undecrypted::find(tx.vault.db()?, &room, &again.body).await? else {
         return Ok(ResendOutcome::Done);
     };
     let Some(sealed) = &again.sealed else {
         let reason = "it could not be opened, and its sender no longer has it";
-        if let Some(local) = undecrypted::set_reason(inbound.tx.db()?, &again.body, reason).await? {
-            inbound.emit_message(local).await?;
+        if let Some(local) = undecrypted::set_reason(tx.vault.db()?, &again.body, reason).await? {
+            tx.emit_message(local).await?;
         }
         return Ok(ResendOutcome::Done);
     };
-    let content = match open(&inbound.owner.seal, &Again::bound(&room, &again.body), sealed) {
+    let content = match open(&tx.owner.seal, &Again::bound(&room, &again.body), sealed) {
         Ok(content) => content.to_vec(),
         Err(error) => {
             tracing::info!(%room, %error, "cannot decrypt a message that was sent again");

@@ -9,7 +9,7 @@ use posthouse_spec::{Alias, DeviceId, Millis, PublicKey};
 use sqlx::sqlite::SqliteConnection;
 
 use super::authorship::IN_TRANSIT_MS;
-use super::inbound_tx::InboundTx;
+use super::client_tx::ClientTx;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::vault::Tx;
@@ -24,27 +24,27 @@ const MAX_HINTED: usize = 8;
 
 /// Processes an invitation. It waits for consent, unless the inviter is a contact. The inviter's
 /// identity is verified before the room is joined.
-pub(crate) async fn take(inbound: &mut InboundTx<'_>, welcome: &WelcomeDelivery) -> Result<(), ClientError> {
+pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<(), ClientError> {
     // An account that left the room or was removed can be invited again, and so can a device whose
     // state of the room is unusable.
-    let here = room::by_id(inbound.tx.db()?, &welcome.room).await?;
-    let before = requests::by_room(inbound.tx.db()?, &welcome.room).await?;
+    let here = room::by_id(tx.vault.db()?, &welcome.room).await?;
+    let before = requests::by_room(tx.vault.db()?, &welcome.room).await?;
     // An invalid invitation does not block later ones.
     let is_void = before.as_ref().is_some_and(|before| before.answer == Answer::Blocked)
-        && requests::welcome(inbound.tx.db()?, &welcome.room).await?.is_none();
+        && requests::welcome(tx.vault.db()?, &welcome.room).await?.is_none();
     if here.as_ref().is_some_and(|room| room.is_in_use()) || before.is_some() && !is_void {
         return Ok(());
     }
-    let claim = match check(inbound, welcome) {
+    let claim = match check(tx, welcome) {
         Ok(claim) => claim,
         Err(why) => {
             let detail = format!("received an invalid invitation; it was dropped: {why}");
-            inbound.notice("bad-invitation", detail, Some(welcome.room));
+            tx.notice("bad-invitation", detail, Some(welcome.room));
             return Ok(());
         }
     };
-    let own = inbound.owner.account.now();
-    let (_, standing) = contacts::alias_and_standing(inbound.tx.db()?, &claim.claimant).await?;
+    let own = tx.owner.account.now();
+    let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &claim.claimant).await?;
     let room = Observer::from_group_info(&welcome.group_info);
     // A relay can deliver an old invitation again. Members who were removed since then can read
     // messages of its epoch.
@@ -57,10 +57,10 @@ pub(crate) async fn take(inbound: &mut InboundTx<'_>, welcome: &WelcomeDelivery)
     // An invalid group info is detected when the room is joined.
     let kind = room.as_ref().map_or(RoomKind::Direct, |room| room.context().kind);
     let asked = kind != RoomKind::Direct
-        && joins::asked_for(inbound.tx.db()?, &claim.claimant, &welcome.room).await?.is_some();
+        && joins::asked_for(tx.vault.db()?, &claim.claimant, &welcome.room).await?.is_some();
     let back = claim.claimant == own.id()
         || match &room {
-            Ok(room) => was_member(inbound.tx.db()?, room, welcome, &own).await?,
+            Ok(room) => was_member(tx.vault.db()?, room, welcome, &own).await?,
             Err(_) => false,
         };
     let answer = match standing {
@@ -86,18 +86,18 @@ pub(crate) async fn take(inbound: &mut InboundTx<'_>, welcome: &WelcomeDelivery)
         reason: None,
     };
     if is_void {
-        requests::remove(inbound.tx.db()?, &welcome.room).await?;
+        requests::remove(tx.vault.db()?, &welcome.room).await?;
     }
     // Invitations by blocked accounts are stored, too. The room is joined if they are unblocked.
-    requests::insert(inbound.tx.db()?, &request, Some(welcome)).await?;
-    if answer == Answer::Accepted && is_of_contact(inbound, &request, welcome).await? {
+    requests::insert(tx.vault.db()?, &request, Some(welcome)).await?;
+    if answer == Answer::Accepted && is_of_contact(tx, &request, welcome).await? {
         // This cannot wait, because their messages in other rooms now wait for this one.
-        requests::set_verified(inbound.tx.db()?, &request.room).await?;
+        requests::set_verified(tx.vault.db()?, &request.room).await?;
     }
     if answer == Answer::Blocked {
-        deferred::clear(inbound.tx.db()?, &welcome.room).await?;
+        deferred::clear(tx.vault.db()?, &welcome.room).await?;
     } else {
-        inbound.work = true;
+        tx.work = true;
     }
     Ok(())
 }
@@ -204,15 +204,15 @@ pub(crate) async fn is_invited(tx: &mut Tx<'_>, known: &KnownAccount) -> Result<
 }
 
 async fn is_of_contact(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     request: &RequestRow,
     welcome: &WelcomeDelivery,
 ) -> Result<bool, ClientError> {
-    let owner = inbound.owner;
+    let owner = tx.owner;
     if request.account == owner.account.id() {
         return Ok(is_theirs(&owner.alias, &owner.account.now(), request, welcome));
     }
-    let contact = contacts::by_account(inbound.tx.db()?, &request.account).await?;
+    let contact = contacts::by_account(tx.vault.db()?, &request.account).await?;
     Ok(contact.is_some_and(|contact| {
         contact.alias.is_some_and(|alias| is_theirs(&alias, &contact.account, request, welcome))
     }))
@@ -256,10 +256,10 @@ pub(crate) async fn predates_revocation(
 
 /// Checks that the claim is signed by the device that it names, and is for a key package of this
 /// account.
-fn check(inbound: &InboundTx<'_>, welcome: &WelcomeDelivery) -> Result<Verified<KeyClaim>, String> {
+fn check(tx: &ClientTx<'_>, welcome: &WelcomeDelivery) -> Result<Verified<KeyClaim>, String> {
     let device = welcome.claim.peek().map_err(|fault| fault.to_string())?.device;
     let claim = verify(&welcome.claim, &PublicKey::from(device)).map_err(|error| error.to_string())?;
-    if claim.target != inbound.owner.account.id() {
+    if claim.target != tx.owner.account.id() {
         return Err("it is for another account".to_owned());
     }
     Ok(claim)

@@ -7,8 +7,8 @@ use super::pending::PassOutcome;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::verification;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::devices::Urgency;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{content, deleted_account, device_checks, devices};
 use crate::vault::people::wanted_chains::WantedChain;
 use crate::vault::people::{deleted_accounts, wanted_chains};
@@ -45,9 +45,9 @@ async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<(), ClientE
     if unchecked.is_none() {
         return Ok(());
     }
-    let mut inbound = InboundTx::begin(context).await?;
-    device_checks::check_rooms(&mut inbound).await?;
-    let (events, work) = inbound.commit().await?;
+    let mut tx = ClientTx::begin(context).await?;
+    device_checks::check_rooms(&mut tx).await?;
+    let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
     }
@@ -58,46 +58,42 @@ async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<(), ClientE
 /// Fetches one account chain. Returns true if it may be available later.
 async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) -> Result<bool, ClientError> {
     let found = verification::find_account(context, &wanted.account, &wanted.home).await;
-    let mut inbound = InboundTx::begin(context).await?;
+    let mut tx = ClientTx::begin(context).await?;
     let owner = &context.owner;
     let met = match found {
         Ok(found) if wanted.account == owner.account.id() => {
-            verification::update_own_account(inbound.tx.db()?, owner, &found.known.account).await
+            verification::update_own_account(tx.vault.db()?, owner, &found.known.account).await
         }
-        Ok(found) => {
-            match (verification::update_member(inbound.tx.db()?, &found.known).await, found.deleted) {
-                (Ok(()), Some(deleted)) => {
-                    deleted_account::take(&mut inbound, &wanted.account, deleted).await
-                }
-                (Ok(()), None) => Ok(deleted_accounts::lift(inbound.tx.db()?, &wanted.account).await?),
-                (met, _) => met,
-            }
-        }
+        Ok(found) => match (verification::update_member(tx.vault.db()?, &found.known).await, found.deleted) {
+            (Ok(()), Some(deleted)) => deleted_account::take(&mut tx, &wanted.account, deleted).await,
+            (Ok(()), None) => Ok(deleted_accounts::lift(tx.vault.db()?, &wanted.account).await?),
+            (met, _) => met,
+        },
         Err(error) => Err(error),
     };
     let retry = match met {
         Err(error @ ClientError::Vault(_)) => return Err(error),
         Err(error) if error.is_temporary() => {
             let why = format!("waiting for {}", wanted.home);
-            wanted_chains::set_reason(inbound.tx.db()?, &wanted, &why).await?;
+            wanted_chains::set_reason(tx.vault.db()?, &wanted, &why).await?;
             true
         }
         met => {
             // A chain that cannot be fetched now is requested again with the next item from the
             // account.
-            let retry = !wanted_chains::remove(inbound.tx.db()?, &wanted).await?;
+            let retry = !wanted_chains::remove(tx.vault.db()?, &wanted).await?;
             let why = met.err().map(|error| error.to_string());
-            content::attribute(&mut inbound, &wanted.account, &wanted.home, why.as_deref()).await?;
-            if is_last_word(&mut inbound, &wanted).await? {
+            content::attribute(&mut tx, &wanted.account, &wanted.home, why.as_deref()).await?;
+            if is_last_word(&mut tx, &wanted).await? {
                 // A change of a room may have waited for this chain.
-                inbound.work |= foreign_devices::answered(inbound.tx.db()?, &wanted.account).await?;
+                tx.work |= foreign_devices::answered(tx.vault.db()?, &wanted.account).await?;
             }
-            devices::follow(&mut inbound, &wanted.account, Urgency::Soon).await?;
-            device_checks::follow(&mut inbound, &wanted.account).await?;
+            devices::follow(&mut tx, &wanted.account, Urgency::Soon).await?;
+            device_checks::follow(&mut tx, &wanted.account).await?;
             retry
         }
     };
-    let (events, work) = inbound.commit().await?;
+    let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
     }
@@ -108,10 +104,10 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
 
 /// Checks whether the answer to a request settles doubts about the account's devices: it is from
 /// the account's home, or no other relay remains to be asked.
-async fn is_last_word(inbound: &mut InboundTx<'_>, wanted: &WantedChain) -> Result<bool, ClientError> {
-    if !wanted_chains::has_rival(inbound.tx.db()?, wanted).await? {
+async fn is_last_word(tx: &mut ClientTx<'_>, wanted: &WantedChain) -> Result<bool, ClientError> {
+    if !wanted_chains::has_rival(tx.vault.db()?, wanted).await? {
         return Ok(true);
     }
-    let chain = devices::account_of(inbound, &wanted.account).await?;
+    let chain = devices::account_of(tx, &wanted.account).await?;
     Ok(chain.is_some_and(|chain| *chain.home() == wanted.home))
 }

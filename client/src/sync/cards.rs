@@ -17,7 +17,7 @@ use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
 use crate::model::room_change::ChangeState;
 use crate::rooms::admission;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::own_commit::failed;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::joins::JoinRow;
@@ -128,29 +128,29 @@ async fn check(context: &Context, emitter: &Emitter, applicant: ApplicantRow) ->
         Err(error) if error.is_temporary() || matches!(error, ClientError::Vault(_)) => return Err(error),
         found => found.ok(),
     };
-    let mut inbound = InboundTx::begin(context).await?;
-    let now = applicants::find(inbound.tx.db()?, &applicant.room, &applicant.account).await?;
+    let mut tx = ClientTx::begin(context).await?;
+    let now = applicants::find(tx.vault.db()?, &applicant.room, &applicant.account).await?;
     // The applicant may have asked again meanwhile.
     let now = now.filter(|now| now.standing == ApplicantState::Unchecked && now.asked == applicant.asked);
     let theirs = found.filter(|known| {
         known.account.id() == applicant.account && known.account.is_active(&applicant.device)
     });
     match (now, theirs) {
-        (Some(now), Some(known)) => match verification::update_contact(inbound.tx.db()?, &known).await {
-            Ok(()) => admission::decide(&mut inbound, now).await?,
+        (Some(now), Some(known)) => match verification::update_contact(tx.vault.db()?, &known).await {
+            Ok(()) => admission::decide(&mut tx, now).await?,
             Err(error @ ClientError::Vault(_)) => return Err(error),
             Err(error) => {
-                inbound.notice("account-changed", error.to_string(), Some(now.room));
-                applicants::put(inbound.tx.db()?, &closed(now)).await?;
+                tx.notice("account-changed", error.to_string(), Some(now.room));
+                applicants::put(tx.vault.db()?, &closed(now)).await?;
             }
         },
         (Some(now), None) => {
             tracing::info!(alias = %now.alias, "an applicant claims another account's alias");
-            applicants::put(inbound.tx.db()?, &closed(now)).await?;
+            applicants::put(tx.vault.db()?, &closed(now)).await?;
         }
         (None, _) => {}
     }
-    finish(context, emitter, inbound).await
+    finish(context, emitter, tx).await
 }
 
 fn closed(applicant: ApplicantRow) -> ApplicantRow {
@@ -163,23 +163,23 @@ async fn settle_admitted(context: &Context, emitter: &Emitter) -> Result<(), Cli
     if admitted.is_empty() {
         return Ok(());
     }
-    let mut inbound = InboundTx::begin(context).await?;
+    let mut tx = ClientTx::begin(context).await?;
     for applicant in admitted {
         let change = match applicant.change {
-            Some(change) => changes::by_id(inbound.tx.db()?, change).await?,
+            Some(change) => changes::by_id(tx.vault.db()?, change).await?,
             None => None,
         };
         match change.map_or(ChangeState::Done, |change| change.state) {
             ChangeState::Waiting | ChangeState::Deciding => {}
-            ChangeState::Done => applicants::put(inbound.tx.db()?, &closed(applicant)).await?,
-            ChangeState::Refused => admission::take_back(&mut inbound, applicant).await?,
+            ChangeState::Done => applicants::put(tx.vault.db()?, &closed(applicant)).await?,
+            ChangeState::Refused => admission::take_back(&mut tx, applicant).await?,
         }
     }
-    finish(context, emitter, inbound).await
+    finish(context, emitter, tx).await
 }
 
-async fn finish(context: &Context, emitter: &Emitter, inbound: InboundTx<'_>) -> Result<(), ClientError> {
-    let (events, work) = inbound.commit().await?;
+async fn finish(context: &Context, emitter: &Emitter, tx: ClientTx<'_>) -> Result<(), ClientError> {
+    let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
     }

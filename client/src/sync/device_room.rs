@@ -7,8 +7,8 @@ use tokio::time::Instant;
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::device_room;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::records;
 
 /// Minimum time between two batches.
@@ -46,9 +46,9 @@ impl DeviceSync {
             return Ok(());
         }
         self.due = None;
-        let mut inbound = InboundTx::begin(context).await?;
-        let told = device_room::queue_changed_records(&mut inbound).await?;
-        if inbound.commit().await?.1 {
+        let mut tx = ClientTx::begin(context).await?;
+        let told = device_room::queue_changed_records(&mut tx).await?;
+        if tx.commit().await?.1 {
             context.signals.want_work();
         }
         if told {

@@ -15,8 +15,8 @@ use crate::context::Context;
 use crate::enrol::history_transfer::{HistoryReceiver, HistorySender, Progress, online_devices};
 use crate::error::ClientError;
 use crate::model::event::{Event, HistoryProgress, Notice};
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::device_room_history;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::history_transfers;
 use crate::vault::account::history_transfers::{IncomingHistory, OutgoingHistory};
 use crate::vault::rooms::room;
@@ -107,9 +107,9 @@ async fn find_source(context: &Context, emitter: &Emitter) -> Result<SourceSearc
     // The device after the last one, which has not answered.
     let next = there.iter().position(|device| Some(*device) == sought.asked).map_or(0, |last| last + 1);
     let Some(device) = there.get(next).or(there.first()) else { return Ok(SourceSearch::Later) };
-    let mut inbound = InboundTx::begin(context).await?;
-    let asked = device_room_history::ask(&mut inbound, *device).await?;
-    inbound.commit().await?;
+    let mut tx = ClientTx::begin(context).await?;
+    let asked = device_room_history::ask(&mut tx, *device).await?;
+    tx.commit().await?;
     if !asked {
         return Ok(SourceSearch::Later);
     }

@@ -14,8 +14,8 @@ use crate::identity::{manifest_chain, verification};
 use crate::model::event::Event;
 use crate::model::message::MessageState;
 use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::{decrypt, desync, direct_room};
 use crate::vault::delivery::outbox;
 use crate::vault::files::uploads;
@@ -55,28 +55,28 @@ async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId) -> Result<
     for seq in named(context, &id, &hub.ordering).await? {
         manifest_chain::ensure_manifest(context, &hub, seq).await?;
     }
-    let mut inbound = InboundTx::begin(context).await?;
+    let mut tx = ClientTx::begin(context).await?;
     // Read again, because the connection may have changed the room meanwhile.
-    if let Some(mut room) = room::by_id(inbound.tx.db()?, &id).await? {
-        let waited = deferred::load(inbound.tx.db()?, &id).await?.items;
-        match decrypt::drain(&mut inbound, &mut room).await {
+    if let Some(mut room) = room::by_id(tx.vault.db()?, &id).await? {
+        let waited = deferred::load(tx.vault.db()?, &id).await?.items;
+        match decrypt::drain(&mut tx, &mut room).await {
             Err(ClientError::Room { doing, why }) => {
-                desync::mark_desynced(&mut inbound, &mut room, &format!("could not {doing}: {why}")).await?;
+                desync::mark_desynced(&mut tx, &mut room, &format!("could not {doing}: {why}")).await?;
             }
             drained => drained?,
         }
         // Items that still wait need no new pass.
-        inbound.work &= deferred::load(inbound.tx.db()?, &id).await?.items < waited;
+        tx.work &= deferred::load(tx.vault.db()?, &id).await?.items < waited;
         if room.state == RoomState::Active
-            && decrypt::is_cut_off(&mut inbound, &room).await?
-            && !rejoins::is_wanted(inbound.tx.db()?, &id).await?
+            && decrypt::is_cut_off(&mut tx, &room).await?
+            && !rejoins::is_wanted(tx.vault.db()?, &id).await?
         {
             // An item of a later epoch arrived, and the commits that lead there did not.
-            rejoins::begin(inbound.tx.db()?, &id, false, Millis::default()).await?;
-            inbound.work = true;
+            rejoins::begin(tx.vault.db()?, &id, false, Millis::default()).await?;
+            tx.work = true;
         }
     }
-    let (events, work) = inbound.commit().await?;
+    let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();
     }

@@ -20,8 +20,8 @@ use crate::identity::manifest_chain::SignatureCheck;
 use crate::identity::{manifest_chain, verification};
 use crate::model::event::{Event, Notice};
 use crate::model::person::Request;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::decrypt::drain_with;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::rooms::join::join;
 use crate::rooms::welcome::{hint, is_theirs, predates_revocation};
 use crate::vault::delivery::outbox;
@@ -296,43 +296,41 @@ pub(crate) async fn join_now(
     context: &Context,
     request: &RequestRow,
 ) -> Result<Option<Vec<Event>>, ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    let welcome = requests::welcome(inbound.tx.db()?, &request.room).await?;
+    let mut tx = ClientTx::begin(context).await?;
+    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
     let own = &context.owner.account;
     let inviter = if request.account == own.id() {
         Some(own.now())
     } else {
-        contacts::by_account(inbound.tx.db()?, &request.account)
-            .await?
-            .map(|contact| Arc::new(contact.account))
+        contacts::by_account(tx.vault.db()?, &request.account).await?.map(|contact| Arc::new(contact.account))
     };
     let (Some(welcome), Some(inviter)) = (welcome, inviter) else {
-        inbound.commit().await?;
+        tx.commit().await?;
         return Ok(None);
     };
     let hub = match hub_of(&welcome) {
-        Some(domain) => verification::pinned_relay(inbound.tx.db()?, &domain).await?,
+        Some(domain) => verification::pinned_relay(tx.vault.db()?, &domain).await?,
         None => {
             let why = "its group info is invalid".to_owned();
             return Err(ClientError::Room { doing: format!("join the room of {}", request.alias), why });
         }
     };
     let Some(hub) = hub else {
-        inbound.commit().await?;
+        tx.commit().await?;
         return Ok(None);
     };
-    let decision = match manifest_chain::check_decision(inbound.tx.db()?, &hub, &welcome.decided).await? {
+    let decision = match manifest_chain::check_decision(tx.vault.db()?, &hub, &welcome.decided).await? {
         SignatureCheck::Holds(decision) => decision,
         SignatureCheck::NeedsManifest => {
-            inbound.commit().await?;
+            tx.commit().await?;
             return Ok(None);
         }
         SignatureCheck::Bad(why) => {
             return Err(ClientError::Room { doing: format!("join the room of {}", request.alias), why });
         }
     };
-    join(&mut inbound, request, &welcome, &inviter, &hub, &decision).await?;
-    let (events, _) = inbound.commit().await?;
+    join(&mut tx, request, &welcome, &inviter, &hub, &decision).await?;
+    let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
     Ok(Some(events))
 }
@@ -344,13 +342,13 @@ pub(super) async fn give_up(
     request: &RequestRow,
     error: &ClientError,
 ) -> Result<(), ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    requests::block(inbound.tx.db()?, &request.room).await?;
-    deferred::clear(inbound.tx.db()?, &request.room).await?;
+    let mut tx = ClientTx::begin(context).await?;
+    requests::block(tx.vault.db()?, &request.room).await?;
+    deferred::clear(tx.vault.db()?, &request.room).await?;
     // The person's messages in other rooms have waited for this one. They are decrypted before
     // newer ones.
-    drain_with(&mut inbound, &request.account).await?;
-    let (events, _) = inbound.commit().await?;
+    drain_with(&mut tx, &request.account).await?;
+    let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
     // The next pass processes items that need a missing manifest.
     context.signals.want_work();

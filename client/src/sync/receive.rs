@@ -13,8 +13,8 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::message::{Message, MessageState};
+use crate::rooms::client_tx::{ClientTx, ItemOutcome};
 use crate::rooms::devices::Urgency;
-use crate::rooms::inbound_tx::{InboundTx, ItemOutcome};
 use crate::rooms::{cards, decrypt, desync, devices, welcome};
 use crate::vault::account::owner;
 use crate::vault::messages::message;
@@ -86,19 +86,19 @@ pub(super) async fn take_in(
     held: &mut Held,
     pushes: &[Push],
 ) -> Result<MailboxSeq, ClientError> {
-    let mut inbound = InboundTx::begin(context).await?;
-    let mut cursor = owner::positions(inbound.tx.db()?).await?.cursor;
+    let mut tx = ClientTx::begin(context).await?;
+    let mut cursor = owner::positions(tx.vault.db()?).await?.cursor;
     for push in pushes {
         // The relay repeats items whose acknowledgement it did not get.
         if push.seq <= cursor {
             continue;
         }
-        take_one(&mut inbound, push).await?;
+        take_one(&mut tx, push).await?;
         cursor = push.seq;
     }
-    owner::set_cursor(inbound.tx.db()?, cursor).await?;
-    let timers = inbound.timers;
-    let (events, work) = inbound.commit().await?;
+    owner::set_cursor(tx.vault.db()?, cursor).await?;
+    let timers = tx.timers;
+    let (events, work) = tx.commit().await?;
     if timers {
         expiry::delete_due(context, emitter).await?;
     }
@@ -109,119 +109,115 @@ pub(super) async fn take_in(
     Ok(cursor)
 }
 
-async fn take_one(inbound: &mut InboundTx<'_>, push: &Push) -> Result<(), ClientError> {
+async fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError> {
     let item = match Delivery::from_cbor(&push.item) {
         Ok(item) => item,
         Err(fault) => {
             let detail = format!("the relay delivered a malformed item, which was dropped: {fault}");
-            inbound.notice("malformed-delivery", detail, None);
+            tx.notice("malformed-delivery", detail, None);
             return Ok(());
         }
     };
     match &item {
-        Delivery::Welcome(invitation) => welcome::take(inbound, invitation).await,
-        Delivery::Notice(notice) => take_notice(inbound, notice).await,
-        Delivery::Card(card) => cards::take(inbound, card).await,
-        Delivery::Message(message) => route(inbound, &message.room, &item).await,
-        Delivery::Decided(decided) => route(inbound, &decided.room, &item).await,
-        Delivery::EpochEnd(end) => route(inbound, &end.room, &item).await,
-        Delivery::Account(word) => take_account(inbound, word).await,
-        Delivery::Contradiction(told) => route(inbound, &told.room, &item).await,
+        Delivery::Welcome(invitation) => welcome::take(tx, invitation).await,
+        Delivery::Notice(notice) => take_notice(tx, notice).await,
+        Delivery::Card(card) => cards::take(tx, card).await,
+        Delivery::Message(message) => route(tx, &message.room, &item).await,
+        Delivery::Decided(decided) => route(tx, &decided.room, &item).await,
+        Delivery::EpochEnd(end) => route(tx, &end.room, &item).await,
+        Delivery::Account(word) => take_account(tx, word).await,
+        Delivery::Contradiction(told) => route(tx, &told.room, &item).await,
     }
 }
 
 /// Processes an item of a room, or stores it until that is possible.
-async fn route(inbound: &mut InboundTx<'_>, id: &RoomId, item: &Delivery) -> Result<(), ClientError> {
-    let room = room::by_id(inbound.tx.db()?, id).await?;
+async fn route(tx: &mut ClientTx<'_>, id: &RoomId, item: &Delivery) -> Result<(), ClientError> {
+    let room = room::by_id(tx.vault.db()?, id).await?;
     let request = match &room {
         Some(room) if room.is_in_use() => None,
-        _ => requests::by_room(inbound.tx.db()?, id).await?,
+        _ => requests::by_room(tx.vault.db()?, id).await?,
     };
     match (room, request) {
-        (_, Some(request)) => for_request(inbound, &request, item).await,
-        (Some(mut room), None) => into_room(inbound, &mut room, item).await,
+        (_, Some(request)) => for_request(tx, &request, item).await,
+        (Some(mut room), None) => into_room(tx, &mut room, item).await,
         // Without a room or an invitation, an epoch is meaningless.
         (None, None) if matches!(item, Delivery::EpochEnd(_)) => Ok(()),
-        (None, None) => inbound.defer_unknown(id, item).await,
+        (None, None) => tx.defer_unknown(id, item).await,
     }
 }
 
-async fn into_room(
-    inbound: &mut InboundTx<'_>,
-    room: &mut RoomRow,
-    item: &Delivery,
-) -> Result<(), ClientError> {
+async fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -> Result<(), ClientError> {
     let epoch = room.epoch;
     // A room that lost its state still decrypts what it can.
-    if desync::ignores(inbound, room, item).await? {
+    if desync::ignores(tx, room, item).await? {
         return Ok(());
     }
-    let taken = match decrypt::take(inbound, room, item).await {
+    let taken = match decrypt::take(tx, room, item).await {
         // An error in one room must not block the whole mailbox.
         Err(ClientError::Room { doing, why }) => {
-            desync::mark_desynced(inbound, room, &format!("could not {doing}: {why}")).await?;
+            desync::mark_desynced(tx, room, &format!("could not {doing}: {why}")).await?;
             ItemOutcome::Done
         }
         taken => taken?,
     };
     if taken == ItemOutcome::Later
-        && !inbound.defer(&room.room, item).await?
+        && !tx.defer(&room.room, item).await?
         && let Delivery::Message(message) = item
     {
         let reason = "too many messages of a later epoch are waiting; ask the sender to repeat this one";
-        decrypt::put_line(inbound, room, message, reason, None).await?;
+        decrypt::put_line(tx, room, message, reason, None).await?;
     }
     if room.epoch > epoch {
-        decrypt::drain(inbound, room).await?;
+        decrypt::drain(tx, room).await?;
     }
     Ok(())
 }
 
 async fn for_request(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     request: &RequestRow,
     item: &Delivery,
 ) -> Result<(), ClientError> {
     if request.answer == Answer::Blocked {
         return Ok(());
     }
-    if !inbound.defer(&request.room, item).await? {
-        requests::count_dropped(inbound.tx.db()?, &request.room).await?;
+    if !tx.defer(&request.room, item).await? {
+        requests::count_dropped(tx.vault.db()?, &request.room).await?;
     }
     Ok(())
 }
 
 /// Processes a notice that an account has new or revoked devices. Known changes take effect at
 /// once.
-async fn take_account(inbound: &mut InboundTx<'_>, word: &AccountDelivery) -> Result<(), ClientError> {
-    let own = inbound.owner.account.now();
+async fn take_account(tx: &mut ClientTx<'_>, word: &AccountDelivery) -> Result<(), ClientError> {
+    let own = tx.owner.account.now();
     let known = if word.account == own.id() {
         Some(own.seq())
     } else {
-        contacts::seq(inbound.tx.db()?, &word.account).await?
+        contacts::seq(tx.vault.db()?, &word.account).await?
     };
     if known.is_some_and(|known| known >= word.seq) {
-        return devices::follow(inbound, &word.account, Urgency::Soon).await;
+        return devices::follow(tx, &word.account, Urgency::Soon).await;
     }
-    wanted_chains::want(inbound.tx.db()?, &word.account, &word.home).await?;
-    inbound.work = true;
+    wanted_chains::want(tx.vault.db()?, &word.account, &word.home).await?;
+    tx.work = true;
     Ok(())
 }
 
 /// Processes a notice that an accepted message was not delivered everywhere.
-async fn take_notice(inbound: &mut InboundTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
-    let Some(local) = message::by_number(inbound.tx.db()?, &notice.room, notice.number).await? else {
+async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
+    let Some(local) = message::by_number(tx.vault.db()?, &notice.room, notice.number).await? else {
         let detail = format!("a message was not delivered at {}: {}", notice.relay, notice.detail);
-        inbound.notice(notice.failure.name(), detail, Some(notice.room));
+        tx.notice(notice.failure.name(), detail, Some(notice.room));
         return Ok(());
     };
     let reason = format!("not delivered at {} ({}): {}", notice.relay, notice.failure, notice.detail);
-    message::set_state(inbound.tx.db()?, local, MessageState::Failed, Some(&reason)).await?;
-    inbound.emit(Event::Failed { local, code: notice.failure.name().to_owned(), reason });
+    message::set_state(tx.vault.db()?, local, MessageState::Failed, Some(&reason)).await?;
+    tx.emit(Event::Failed { local, code: notice.failure.name().to_owned(), reason });
     // The recipient's account may have been deleted before this vault knew it.
-    if let Some(peer) = room::by_id(inbound.tx.db()?, &notice.room).await?.and_then(|room| room.peer) {
-        wanted_chains::want(inbound.tx.db()?, &peer, &notice.relay).await?;
-        inbound.work = true;
+    if let Some(peer) = room::by_id(tx.vault.db()?, &notice.room).await?.and_then(|room| room.peer) {
+        wanted_chains::want(tx.vault.db()?, &peer, &notice.relay).await?;
+        tx.work = true;
     }
     Ok(())
 }

@@ -10,7 +10,7 @@ use super::emitter::Emitter;
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::rejoin::LONGEST_WAIT_MS;
 use crate::rooms::{rejoin, undecrypted};
 use crate::vault::rooms::rejoins;
@@ -49,9 +49,9 @@ pub(super) async fn ask(context: &Context) -> Result<(), ClientError> {
     let now = clock::now();
     let waiting = undecrypted::waiting(context.vault.read().await?.db()?, now).await?;
     for (room, _) in waiting.into_iter().filter(|(_, due)| *due <= now) {
-        let mut inbound = InboundTx::begin(context).await?;
-        undecrypted::ask(&mut inbound, &room).await?;
-        inbound.commit().await?;
+        let mut tx = ClientTx::begin(context).await?;
+        undecrypted::ask(&mut tx, &room).await?;
+        tx.commit().await?;
         context.signals.connection.notify_one();
     }
     Ok(())

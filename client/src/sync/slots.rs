@@ -22,7 +22,7 @@ use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::presence::TypingUpdate;
 use crate::model::room_summary::RoomState;
-use crate::rooms::inbound_tx::{InboundTx, ItemOutcome};
+use crate::rooms::client_tx::{ClientTx, ItemOutcome};
 use crate::rooms::{authorship, slots};
 use crate::vault::account::privacy;
 use crate::vault::delivery::slot_state;
@@ -116,9 +116,9 @@ impl Slots {
         if Instant::now() < due && !self.once {
             return Ok(());
         }
-        let mut inbound = InboundTx::begin(context).await?;
-        let puts = slots::encrypt_changed(&mut inbound, limit).await?;
-        let (events, _) = inbound.commit().await?;
+        let mut tx = ClientTx::begin(context).await?;
+        let puts = slots::encrypt_changed(&mut tx, limit).await?;
+        let (events, _) = tx.commit().await?;
         emitter.emit_all(events).await;
         self.due = None;
         for put in puts {
@@ -146,7 +146,7 @@ impl Slots {
         emitter: &Emitter,
         pushes: Vec<SlotPush>,
     ) -> Result<(), ClientError> {
-        let mut inbound = InboundTx::begin(context).await?;
+        let mut tx = ClientTx::begin(context).await?;
         for push in pushes {
             self.seen = self.seen.max(push.change);
             let place = (push.room, push.kind);
@@ -155,14 +155,14 @@ impl Slots {
             {
                 self.in_flight.remove(&place);
             }
-            if slots::take(&mut inbound, &push).await? == ItemOutcome::Later && self.early.len() < MAX_EARLY {
+            if slots::take(&mut tx, &push).await? == ItemOutcome::Later && self.early.len() < MAX_EARLY {
                 self.early.push(push);
             }
         }
         let first = self.early.iter().map(|push| push.change).min();
         let seen = first.map_or(self.seen, |first| SlotChange(first.0.saturating_sub(1)));
-        slot_state::set_seen(inbound.tx.db()?, seen).await?;
-        let (events, _) = inbound.commit().await?;
+        slot_state::set_seen(tx.vault.db()?, seen).await?;
+        let (events, _) = tx.commit().await?;
         emitter.emit_all(events).await;
         self.idle_since = None;
         Ok(())

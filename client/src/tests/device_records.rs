@@ -6,18 +6,18 @@ use super::world::{Person, World};
 use crate::clock;
 use crate::model::message::Conversation;
 use crate::model::presence::PrivacyChange;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::device_room;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::records;
 use crate::vault::account::records::Record;
 
 /// Processes records from another device.
 async fn hears(person: &Person, told: &[Record]) {
-    let mut inbound = InboundTx::begin(person.context()).await.expect("a transaction");
+    let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
     for record in told {
-        device_room::hear(&mut inbound, record).await.expect("heard");
+        device_room::hear(&mut tx, record).await.expect("heard");
     }
-    inbound.commit().await.expect("durable");
+    tx.commit().await.expect("durable");
 }
 
 /// Returns the records that wait to be shared.

@@ -8,8 +8,8 @@ use super::world::{Person, World};
 use crate::Conversation;
 use crate::clock;
 use crate::history::retention::{delete_expired, delete_old};
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::device_room;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::records::{self, Record};
 
 /// The timer in these tests, milliseconds.
@@ -38,9 +38,9 @@ async fn writes(world: &World, from: &Person, to: &Person, text: &str) -> (Deliv
 /// Processes a record that another device wrote at `time`.
 async fn hears(person: &Person, name: &str, value: Millis, time: Millis) {
     let record = Record { name: name.to_owned(), time, value: Some(value.0.to_string()) };
-    let mut inbound = InboundTx::begin(person.context()).await.expect("a transaction");
-    device_room::hear(&mut inbound, &record).await.expect("heard");
-    inbound.commit().await.expect("durable");
+    let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
+    device_room::hear(&mut tx, &record).await.expect("heard");
+    tx.commit().await.expect("durable");
 }
 
 fn ago(time: u64) -> Millis {

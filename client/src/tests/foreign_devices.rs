@@ -18,7 +18,7 @@ use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;
 use crate::model::room_summary::RoomState;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::key_packages::leaf_identity;
 use crate::rooms::{decrypt, device_checks, direct_room};
 use crate::vault::account::enrolments::NewDeviceKeys;
@@ -87,15 +87,15 @@ async fn told(reader: &Person, room: &RoomId, of: AccountId) -> Vec<Message> {
 
 /// Simulates that the account's relay was asked and returned the same chain.
 async fn asked_in_vain(person: &Person, account: &AccountId, room: &RoomId) {
-    let mut inbound = InboundTx::begin(person.context()).await.expect("a transaction");
-    foreign_devices::ask(inbound.tx.db().expect("db")).await.expect("noted");
+    let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
+    foreign_devices::ask(tx.vault.db().expect("db")).await.expect("noted");
     assert!(
-        foreign_devices::answered(inbound.tx.db().expect("db"), account).await.expect("noted"),
+        foreign_devices::answered(tx.vault.db().expect("db"), account).await.expect("noted"),
         "nothing was in doubt"
     );
-    let mut row = room::by_id(inbound.tx.db().expect("db"), room).await.expect("read").expect("the room");
-    decrypt::drain(&mut inbound, &mut row).await.expect("drained");
-    inbound.commit().await.expect("durable");
+    let mut row = room::by_id(tx.vault.db().expect("db"), room).await.expect("read").expect("the room");
+    decrypt::drain(&mut tx, &mut row).await.expect("drained");
+    tx.commit().await.expect("durable");
 }
 
 #[tokio::test]
@@ -226,10 +226,10 @@ async fn a_room_with_a_foreign_device_of_old_is_silent() {
     let epoch = room.epoch();
     room::set_epoch(tx.db().expect("db"), &founded.room, epoch, ManifestSeq(1)).await.expect("noted");
     tx.commit().await.expect("durable");
-    let mut inbound = InboundTx::begin(bob.context()).await.expect("a transaction");
-    foreign_devices::check_later(inbound.tx.db().expect("db"), &founded.room).await.expect("noted");
-    device_checks::check_rooms(&mut inbound).await.expect("checked");
-    let (events, _) = inbound.commit().await.expect("durable");
+    let mut tx = ClientTx::begin(bob.context()).await.expect("a transaction");
+    foreign_devices::check_later(tx.vault.db().expect("db"), &founded.room).await.expect("noted");
+    device_checks::check_rooms(&mut tx).await.expect("checked");
+    let (events, _) = tx.commit().await.expect("durable");
     let warned = |event: &Event| matches!(event, Event::Notice(notice) if notice.code == "foreign-device");
     assert_eq!(events.iter().filter(|event| warned(event)).count(), 1, "{events:?}");
     bob.client.send(alice.alias(), "for you alone").await.expect("queued");

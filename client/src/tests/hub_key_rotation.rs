@@ -5,8 +5,8 @@ use posthouse_spec::{Epoch, RoomId};
 
 use super::world::{Person, World};
 use crate::model::event::Event;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::decrypt;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::rooms::room;
 
 /// Creates two people with a common room.
@@ -23,10 +23,10 @@ async fn friends(world: &World) -> (Person, Person, RoomId) {
 
 /// Processes waiting items, like a pass of the sync.
 async fn takes_what_waits(person: &Person, id: &RoomId) {
-    let mut inbound = InboundTx::begin(person.context()).await.expect("a transaction");
-    let row = room::by_id(inbound.tx.db().expect("db"), id).await.expect("read");
-    decrypt::drain(&mut inbound, &mut row.expect("the room")).await.expect("drained");
-    inbound.commit().await.expect("durable");
+    let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
+    let row = room::by_id(tx.vault.db().expect("db"), id).await.expect("read");
+    decrypt::drain(&mut tx, &mut row.expect("the room")).await.expect("drained");
+    tx.commit().await.expect("durable");
 }
 
 fn complained(person: &Person) -> bool {

@@ -16,8 +16,8 @@ use super::world::{Person, World};
 use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::content;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{actions, pages};
@@ -76,14 +76,14 @@ fn seen(message: &Message) -> String {
 /// Returns the history of a person after the messages arrived in this order. The transaction is
 /// dropped.
 async fn after(person: &Person, messages: &[&Unattributed]) -> BTreeMap<MessageId, String> {
-    let mut inbound = InboundTx::begin(person.context()).await.expect("a transaction");
+    let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
     for message in messages {
-        let db = inbound.tx.db().expect("db");
+        let db = tx.vault.db().expect("db");
         let mut room = room::by_id(db, &message.room).await.expect("read").expect("the room");
-        content::take(&mut inbound, &mut room, (*message).clone()).await.expect("taken");
+        content::take(&mut tx, &mut room, (*message).clone()).await.expect("taken");
     }
     let scope = Scope::Room(messages[0].room);
-    let db = inbound.tx.db().expect("db");
+    let db = tx.vault.db().expect("db");
     let shown = pages::read(db, &scope, Filter::default(), Order::OldestFirst, 100).await.expect("read");
     shown.iter().filter_map(|message| Some((message.id?, seen(message)))).collect()
 }

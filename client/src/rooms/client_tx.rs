@@ -1,5 +1,5 @@
-//! The transaction that processes incoming items: a vault transaction, the events that are reported
-//! after the commit, and the limits for deferred items.
+//! The transaction that processes incoming items and stores the user's actions: a vault transaction,
+//! the events that are reported after the commit, and the limits for deferred items.
 
 use std::collections::HashMap;
 
@@ -34,9 +34,9 @@ pub(crate) enum ItemOutcome {
     Later,
 }
 
-/// A vault transaction that processes incoming items.
-pub(crate) struct InboundTx<'a> {
-    pub(crate) tx: Tx<'a>,
+/// A vault transaction, with the events and wake-ups that follow its commit.
+pub(crate) struct ClientTx<'a> {
+    pub(crate) vault: Tx<'a>,
     /// Account and device of this vault.
     pub(crate) owner: &'a Owner,
     /// Time at which the transaction began.
@@ -58,11 +58,11 @@ pub(crate) struct InboundTx<'a> {
     loads: HashMap<RoomId, QueueLoad>,
 }
 
-impl<'a> InboundTx<'a> {
+impl<'a> ClientTx<'a> {
     /// Begins a transaction.
     pub(crate) async fn begin(context: &'a Context) -> Result<Self, VaultError> {
         Ok(Self {
-            tx: context.vault.begin().await?,
+            vault: context.vault.begin().await?,
             owner: &context.owner,
             now: clock::now(),
             work: false,
@@ -113,7 +113,7 @@ impl<'a> InboundTx<'a> {
             body_hash: &message.body_hash,
         };
         let now = self.now;
-        Ok(system_messages::note_control(self.tx.db()?, &control, now).await?.then_some(id))
+        Ok(system_messages::note_control(self.vault.db()?, &control, now).await?.then_some(id))
     }
 
     /// Reports a notice to the user after the commit.
@@ -124,7 +124,7 @@ impl<'a> InboundTx<'a> {
 
     /// Reports a stored message after the commit.
     pub(crate) async fn emit_message(&mut self, local: u64) -> Result<(), VaultError> {
-        if let Some(message) = message::by_local(self.tx.db()?, local).await? {
+        if let Some(message) = message::by_local(self.vault.db()?, local).await? {
             self.emit(Event::Message(Box::new(message)));
         }
         Ok(())
@@ -135,13 +135,13 @@ impl<'a> InboundTx<'a> {
     pub(crate) async fn defer(&mut self, room: &RoomId, item: &Delivery) -> Result<bool, ClientError> {
         let load = match self.loads.get(room) {
             Some(load) => *load,
-            None => deferred::load(self.tx.db()?, room).await?,
+            None => deferred::load(self.vault.db()?, room).await?,
         };
         let full = load.items >= MAX_HELD_ITEMS || load.bytes >= MAX_HELD_BYTES;
         if full && let Delivery::Message(_) = item {
             return Ok(false);
         }
-        deferred::push(self.tx.db()?, room, item).await?;
+        deferred::push(self.vault.db()?, room, item).await?;
         let bytes = if let Delivery::Message(message) = item { message.body.len() as u64 } else { 0 };
         self.loads.insert(*room, QueueLoad { items: load.items + 1, bytes: load.bytes + bytes });
         Ok(true)
@@ -149,8 +149,8 @@ impl<'a> InboundTx<'a> {
 
     /// Defers an item for an unknown room, unless there are too many.
     pub(crate) async fn defer_unknown(&mut self, room: &RoomId, item: &Delivery) -> Result<(), ClientError> {
-        if deferred::count_unknown(self.tx.db()?).await? < MAX_STRAYS {
-            deferred::push(self.tx.db()?, room, item).await?;
+        if deferred::count_unknown(self.vault.db()?).await? < MAX_STRAYS {
+            deferred::push(self.vault.db()?, room, item).await?;
         } else {
             let detail = format!(
                 "received an item for room {room}, to which this device was not invited; it was dropped"
@@ -162,7 +162,7 @@ impl<'a> InboundTx<'a> {
 
     /// Commits the transaction. Returns the events to report, and whether there is work.
     pub(crate) async fn commit(self) -> Result<(Vec<Event>, bool), VaultError> {
-        self.tx.commit().await?;
+        self.vault.commit().await?;
         if self.timers {
             self.signals.timers.notify_one();
         }
