@@ -4,8 +4,8 @@ pub(crate) mod transfers;
 pub(crate) mod typing;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError};
 
 use posthouse_spec::{AccountId, Millis, RoomId};
 use tokio::sync::{Mutex, Notify};
@@ -69,7 +69,7 @@ impl Context {
 /// Locks by key, so that no two tasks work on the same thing.
 ///
 /// The value is true if another caller tried to get the lock meanwhile.
-pub(crate) struct KeyedLocks<K>(std::sync::Mutex<BTreeMap<K, bool>>);
+pub(crate) struct KeyedLocks<K>(parking_lot::Mutex<BTreeMap<K, bool>>);
 
 /// Lock on one key. Released when dropped.
 pub(crate) struct KeyedLockGuard<'a, K: Ord + Copy> {
@@ -79,14 +79,14 @@ pub(crate) struct KeyedLockGuard<'a, K: Ord + Copy> {
 
 impl<K> Default for KeyedLocks<K> {
     fn default() -> Self {
-        Self(std::sync::Mutex::default())
+        Self(parking_lot::Mutex::default())
     }
 }
 
 impl<K: Ord + Copy> KeyedLocks<K> {
     /// Takes the lock if it is free.
     pub(crate) fn enter(&self, on: K) -> Option<KeyedLockGuard<'_, K>> {
-        let mut busy = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut busy = self.0.lock();
         if let Some(missed) = busy.get_mut(&on) {
             *missed = true;
             return None;
@@ -100,14 +100,14 @@ impl<K: Ord + Copy> KeyedLockGuard<'_, K> {
     /// Returns true if another caller failed to get the lock meanwhile. The holder must repeat its
     /// work then, because the other caller may have added to it.
     pub(crate) fn was_contended(&self) -> bool {
-        let busy = self.locks.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let busy = self.locks.0.lock();
         busy.get(&self.on).copied().unwrap_or_default()
     }
 }
 
 impl<K: Ord + Copy> Drop for KeyedLockGuard<'_, K> {
     fn drop(&mut self) {
-        self.locks.0.lock().unwrap_or_else(PoisonError::into_inner).remove(&self.on);
+        self.locks.0.lock().remove(&self.on);
     }
 }
 

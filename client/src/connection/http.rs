@@ -48,7 +48,7 @@ pub(crate) struct Relay {
     session: Mutex<Session>,
     notices: AtomicBool,
     /// When a lasting connection asks for notices.
-    notices_due: std::sync::Mutex<Option<tokio::time::Instant>>,
+    notices_due: parking_lot::Mutex<Option<tokio::time::Instant>>,
     storage: StorageDownloads,
 }
 
@@ -76,7 +76,7 @@ impl Relay {
             url,
             session: Mutex::default(),
             notices: AtomicBool::new(false),
-            notices_due: std::sync::Mutex::default(),
+            notices_due: parking_lot::Mutex::default(),
             storage: StorageDownloads::default(),
         })
     }
@@ -366,13 +366,13 @@ impl Relay {
 
     /// Returns when to ask for notices, which connections share. `later` applies if that is not known yet.
     pub(crate) fn notices_due(&self, later: tokio::time::Instant) -> tokio::time::Instant {
-        let mut due = self.notices_due.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut due = self.notices_due.lock();
         *due.get_or_insert(later)
     }
 
     /// Sets when to ask for notices again.
     pub(crate) fn set_notices_due(&self, at: tokio::time::Instant) {
-        *self.notices_due.lock().unwrap_or_else(std::sync::PoisonError::into_inner) = Some(at);
+        *self.notices_due.lock() = Some(at);
     }
 
     /// Drops a token that the relay no longer accepts.

@@ -2,8 +2,8 @@
 //! newest of each room, because they are useless later.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use parking_lot::Mutex;
 use posthouse_spec::RoomId;
 
 /// Maximum number of rooms with a waiting notification.
@@ -14,14 +14,9 @@ const MAX_ROOMS: usize = 16;
 pub(crate) struct Typing(Mutex<BTreeMap<RoomId, bool>>);
 
 impl Typing {
-    fn rooms(&self) -> MutexGuard<'_, BTreeMap<RoomId, bool>> {
-        // Every change is a single step, so the map is valid even if a holder of the lock panicked.
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Sets whether the user types in a room.
     pub(crate) fn set(&self, room: RoomId, typing: bool) {
-        let mut rooms = self.rooms();
+        let mut rooms = self.0.lock();
         if rooms.len() < MAX_ROOMS || rooms.contains_key(&room) {
             rooms.insert(room, typing);
         }
@@ -29,11 +24,11 @@ impl Typing {
 
     /// Returns true if no notification waits.
     pub(crate) fn is_empty(&self) -> bool {
-        self.rooms().is_empty()
+        self.0.lock().is_empty()
     }
 
     /// Removes and returns the waiting notifications.
     pub(crate) fn take(&self) -> BTreeMap<RoomId, bool> {
-        std::mem::take(&mut *self.rooms())
+        std::mem::take(&mut *self.0.lock())
     }
 }

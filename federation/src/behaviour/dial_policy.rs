@@ -8,7 +8,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::convert::Infallible;
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::task::{Context, Poll};
 
 use libp2p::core::Endpoint;
@@ -19,6 +19,7 @@ use libp2p::swarm::{
     THandlerOutEvent, ToSwarm, dummy,
 };
 use libp2p::{Multiaddr, PeerId};
+use parking_lot::Mutex;
 use posthouse_spec::Domain;
 use posthouse_spec::address::is_public;
 
@@ -28,28 +29,22 @@ use posthouse_spec::address::is_public;
 pub(crate) struct KnownPeers(Arc<Mutex<HashMap<PeerId, Domain>>>);
 
 impl KnownPeers {
-    fn lock(&self) -> MutexGuard<'_, HashMap<PeerId, Domain>> {
-        // Every change is a single step, so the map is consistent even if a thread panicked while
-        // it held the lock.
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn admit(&self, peer: PeerId, domain: Domain) {
-        self.lock().insert(peer, domain);
+        self.0.lock().insert(peer, domain);
     }
 
     fn remove(&self, peer: &PeerId) {
-        self.lock().remove(peer);
+        self.0.lock().remove(peer);
     }
 
     pub(super) fn contains(&self, peer: &PeerId) -> bool {
-        self.lock().contains_key(peer)
+        self.0.lock().contains_key(peer)
     }
 
     /// Checks whether a node has completed hello for one of `domains`. An empty set stands for all
     /// domains.
     pub(super) fn is_from(&self, peer: &PeerId, domains: &BTreeSet<Domain>) -> bool {
-        self.lock().get(peer).is_some_and(|domain| domains.is_empty() || domains.contains(domain))
+        self.0.lock().get(peer).is_some_and(|domain| domains.is_empty() || domains.contains(domain))
     }
 }
 

@@ -1,8 +1,8 @@
 //! Conduct of all relays, over all their connections.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use parking_lot::Mutex;
 use posthouse_spec::peer::hello::PeerRule;
 use posthouse_spec::{Domain, Millis};
 
@@ -42,11 +42,6 @@ struct Entry {
 pub(crate) struct ConductTable(Mutex<HashMap<Domain, Entry>>);
 
 impl ConductTable {
-    fn lock(&self) -> MutexGuard<'_, HashMap<Domain, Entry>> {
-        // Each entry is consistent even if a thread panicked while it held the lock.
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Records `times` violations of a rule. Returns the resulting treatment.
     pub(crate) fn record_violation(
         &self,
@@ -55,7 +50,7 @@ impl ConductTable {
         times: u32,
         now: Millis,
     ) -> Treatment {
-        let mut entries = self.lock();
+        let mut entries = self.0.lock();
         if entries.len() >= MAX_ENTRIES && !entries.contains_key(domain) {
             evict_one(&mut entries, now);
         }
@@ -70,7 +65,7 @@ impl ConductTable {
 
     /// Returns the current treatment of a relay.
     pub(crate) fn treatment(&self, domain: &Domain, now: Millis) -> Treatment {
-        self.lock().get(domain).map_or(Treatment::Normal, |entry| entry.conduct.treatment(now))
+        self.0.lock().get(domain).map_or(Treatment::Normal, |entry| entry.conduct.treatment(now))
     }
 
     /// Returns the refusal for a relay that is cut off, or `None` if it is not.
@@ -91,7 +86,7 @@ impl ConductTable {
 
     /// Returns the recorded conduct of a relay, if there is any.
     pub(crate) fn status(&self, domain: &Domain, now: Millis) -> Option<ConductStatus> {
-        self.lock().get(domain).map(|entry| ConductStatus {
+        self.0.lock().get(domain).map(|entry| ConductStatus {
             treatment: entry.conduct.treatment(now),
             points: entry.conduct.points_at(now),
             broken: entry.conduct.violations().collect(),
@@ -100,7 +95,7 @@ impl ConductTable {
 
     /// Clears the record of a relay at the operator's request. Returns `false` if there was none.
     pub(crate) fn pardon(&self, domain: &Domain, now: Millis) -> bool {
-        let mut entries = self.lock();
+        let mut entries = self.0.lock();
         let Some(entry) = entries.get_mut(domain) else { return false };
         entry.conduct.handle_pardon();
         entry.log_change(domain, now);
@@ -111,7 +106,7 @@ impl ConductTable {
     /// cut-off has ended.
     pub(crate) fn refresh(&self, now: Millis) -> Vec<Domain> {
         let mut back = Vec::new();
-        self.lock().retain(|domain, entry| {
+        self.0.lock().retain(|domain, entry| {
             if entry.log_change(domain, now) {
                 back.push(domain.clone());
             }

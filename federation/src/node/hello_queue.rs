@@ -1,8 +1,8 @@
 //! Queue of received hellos for the lane schedule.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use parking_lot::Mutex;
 use posthouse_spec::Domain;
 use posthouse_spec::peer::hello::LaneCursor;
 use tokio::sync::Notify;
@@ -19,15 +19,9 @@ pub(crate) struct HelloQueue {
 }
 
 impl HelloQueue {
-    fn lock(&self) -> MutexGuard<'_, HashMap<Domain, Vec<LaneCursor>>> {
-        // Every change is a single step, so the map is consistent even if a thread panicked while
-        // it held the lock.
-        self.hellos.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Adds the hello of a relay, with its cursors for the lanes from here.
     pub(crate) fn push(&self, domain: &Domain, cursors: &[LaneCursor]) {
-        let mut hellos = self.lock();
+        let mut hellos = self.hellos.lock();
         if hellos.len() < MAX_QUEUED || hellos.contains_key(domain) {
             hellos.insert(domain.clone(), cursors.to_vec());
         }
@@ -38,7 +32,7 @@ impl HelloQueue {
     /// Waits for hellos and takes all of them.
     pub(crate) async fn next(&self) -> HashMap<Domain, Vec<LaneCursor>> {
         loop {
-            let hellos = std::mem::take(&mut *self.lock());
+            let hellos = std::mem::take(&mut *self.hellos.lock());
             if !hellos.is_empty() {
                 return hellos;
             }

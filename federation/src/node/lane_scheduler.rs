@@ -2,9 +2,10 @@
 //! controls.
 
 use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use parking_lot::{Mutex, MutexGuard};
 use posthouse_spec::Millis;
 use tokio::sync::Notify;
 use tokio::time::Instant;
@@ -63,9 +64,7 @@ impl LaneScheduler {
     }
 
     pub(crate) fn lock(&self) -> MutexGuard<'_, SchedulerState> {
-        // No operation under this lock leaves the state inconsistent, unless the schedule itself
-        // panics. In that case the next scan of the outbox wakes every lane again.
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock()
     }
 
     /// Returns the time of the schedule. It is monotonic and independent of the wall clock.

@@ -1,7 +1,6 @@
 //! Identity and settings of this relay.
 
-use std::sync::{PoisonError, RwLock};
-
+use parking_lot::RwLock;
 use posthouse_crypto::{SigningKey, Verified};
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Domain, Millis};
@@ -45,13 +44,12 @@ impl LocalRelay {
 
     /// Returns the current manifest of this relay.
     pub(crate) fn manifest(&self) -> Verified<Manifest> {
-        // Replacing the value is a single step, so it is consistent even if a writer panicked.
-        self.manifest.read().unwrap_or_else(PoisonError::into_inner).clone()
+        self.manifest.read().clone()
     }
 
     /// Replaces the manifest of this relay.
     pub(crate) fn replace_manifest(&self, manifest: Verified<Manifest>) {
-        *self.manifest.write().unwrap_or_else(PoisonError::into_inner) = manifest;
+        *self.manifest.write() = manifest;
         self.changed.notify_one();
     }
 
@@ -62,16 +60,16 @@ impl LocalRelay {
 
     /// Checks whether the policy permits `domain`.
     pub(crate) fn permits(&self, domain: &Domain) -> bool {
-        self.policy.read().unwrap_or_else(PoisonError::into_inner).permits(domain)
+        self.policy.read().permits(domain)
     }
 
     /// Returns the current policy.
     pub(crate) fn policy(&self) -> Policy {
-        self.policy.read().unwrap_or_else(PoisonError::into_inner).clone()
+        self.policy.read().clone()
     }
 
     /// Replaces the policy.
     pub(crate) fn replace_policy(&self, policy: Policy) {
-        *self.policy.write().unwrap_or_else(PoisonError::into_inner) = policy;
+        *self.policy.write() = policy;
     }
 }

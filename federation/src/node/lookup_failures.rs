@@ -2,8 +2,8 @@
 //! answer without a new fetch.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, PoisonError};
 
+use parking_lot::Mutex;
 use posthouse_spec::{Domain, ManifestHash, Millis};
 
 /// Time for which a failure is remembered, milliseconds.
@@ -27,7 +27,7 @@ pub(super) struct LookupFailures(Mutex<HashMap<LookupKey, Failure>>);
 impl LookupFailures {
     /// Records a failure.
     pub(super) fn record(&self, what: &LookupKey, now: Millis, why: &dyn std::fmt::Display) {
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.0.lock();
         if all.len() >= MAX_FAILURES {
             all.retain(|_, failure| is_recent(failure, now));
         }
@@ -42,7 +42,7 @@ impl LookupFailures {
 
     /// Returns the reason if the look-up failed recently.
     pub(super) fn recent(&self, what: &LookupKey, now: Millis) -> Option<String> {
-        let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let all = self.0.lock();
         all.get(what).filter(|failure| is_recent(failure, now)).map(|failure| failure.why.clone())
     }
 }

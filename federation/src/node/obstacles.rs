@@ -1,11 +1,11 @@
 //! Conditions of this relay that concern all other relays at once, for the log and the operator's commands.
 
 use std::mem::discriminant;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use libp2p::connection_limits::Exceeded;
 use libp2p::memory_connection_limits::MemoryUsageLimitExceeded;
 use libp2p::swarm::ConnectionDenied;
+use parking_lot::Mutex;
 use posthouse_spec::Millis;
 
 use crate::behaviour::MAX_PER_PEER;
@@ -97,14 +97,9 @@ struct Entry {
 pub(crate) struct Obstacles(Mutex<Vec<Entry>>);
 
 impl Obstacles {
-    fn lock(&self) -> MutexGuard<'_, Vec<Entry>> {
-        // Every change under this lock is a single step.
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Records and logs an obstacle.
     pub(crate) fn record(&self, obstacle: Obstacle, now: Millis) {
-        let mut entries = self.lock();
+        let mut entries = self.0.lock();
         let former =
             entries.iter().position(|entry| discriminant(&entry.obstacle) == discriminant(&obstacle));
         let mut logged = former.and_then(|at| entries.remove(at).logged);
@@ -117,7 +112,7 @@ impl Obstacles {
 
     /// Records that a connection has succeeded.
     pub(crate) fn connected(&self) {
-        for entry in self.lock().iter_mut().filter(|entry| !entry.obstacle.lasts_until_restart()) {
+        for entry in self.0.lock().iter_mut().filter(|entry| !entry.obstacle.lasts_until_restart()) {
             entry.seen = None;
         }
     }
@@ -127,7 +122,7 @@ impl Obstacles {
         let is_recent = |seen: Millis| now.0.abs_diff(seen.0) < REPORTED_MS;
         let exists =
             |entry: &&Entry| entry.obstacle.lasts_until_restart() || entry.seen.is_some_and(is_recent);
-        self.lock().iter().filter(exists).map(|entry| entry.obstacle.clone()).collect()
+        self.0.lock().iter().filter(exists).map(|entry| entry.obstacle.clone()).collect()
     }
 }
 

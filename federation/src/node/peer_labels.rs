@@ -3,9 +3,9 @@
 //! A series is never removed, and anybody can run relays under any number of domains. So only a limited number of them get series.
 
 use std::collections::BTreeSet;
-use std::sync::{Mutex, PoisonError};
 
 use metrics::Label;
+use parking_lot::Mutex;
 use posthouse_spec::Domain;
 
 /// Maximum number of relays that have series of their own.
@@ -22,14 +22,14 @@ static LABELLED: Mutex<BTreeSet<Domain>> = Mutex::new(BTreeSet::new());
 /// Both labels have the same value: dashboards may use either of them, and sums are correct because there is only one series.
 #[must_use]
 pub(super) fn peer_labels(domain: &Domain) -> Option<Vec<Label>> {
-    labels(&mut LABELLED.lock().unwrap_or_else(PoisonError::into_inner), domain, MAX_LABELLED)
+    labels(&mut LABELLED.lock(), domain, MAX_LABELLED)
 }
 
 /// Returns the labels for metrics about a lane. Any account can make items wait for a domain that does not exist, so such domains
 /// leave series for real relays.
 #[must_use]
 pub fn lane_labels(domain: &Domain) -> Option<Vec<Label>> {
-    labels(&mut LABELLED.lock().unwrap_or_else(PoisonError::into_inner), domain, MAX_WITH_UNKNOWN)
+    labels(&mut LABELLED.lock(), domain, MAX_WITH_UNKNOWN)
 }
 
 fn labels(labelled: &mut BTreeSet<Domain>, domain: &Domain, max: usize) -> Option<Vec<Label>> {

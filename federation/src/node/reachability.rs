@@ -2,10 +2,10 @@
 //! circuits.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use libp2p::{Multiaddr, PeerId};
+use parking_lot::Mutex;
 use posthouse_spec::{Domain, Millis};
 use tokio::sync::watch;
 
@@ -94,24 +94,19 @@ pub(crate) struct ReachabilityTracker {
 }
 
 impl ReachabilityTracker {
-    fn lock(&self) -> MutexGuard<'_, State> {
-        // Every change under this lock is a single step.
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Sets the addresses in the manifest, with resolved names.
     pub(crate) fn set_announced(&self, addresses: Vec<Multiaddr>) {
-        self.lock().announced = addresses;
+        self.state.lock().announced = addresses;
     }
 
     /// Returns the addresses in the manifest.
     pub(crate) fn announced(&self) -> Vec<Multiaddr> {
-        self.lock().announced.clone()
+        self.state.lock().announced.clone()
     }
 
     /// Records the test of an address by another relay.
     pub(crate) fn tested(&self, address: &Multiaddr, by: PeerId, reachable: bool, now: Millis) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         let announced = state.announced.contains(address);
         match (reachable, announced) {
             (true, _) => tracing::info!(%address, %by, "another relay has reached this one"),
@@ -140,7 +135,7 @@ impl ReachabilityTracker {
     /// Records the state of a reservation, which exists if `since` is set.
     pub(crate) fn set_reservation(&self, through: &Domain, since: Option<Millis>, trouble: Option<String>) {
         let status = ReservationStatus { through: through.clone(), since, trouble };
-        self.lock().reservations.insert(through.clone(), status);
+        self.state.lock().reservations.insert(through.clone(), status);
     }
 
     /// Records that another relay has reported the observed address of this one.
@@ -157,7 +152,7 @@ impl ReachabilityTracker {
     }
 
     pub(crate) fn status(&self) -> Reachability {
-        let state = self.lock();
+        let state = self.state.lock();
         let tested: Vec<_> = state.tested.values().cloned().collect();
         let nat_status = match tested.is_empty() {
             true => NatStatus::Unknown,

@@ -1,8 +1,9 @@
 //! Table of the account and device that own the vault, and of the vault's position in the streams
 //! to and from the relay.
 
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
+use parking_lot::RwLock;
 use posthouse_crypto::{Account, SealSecret, SigningKey};
 use posthouse_spec::account::{AliasBinding, AliasClaim, Chain};
 use posthouse_spec::cbor::{Cbor as _, List};
@@ -252,9 +253,7 @@ impl OwnAccount {
 
     /// Returns the current state of the account.
     pub(crate) fn now(&self) -> Arc<Account> {
-        // The value is replaced in one step, so it is valid even if a thread panicked while it held
-        // the lock.
-        Arc::clone(&self.now.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.now.read())
     }
 
     /// Returns the public recovery key.
@@ -264,7 +263,7 @@ impl OwnAccount {
 
     /// Replaces the account by one with a longer chain. A shorter chain is outdated and ignored.
     pub(crate) fn grow(&self, account: Account) {
-        let mut now = self.now.write().unwrap_or_else(PoisonError::into_inner);
+        let mut now = self.now.write();
         if account.id() == self.id && account.seq() > now.seq() {
             *now = Arc::new(account);
         }

@@ -10,16 +10,17 @@ mod peer;
 mod tests;
 
 use std::collections::{HashMap, HashSet};
-use std::sync::{Arc, LazyLock, Mutex};
+use std::sync::{Arc, LazyLock};
 use std::time::Instant;
 
 use libp2p::swarm::ConnectionId;
 use libp2p::{Multiaddr, PeerId};
+use parking_lot::Mutex;
 use posthouse_crypto::Verified;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Domain, Millis};
 
-use self::peer::{CurrentSession, lock};
+use self::peer::CurrentSession;
 pub(crate) use self::peer::{Peer, Session, Watch, wait_for_session};
 use super::conduct_table::ConductTable;
 use super::peer_labels::peer_labels;
@@ -87,40 +88,40 @@ impl Peers {
     /// exceeded.
     pub(crate) fn may_report(&self) -> bool {
         let since = STARTED.elapsed().as_millis();
-        lock(&self.reports).take(REPORTS, 1, Millis(u64::try_from(since).unwrap_or(u64::MAX))).is_ok()
+        self.reports.lock().take(REPORTS, 1, Millis(u64::try_from(since).unwrap_or(u64::MAX))).is_ok()
     }
 
     /// Returns the state of a relay, which is created on first use.
     pub(crate) fn peer(&self, domain: &Domain) -> Arc<Peer> {
-        lock(&self.table).peer(domain, self.limits)
+        self.table.lock().peer(domain, self.limits)
     }
 
     /// Checks whether there is a session with a relay. Creates no state for it.
     pub(crate) fn is_connected(&self, domain: &Domain) -> bool {
-        lock(&self.table).is_connected(domain)
+        self.table.lock().is_connected(domain)
     }
 
     /// Publishes whether a relay is connected. Its manifest must be pinned, so that made-up names get no series.
     pub(crate) fn publish(&self, domain: &Domain) {
-        let table = lock(&self.table);
+        let table = self.table.lock();
         gauge_connected(domain, table.is_connected(domain));
     }
 
     pub(crate) fn add_connection(&self, connection: ConnectionId, peer: PeerId, inbound: bool, now: Millis) {
         let session = CurrentSession::default();
         let entry = Connection { peer, inbound, opened: now, info: None, strikes: 0, session };
-        lock(&self.table).connections.insert(connection, entry);
+        self.table.lock().connections.insert(connection, entry);
     }
 
     /// Records the details of a connection.
     pub(crate) fn set_info(&self, connection: ConnectionId, info: ConnectionInfo) {
-        if let Some(known) = lock(&self.table).connections.get_mut(&connection) {
+        if let Some(known) = self.table.lock().connections.get_mut(&connection) {
             known.info = Some(info);
         }
     }
 
     pub(crate) fn remove_connection(&self, connection: ConnectionId) {
-        let mut table = lock(&self.table);
+        let mut table = self.table.lock();
         let Some(gone) = table.connections.remove(&connection) else { return };
         let Some(session) = gone.session.borrow().clone() else { return };
         let peer = table.peer(&session.domain, self.limits);
@@ -141,7 +142,7 @@ impl Peers {
         manifest: Verified<Manifest>,
         version: u16,
     ) -> Option<Vec<ConnectionId>> {
-        let mut table = lock(&self.table);
+        let mut table = self.table.lock();
         table.sessions += 1;
         let number = table.sessions;
         let domain = manifest.domain.clone();
@@ -174,7 +175,7 @@ impl Peers {
 
     /// Waits until a connection is closed.
     pub(crate) async fn until_closed(&self, connection: ConnectionId) {
-        let watch = lock(&self.table).connections.get(&connection).map(|known| known.session.subscribe());
+        let watch = self.table.lock().connections.get(&connection).map(|known| known.session.subscribe());
         if let Some(mut watch) = watch {
             // The sender is dropped with the connection, which ends this call.
             let _ = watch.wait_for(|_| false).await;
@@ -183,23 +184,23 @@ impl Peers {
 
     /// Checks whether a connection is a circuit.
     pub(crate) fn is_circuit(&self, connection: ConnectionId) -> bool {
-        lock(&self.table).connections.get(&connection).is_some_and(Connection::is_circuit)
+        self.table.lock().connections.get(&connection).is_some_and(Connection::is_circuit)
     }
 
     /// Returns the remote address of a connection.
     pub(crate) fn address(&self, connection: ConnectionId) -> Option<Multiaddr> {
-        lock(&self.table).connections.get(&connection)?.info.as_ref()?.address.parse().ok()
+        self.table.lock().connections.get(&connection)?.info.as_ref()?.address.parse().ok()
     }
 
     /// Checks whether the remote node has dialled, or has that role after hole punching.
     pub(crate) fn is_inbound(&self, connection: ConnectionId) -> bool {
-        lock(&self.table).connections.get(&connection).is_some_and(|known| known.inbound)
+        self.table.lock().connections.get(&connection).is_some_and(|known| known.inbound)
     }
 
     /// Returns the domain for which a connected node has completed hello. If there are several,
     /// returns the latest one.
     pub(crate) fn domain_of(&self, peer: PeerId) -> Option<Domain> {
-        let table = lock(&self.table);
+        let table = self.table.lock();
         let connections = table.connections.values().filter(|known| known.peer == peer);
         let sessions = connections.filter_map(|known| known.session.borrow().clone());
         sessions.max_by_key(|session| session.number).map(|session| session.domain.clone())
@@ -207,17 +208,17 @@ impl Peers {
 
     /// Returns all remembered relays.
     pub(crate) fn known(&self) -> Vec<Domain> {
-        lock(&self.table).peers.keys().cloned().collect()
+        self.table.lock().peers.keys().cloned().collect()
     }
 
     /// Returns all connections of the nodes whose domain matches `so`.
     pub(crate) fn connections_of(&self, so: impl Fn(&Domain) -> bool) -> Vec<ConnectionId> {
-        lock(&self.table).connections_of_nodes(|session| so(&session.domain))
+        self.table.lock().connections_of_nodes(|session| so(&session.domain))
     }
 
     /// Replaces the manifest in the sessions of a relay by a newer one.
     pub(crate) fn update_manifest(&self, manifest: &Verified<Manifest>) {
-        let table = lock(&self.table);
+        let table = self.table.lock();
         for known in table.connections.values() {
             let Some(old) = known.session.borrow().clone() else { continue };
             if old.domain != manifest.domain || old.manifest.seq >= manifest.seq {
@@ -240,25 +241,25 @@ impl Peers {
 
     /// Returns the connections of nodes that the manifest of their relay does not list at `now`.
     pub(crate) fn delisted(&self, now: Millis) -> Vec<ConnectionId> {
-        lock(&self.table).connections_of_nodes(|session| {
+        self.table.lock().connections_of_nodes(|session| {
             !node_key_of(&session.peer).is_some_and(|key| session.manifest.lists_node(&key, now))
         })
     }
 
     /// Returns the current session with each connected relay.
     pub(crate) fn sessions(&self) -> Vec<Arc<Session>> {
-        lock(&self.table).peers.values().filter_map(|peer| peer.session()).collect()
+        self.table.lock().peers.values().filter_map(|peer| peer.session()).collect()
     }
 
     /// Returns the session of a connection, if hello was completed.
     pub(crate) fn session_on(&self, connection: ConnectionId) -> Option<Arc<Session>> {
-        lock(&self.table).connections.get(&connection)?.session.borrow().clone()
+        self.table.lock().connections.get(&connection)?.session.borrow().clone()
     }
 
     /// Returns a watcher for the session of a connection that this relay has dialled. The remote
     /// node may open streams before this relay has verified its hello.
     pub(crate) fn awaited_session(&self, connection: ConnectionId) -> Option<Watch> {
-        let table = lock(&self.table);
+        let table = self.table.lock();
         table
             .connections
             .get(&connection)
@@ -268,7 +269,7 @@ impl Peers {
 
     /// Records violations on a connection without hello. Returns `true` if there were too many.
     pub(crate) fn record_early_violation(&self, connection: ConnectionId, times: u32) -> bool {
-        let mut table = lock(&self.table);
+        let mut table = self.table.lock();
         table.connections.get_mut(&connection).is_some_and(|known| {
             known.strikes = known.strikes.saturating_add(times);
             known.strikes > MAX_STRIKES
@@ -280,11 +281,11 @@ impl Peers {
         let without_hello = |(id, known): (&ConnectionId, &Connection)| {
             (known.opened < since && known.session.borrow().is_none()).then_some(*id)
         };
-        lock(&self.table).connections.iter().filter_map(without_hello).collect()
+        self.table.lock().connections.iter().filter_map(without_hello).collect()
     }
 
     pub(crate) fn status(&self, now: Millis) -> Vec<PeerStatus> {
-        let table = lock(&self.table);
+        let table = self.table.lock();
         let connection = |peer: &Peer| table.connections.get(&peer.session()?.connection)?.info.clone();
         let mut all: Vec<_> =
             table.peers.iter().map(|(domain, peer)| peer.status(domain, connection(peer))).collect();

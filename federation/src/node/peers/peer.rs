@@ -1,10 +1,11 @@
 //! State of one relay.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use libp2p::PeerId;
 use libp2p::swarm::ConnectionId;
+use parking_lot::Mutex;
 use posthouse_crypto::Verified;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::manifest::Manifest;
@@ -92,12 +93,6 @@ struct PeerState {
     lanes: BTreeMap<LaneClass, CancellationToken>,
 }
 
-/// Locks a mutex. Every change under these locks is a single step, so the data is consistent even
-/// if a thread panicked while it held the lock.
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl Peer {
     /// Creates the state of an unknown relay.
     pub(super) fn new(limits: PeerLimits) -> Self {
@@ -117,18 +112,18 @@ impl Peer {
     /// Charges a received envelope. Returns the time after which the next one may be read,
     /// milliseconds.
     pub(crate) fn handle_envelope(&self, class: LaneClass, items: u64, bytes: u64, now: Millis) -> u64 {
-        lock(&self.budget).handle_envelope(class, items, bytes, now)
+        self.budget.lock().handle_envelope(class, items, bytes, now)
     }
 
     /// Charges a received request. Returns the time after which it may be answered or, as an error,
     /// sent again, milliseconds.
     pub(crate) fn handle_request(&self, kind: RequestKind, now: Millis) -> Result<u64, u64> {
-        lock(&self.budget).handle_request(kind, now)
+        self.budget.lock().handle_request(kind, now)
     }
 
     /// Checks whether items wait for this relay.
     pub(crate) fn has_backlog(&self) -> bool {
-        lock(&self.state).backlog.values().any(|items| *items > 0)
+        self.state.lock().backlog.values().any(|items| *items > 0)
     }
 
     /// Returns a watcher for the current session.
@@ -143,7 +138,7 @@ impl Peer {
     /// Records that the relay could not be reached. A failure during the backoff, caused by an
     /// earlier retry of another caller, does not prolong it.
     pub(crate) fn record_failure(&self, error: PeerError, now: Millis, random: u64) {
-        let mut state = lock(&self.state);
+        let mut state = self.state.lock();
         state.last_error = Some(error);
         state.failed_at = Some(now);
         if !state.backoff.is_waiting(now) {
@@ -153,7 +148,7 @@ impl Peer {
 
     /// Returns the last failure if it happened at most `within` milliseconds ago.
     pub(crate) fn recent_failure(&self, now: Millis, within: u64) -> Option<PeerError> {
-        let state = lock(&self.state);
+        let state = self.state.lock();
         // If the clock was set back, the failure is ignored.
         let recent = state.failed_at.is_some_and(|at| at <= now && now.0 - at.0 < within);
         state.last_error.clone().filter(|_| recent)
@@ -161,11 +156,11 @@ impl Peer {
 
     /// Returns the earliest time for the next dial.
     pub(crate) fn not_before(&self) -> Millis {
-        lock(&self.state).backoff.not_before()
+        self.state.lock().backoff.not_before()
     }
 
     pub(super) fn record_contact(&self) {
-        let mut state = lock(&self.state);
+        let mut state = self.state.lock();
         state.backoff.handle_contact();
         state.last_error = None;
         state.failed_at = None;
@@ -178,7 +173,7 @@ impl Peer {
 
     /// Records the number of waiting items on a lane.
     pub(crate) fn set_backlog(&self, domain: &Domain, class: LaneClass, items: u64) {
-        lock(&self.state).backlog.insert(class, items);
+        self.state.lock().backlog.insert(class, items);
         #[expect(clippy::cast_precision_loss, reason = "a gauge of 2^52 items is precise enough")]
         let items = items as f64;
         let Some(mut labels) = lane_labels(domain) else { return };
@@ -190,7 +185,7 @@ impl Peer {
     /// of the new one.
     pub(crate) fn take_over_lane(&self, class: LaneClass, parent: &CancellationToken) -> CancellationToken {
         let token = parent.child_token();
-        if let Some(before) = lock(&self.state).lanes.insert(class, token.clone()) {
+        if let Some(before) = self.state.lock().lanes.insert(class, token.clone()) {
             before.cancel();
         }
         token
@@ -198,21 +193,21 @@ impl Peer {
 
     /// Records a hello.
     pub(crate) fn record_hello(&self, hello: HelloInfo) {
-        lock(&self.state).last_hello = Some(hello);
+        self.state.lock().last_hello = Some(hello);
     }
 
     /// Returns the last hello.
     pub(crate) fn last_hello(&self) -> Option<HelloInfo> {
-        lock(&self.state).last_hello
+        self.state.lock().last_hello
     }
 
     /// Records a lane to this relay that started a new incarnation.
     pub(crate) fn record_restored(&self, lane: RestoredLane) {
-        lock(&self.state).restored = Some(lane);
+        self.state.lock().restored = Some(lane);
     }
 
     pub(super) fn status(&self, domain: &Domain, connection: Option<ConnectionInfo>) -> PeerStatus {
-        let state = lock(&self.state);
+        let state = self.state.lock();
         let connected = self.current.borrow().is_some();
         PeerStatus {
             domain: domain.clone(),
