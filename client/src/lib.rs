@@ -35,6 +35,7 @@
 //! ```
 
 mod backup;
+mod blocking;
 mod client;
 mod clock;
 mod connection;

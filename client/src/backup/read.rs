@@ -5,6 +5,7 @@ use std::io;
 use std::io::{BufReader, Read as _};
 use std::path::{Path, PathBuf};
 
+use futures::future::BoxFuture;
 use posthouse_crypto::recovery_typo::{RecoveryTypo, find_recovery_typo};
 use posthouse_crypto::{BadRecoveryCode, FileKey, RecoveryCode, SealError};
 use posthouse_spec::{AccountId, Alias, Millis, PublicKey};
@@ -133,51 +134,57 @@ impl OpenBackup {
 
     /// Stores everything in the tables, which must be empty, and verifies the result. Files go to
     /// `folder`; without one they are only checked. Damage among the files is no error, but in the report.
-    pub(crate) async fn load(
+    pub(crate) fn load<'a>(
         mut self,
-        db: &mut SqliteConnection,
-        folder: Option<&ChunkFolder>,
+        db: &'a mut SqliteConnection,
+        folder: Option<&'a ChunkFolder>,
         now: Millis,
-    ) -> Result<Report, ClientError> {
-        let mut tables: Vec<Contents> = Vec::new();
-        let mut is_history_whole = false;
-        let read = async {
-            loop {
-                match self.next()? {
-                    Frame::Head(head) if head.table.as_str() == files::TABLE => {
-                        // The files are the last table.
-                        is_history_whole = true;
-                        tables.push(self.load_files(db, folder, &head, now).await?);
+    ) -> BoxFuture<'a, Result<Report, ClientError>> {
+        Box::pin(async move {
+            let mut tables: Vec<Contents> = Vec::new();
+            let mut is_history_whole = false;
+            let read = async {
+                loop {
+                    match self.next()? {
+                        Frame::Head(head) if head.table.as_str() == files::TABLE => {
+                            // The files are the last table.
+                            is_history_whole = true;
+                            tables.push(self.load_files(db, folder, &head, now).await?);
+                        }
+                        Frame::Head(head) if !is_history_whole => {
+                            tables.push(self.load_table(db, &head).await?)
+                        }
+                        Frame::Head(head) => {
+                            return Err(
+                                newer(&self.path, &format!("it contains {}", head.table.as_str())).into()
+                            );
+                        }
+                        Frame::End(end) if end.tables == tables.len() as u64 => return Ok(self.check_end()?),
+                        _ => return Err(self.damaged("its frames are out of order").into()),
                     }
-                    Frame::Head(head) if !is_history_whole => tables.push(self.load_table(db, &head).await?),
-                    Frame::Head(head) => {
-                        return Err(newer(&self.path, &format!("it contains {}", head.table.as_str())).into());
-                    }
-                    Frame::End(end) if end.tables == tables.len() as u64 => return Ok(self.check_end()?),
-                    _ => return Err(self.damaged("its frames are out of order").into()),
                 }
+            };
+            let read: Result<(), ClientError> = read.await;
+            let damage = match read {
+                Ok(()) => None,
+                Err(ClientError::History(HistoryError::Damaged { why, .. })) if is_history_whole => Some(why),
+                Err(error) => return Err(error),
+            };
+            self.check(db).await?;
+            let mut files = BackupFiles::lacking(blobs::count_in_messages(db).await?);
+            for file in blobs::of_messages(db).await? {
+                files.include(&file);
             }
-        };
-        let read: Result<(), ClientError> = read.await;
-        let damage = match read {
-            Ok(()) => None,
-            Err(ClientError::History(HistoryError::Damaged { why, .. })) if is_history_whole => Some(why),
-            Err(error) => return Err(error),
-        };
-        self.check(db).await?;
-        let mut files = BackupFiles::lacking(blobs::count_in_messages(db).await?);
-        for file in blobs::of_messages(db).await? {
-            files.include(&file);
-        }
-        let Header { alias, account, created, .. } = self.header;
-        Ok(Report {
-            alias,
-            account,
-            created: Millis(created),
-            age_ms: now.0.saturating_sub(created),
-            tables,
-            files,
-            damage,
+            let Header { alias, account, created, .. } = self.header;
+            Ok(Report {
+                alias,
+                account,
+                created: Millis(created),
+                age_ms: now.0.saturating_sub(created),
+                tables,
+                files,
+                damage,
+            })
         })
     }
 

@@ -3,6 +3,7 @@
 use std::io::{BufWriter, Write};
 use std::path::Path;
 
+use futures::future::BoxFuture;
 use posthouse_crypto::{FileKey, chunk_name};
 use posthouse_spec::cbor::{List, Malformed, Octets, Text};
 use posthouse_spec::{Millis, SealKey};
@@ -42,40 +43,42 @@ pub(crate) enum Files {
 }
 
 /// Writes a backup of the vault to `path`. If it fails, an existing file stays unchanged.
-pub(crate) async fn write(
-    vault: &Vault,
-    owner: &Owner,
-    keys: BackupKeys<'_>,
+pub(crate) fn write<'a>(
+    vault: &'a Vault,
+    owner: &'a Owner,
+    keys: BackupKeys<'a>,
     wanted: Files,
-    path: &Path,
+    path: &'a Path,
     now: Millis,
-) -> Result<Report, ClientError> {
-    if path.file_name().is_none() {
-        return Err(HistoryError::NotOurs(path.to_owned()).into());
-    }
-    let error = |doing| move |source| HistoryError::File { doing, path: path.to_owned(), source };
-    let mut file = AtomicFile::create(path).map_err(error("make"))?;
-    let (key, header) = begin(owner, &keys, now)?;
-    let mut out = BufWriter::new(&mut file);
-    let bound = header.write(&mut out).map_err(error("write"))?;
-    let mut out = EncryptedWriter::begin(out, key.stream(&bound)).map_err(error("write"))?;
-    let mut tables = Vec::new();
-    // A single read lock, so that the tables are a consistent snapshot.
-    let mut reader = vault.read().await?;
-    for table in BACKUP_TABLES {
-        tables.push(write_table(reader.db()?, table, &mut out, path).await?);
-    }
-    let mut files = BackupFiles::lacking(blobs::count_in_messages(reader.db()?).await?);
-    let here = blobs::of_messages(reader.db()?).await?;
-    drop(reader);
-    if wanted == Files::Included && !here.is_empty() {
-        tables.push(write_files(vault.files(), &here, &mut files, &mut out, path).await?);
-    }
-    let end = Frame::End(End { tables: tables.len() as u64 });
-    frame::write(&mut out, &end).and_then(|()| out.end()?.flush()).map_err(error("write"))?;
-    file.commit().map_err(error("write"))?;
-    let Header { alias, account, .. } = header;
-    Ok(Report { alias, account, created: now, age_ms: 0, tables, files, damage: None })
+) -> BoxFuture<'a, Result<Report, ClientError>> {
+    Box::pin(async move {
+        if path.file_name().is_none() {
+            return Err(HistoryError::NotOurs(path.to_owned()).into());
+        }
+        let error = |doing| move |source| HistoryError::File { doing, path: path.to_owned(), source };
+        let mut file = AtomicFile::create(path).map_err(error("make"))?;
+        let (key, header) = begin(owner, &keys, now)?;
+        let mut out = BufWriter::new(&mut file);
+        let bound = header.write(&mut out).map_err(error("write"))?;
+        let mut out = EncryptedWriter::begin(out, key.stream(&bound)).map_err(error("write"))?;
+        let mut tables = Vec::new();
+        // A single read lock, so that the tables are a consistent snapshot.
+        let mut reader = vault.read().await?;
+        for table in BACKUP_TABLES {
+            tables.push(write_table(reader.db()?, table, &mut out, path).await?);
+        }
+        let mut files = BackupFiles::lacking(blobs::count_in_messages(reader.db()?).await?);
+        let here = blobs::of_messages(reader.db()?).await?;
+        drop(reader);
+        if wanted == Files::Included && !here.is_empty() {
+            tables.push(write_files(vault.files(), &here, &mut files, &mut out, path).await?);
+        }
+        let end = Frame::End(End { tables: tables.len() as u64 });
+        frame::write(&mut out, &end).and_then(|()| out.end()?.flush()).map_err(error("write"))?;
+        file.commit().map_err(error("write"))?;
+        let Header { alias, account, .. } = header;
+        Ok(Report { alias, account, created: now, age_ms: 0, tables, files, damage: None })
+    })
 }
 
 /// Creates a file key, and the header that wraps it.

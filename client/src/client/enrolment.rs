@@ -167,7 +167,7 @@ impl Client {
             link_existing_device::refuse(&self.0, pending).await;
             return Err(DeviceFault::Declined.into());
         }
-        let (device, name) = match Box::pin(link_existing_device::admit(&self.0, &pending)).await {
+        let (device, name) = match link_existing_device::admit(&self.0, &pending).await {
             Ok(admitted) => admitted,
             Err(error) => {
                 link_existing_device::refuse(&self.0, pending).await;
@@ -223,8 +223,7 @@ impl Client {
             Some(vault) => vault,
             None => Vault::create(profile, &unlock).await?,
         };
-        let done =
-            Box::pin(recovery::recover(&vault, &relay, alias, &lookup, &code, name.as_str(), old)).await;
+        let done = recovery::recover(&vault, &relay, alias, &lookup, &code, name.as_str(), old).await;
         vault.close().await?;
         drop(vault);
         let revoked = done?;

@@ -188,7 +188,7 @@ impl Client {
     async fn encrypt(&self, file: FileToSend, limits: Limits) -> Result<(Prepared, SealedFile), ClientError> {
         let (folder, transfers) = (self.0.vault.files().clone(), Arc::clone(&self.0.transfers));
         let report = move |transfer| transfers.report(transfer);
-        let work = tokio::task::spawn_blocking(move || encrypt(&folder, &file, limits, report));
+        let work = crate::blocking::run(move || encrypt(&folder, &file, limits, report));
         work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
     }
 

@@ -1,4 +1,8 @@
 //! Public API of the client.
+//!
+//! The body of an `async fn` is compiled in every crate that polls it. So the large operations below this
+//! API, such as `sync::run`, are plain functions that return a `BoxFuture`: they and all that they await
+//! are compiled once, in this crate.
 
 mod abuse_report;
 mod account_deletion;
@@ -25,6 +29,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::slot::SlotKind;
@@ -112,7 +117,7 @@ impl Client {
             RelayUrl::parse(url)?;
         }
         let vault = Vault::create(profile, &unlock).await?;
-        match Box::pin(Self::register_in(&vault, alias, relay_url, invite)).await {
+        match Self::register_in(&vault, alias, relay_url, invite).await {
             Ok((owner, relay)) => {
                 let recovery_code = owner.recovery.clone().unwrap_or_default();
                 let client = Self::with(vault, relay, Domains::from_environment(), owner);
@@ -130,25 +135,27 @@ impl Client {
         }
     }
 
-    async fn register_in(
-        vault: &Vault,
-        alias: &Alias,
-        relay_url: Option<&str>,
-        invite: Option<&str>,
-    ) -> Result<(Owner, Relay), ClientError> {
-        let mut owner = register::begin(vault, alias, relay_url).await?;
-        let relay = Relay::new(RelayUrl::parse(&owner.relay_url)?)?;
-        if owner.registered.is_some() && (owner.recovery.is_none() || invite.is_some()) {
-            match relay.token(&owner).await {
-                Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) => {
-                    register::register_again(vault, &relay, &owner, invite).await?;
+    fn register_in<'a>(
+        vault: &'a Vault,
+        alias: &'a Alias,
+        relay_url: Option<&'a str>,
+        invite: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<(Owner, Relay), ClientError>> {
+        Box::pin(async move {
+            let mut owner = register::begin(vault, alias, relay_url).await?;
+            let relay = Relay::new(RelayUrl::parse(&owner.relay_url)?)?;
+            if owner.registered.is_some() && (owner.recovery.is_none() || invite.is_some()) {
+                match relay.token(&owner).await {
+                    Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) => {
+                        register::register_again(vault, &relay, &owner, invite).await?;
+                    }
+                    _ if owner.recovery.is_none() => return Err(ClientError::AlreadyRegistered(owner.alias)),
+                    _ => {}
                 }
-                _ if owner.recovery.is_none() => return Err(ClientError::AlreadyRegistered(owner.alias)),
-                _ => {}
             }
-        }
-        register::confirm(vault, &relay, &mut owner, invite).await?;
-        Ok((owner, relay))
+            register::confirm(vault, &relay, &mut owner, invite).await?;
+            Ok((owner, relay))
+        })
     }
 
     /// Deletes the vault of a profile, with all history. No process may have it open.
@@ -381,7 +388,7 @@ impl Client {
     /// Another sync is running, or an error of the vault, the connection or the relay ended the
     /// sync. With [`Until::Cancelled`], connection errors are retried.
     pub async fn sync(&self, until: Until, events: mpsc::Sender<Event>) -> Result<SyncReport, ClientError> {
-        Box::pin(sync::run(&self.0, until, sync::UploadWait::Whole, events)).await
+        sync::run(&self.0, until, sync::UploadWait::Whole, events).await
     }
 
     /// Syncs as [`Client::sync`] does with [`Until::Idle`], which waits for uploads for as long as they make progress. Here
@@ -395,7 +402,7 @@ impl Client {
         timeout: Duration,
         events: mpsc::Sender<Event>,
     ) -> Result<SyncReport, ClientError> {
-        Box::pin(sync::run(&self.0, Until::Idle { timeout }, sync::UploadWait::Brief, events)).await
+        sync::run(&self.0, Until::Idle { timeout }, sync::UploadWait::Brief, events).await
     }
 }
 

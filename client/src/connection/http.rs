@@ -39,6 +39,9 @@ const PART: usize = 64 * 1024;
 /// Timeout of a login, which the relay answers alone.
 const LOGIN_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Builds a request, again for each attempt. Not generic, so that the code that sends it is compiled once.
+type BuildRequest<'a> = &'a (dyn Fn() -> RequestBuilder + Sync);
+
 /// Client of this account's relay.
 pub(crate) struct Relay {
     http: reqwest::Client,
@@ -111,10 +114,7 @@ impl Relay {
 
     /// Fetches the relay's own manifest, without verifying it.
     pub(crate) async fn manifest(&self, doing: &str) -> Result<Signed<Manifest>, ClientError> {
-        let request = self.http.get(self.url.http(WELL_KNOWN_PATH)).timeout(ANSWER_TIMEOUT);
-        let response = request.send().await.map_err(|error| self.unreachable(doing, &error))?;
-        let response = self.check_status(doing, response).await?;
-        let bytes = self.body(doing, response).await?;
+        let bytes = self.fetch(doing, self.request(Method::GET, WELL_KNOWN_PATH, None::<&()>)).await?;
         Signed::from_bytes(bytes.into()).map_err(|fault| self.wrong(doing, &fault.to_string()))
     }
 
@@ -145,7 +145,7 @@ impl Relay {
         path: &str,
         body: Option<&(impl Serialize + Sync)>,
     ) -> Result<T, ClientError> {
-        self.request(None, doing, method, path, body).await
+        self.json(doing, &self.fetch(doing, self.request(method, path, body)).await?)
     }
 
     /// Sends a request that needs no session, with the current token if there is one. Relays have
@@ -157,28 +157,26 @@ impl Relay {
         path: &str,
         body: Option<&(impl Serialize + Sync)>,
     ) -> Result<T, ClientError> {
-        let token = self.session.lock().await.token.clone();
-        self.request(token, doing, method, path, body).await
-    }
-
-    async fn request<T: DeserializeOwned>(
-        &self,
-        token: Option<Arc<str>>,
-        doing: &str,
-        method: Method,
-        path: &str,
-        body: Option<&(impl Serialize + Sync)>,
-    ) -> Result<T, ClientError> {
-        let mut request = self.http.request(method, self.url.http(path)).timeout(ANSWER_TIMEOUT);
-        if let Some(token) = token {
+        let mut request = self.request(method, path, body);
+        if let Some(token) = &self.session.lock().await.token {
             request = request.bearer_auth(token);
         }
-        if let Some(body) = body {
-            request = request.json(body);
+        self.json(doing, &self.fetch(doing, request).await?)
+    }
+
+    fn request(&self, method: Method, path: &str, body: Option<&impl Serialize>) -> RequestBuilder {
+        let request = self.http.request(method, self.url.http(path)).timeout(ANSWER_TIMEOUT);
+        match body {
+            Some(body) => request.json(body),
+            None => request,
         }
+    }
+
+    /// Sends a request, and returns the body of its successful response.
+    async fn fetch(&self, doing: &str, request: RequestBuilder) -> Result<Vec<u8>, ClientError> {
         let response = request.send().await.map_err(|error| self.unreachable(doing, &error))?;
         let response = self.check_status(doing, response).await?;
-        self.json(doing, response).await
+        self.body(doing, response).await
     }
 
     /// Sends a request with a session. Logs in if there is none, and once more if the relay no
@@ -191,21 +189,24 @@ impl Relay {
         path: &str,
         body: Option<&(impl Serialize + Sync)>,
     ) -> Result<T, ClientError> {
-        let build = || {
-            let request = self.http.request(method.clone(), self.url.http(path)).timeout(ANSWER_TIMEOUT);
-            match body {
-                Some(body) => request.json(body),
-                None => request,
-            }
-        };
+        let build = || self.request(method.clone(), path, body);
+        self.json(doing, &self.fetch_with_session(owner, doing, &build).await?)
+    }
+
+    async fn fetch_with_session(
+        &self,
+        owner: &Owner,
+        doing: &str,
+        build: BuildRequest<'_>,
+    ) -> Result<Vec<u8>, ClientError> {
         let response = self.with_session(owner, doing, build, &AtomicU64::new(0)).await?;
-        self.json(doing, response).await
+        self.body(doing, response).await
     }
 
     /// Deletes something on the relay.
     pub(crate) async fn delete(&self, owner: &Owner, doing: &str, path: &str) -> Result<(), ClientError> {
         let build = || self.http.delete(self.url.http(path)).timeout(ANSWER_TIMEOUT);
-        self.with_session(owner, doing, build, &AtomicU64::new(0)).await.map(drop)
+        self.with_session(owner, doing, &build, &AtomicU64::new(0)).await.map(drop)
     }
 
     /// Sends a request with the session token. Logs in if there is none, and once more if the relay no
@@ -215,7 +216,7 @@ impl Relay {
         &self,
         owner: &Owner,
         doing: &str,
-        build: impl Fn() -> RequestBuilder,
+        build: BuildRequest<'_>,
         moved: &AtomicU64,
     ) -> Result<Response, ClientError> {
         self.with_session_accepting(None, owner, doing, build, moved).await
@@ -227,7 +228,7 @@ impl Relay {
         accepted: Option<StatusCode>,
         owner: &Owner,
         doing: &str,
-        build: impl Fn() -> RequestBuilder,
+        build: BuildRequest<'_>,
         moved: &AtomicU64,
     ) -> Result<Response, ClientError> {
         let mut retried = false;
@@ -263,7 +264,7 @@ impl Relay {
         owner: &Owner,
         path: &str,
         chunk: Bytes,
-        sent: impl Fn(u64) + Clone + Send + 'static,
+        sent: impl Fn(u64) + Clone + Send + Sync + 'static,
     ) -> Result<(), ClientError> {
         let doing = "upload a file";
         let moved = Arc::new(AtomicU64::new(0));
@@ -277,7 +278,7 @@ impl Relay {
             });
             self.http.request(Method::PUT, self.url.http(path)).body(reqwest::Body::wrap_stream(parts))
         };
-        self.with_session(owner, doing, build, &moved).await.map(drop)
+        self.with_session(owner, doing, &build, &moved).await.map(drop)
     }
 
     /// Asks the relay to keep a file for this account that it has already. Returns until when it does.
@@ -292,7 +293,7 @@ impl Relay {
             let request = self.http.request(Method::PUT, self.url.http(&format!("/v1/blobs/{blob}")));
             request.header(BLOB_TOKEN_HEADER, hex::encode(token.as_bytes()))
         };
-        let response = self.with_session(owner, doing, build, &AtomicU64::new(0)).await?;
+        let response = self.with_session(owner, doing, &build, &AtomicU64::new(0)).await?;
         response.json().await.map_err(|error| self.wrong(doing, &error.to_string()))
     }
 
@@ -320,7 +321,7 @@ impl Relay {
                 if from > 0 { request.header(RANGE, format!("bytes={from}-")) } else { request }
             };
             let accepted = may_redirect.then_some(StatusCode::TEMPORARY_REDIRECT);
-            self.with_session_accepting(accepted, owner, doing, build, &AtomicU64::new(0)).await
+            self.with_session_accepting(accepted, owner, doing, &build, &AtomicU64::new(0)).await
         };
         let mut response = ask(unchecked && self.storage.is_reachable()).await?;
         if response.status() == StatusCode::TEMPORARY_REDIRECT {
@@ -405,9 +406,8 @@ impl Relay {
         Ok(LoggedIn { token: answer.token.into(), clock_ahead: ahead, notices: answer.notices })
     }
 
-    async fn json<T: DeserializeOwned>(&self, doing: &str, response: Response) -> Result<T, ClientError> {
-        let body = self.body(doing, response).await?;
-        serde_json::from_slice(&body).map_err(|error| self.wrong(doing, &format!("its JSON: {error}")))
+    fn json<T: DeserializeOwned>(&self, doing: &str, body: &[u8]) -> Result<T, ClientError> {
+        serde_json::from_slice(body).map_err(|error| self.wrong(doing, &format!("its JSON: {error}")))
     }
 
     /// Reads a response body up to the maximum length.

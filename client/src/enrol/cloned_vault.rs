@@ -2,6 +2,7 @@
 //! device, because its ratchets were used since. It becomes a new device: the old one signs it into
 //! the account and then revokes itself.
 
+use futures::future::BoxFuture;
 use posthouse_crypto::Account;
 use posthouse_crypto::identity::{add_device, revoke_device};
 
@@ -21,18 +22,24 @@ const DOING: &str = "enrol this device again";
 /// Makes a vault that is an older copy of itself another device. Returns true if it did; the vault
 /// must be opened again then. The vault stays read-only if the relay cannot be reached, or if its
 /// old device is no longer active. The latter needs the recovery code or another device.
-pub(crate) async fn replace_device(vault: &Vault, relay: &Relay, owner: &Owner) -> Result<bool, ClientError> {
-    if owner.rolled_back.is_none() || owner.revoked.is_some() || owner.restored.is_some() {
-        return Ok(false);
-    }
-    match Box::pin(enrol_again(vault, relay, owner)).await {
-        Ok(()) => Ok(true),
-        Err(error @ ClientError::Vault(_)) => Err(error),
-        Err(error) => {
-            tracing::warn!(%error, "cannot enrol the restored vault as a new device yet");
-            Ok(false)
+pub(crate) fn replace_device<'a>(
+    vault: &'a Vault,
+    relay: &'a Relay,
+    owner: &'a Owner,
+) -> BoxFuture<'a, Result<bool, ClientError>> {
+    Box::pin(async move {
+        if owner.rolled_back.is_none() || owner.revoked.is_some() || owner.restored.is_some() {
+            return Ok(false);
         }
-    }
+        match Box::pin(enrol_again(vault, relay, owner)).await {
+            Ok(()) => Ok(true),
+            Err(error @ ClientError::Vault(_)) => Err(error),
+            Err(error) => {
+                tracing::warn!(%error, "cannot enrol the restored vault as a new device yet");
+                Ok(false)
+            }
+        }
+    })
 }
 
 /// Adds a new device to the account, revokes the old one, and assigns the vault to the new one.

@@ -1,5 +1,6 @@
 //! Linking, on the device that is already in the account.
 
+use futures::future::BoxFuture;
 use posthouse_crypto::identity::add_device;
 use posthouse_crypto::{Account, LinkSecret, Segment, link_code, link_place};
 use posthouse_spec::account::DeviceName;
@@ -28,29 +29,31 @@ const SEAL: usize = 64;
 
 /// Connects to the new device that shows this code. Returns it with the number that both devices
 /// show.
-pub(crate) async fn connect(
-    context: &Context,
-    code: &LinkCode,
-) -> Result<(PendingDevice, String), ClientError> {
-    let (relay, channel) = (&context.relay, LinkChannel::new(link_place(code), Side::Old));
-    // Fails if no device shows this code.
-    channel.receive(relay, 0).await?;
-    // The relay has higher limits for a device with a session. Later requests that need one log in
-    // again.
-    if let Err(error) = relay.token(&context.owner).await {
-        tracing::debug!(%error, "a device is linked without a session");
-    }
-    let secret = LinkSecret::generate(&mut rand::rng());
-    channel.send(relay, 0, secret.public().as_bytes().to_vec()).await?;
-    let theirs = channel.receive(relay, 1).await?;
-    let theirs = SealKey::from_slice(&theirs).filter(|key| link_code(key) == *code);
-    let linked = theirs.and_then(|theirs| secret.agree(Side::Old, &theirs).ok());
-    let Some(linked) = linked else {
-        channel.close(relay).await;
-        return Err(DeviceFault::Impostor.into());
-    };
-    let number = linked.number.clone();
-    Ok((PendingDevice { channel, linked }, number))
+pub(crate) fn connect<'a>(
+    context: &'a Context,
+    code: &'a LinkCode,
+) -> BoxFuture<'a, Result<(PendingDevice, String), ClientError>> {
+    Box::pin(async move {
+        let (relay, channel) = (&context.relay, LinkChannel::new(link_place(code), Side::Old));
+        // Fails if no device shows this code.
+        channel.receive(relay, 0).await?;
+        // The relay has higher limits for a device with a session. Later requests that need one log in
+        // again.
+        if let Err(error) = relay.token(&context.owner).await {
+            tracing::debug!(%error, "a device is linked without a session");
+        }
+        let secret = LinkSecret::generate(&mut rand::rng());
+        channel.send(relay, 0, secret.public().as_bytes().to_vec()).await?;
+        let theirs = channel.receive(relay, 1).await?;
+        let theirs = SealKey::from_slice(&theirs).filter(|key| link_code(key) == *code);
+        let linked = theirs.and_then(|theirs| secret.agree(Side::Old, &theirs).ok());
+        let Some(linked) = linked else {
+            channel.close(relay).await;
+            return Err(DeviceFault::Impostor.into());
+        };
+        let number = linked.number.clone();
+        Ok((PendingDevice { channel, linked }, number))
+    })
 }
 
 /// Ends the linking: the numbers differ, or the user cancelled it.
@@ -60,24 +63,26 @@ pub(crate) async fn refuse(context: &Context, pending: PendingDevice) {
 
 /// Adds the device to the account after the user confirmed the number. Transfers its data, and
 /// requests its addition to all rooms.
-pub(crate) async fn admit(
-    context: &Context,
-    pending: &PendingDevice,
-) -> Result<(DeviceId, DeviceName), ClientError> {
-    let (PendingDevice { channel, linked }, relay) = (pending, &context.relay);
-    let newcomer = channel.receive_encrypted(relay, &linked.keys, Segment::Inner(2)).await?;
-    let newcomer =
-        Newcomer::from_cbor(&newcomer).map_err(|fault| DeviceFault::Unreadable(fault.to_string()))?;
-    enrol(context, &newcomer).await?;
-    hand_over(context, pending, &newcomer.keys.device).await?;
-    // By then the device has uploaded key packages, or the relay will report them.
-    channel.receive_encrypted(relay, &linked.keys, Segment::Last(3)).await?;
-    channel.close(relay).await;
-    let mut tx = ClientTx::begin(context).await?;
-    devices::follow(&mut tx, &context.owner.account.id(), Urgency::Now).await?;
-    tx.commit().await?;
-    context.signals.want_work();
-    Ok((newcomer.keys.device, newcomer.name))
+pub(crate) fn admit<'a>(
+    context: &'a Context,
+    pending: &'a PendingDevice,
+) -> BoxFuture<'a, Result<(DeviceId, DeviceName), ClientError>> {
+    Box::pin(async move {
+        let (PendingDevice { channel, linked }, relay) = (pending, &context.relay);
+        let newcomer = channel.receive_encrypted(relay, &linked.keys, Segment::Inner(2)).await?;
+        let newcomer =
+            Newcomer::from_cbor(&newcomer).map_err(|fault| DeviceFault::Unreadable(fault.to_string()))?;
+        enrol(context, &newcomer).await?;
+        hand_over(context, pending, &newcomer.keys.device).await?;
+        // By then the device has uploaded key packages, or the relay will report them.
+        channel.receive_encrypted(relay, &linked.keys, Segment::Last(3)).await?;
+        channel.close(relay).await;
+        let mut tx = ClientTx::begin(context).await?;
+        devices::follow(&mut tx, &context.owner.account.id(), Urgency::Now).await?;
+        tx.commit().await?;
+        context.signals.want_work();
+        Ok((newcomer.keys.device, newcomer.name))
+    })
 }
 
 async fn enrol(context: &Context, newcomer: &Newcomer) -> Result<(), ClientError> {

@@ -1,5 +1,6 @@
 //! Linking, on the new device.
 
+use futures::future::BoxFuture;
 use posthouse_crypto::{LinkAgreement, LinkSecret, Segment, link_place, verify_record};
 use posthouse_spec::account::DeviceName;
 use posthouse_spec::cbor::Cbor as _;
@@ -72,61 +73,64 @@ impl NewDeviceLink {
 
     /// Joins the account after the user confirmed the number, and stores the data from the existing
     /// device. The vault is complete then; [`NewDeviceLink::confirm_ready`] reports it.
-    pub(crate) async fn join_account(&self, vault: &Vault) -> Result<(), ClientError> {
-        let Stage::Connected(linked) = &self.stage else { return Err(DeviceFault::NoLink.into()) };
-        let (channel, relay, alias) = (&self.channel, &self.relay, &self.alias);
-        let mut tx = vault.begin().await?;
-        let keys = enrolments::begin(tx.db()?, alias).await?;
-        tx.commit().await?;
-        let newcomer = Newcomer { keys: keys.public(), name: self.name.clone() };
-        channel.send_encrypted(relay, &linked.keys, Segment::Inner(2), &newcomer.to_cbor()).await?;
-        let unreadable = |fault: posthouse_spec::Malformed| DeviceFault::Unreadable(fault.to_string());
-        let handover = channel.receive_encrypted(relay, &linked.keys, Segment::Inner(1)).await?;
-        let handover = Handover::from_cbor(&handover).map_err(unreadable)?;
-        let mut transfer = zeroize::Zeroizing::new(Vec::new());
-        let last = handover.follow.checked_add(1).filter(|last| *last > 1).ok_or(DeviceFault::Impostor)?;
-        for number in 2..=last {
-            let place = if number == last { Segment::Last(number) } else { Segment::Inner(number) };
-            transfer.extend_from_slice(&channel.receive_encrypted(relay, &linked.keys, place).await?);
-        }
-        // The manifest is fetched again, because the relay may have replaced its key meanwhile.
-        let pinned = Some(&self.lookup.manifest);
-        let (manifest, verified) = register::fetch_manifest(relay, DOING, &alias.domain, pinned).await?;
-        let untrusted = |why: String| ClientError::UntrustedAccount { alias: alias.clone(), why };
-        let known = verify_record(&handover.record, Some(alias), &verified.ordering)
-            .map_err(|fault| untrusted(fault.to_string()))?;
-        let device = keys.device.device_id();
-        if !have_common_history(&known.account, &self.lookup.known.account)
-            || !known.account.is_active(&device)
-        {
-            return Err(untrusted("the other device did not add this one to the account".to_owned()));
-        }
-        let lookup = AccountLookup { manifest, record: handover.record, known };
-        let mut tx = vault.begin().await?;
-        if owner::load(tx.db()?).await?.is_none() {
-            device_transfer::unpack(tx.db()?, &transfer).await?;
-            history_transfers::reserve_ids(tx.db()?).await?;
-        } else {
-            // The vault has its own history with its own local numbers. The other device is
-            // informed that it should send nothing.
-            history_transfers::end(tx.db()?).await?;
-            device_transfer::unpack_history_source(tx.db()?, &transfer).await?;
-            let (taken, sought) = (
-                history_transfers::taken(tx.db()?).await?,
-                history_transfers::pending_request(tx.db()?).await?,
-            );
-            if let (Some(taken), Some(sought)) = (&taken, &sought) {
-                let wanted = history_chunk::everything(taken.wanted.upto, sought.first);
-                let (giver, secret) = (taken.giver, taken.secret.clone());
-                history_transfers::find(tx.db()?, &IncomingHistory { giver, secret, wanted }).await?;
-            } else if let Some(taken) = taken {
-                history_transfers::set_progress(tx.db()?, &history_chunk::nothing(&taken.wanted)).await?;
+    pub(crate) fn join_account<'a>(&'a self, vault: &'a Vault) -> BoxFuture<'a, Result<(), ClientError>> {
+        Box::pin(async move {
+            let Stage::Connected(linked) = &self.stage else { return Err(DeviceFault::NoLink.into()) };
+            let (channel, relay, alias) = (&self.channel, &self.relay, &self.alias);
+            let mut tx = vault.begin().await?;
+            let keys = enrolments::begin(tx.db()?, alias).await?;
+            tx.commit().await?;
+            let newcomer = Newcomer { keys: keys.public(), name: self.name.clone() };
+            channel.send_encrypted(relay, &linked.keys, Segment::Inner(2), &newcomer.to_cbor()).await?;
+            let unreadable = |fault: posthouse_spec::Malformed| DeviceFault::Unreadable(fault.to_string());
+            let handover = channel.receive_encrypted(relay, &linked.keys, Segment::Inner(1)).await?;
+            let handover = Handover::from_cbor(&handover).map_err(unreadable)?;
+            let mut transfer = zeroize::Zeroizing::new(Vec::new());
+            let last =
+                handover.follow.checked_add(1).filter(|last| *last > 1).ok_or(DeviceFault::Impostor)?;
+            for number in 2..=last {
+                let place = if number == last { Segment::Last(number) } else { Segment::Inner(number) };
+                transfer.extend_from_slice(&channel.receive_encrypted(relay, &linked.keys, place).await?);
             }
-        }
-        let (relay_url, account) = (relay.url().as_str(), &lookup.known.account);
-        finish_enrolment(&mut tx, Enrolment { alias, relay_url, lookup: &lookup, account, keys }).await?;
-        device_names::put(tx.db()?, &device, self.name.as_str()).await?;
-        Ok(tx.commit().await?)
+            // The manifest is fetched again, because the relay may have replaced its key meanwhile.
+            let pinned = Some(&self.lookup.manifest);
+            let (manifest, verified) = register::fetch_manifest(relay, DOING, &alias.domain, pinned).await?;
+            let untrusted = |why: String| ClientError::UntrustedAccount { alias: alias.clone(), why };
+            let known = verify_record(&handover.record, Some(alias), &verified.ordering)
+                .map_err(|fault| untrusted(fault.to_string()))?;
+            let device = keys.device.device_id();
+            if !have_common_history(&known.account, &self.lookup.known.account)
+                || !known.account.is_active(&device)
+            {
+                return Err(untrusted("the other device did not add this one to the account".to_owned()));
+            }
+            let lookup = AccountLookup { manifest, record: handover.record, known };
+            let mut tx = vault.begin().await?;
+            if owner::load(tx.db()?).await?.is_none() {
+                device_transfer::unpack(tx.db()?, &transfer).await?;
+                history_transfers::reserve_ids(tx.db()?).await?;
+            } else {
+                // The vault has its own history with its own local numbers. The other device is
+                // informed that it should send nothing.
+                history_transfers::end(tx.db()?).await?;
+                device_transfer::unpack_history_source(tx.db()?, &transfer).await?;
+                let (taken, sought) = (
+                    history_transfers::taken(tx.db()?).await?,
+                    history_transfers::pending_request(tx.db()?).await?,
+                );
+                if let (Some(taken), Some(sought)) = (&taken, &sought) {
+                    let wanted = history_chunk::everything(taken.wanted.upto, sought.first);
+                    let (giver, secret) = (taken.giver, taken.secret.clone());
+                    history_transfers::find(tx.db()?, &IncomingHistory { giver, secret, wanted }).await?;
+                } else if let Some(taken) = taken {
+                    history_transfers::set_progress(tx.db()?, &history_chunk::nothing(&taken.wanted)).await?;
+                }
+            }
+            let (relay_url, account) = (relay.url().as_str(), &lookup.known.account);
+            finish_enrolment(&mut tx, Enrolment { alias, relay_url, lookup: &lookup, account, keys }).await?;
+            device_names::put(tx.db()?, &device, self.name.as_str()).await?;
+            Ok(tx.commit().await?)
+        })
     }
 
     /// Reports to the existing device that the data arrived, and that this device can be added to

@@ -1,5 +1,6 @@
 //! Recovery: the 24 words add a device to the account, and can revoke all others.
 
+use futures::future::BoxFuture;
 use posthouse_crypto::identity::{add_device, revoke_device};
 use posthouse_crypto::{Account, RecoveryCode, SigningKey};
 use posthouse_spec::account::{DeviceKeys, Event};
@@ -29,36 +30,38 @@ pub enum OldDevices {
 
 /// Adds the device of this vault to the account with the recovery code. Returns the revoked
 /// devices.
-pub(crate) async fn recover(
-    vault: &Vault,
-    relay: &Relay,
-    alias: &Alias,
-    lookup: &AccountLookup,
-    code: &RecoveryCode,
-    name: &str,
+pub(crate) fn recover<'a>(
+    vault: &'a Vault,
+    relay: &'a Relay,
+    alias: &'a Alias,
+    lookup: &'a AccountLookup,
+    code: &'a RecoveryCode,
+    name: &'a str,
     old: OldDevices,
-) -> Result<Vec<DeviceId>, ClientError> {
-    let mut tx = vault.begin().await?;
-    let keys = enrolments::begin(tx.db()?, alias).await?;
-    tx.commit().await?;
-    let (signer, device, public) = (code.signing_key(), keys.device.device_id(), keys.public());
-    let before = lookup.known.account.clone();
-    let known = before.seq();
-    let wanted = |account: &Account| next(account, &signer, &public, old);
-    let account = account_chain::extend(relay, alias, before, DOING, &wanted).await?;
-    let gone = if old == OldDevices::Revoke { account.revoked_since(known) } else { Vec::new() };
-    let mut tx = vault.begin().await?;
-    let relay_url = relay.url().as_str();
-    // A pending history transfer was meant for the old device.
-    history_transfers::end(tx.db()?).await?;
-    if account.devices().len() > 1 && history_transfers::last_local_id(tx.db()?).await? == 0 {
-        history_transfers::request_history(tx.db()?, account.seq().0).await?;
-    }
-    finish_enrolment(&mut tx, Enrolment { alias, relay_url, lookup, account: &account, keys }).await?;
-    backup_key::put(tx.db()?, code).await?;
-    device_names::put(tx.db()?, &device, name).await?;
-    tx.commit().await?;
-    Ok(gone)
+) -> BoxFuture<'a, Result<Vec<DeviceId>, ClientError>> {
+    Box::pin(async move {
+        let mut tx = vault.begin().await?;
+        let keys = enrolments::begin(tx.db()?, alias).await?;
+        tx.commit().await?;
+        let (signer, device, public) = (code.signing_key(), keys.device.device_id(), keys.public());
+        let before = lookup.known.account.clone();
+        let known = before.seq();
+        let wanted = |account: &Account| next(account, &signer, &public, old);
+        let account = account_chain::extend(relay, alias, before, DOING, &wanted).await?;
+        let gone = if old == OldDevices::Revoke { account.revoked_since(known) } else { Vec::new() };
+        let mut tx = vault.begin().await?;
+        let relay_url = relay.url().as_str();
+        // A pending history transfer was meant for the old device.
+        history_transfers::end(tx.db()?).await?;
+        if account.devices().len() > 1 && history_transfers::last_local_id(tx.db()?).await? == 0 {
+            history_transfers::request_history(tx.db()?, account.seq().0).await?;
+        }
+        finish_enrolment(&mut tx, Enrolment { alias, relay_url, lookup, account: &account, keys }).await?;
+        backup_key::put(tx.db()?, code).await?;
+        device_names::put(tx.db()?, &device, name).await?;
+        tx.commit().await?;
+        Ok(gone)
+    })
 }
 
 /// Returns the next event of a recovery. It adds the new device first, and then revokes the others

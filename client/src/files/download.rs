@@ -239,6 +239,6 @@ pub(crate) async fn is_available(
 pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, VaultError> + Send + 'static,
 ) -> Result<T, ClientError> {
-    let done = tokio::task::spawn_blocking(work).await;
+    let done = crate::blocking::run(work).await;
     Ok(done.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??)
 }

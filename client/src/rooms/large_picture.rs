@@ -33,7 +33,7 @@ pub(crate) struct NewPicture {
 impl NewPicture {
     /// Makes both versions of an image file, in a thread of its own. The large one will be uploaded to `relay`.
     pub(crate) async fn of(file: Vec<u8>, relay: Domain) -> Result<Self, ClientError> {
-        let work = tokio::task::spawn_blocking(move || {
+        let work = crate::blocking::run(move || {
             let (small, large) = picture_versions(file)?;
             Ok(Self { small, large: large.and_then(|large| seal(&large, relay)) })
         });

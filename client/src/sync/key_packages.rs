@@ -1,6 +1,7 @@
 //! Supply of key packages at the relay, with which other people can add this device to rooms while
 //! it is offline.
 
+use futures::future::BoxFuture;
 use posthouse_crypto::room::member::{forget_key_packages, key_package};
 use posthouse_spec::Millis;
 use posthouse_spec::client::http::{Base64, KeyPackageCounts, KeyPackageUpload};
@@ -27,16 +28,19 @@ const PATH: &str = "/v1/key-packages";
 /// Refills the supply of both ciphersuites. The mandatory one comes last, because the relay
 /// announces a new device when it gets that one. Private keys are durable before public ones are
 /// sent. Packages whose upload may have failed are sent again first.
-pub(crate) async fn top_up(context: &Context) -> Result<(), ClientError> {
-    let counts: KeyPackageCounts =
-        context.relay.ask(&context.owner, DOING, Method::GET, PATH, None::<&()>).await?;
-    for (suite, at_relay) in [(Suite::PostQuantum, counts.post_quantum), (Suite::Classic, counts.classic)] {
-        upload(context, suite).await?;
-        if make(context, suite, at_relay).await? {
+pub(crate) fn top_up(context: &Context) -> BoxFuture<'_, Result<(), ClientError>> {
+    Box::pin(async move {
+        let counts: KeyPackageCounts =
+            context.relay.ask(&context.owner, DOING, Method::GET, PATH, None::<&()>).await?;
+        for (suite, at_relay) in [(Suite::PostQuantum, counts.post_quantum), (Suite::Classic, counts.classic)]
+        {
             upload(context, suite).await?;
+            if make(context, suite, at_relay).await? {
+                upload(context, suite).await?;
+            }
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 /// Creates missing key packages. Returns false if none are missing.

@@ -38,6 +38,7 @@ mod work;
 
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use posthouse_spec::client::Refusal;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
@@ -59,56 +60,58 @@ use crate::vault::delivery::outbox;
 use crate::vault::people::requests;
 
 /// Runs a sync.
-pub(crate) async fn run(
+pub(crate) fn run(
     context: &Context,
     until: Until,
     wait: UploadWait,
     events: mpsc::Sender<Event>,
-) -> Result<SyncReport, ClientError> {
-    context.enrolled()?;
-    let _turn = context.syncing.try_lock().map_err(|_| ClientError::SyncRunning)?;
-    let emitter = Emitter::new(events);
-    let mut ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
-    if let Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) = &ended {
-        Box::pin(register::register_again(&context.vault, &context.relay, &context.owner, None)).await?;
-        tell_registered_again(context, &emitter).await;
-        ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
-    }
-    if let Err(ClientError::Refused { reason: Refusal::Unauthenticated, .. }) = &ended
-        && account_chain::restore_lost_events(
-            &context.relay,
-            &context.owner.alias,
-            &context.owner.account.now(),
-        )
-        .await?
-    {
-        // The relay had lost the event that added this device.
-        ended = Box::pin(everything(context, &emitter, until, wait)).await;
-    }
-    let fault = match &ended {
-        Err(ClientError::Refused { reason: Refusal::DeviceRevoked, .. }) => DeviceFault::Revoked,
-        Err(ClientError::Refused { reason: Refusal::RolledBack, .. }) => DeviceFault::RolledBack,
-        Err(ClientError::Refused { reason: Refusal::AccountDeleted, .. }) => DeviceFault::Deleted,
-        _ => {
-            ended?;
-            // The caller shows the history next. This also deletes the files of messages that others
-            // have deleted.
-            expiry::delete_due(context, &emitter).await?;
-            if wait == UploadWait::Brief {
-                upload_wait::tell_waiting(context, &emitter).await?;
-            }
-            return report(context, &emitter).await;
+) -> BoxFuture<'_, Result<SyncReport, ClientError>> {
+    Box::pin(async move {
+        context.enrolled()?;
+        let _turn = context.syncing.try_lock().map_err(|_| ClientError::SyncRunning)?;
+        let emitter = Emitter::new(events);
+        let mut ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
+        if let Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) = &ended {
+            Box::pin(register::register_again(&context.vault, &context.relay, &context.owner, None)).await?;
+            tell_registered_again(context, &emitter).await;
+            ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
         }
-    };
-    let fault = fault(context.owner.alias.clone());
-    let mut tx = context.vault.begin().await?;
-    match fault {
-        DeviceFault::RolledBack(_) => owner::set_rolled_back(tx.db()?, clock::now()).await?,
-        DeviceFault::Deleted(_) => owner::found_deleted(tx.db()?, clock::now()).await?,
-        _ => owner::set_revoked(tx.db()?, clock::now()).await?,
-    }
-    tx.commit().await?;
-    Err(fault.into())
+        if let Err(ClientError::Refused { reason: Refusal::Unauthenticated, .. }) = &ended
+            && account_chain::restore_lost_events(
+                &context.relay,
+                &context.owner.alias,
+                &context.owner.account.now(),
+            )
+            .await?
+        {
+            // The relay had lost the event that added this device.
+            ended = Box::pin(everything(context, &emitter, until, wait)).await;
+        }
+        let fault = match &ended {
+            Err(ClientError::Refused { reason: Refusal::DeviceRevoked, .. }) => DeviceFault::Revoked,
+            Err(ClientError::Refused { reason: Refusal::RolledBack, .. }) => DeviceFault::RolledBack,
+            Err(ClientError::Refused { reason: Refusal::AccountDeleted, .. }) => DeviceFault::Deleted,
+            _ => {
+                ended?;
+                // The caller shows the history next. This also deletes the files of messages that others
+                // have deleted.
+                expiry::delete_due(context, &emitter).await?;
+                if wait == UploadWait::Brief {
+                    upload_wait::tell_waiting(context, &emitter).await?;
+                }
+                return report(context, &emitter).await;
+            }
+        };
+        let fault = fault(context.owner.alias.clone());
+        let mut tx = context.vault.begin().await?;
+        match fault {
+            DeviceFault::RolledBack(_) => owner::set_rolled_back(tx.db()?, clock::now()).await?,
+            DeviceFault::Deleted(_) => owner::found_deleted(tx.db()?, clock::now()).await?,
+            _ => owner::set_revoked(tx.db()?, clock::now()).await?,
+        }
+        tx.commit().await?;
+        Err(fault.into())
+    })
 }
 
 /// Runs all parts of a sync until one of them ends.

@@ -16,6 +16,7 @@ pub(crate) mod rooms;
 use std::collections::HashMap;
 use std::fs::{File, TryLockError};
 
+use futures::future::BoxFuture;
 use posthouse_crypto::room::member::{Keys, Room};
 use posthouse_spec::RoomId;
 use sqlx::Connection as _;
@@ -52,41 +53,51 @@ struct OpenVault {
 impl Vault {
     /// Creates a vault. If there is one, opens it, so that an interrupted registration can
     /// continue.
-    pub(crate) async fn create(profile: &Profile, unlock: &Unlock) -> Result<Self, VaultError> {
-        db::file::make_dir(profile.dir())?;
-        let lock = take_lock(profile)?;
-        let key = if profile.header().exists() {
-            fetch_key(profile, unlock).await?
-        } else {
-            // A database without a header may contain messages, so it must not be overwritten.
-            if profile.database().exists() {
-                let why = "the header is missing".to_owned();
-                return Err(VaultError::HeaderDamaged { path: profile.header(), why });
-            }
-            let (path, unlock) = (profile.header(), unlock.clone());
-            blocking(move || {
-                let (key, wrap) = db::key::create(&unlock)?;
-                db::header::write(&path, &wrap)?;
-                Ok(key)
-            })
-            .await?
-        };
-        let connection = db::database::open(&profile.database(), &key, true).await?;
-        Self::from_connection(connection, key, lock, profile).await
+    pub(crate) fn create<'a>(
+        profile: &'a Profile,
+        unlock: &'a Unlock,
+    ) -> BoxFuture<'a, Result<Self, VaultError>> {
+        Box::pin(async move {
+            db::file::make_dir(profile.dir())?;
+            let lock = take_lock(profile)?;
+            let key = if profile.header().exists() {
+                fetch_key(profile, unlock).await?
+            } else {
+                // A database without a header may contain messages, so it must not be overwritten.
+                if profile.database().exists() {
+                    let why = "the header is missing".to_owned();
+                    return Err(VaultError::HeaderDamaged { path: profile.header(), why });
+                }
+                let (path, unlock) = (profile.header(), unlock.clone());
+                blocking(move || {
+                    let (key, wrap) = db::key::create(&unlock)?;
+                    db::header::write(&path, &wrap)?;
+                    Ok(key)
+                })
+                .await?
+            };
+            let connection = db::database::open(&profile.database(), &key, true).await?;
+            Self::from_connection(connection, key, lock, profile).await
+        })
     }
 
     /// Opens an existing vault.
-    pub(crate) async fn open(profile: &Profile, unlock: &Unlock) -> Result<Self, VaultError> {
-        if !profile.header().exists() && !profile.database().exists() {
-            return Err(VaultError::Missing(profile.dir().to_owned()));
-        }
-        let lock = take_lock(profile)?;
-        let key = fetch_key(profile, unlock).await?;
-        if !profile.database().exists() {
-            return Err(VaultError::DatabaseMissing(profile.database()));
-        }
-        let connection = db::database::open(&profile.database(), &key, false).await?;
-        Self::from_connection(connection, key, lock, profile).await
+    pub(crate) fn open<'a>(
+        profile: &'a Profile,
+        unlock: &'a Unlock,
+    ) -> BoxFuture<'a, Result<Self, VaultError>> {
+        Box::pin(async move {
+            if !profile.header().exists() && !profile.database().exists() {
+                return Err(VaultError::Missing(profile.dir().to_owned()));
+            }
+            let lock = take_lock(profile)?;
+            let key = fetch_key(profile, unlock).await?;
+            if !profile.database().exists() {
+                return Err(VaultError::DatabaseMissing(profile.database()));
+            }
+            let connection = db::database::open(&profile.database(), &key, false).await?;
+            Self::from_connection(connection, key, lock, profile).await
+        })
     }
 
     async fn from_connection(
@@ -308,7 +319,7 @@ async fn fetch_key(profile: &Profile, unlock: &Unlock) -> Result<db::key::VaultK
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, VaultError> + Send + 'static,
 ) -> Result<T, VaultError> {
-    tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(VaultError::Derive(error.to_string())))
+    crate::blocking::run(work).await.unwrap_or_else(|error| Err(VaultError::Derive(error.to_string())))
 }
 
 #[cfg(test)]
