@@ -185,7 +185,7 @@ impl Job<'_> {
         if structure.keep {
             return self.kept_picture(media_type, format, structure);
         }
-        let picture = match Picture::decode(self.reader(), format, &structure, SENT) {
+        let picture = match Picture::decode(&mut self.reader(), format, &structure, SENT) {
             // There are more kinds of TIFF files than any program can read, and few are photos.
             Err(PrepareError::BrokenPicture { .. }) if format == ImageFormat::Tiff => {
                 return self.kept(media_type, structure.patches);
@@ -210,7 +210,7 @@ impl Job<'_> {
 
     /// Returns what can be found out about a picture that is kept.
     fn about_picture(&self, format: ImageFormat, structure: &Structure) -> About {
-        let (about, size) = match Picture::decode(self.reader(), format, structure, PREVIEW_SOURCE) {
+        let (about, size) = match Picture::decode(&mut self.reader(), format, structure, PREVIEW_SOURCE) {
             Ok(picture) => (About::of_picture(&picture.pixels), picture.size),
             Err(PrepareError::PictureTooLarge { width, height }) => (About::default(), (width, height)),
             Err(_) => return About::default(),
@@ -265,7 +265,7 @@ impl Job<'_> {
         let mut bytes = Vec::new();
         converted.take(MAX_FRAME).read_to_end(&mut bytes).ok()?;
         let structure = Structure::new(true, 1);
-        let picture = Picture::decode(Cursor::new(bytes), ImageFormat::Bmp, &structure, PREVIEW_SOURCE);
+        let picture = Picture::decode(&mut Cursor::new(bytes), ImageFormat::Bmp, &structure, PREVIEW_SOURCE);
         picture.ok().map(|picture| picture.pixels)
     }
 }
@@ -452,7 +452,8 @@ mod tests {
         // A small limit stands for the real one, with which the test would take long.
         let scaled = |original: &[u8], format, is_lossless| {
             let structure = Structure::new(is_lossless, 1);
-            let picture = Picture::decode(Cursor::new(original), format, &structure, Bound::Area(110 * 110));
+            let picture =
+                Picture::decode(&mut Cursor::new(original), format, &structure, Bound::Area(110 * 110));
             let new = encoded(&picture.unwrap(), format, is_lossless, original.len() as u64).unwrap();
             new.map(|new| image::load_from_memory(&new.bytes).unwrap().width())
         };

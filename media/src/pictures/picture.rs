@@ -6,7 +6,9 @@ use std::io::{BufRead, Cursor, Seek};
 use image::codecs::png::{CompressionType, FilterType, PngEncoder};
 use image::metadata::Orientation;
 use image::{DynamicImage, ImageDecoder, ImageError, ImageFormat, ImageReader, Limits, RgbImage};
-use jpeg_encoder::{ChromaSubsamplingMethod, ColorType, Encoder, SamplingFactor};
+use jpeg_encoder::{
+    ChromaSubsamplingMethod, Encoder, ImageBuffer, JpegColorType, SamplingFactor, rgb_to_ycbcr,
+};
 
 use super::scale::Bound;
 use super::structure::Structure;
@@ -25,6 +27,11 @@ const MAX_PNG_METADATA: u64 = 16 * 1024 * 1024;
 /// Compression of PNG files, from 1 to 9. Higher levels need several times as long for 5 % fewer bytes.
 const PNG_LEVEL: u8 = 4;
 
+/// Input of the decoders. They are large, and would be compiled again for each type of reader.
+pub(crate) trait Input: BufRead + Seek {}
+
+impl<R: BufRead + Seek> Input for R {}
+
 /// Picture that is upright, in sRGB, and has 8 bits for each colour.
 #[derive(Debug)]
 pub(crate) struct Picture {
@@ -42,8 +49,8 @@ impl Picture {
     ///
     /// # Errors
     /// The picture is damaged or too large.
-    pub(crate) fn decode<R: BufRead + Seek>(
-        mut file: R,
+    pub(crate) fn decode(
+        file: &mut dyn Input,
         format: ImageFormat,
         structure: &Structure,
         bound: Bound,
@@ -82,10 +89,7 @@ impl Picture {
 }
 
 /// Reads everything before the pixels.
-fn open<'a, R: BufRead + Seek + 'a>(
-    mut file: R,
-    format: ImageFormat,
-) -> Result<impl ImageDecoder + 'a, PrepareError> {
+fn open(file: &mut dyn Input, format: ImageFormat) -> Result<impl ImageDecoder, PrepareError> {
     file.rewind()?;
     let mut limits = Limits::default();
     limits.max_alloc = Some(match format {
@@ -137,15 +141,58 @@ pub(crate) fn jpeg(picture: &DynamicImage, quality: u8) -> Result<Vec<u8>, Prepa
     // What cameras do: the eye sees colours less sharply than brightness.
     encoder.set_sampling_factor(SamplingFactor::R_4_2_0);
     encoder.set_chroma_subsampling_method(ChromaSubsamplingMethod::Average);
-    let side = |pixels| u16::try_from(pixels).unwrap_or(u16::MAX);
-    let (width, height) = (side(picture.width()), side(picture.height()));
+    let encode = |bytes: &[u8], is_grey| {
+        let side = |pixels| u16::try_from(pixels).unwrap_or(u16::MAX);
+        encoder.encode_image(Rows {
+            bytes,
+            width: side(picture.width()),
+            height: side(picture.height()),
+            is_grey,
+        })
+    };
     let encoded = match picture {
-        DynamicImage::ImageLuma8(pixels) => encoder.encode(pixels, width, height, ColorType::Luma),
-        DynamicImage::ImageRgb8(pixels) => encoder.encode(pixels, width, height, ColorType::Rgb),
-        other => encoder.encode(&on_white(other), width, height, ColorType::Rgb),
+        DynamicImage::ImageLuma8(pixels) => encode(pixels, true),
+        DynamicImage::ImageRgb8(pixels) => encode(pixels, false),
+        other => encode(&on_white(other), false),
     };
     encoded.map_err(|error| PrepareError::BrokenPicture { why: error.to_string() })?;
     Ok(bytes)
+}
+
+/// Grey or RGB pixels for the JPEG encoder. [`Encoder::encode`] would compile the whole encoder for each of nine colour types.
+struct Rows<'a> {
+    bytes: &'a [u8],
+    width: u16,
+    height: u16,
+    is_grey: bool,
+}
+
+impl ImageBuffer for Rows<'_> {
+    fn get_jpeg_color_type(&self) -> JpegColorType {
+        if self.is_grey { JpegColorType::Luma } else { JpegColorType::Ycbcr }
+    }
+
+    fn width(&self) -> u16 {
+        self.width
+    }
+
+    fn height(&self) -> u16 {
+        self.height
+    }
+
+    fn fill_buffers(&self, y: u16, [luma, blue, red, _]: &mut [Vec<u8>; 4]) {
+        let len = usize::from(self.width) * if self.is_grey { 1 } else { 3 };
+        let row = &self.bytes[usize::from(y) * len..][..len];
+        if self.is_grey {
+            return luma.extend_from_slice(row);
+        }
+        for &[r, g, b] in row.as_chunks().0 {
+            let (y, cb, cr) = rgb_to_ycbcr(r, g, b);
+            luma.push(y);
+            blue.push(cb);
+            red.push(cr);
+        }
+    }
 }
 
 fn on_white(picture: &DynamicImage) -> RgbImage {

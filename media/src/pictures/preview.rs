@@ -35,7 +35,7 @@ pub fn picture_preview(bytes: &[u8], max_px: u32, max_bytes: usize) -> Result<Ve
         _ => return Err(PrepareError::BrokenPicture { why: "the format is unknown".to_owned() }),
     };
     let structure = picture_format::structure(Cursor::new(bytes), format, Removal::All)?;
-    let picture = Picture::decode(Cursor::new(bytes), format, &structure, Bound::Side(max_px.max(1)))?;
+    let picture = Picture::decode(&mut Cursor::new(bytes), format, &structure, Bound::Side(max_px.max(1)))?;
     small_jpeg(picture.pixels, max_bytes)?.ok_or(PrepareError::PreviewTooLarge { max_bytes })
 }
 

@@ -4,6 +4,7 @@ use std::io::{Cursor, Read as _};
 
 use posthouse_spec::limits::{MAX_LARGE_PICTURE, MAX_PICTURE};
 
+use super::picture::Input;
 use super::picture_format;
 use super::png::Removal;
 use super::preview::picture_preview;
@@ -56,7 +57,8 @@ pub fn picture_type(file: &[u8]) -> Option<String> {
 }
 
 fn is_within_large_side(file: &[u8]) -> bool {
-    let reader = image::ImageReader::new(Cursor::new(file)).with_guessed_format().ok();
+    let input: &mut dyn Input = &mut Cursor::new(file);
+    let reader = image::ImageReader::new(input).with_guessed_format().ok();
     let size = reader.and_then(|reader| reader.into_dimensions().ok());
     size.is_some_and(|(width, height)| width.max(height) <= LARGE_SIDE)
 }
