@@ -3,13 +3,18 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use futures::future::Either;
 use libp2p::connection_limits::{self, ConnectionLimits};
+use libp2p::core::muxing::StreamMuxerBox;
+use libp2p::core::transport::Boxed;
+use libp2p::core::transport::timeout::TransportTimeout;
+use libp2p::core::upgrade::Version;
 use libp2p::identity::Keypair;
 use libp2p::swarm::behaviour::toggle::Toggle;
 use libp2p::swarm::{Config, NetworkBehaviour};
 use libp2p::{
-    PeerId, Swarm, SwarmBuilder, autonat, dcutr, identify, memory_connection_limits, noise, ping, relay, tcp,
-    yamux,
+    PeerId, Swarm, Transport as _, autonat, dcutr, identify, memory_connection_limits, noise, ping, quic,
+    relay, tcp, yamux,
 };
 use posthouse_crypto::SigningKey;
 use posthouse_spec::Domain;
@@ -177,33 +182,44 @@ pub(crate) fn build(
     let keypair = Keypair::ed25519_from_bytes(&mut seed[..]).map_err(|e| format!("the node key: {e}"))?;
     let meshes =
         [gossip::manifest_mesh(&keypair, config.gossip)?, gossip::digest_mesh(&keypair, config.gossip)?];
+    let node = keypair.public().to_peer_id();
+    let (circuits, relay_client) = relay::client::new(node);
+    let transport = transport(&keypair, circuits)?;
+    let behaviour = Behaviour::new(&keypair, relay_client, meshes, config);
+    let tracker = tracker.clone();
+    let config = Config::with_executor(move |task| drop(tracker.spawn(task)))
+        .with_idle_connection_timeout(IDLE_TIMEOUT)
+        .with_max_negotiating_inbound_streams(MAX_NEGOTIATING);
+    Ok(Swarm::new(transport, behaviour, node, config))
+}
+
+/// Combines circuits, TCP and QUIC. Circuits and TCP share one upgrade: with libp2p's `SwarmBuilder`, Noise, Yamux and
+/// their negotiation would be compiled for each of them.
+fn transport(
+    keypair: &Keypair,
+    circuits: relay::client::Transport,
+) -> Result<Boxed<(PeerId, StreamMuxerBox)>, String> {
+    let noise = noise::Config::new(keypair).map_err(|e| format!("the TCP transport: {e}"))?;
     let mut muxer = yamux::Config::default();
     muxer.set_max_num_streams(YAMUX_STREAMS);
-    let tracker = tracker.clone();
-    let swarm = SwarmBuilder::with_existing_identity(keypair)
-        .with_tokio()
-        .with_tcp(tcp::Config::default().nodelay(true), noise::Config::new, || muxer.clone())
-        .map_err(|e| format!("the TCP transport: {e}"))?
-        .with_quic_config(|mut quic| {
-            quic.max_idle_timeout = MAX_SILENCE_MS;
-            quic.keep_alive_interval = KEEP_ALIVE;
-            quic.max_concurrent_stream_limit = MAX_STREAMS;
-            quic.max_stream_data = STREAM_WINDOW;
-            quic.max_connection_data = CONNECTION_WINDOW;
-            quic
-        })
-        .with_relay_client(noise::Config::new, || muxer)
-        .map_err(|e| format!("the transport of circuits: {e}"))?
-        .with_behaviour(|keypair, relay_client| Behaviour::new(keypair, relay_client, meshes, config))
-        .map_err(|e| format!("the behaviours: {e}"))?
-        .with_swarm_config(|_| {
-            Config::with_executor(move |task| drop(tracker.spawn(task)))
-                .with_idle_connection_timeout(IDLE_TIMEOUT)
-                .with_max_negotiating_inbound_streams(MAX_NEGOTIATING)
-        })
-        .with_connection_timeout(CONNECTION_TIMEOUT)
-        .build();
-    Ok(swarm)
+    let streams = circuits
+        .or_transport(tcp::tokio::Transport::new(tcp::Config::default().nodelay(true)))
+        .upgrade(Version::V1Lazy)
+        .authenticate(noise)
+        .multiplex(muxer);
+
+    let mut quic = quic::Config::new(keypair);
+    quic.max_idle_timeout = MAX_SILENCE_MS;
+    quic.keep_alive_interval = KEEP_ALIVE;
+    quic.max_concurrent_stream_limit = MAX_STREAMS;
+    quic.max_stream_data = STREAM_WINDOW;
+    quic.max_connection_data = CONNECTION_WINDOW;
+
+    let both = streams.or_transport(quic::tokio::Transport::new(quic)).map(|connected, _| match connected {
+        Either::Left((peer, muxer)) => (peer, StreamMuxerBox::new(muxer)),
+        Either::Right((peer, muxer)) => (peer, StreamMuxerBox::new(muxer)),
+    });
+    Ok(TransportTimeout::new(both, CONNECTION_TIMEOUT).boxed())
 }
 
 fn limits() -> ConnectionLimits {

@@ -2,12 +2,15 @@
 
 use std::future::Future;
 
+use futures::future::BoxFuture;
 use tokio::runtime::Handle;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 /// Spawns tasks from any thread, on the runtime on which the node was started.
+///
+/// Futures are boxed first, because tokio's code for a task would be compiled again for each type.
 #[derive(Debug, Clone)]
 pub(crate) struct Tasks {
     pub(crate) tracker: TaskTracker,
@@ -27,11 +30,16 @@ impl Tasks {
         F: Future + Send + 'static,
         F::Output: Send + 'static,
     {
+        let task: BoxFuture<'static, F::Output> = Box::pin(task);
         self.tracker.spawn_on(task, &self.runtime)
     }
 
     /// Spawns a task that may be interrupted at any await point.
     pub(crate) fn spawn_cancellable(&self, task: impl Future<Output = ()> + Send + 'static) {
+        self.spawn_boxed_cancellable(Box::pin(task));
+    }
+
+    fn spawn_boxed_cancellable(&self, task: BoxFuture<'static, ()>) {
         let cancel = self.cancel.clone();
         drop(self.spawn(async move {
             // The result is irrelevant.
