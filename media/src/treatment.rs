@@ -72,9 +72,9 @@ pub enum Treatment {
     Standard,
     /// Keeps the content, and removes the metadata of pictures and videos. Of a photo that contains a
     /// short video, only the photo stays; of a video, only picture and sound. A picture or video that
-    /// may still tell where it was made is refused.
+    /// may still contain location data is refused.
     AsFile,
-    /// Changes nothing, so the place is sent, too.
+    /// Changes nothing, so location data is sent, too.
     Original,
 }
 
@@ -84,7 +84,7 @@ pub enum Treatment {
 /// thread for blocking work.
 ///
 /// # Errors
-/// The file cannot be read, or may keep its place, or the treatment is [`Treatment::Standard`] and the
+/// The file cannot be read, or may keep location data, or the treatment is [`Treatment::Standard`] and the
 /// picture cannot be converted.
 pub fn prepare(file: &File, name: &str, treatment: Treatment) -> Result<Prepared, PrepareError> {
     prepare_with(file, name, treatment, &Ffmpeg::default())

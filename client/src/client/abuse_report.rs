@@ -91,7 +91,7 @@ impl Client {
     /// Sends a report to the operator of this account's relay.
     ///
     /// # Errors
-    /// The relay cannot be reached, or takes no report.
+    /// The relay cannot be reached, or does not accept reports.
     pub async fn send_abuse_report(&self, report: &AbuseReport) -> Result<(), ClientError> {
         let mut messages = Vec::with_capacity(report.messages.len());
         for message in &report.messages {

@@ -138,7 +138,7 @@ impl Client {
     /// `Failed` at once.
     ///
     /// # Errors
-    /// There is no such message, it says nothing, or as for [`Client::send_to_list`].
+    /// There is no such message, it is empty or has a view-once file, or as for [`Client::send_to_list`].
     pub async fn forward_to_list(&self, local: u64, name: &str) -> Result<Vec<Sent>, ClientError> {
         let body = self.forwarded_body(local).await?;
         let (mut tx, people) = self.begin_list_message(name, &body.text).await?;

@@ -181,9 +181,9 @@ impl Client {
         Ok(SafetyNumber { alias: alias.clone(), account, number, changed, proof })
     }
 
-    /// Records that the user compared the safety number with the person, and that it matched. All
-    /// devices of this account get this record. Messages are sent that waited because the person's
-    /// domain contradicts this account's relay.
+    /// Records that the user compared the safety number with the person, and that it matched. All devices of
+    /// this account get this record. Releases messages that were held because the person's domain contradicts
+    /// this account's relay.
     ///
     /// # Errors
     /// As for [`Client::verify`].

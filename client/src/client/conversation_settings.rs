@@ -140,11 +140,11 @@ impl Client {
         let about = if let Subject::Pin(message) = &subject { Some(message) } else { None };
         let mark =
             outgoing::Outgoing { to: &to, author: &own, id: &id, about, content: &content, quiet: false };
-        let place = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
-        outbox::intend_to(tx.vault.db()?, place, &to).await?;
+        let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+        outbox::intend_to(tx.vault.db()?, queued, &to).await?;
         settle(&mut tx, &room, own, id, change.version, &fact, change.happened(id)).await?;
         self.finish(tx).await?;
-        Ok(place)
+        Ok(queued)
     }
 }
 

@@ -66,9 +66,9 @@ struct SealedMessage {
 pub struct FileToSend {
     /// The file on this machine. It is read once, and not needed afterwards.
     pub path: PathBuf,
-    /// Name that the receivers see, if it is another one.
+    /// Name that the recipients see. The default is the name in `path`.
     pub name: Option<String>,
-    /// What is done to the file before it is sent.
+    /// Conversion of the file, and removal of its metadata.
     pub treatment: Treatment,
     /// Whether it is a recording that becomes a voice message.
     pub voice: bool,
@@ -77,12 +77,12 @@ pub struct FileToSend {
     pub once: bool,
 }
 
-/// A message with files that was stored to be sent.
+/// A queued message with files.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredFiles {
     /// Local number of the message.
     pub local: u64,
-    /// What the sender should know, such as subtitles that were removed.
+    /// Notes for the sender, for example that subtitles were removed.
     pub notes: Vec<String>,
 }
 
@@ -91,8 +91,8 @@ impl Client {
     /// a sync uploads them and then sends the message.
     ///
     /// # Errors
-    /// A file cannot be read or is unsuitable, may tell its place, or is too large for the relay, the text is too long, or as for [`Client::send`] and
-    /// [`Client::send_to_room`].
+    /// A file cannot be read, is unsuitable, may contain location data or is too large for the relay, the text
+    /// is too long, or as for [`Client::send`] and [`Client::send_to_room`].
     pub async fn send_files(
         &self,
         to: &Conversation,

@@ -47,9 +47,9 @@ impl Client {
         let mut tx = self.begin_at(&to).await?;
         let content = MimiContent::reaction(rand::random(), id, with).map_err(unwritable)?;
         let action = OwnAction { text: Some(with.to_owned()), ..OwnAction::of(ActionKind::Reaction, id) };
-        let place = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        let queued = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
         self.finish(tx).await?;
-        Ok(place)
+        Ok(queued)
     }
 
     /// Removes this account's reactions to a message: the given one, or all. Returns the local
@@ -60,19 +60,19 @@ impl Client {
     pub async fn take_back(&self, local: u64, with: Option<&str>) -> Result<Vec<u64>, ClientError> {
         let (message, id, to) = self.sent_message(local).await?;
         let mut tx = self.begin_at(&to).await?;
-        let mut places = Vec::new();
+        let mut queued = Vec::new();
         for reaction in actions::own_reactions(tx.vault.db()?, &id).await? {
             if with.is_none() || with == reaction.text.as_deref() {
                 let content = MimiContent::deletion(rand::random(), reaction.id);
                 let action = OwnAction::of(ActionKind::Deletion, reaction.id);
-                places.push(apply_and_queue(&mut tx, &message, &to, &content, action).await?);
+                queued.push(apply_and_queue(&mut tx, &message, &to, &content, action).await?);
             }
         }
-        if places.is_empty() {
+        if queued.is_empty() {
             return Err(MarkFault::NoReaction(local).into());
         }
         self.finish(tx).await?;
-        Ok(places)
+        Ok(queued)
     }
 
     /// Votes for an option of a poll, and removes an earlier vote. Returns the local numbers of the
@@ -94,17 +94,17 @@ impl Client {
             .filter_map(|reaction| reaction.text)
             .filter(|text| text.parse::<u64>().is_ok())
             .collect();
-        let mut places = Vec::new();
+        let mut queued = Vec::new();
         for vote in votes.iter().filter(|vote| **vote != choice) {
-            places.extend(self.take_back(local, Some(vote)).await?);
+            queued.extend(self.take_back(local, Some(vote)).await?);
         }
         if !votes.contains(&choice) {
-            places.push(self.react(local, &choice).await?);
+            queued.push(self.react(local, &choice).await?);
         }
-        Ok(places)
+        Ok(queued)
     }
 
-    /// Changes the text of an own message for all members. Returns the local number of the
+    /// Changes the text of one of this account's messages for all members. Returns the local number of the
     /// notification.
     ///
     /// # Errors
@@ -141,14 +141,14 @@ impl Client {
         let content = MimiContent { replaces: Some(id), in_reply_to, ..content };
         let action =
             OwnAction { text: Some(text.to_owned()), revision, ..OwnAction::of(ActionKind::Edit, id) };
-        let place = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        let queued = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
         self.finish(tx).await?;
-        Ok(place)
+        Ok(queued)
     }
 
-    /// Deletes a message for all members: an own one, or anybody's if this account is an admin of
-    /// the room. Returns the local number of the notification, or `None` if nobody else has
-    /// received the message and it was deleted at once.
+    /// Deletes a message for all members. It must be from this account, unless this account is an admin of the
+    /// room. Returns the local number of the notification, or `None` if nobody else has received the message and
+    /// it was deleted at once.
     ///
     /// # Errors
     /// There is no such message, it has another author, or the vault cannot be written.
@@ -166,7 +166,7 @@ impl Client {
             self.delete_here(local).await?;
             return Ok(None);
         };
-        let to = self.place_of(&message).await?;
+        let to = self.reply_target(&message).await?;
         let mut tx = self.begin_at(&to).await?;
         let moderates = match &to {
             To::Room(room) => {
@@ -180,11 +180,11 @@ impl Client {
         }
         let content = MimiContent::deletion(rand::random(), id);
         let action = OwnAction { moderates, ..OwnAction::of(ActionKind::Deletion, id) };
-        let place = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
+        let queued = apply_and_queue(&mut tx, &message, &to, &content, action).await?;
         self.finish(tx).await?;
         delete_unused(&self.0.vault).await?;
         self.0.signals.files.notify_waiters();
-        Ok(Some(place))
+        Ok(Some(queued))
     }
 
     /// Deletes a message in this vault and on this account's other devices only.
@@ -229,7 +229,7 @@ impl Client {
             return Err(MarkFault::NoText(local).into());
         }
         let id = message.id.ok_or(MarkFault::NotSent(local))?;
-        let to = self.place_of(&message).await?;
+        let to = self.reply_target(&message).await?;
         Ok((message, id, to))
     }
 
@@ -286,13 +286,13 @@ async fn apply_and_queue(
         content: &content,
         quiet: false,
     };
-    let place = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
-    outbox::intend_to(tx.vault.db()?, place, to).await?;
+    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+    outbox::intend_to(tx.vault.db()?, queued, to).await?;
     let OwnAction { kind, target, text, revision, moderates } = action;
     let (account, own, mentioned, sent) = (own, true, false, now);
     let mark = ActionRow { id, kind, target, account, own, revision, text, mentioned, moderates, sent };
     do_own(tx, &within, &mark).await?;
-    Ok(place)
+    Ok(queued)
 }
 
 /// Returns the conversation of a message.

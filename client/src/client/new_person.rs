@@ -1,4 +1,4 @@
-//! What a relay wants from a new person before the registration: a one-time code, or a sign-in.
+//! Proofs that a relay can demand before a registration: a one-time code, or a sign-in.
 
 use posthouse_spec::AccountId;
 use posthouse_spec::client::http::{
@@ -15,9 +15,8 @@ use crate::vault::Vault;
 use crate::vault::account::owner;
 use crate::vault::account::owner::Owner;
 
-/// A registration that was refused with
-/// [`ProofRequired`](posthouse_spec::client::Refusal::ProofRequired). After the relay is satisfied,
-/// [`Client::register`] succeeds.
+/// A registration that was refused with [`ProofRequired`](posthouse_spec::client::Refusal::ProofRequired). After
+/// the proof, [`Client::register`] succeeds.
 pub struct NewPerson {
     relay: Relay,
     owner: Owner,
@@ -47,7 +46,7 @@ impl NewPerson {
         self.owner.account.id()
     }
 
-    /// Returns what the relay wants.
+    /// Returns the relay's requirements for a registration.
     ///
     /// # Errors
     /// The relay does not answer.
@@ -55,10 +54,10 @@ impl NewPerson {
         self.relay.get_unauthenticated("ask who may register", "/v1/registration").await
     }
 
-    /// Lets the relay send a code to an e-mail address or a phone number.
+    /// Asks the relay to send a code to an e-mail address or a phone number.
     ///
     /// # Errors
-    /// The relay sends no code there, or not yet.
+    /// The relay does not send codes to this address, or the last one was sent too recently.
     pub async fn send_code(&self, address: &str, invite: Option<&str>) -> Result<CodeResponse, ClientError> {
         let link = invitation(&self.owner.alias, invite)?;
         let invite = link.map(|link| link.token).or(invite.map(str::to_owned));
@@ -67,7 +66,7 @@ impl NewPerson {
         self.relay.request_unauthenticated("get a code", Method::PUT, &path, Some(&request)).await
     }
 
-    /// Enters the code that has arrived.
+    /// Submits the code that the person has received.
     ///
     /// # Errors
     /// The code is wrong or has expired.
@@ -81,7 +80,7 @@ impl NewPerson {
     /// Begins a sign-in at the organisation. The person opens the URL with any browser.
     ///
     /// # Errors
-    /// Nobody can sign in at present.
+    /// The relay offers no sign-in, or it is unavailable.
     pub async fn sign_in(&self) -> Result<SignInResponse, ClientError> {
         let path = format!("/v1/sign-ins/{}", self.account());
         self.relay.request_unauthenticated("sign in", Method::PUT, &path, None::<&()>).await

@@ -20,7 +20,7 @@ use crate::vault::people::{contacts, last_seen};
 use crate::vault::rooms::room;
 
 impl Client {
-    /// Returns the receipts of an own message.
+    /// Returns the receipts of one of this account's messages.
     ///
     /// # Errors
     /// There is no such message, it has another author, or the vault cannot be read.

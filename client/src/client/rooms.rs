@@ -86,8 +86,8 @@ impl Client {
         Ok(rows.iter().map(ChangeRow::shown).collect())
     }
 
-    /// Returns true if the creation of a room, its new profile, the wish to leave it, or an answer
-    /// to an applicant is only stored on this device. The next sync sends it.
+    /// Returns true if a room has an action that the next sync still has to send: its creation, a new profile,
+    /// leaving it, or an answer to an applicant.
     ///
     /// # Errors
     /// The vault cannot be read.
@@ -186,8 +186,8 @@ impl Client {
         Ok(RoomProfile { name, description, picture: picture.map(Base64) })
     }
 
-    /// Leaves a room. From now on nothing of it is shown or sent. The next online member removes
-    /// this account's devices.
+    /// Leaves a room. From now on, none of its messages are shown or sent. The next online member removes this
+    /// account's devices.
     ///
     /// # Errors
     /// There is no such room, it is closed, this account is its last owner, or the vault cannot be

@@ -117,8 +117,8 @@ impl Client {
         Ok(())
     }
 
-    /// Asks the others in the conversation to upload a file again that no relay has any more. They do so when
-    /// their clients are connected, if they still have it.
+    /// Asks the other members to upload a file again that no relay has any more. Their clients do so when they
+    /// are connected, if they still have it.
     ///
     /// # Errors
     /// There is no such file, or the vault cannot be written.
@@ -130,7 +130,7 @@ impl Client {
         self.finish(tx).await
     }
 
-    /// Returns the small picture of a file, which came with its message: JPEG, or PNG if it is only blurred.
+    /// Returns the preview of a file, which is part of its message: JPEG, or PNG if there is only a blurred one.
     ///
     /// # Errors
     /// There is no such file, or the vault cannot be read.

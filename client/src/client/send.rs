@@ -1,5 +1,5 @@
-//! What a person says: to somebody, to a room, in answer to a message, or by handing one on. All of it is stored and needs no
-//! network; a sync that is running sends it at once.
+//! Sending, replying and forwarding. A message is stored first, which needs no network. A running sync sends it
+//! at once.
 
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Fact, MimiContent};
@@ -33,46 +33,50 @@ use crate::vault::people::{contacts, deleted_accounts, profiles};
 use crate::vault::rooms::facts::Subject;
 use crate::vault::rooms::{facts, members, room};
 
-/// Why a message for a room of many waits.
+/// Reason for the delay of a message to a room that has not added this device yet.
 const NOT_LET_IN: &str = "waiting for a member to let this device in";
 
 impl Client {
-    /// Stores a message for somebody.
+    /// Queues a text for a person. A sync sends it, and creates the direct room if there is none.
     ///
     /// # Errors
-    /// The text is too long, who it is for is blocked, or what the vault says.
+    /// The text is too long, the person is blocked, deleted or this account itself, or the vault cannot be
+    /// written.
     pub async fn send(&self, to: &Alias, text: &str) -> Result<Sent, ClientError> {
         let local = self.queue_message(&To::Person(to.clone()), MessageBody::of(text)).await?;
         Ok(Sent { local, to: to.clone(), state: MessageState::Queued })
     }
 
-    /// Stores a message for a room of many.
+    /// Queues a text for a group or an announcement room.
     ///
     /// # Errors
-    /// The text is too long, there is no such room, it is over, the own role does not write there, or what the vault says.
+    /// The text is too long, there is no such room, it is closed, the role does not permit writing, or the vault
+    /// cannot be written.
     pub async fn send_to_room(&self, room: &RoomId, text: &str) -> Result<SentToRoom, ClientError> {
         let local = self.queue_message(&To::Room(*room), MessageBody::of(text)).await?;
         Ok(SentToRoom { local, room: *room, state: MessageState::Queued })
     }
 
-    /// Stores an answer to a message, for where that one stands; returns the answer's place.
+    /// Queues a reply to a message, in the same conversation. Returns the local number of the reply.
     ///
     /// # Errors
-    /// There is no such message, it says nothing, it was not sent yet, or as for [`Client::send`] and [`Client::send_to_room`].
+    /// There is no such message, it has no text or was not sent yet, or as for [`Client::send`] and
+    /// [`Client::send_to_room`].
     pub async fn reply(&self, local: u64, text: &str) -> Result<u64, ClientError> {
         let message = self.message(local).await?;
         let in_reply_to = Some(message.id.ok_or(MarkFault::NotSent(local))?);
         if message.text.is_none() {
             return Err(MarkFault::NoText(local).into());
         }
-        let to = self.place_of(&message).await?;
+        let to = self.reply_target(&message).await?;
         self.queue_message(&to, MessageBody { in_reply_to, ..MessageBody::of(text) }).await
     }
 
-    /// Hands the text and the files of a message on, marked as such; returns the new message's place.
+    /// Queues a copy of a message's text and files, marked as forwarded. Returns the local number of the copy.
     ///
     /// # Errors
-    /// There is no such message, it says nothing or is to be seen once, or as for [`Client::send`] and [`Client::send_to_room`].
+    /// There is no such message, it is empty or has a view-once file, or as for [`Client::send`] and
+    /// [`Client::send_to_room`].
     pub async fn forward(&self, local: u64, to: &Conversation) -> Result<u64, ClientError> {
         let body = self.forwarded_body(local).await?;
         let to = match to {
@@ -158,7 +162,7 @@ impl Client {
         Ok(local)
     }
 
-    /// Begins a transaction for a text that may be said there.
+    /// Begins a transaction, after checking that the text may be sent to this recipient.
     pub(super) async fn begin_message(&self, to: &To, text: &str) -> Result<ClientTx<'_>, ClientError> {
         self.0.enrolled()?;
         check_length(text)?;
@@ -176,11 +180,11 @@ impl Client {
         if message.peer_account.is_none() && message.room.is_none() {
             return message.peer.clone().map(To::Person).ok_or(ClientError::UnknownMessage(message.local));
         }
-        self.place_of(message).await
+        self.reply_target(message).await
     }
 
-    /// Where what is about a message goes.
-    pub(super) async fn place_of(&self, message: &Message) -> Result<To, ClientError> {
+    /// Returns the recipient of replies and reactions to a message.
+    pub(super) async fn reply_target(&self, message: &Message) -> Result<To, ClientError> {
         let Some(peer) = &message.peer_account else {
             let room = message.room.ok_or(ClientError::UnknownMessage(message.local))?;
             return Ok(To::Room(room));
@@ -190,7 +194,7 @@ impl Client {
     }
 }
 
-/// Stores what is said to whom it may be said to, with the reason if it has to wait; returns its place.
+/// Stores a message as [`store_outgoing`] does, with the reason if it has to wait for its room.
 pub(super) async fn store_or_hold(
     tx: &mut ClientTx<'_>,
     to: &To,
@@ -205,7 +209,7 @@ pub(super) async fn store_or_hold(
     Ok(local)
 }
 
-/// Stores what is said to whom it may be said to; returns its place.
+/// Stores a message for a recipient that was checked before. Returns its local number.
 pub(super) async fn store_outgoing(
     tx: &mut ClientTx<'_>,
     to: &To,
@@ -247,7 +251,7 @@ async fn finish_draft(
     Ok(())
 }
 
-/// Somebody's alias as it is now: one that has changed hands is not theirs any more.
+/// Returns an account's current alias. An alias that has passed to another account does not count.
 async fn alias_of(db: &mut SqliteConnection, peer: &AccountId) -> Result<To, ClientError> {
     let (alias, _) = contacts::alias_and_standing(db, peer).await?;
     alias.map(To::Person).ok_or_else(|| ClientError::UnknownConversation(format!("with account {peer}")))
@@ -260,7 +264,7 @@ pub(super) fn check_length(text: &str) -> Result<(), ClientError> {
     Ok(())
 }
 
-/// Somebody can be written to.
+/// Checks that this account may write to a person.
 pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
     if *alias == tx.owner.alias {
         return Err(ClientError::OwnAlias(alias.clone()));
@@ -274,7 +278,8 @@ pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result
     }
 }
 
-/// This account writes in a room of many. What is written while a member is still to let this device in waits for that.
+/// Checks that this account may write in a room. If the room has not added this device yet, the message may wait
+/// for that.
 pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     if room::is_awaited(tx.vault.db()?, room).await? {
         return Ok(());
@@ -287,7 +292,8 @@ pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result
     Ok(())
 }
 
-/// Says who this account is where nobody has heard it, or it has changed since. Somebody who has never answered is not told.
+/// Queues this account's profile, unless the conversation has this version. A person who has never written does
+/// not get it.
 async fn introduce(
     tx: &mut ClientTx<'_>,
     to: &To,
@@ -310,11 +316,11 @@ async fn introduce(
     let id = MessageId::new(rand::random());
     let mark =
         outgoing::Outgoing { to, author: &author, id: &id, about: None, content: &content, quiet: true };
-    let place = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
-    Ok(outbox::intend_to(tx.vault.db()?, place, to).await?)
+    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+    Ok(outbox::intend_to(tx.vault.db()?, queued, to).await?)
 }
 
-/// The conversation to which something goes, if there is one yet.
+/// Returns the conversation with a recipient, if there is one yet.
 async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
     Ok(match to {
         To::Room(room) => Some(ConversationId::Room(*room)),
@@ -324,7 +330,7 @@ async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<Conver
     })
 }
 
-/// Whom a text mentions of those who will read it.
+/// Returns the members of the room that a text mentions.
 pub(super) async fn mentions(tx: &mut ClientTx<'_>, to: &To, text: &str) -> Result<Mentions, ClientError> {
     let To::Room(room) = to else { return Ok(Mentions::default()) };
     if !text.contains('@') {

@@ -1,4 +1,4 @@
-//! How this device is woken when something waits for it while it is not connected.
+//! Wake-ups: how the relay notifies this device of new items while it is not connected.
 
 use posthouse_spec::client::http::{WakeHop, WakeResponse, WakeSettings, WakeTestResponse};
 use reqwest::Method;
@@ -34,7 +34,7 @@ impl Client {
         self.0.relay.ask(&self.0.owner, DOING, Method::DELETE, PATH, None::<&()>).await
     }
 
-    /// Lets the relay wake this device now. Returns each hop on the way, up to the one that fails.
+    /// Asks the relay to wake this device now. Returns the result of each hop, up to the first one that fails.
     ///
     /// # Errors
     /// The relay cannot be reached.

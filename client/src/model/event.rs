@@ -15,9 +15,8 @@ use super::room_change::ChangeStatus;
 /// End condition of a sync.
 #[derive(Debug, Clone)]
 pub enum Until {
-    /// The sync ends when the relay has stored everything that can be sent, and the vault
-    /// everything that was in the mailbox at the start. It also ends after the timeout. A
-    /// connection that fails ends it with an error.
+    /// Ends when the relay has everything that can be sent, and the vault has everything that was in the mailbox
+    /// at the start, or after the timeout. A failed connection ends the sync with an error.
     Idle {
         /// Maximum duration.
         timeout: Duration,
@@ -56,21 +55,21 @@ pub enum Event {
     },
     /// An account that is not a contact asks for a conversation.
     Request(Request),
-    /// An own message was encrypted for its room.
+    /// An outgoing message was encrypted for its room.
     Sealed {
         /// Local number of the message.
         local: u64,
         /// Room of the message.
         room: RoomId,
     },
-    /// The relay stored an own message durably.
+    /// The relay stored an outgoing message durably.
     Accepted {
         /// Local number of the message.
         local: u64,
         /// Room of the message.
         room: RoomId,
     },
-    /// An own message was not delivered, or not to all recipients.
+    /// An outgoing message was not delivered, or not to all recipients.
     Failed {
         /// Local number of the message.
         local: u64,
@@ -88,9 +87,9 @@ pub enum Event {
         /// Name of the room, if it has one.
         name: Option<String>,
     },
-    /// A requested change of a room was applied or refused, or waits for a new reason.
+    /// A requested change of a room was applied or refused, or the reason for its delay changed.
     Change(ChangeStatus),
-    /// A recipient received or read own messages.
+    /// A recipient received or read messages of this account.
     Receipt(ReceiptUpdate),
     /// A member started or stopped typing.
     Typing(TypingUpdate),
@@ -157,7 +156,7 @@ pub struct HistoryProgress {
     pub percent: u64,
 }
 
-/// An own message that was not sent during a sync.
+/// An outgoing message that was not sent during a sync.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct UnsentMessage {
     /// Local number of the message.
@@ -173,11 +172,11 @@ pub struct UnsentMessage {
 pub struct SyncReport {
     /// Number of messages received.
     pub received: u64,
-    /// Number of own messages that the relay stored.
+    /// Number of outgoing messages that the relay stored.
     pub accepted: u64,
-    /// Number of own messages that failed.
+    /// Number of outgoing messages that failed.
     pub failed: u64,
-    /// Own messages that still wait.
+    /// Outgoing messages that are still queued.
     pub left: Vec<UnsentMessage>,
     /// Number of contact requests that wait for an answer.
     pub requests: u64,

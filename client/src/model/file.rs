@@ -40,7 +40,7 @@ pub struct Attachment {
     /// Whether the sender wants it to be deleted after it was opened.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub once: bool,
-    /// Whether there is a small picture of it.
+    /// Whether the message contains a preview of it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub preview: bool,
     /// Time until which relays keep it. Absent until it was uploaded.
@@ -59,7 +59,7 @@ impl Attachment {
         StoredFile::from_content(&reference)
     }
 
-    /// Returns name and size in words.
+    /// Formats the name and size for display.
     pub(crate) fn in_words(&self) -> String {
         in_words(self.voice, &self.name, self.size)
     }
@@ -250,7 +250,7 @@ fn in_words(is_voice: bool, name: &str, size: u64) -> String {
     format!("{}, {}", if is_voice { "voice message" } else { name }, size_in_words(size))
 }
 
-/// Returns a length in bytes as people read it, such as `2.4 MB`.
+/// Formats a number of bytes for display, for example `2.4 MB`.
 #[must_use]
 pub fn size_in_words(bytes: u64) -> String {
     const UNITS: [&str; 4] = ["kB", "MB", "GB", "TB"];

@@ -93,7 +93,7 @@ impl JoinState {
     }
 }
 
-/// Following of an invite link.
+/// A request to join a room through an invite link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Join {
     /// The link.

@@ -28,17 +28,17 @@ pub enum Direction {
 #[strum(serialize_all = "kebab-case")]
 #[serde(rename_all = "kebab-case")]
 pub enum MessageState {
-    /// Own message: stored, and sent as soon as there is a connection and a room.
+    /// Outgoing: stored, and sent as soon as there is a connection and a room.
     Queued,
-    /// Own message: encrypted for its room, and on the way to the relay.
+    /// Outgoing: encrypted for its room, and on the way to the relay.
     Sealed,
-    /// Own message: stored by the relay.
+    /// Outgoing: stored by the relay.
     Accepted,
-    /// Own message: not delivered, or not to everybody. The reason is given separately.
+    /// Outgoing: not delivered, or not to everybody. The reason is given separately.
     Failed,
-    /// Message of another account: decrypted.
+    /// Incoming: decrypted.
     Received,
-    /// Message of another account: not decrypted. The reason is given separately.
+    /// Incoming: not decrypted. The reason is given separately.
     Undecryptable,
 }
 
@@ -54,7 +54,7 @@ impl MessageState {
     }
 }
 
-/// Delivery of an own message, in numbers of people.
+/// Delivery of an outgoing message, in numbers of people.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReceiptCounts {
     /// Recipients.
@@ -87,7 +87,7 @@ pub struct Message {
     pub account: Option<AccountId>,
     /// Direction.
     pub direction: Direction,
-    /// Time at which an own message was written, or the relay received another one.
+    /// Time at which an outgoing message was written, or the relay received an incoming one.
     pub sent: Millis,
     /// Time at which this vault stored a message of another account.
     pub received: Option<Millis>,
@@ -107,7 +107,7 @@ pub struct Message {
     pub reason: Option<String>,
     /// Whether it is unread.
     pub unread: bool,
-    /// Whether it was imported from a file. Then nothing in it is proven.
+    /// Whether it was imported from a file. Then its author and content are not authenticated.
     #[serde(default)]
     pub imported: bool,
     /// Kind of entry: a text, or an event in the room.
@@ -116,14 +116,15 @@ pub struct Message {
     /// Event in the room. The text describes it in words.
     #[serde(default)]
     pub news: Option<RoomEvent>,
-    /// Delivery of an own message. Absent if the recipients do not send receipts, and in events and exports.
+    /// Delivery of an outgoing message. Absent if the recipients do not send receipts, and in events and
+    /// exports.
     #[serde(default)]
     pub receipts: Option<ReceiptCounts>,
-    /// Name of the author: the one given by this account, or else by themselves. To display it, use
+    /// Name that the user gave the author, or else the name from the author's profile. To display it, use
     /// [`Message::shown_sender`].
     #[serde(default)]
     pub sender_name: Option<String>,
-    /// What the author is called on a screen.
+    /// Display name of the author.
     #[serde(default)]
     pub sender_shown: Option<ShownName>,
     /// Time until which the conversation is muted.
@@ -153,7 +154,7 @@ pub struct Message {
     /// Whether it is pinned for everybody.
     #[serde(default)]
     pub pinned: bool,
-    /// Whether this account has marked it.
+    /// Whether the user has starred it.
     #[serde(default)]
     pub starred: bool,
     /// Seconds until it disappears after it was read, if it does.
@@ -165,7 +166,8 @@ pub struct Message {
 }
 
 impl Message {
-    /// Returns what the author is called on a screen, also for a message that an earlier version has passed on.
+    /// Returns the display name of the author, also for a message from an earlier version that lacks
+    /// `sender_shown`.
     #[must_use]
     pub fn shown_sender(&self) -> Option<ShownName> {
         let (alias, account) = (self.sender.as_ref(), self.account.as_ref());
@@ -183,7 +185,7 @@ impl Message {
     }
 }
 
-/// An own message to a person, stored to be sent.
+/// A queued message to a person.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sent {
     /// Number in this vault. Events refer to it.
@@ -194,7 +196,7 @@ pub struct Sent {
     pub state: MessageState,
 }
 
-/// An own message to a room, stored to be sent.
+/// A queued message to a room.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SentToRoom {
     /// Number in this vault. Events refer to it.
@@ -249,6 +251,6 @@ pub struct Page {
     pub limit: Option<u64>,
     /// Only pinned messages.
     pub pinned: bool,
-    /// Only messages that this account has marked.
+    /// Only starred messages.
     pub starred: bool,
 }

@@ -54,7 +54,7 @@ pub struct Person {
     pub note: Option<String>,
     /// Name from the person's own profile.
     pub own_name: Option<String>,
-    /// What the person is called on a screen.
+    /// Display name of the person.
     #[serde(default)]
     pub shown: Option<ShownName>,
     /// Status text from the person's own profile.
@@ -109,11 +109,11 @@ pub struct Whoami {
     pub relay_url: String,
     /// Time of the registration.
     pub registered: Millis,
-    /// Time at which this vault was restored from a backup. Its device is not in the account since, and
-    /// can only read.
+    /// Time at which this vault was restored from a backup. Since then it is read-only, because its device does
+    /// not belong to the account.
     #[serde(default)]
     pub restored: Option<Millis>,
-    /// Time at which this device was revoked. It can only read since.
+    /// Time at which this device was revoked. Since then the vault is read-only.
     #[serde(default)]
     pub revoked: Option<Millis>,
 }
@@ -127,7 +127,7 @@ pub struct PeerRef {
     pub account: AccountId,
 }
 
-/// A request of somebody who is no contact to talk.
+/// A contact request: an invitation from a person who is not a contact.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
     /// Alias that they claim.

@@ -29,7 +29,7 @@ pub struct RecipientStatus {
     pub state: DeliveryState,
 }
 
-/// Receipts of an own message.
+/// Receipts of an outgoing message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MessageReceipts {
     /// Local number of the message.
@@ -47,7 +47,7 @@ pub struct MessageReceipts {
     pub people: Vec<RecipientStatus>,
 }
 
-/// A recipient received or read own messages.
+/// A recipient received or read messages of this account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReceiptUpdate {
     /// The room.

@@ -35,7 +35,7 @@ pub struct RoomMember {
     /// Name that the user gave the member, or the name from the member's own profile.
     #[serde(default)]
     pub name: Option<String>,
-    /// What the member is called on a screen.
+    /// Display name of the member.
     #[serde(default)]
     pub shown: Option<ShownName>,
     /// Role in the room.
@@ -98,8 +98,7 @@ pub enum MessageKind {
     Text,
     /// An event in the room, such as a new member.
     Room,
-    /// An own reaction, edit or deletion that is being sent. Histories do not show it, because it
-    /// changes another entry.
+    /// An outgoing reaction, edit or deletion. Histories do not show it, because it changes another entry.
     Mark,
 }
 

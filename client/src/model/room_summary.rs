@@ -65,7 +65,7 @@ pub struct RoomSummary {
     pub unread: u64,
     /// The last message.
     pub last: Option<Message>,
-    /// Reason of the state.
+    /// Reason for the state.
     pub reason: Option<String>,
     /// Days after which its messages are deleted from this vault, if they are.
     #[serde(default)]
@@ -83,7 +83,7 @@ pub struct RoomSummary {
     /// Whether it was marked as unread.
     #[serde(default)]
     pub marked_unread: bool,
-    /// Unfinished text.
+    /// Draft of the next message.
     #[serde(default)]
     pub draft: Option<String>,
 }

@@ -1,4 +1,4 @@
-//! What a person is called on a screen. Anybody can choose any name, so such a name never stands alone.
+//! Display names. Anybody can choose any name, so a self-chosen name is always shown with the address.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ use crate::text::printable::legible_line;
 /// Maximum length of a self-chosen name, characters. A longer one could push the address out of sight.
 const MAX_CHOSEN: usize = 40;
 
-/// What a person is called on a screen. Show both parts; [`Display`](fmt::Display) does.
+/// Display name of a person. Show both parts, as [`Display`](fmt::Display) does.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShownName {
     /// The name that the user gave the person, or else the person's own, or else the address. One line, safe to display.
@@ -20,7 +20,7 @@ pub struct ShownName {
     pub address: Option<String>,
 }
 
-/// All that a person can be called by.
+/// All names of a person.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Names<'a> {
     /// The name that the user gave them.
@@ -32,7 +32,7 @@ pub(crate) struct Names<'a> {
 }
 
 impl Names<'_> {
-    /// Decides what is shown. `None` if nothing tells who the person is.
+    /// Chooses the display name. Returns `None` if neither the alias nor the account is known.
     pub(crate) fn shown(self) -> Option<ShownName> {
         let address =
             self.alias.map(ToString::to_string).or_else(|| self.account.map(ToString::to_string))?;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What is being done to a file.
+/// Step in the transfer of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum TransferStep {

@@ -1,5 +1,5 @@
-//! Own messages on their way: intents, which wait to be sealed, and the outbox, which holds what is sealed until the
-//! relay has it.
+//! Queues of outgoing messages. An intent is a message that waits to be encrypted. The outbox holds its
+//! ciphertext until the relay has accepted it.
 
 use posthouse_spec::cbor::List;
 use posthouse_spec::{AccountId, Alias, Epoch, MessageId, Millis, Number, RoomId};
@@ -14,42 +14,40 @@ use crate::vault::db::columns::{
 };
 use crate::vault::files::uploads;
 
-/// An own message that can be sealed now.
+/// An outgoing message that can be encrypted now.
 pub(crate) struct PendingMessage {
-    /// Its place.
+    /// Local number.
     pub(crate) local: u64,
-    /// Its room.
     pub(crate) room: RoomId,
-    /// With whom.
+    /// Peer of a direct room.
     pub(crate) peer: Option<AccountId>,
-    /// When it was written.
+    /// Time at which it was written.
     pub(crate) sent: Millis,
-    /// The body.
     pub(crate) body: MessageBody,
-    /// What is in its seal: as it was before, if it is sealed again, or because it is no text.
+    /// Encoded content, if it is fixed already: for a message that is encrypted again, and for one that is not a
+    /// text.
     pub(crate) content: Option<Vec<u8>>,
-    /// Whether anybody is told what becomes of it.
+    /// Whether its progress is reported to the user.
     pub(crate) shown: bool,
-    /// Whether it says something, so that only those may send it who write in the room.
+    /// Whether it needs the permission to write in the room.
     pub(crate) speaks: bool,
 }
 
-/// A sealed message that the relay has not accepted.
+/// An encrypted message that the relay has not accepted yet.
 #[derive(Debug, Clone)]
 pub(crate) struct Outgoing {
-    /// Its number.
+    /// Number under which it is submitted.
     pub(crate) number: Number,
-    /// Its room.
     pub(crate) room: RoomId,
-    /// The epoch in which it is sealed.
+    /// Epoch for which it is encrypted.
     pub(crate) epoch: Epoch,
-    /// The sealed bytes.
+    /// Ciphertext.
     pub(crate) body: Vec<u8>,
-    /// Its place.
+    /// Local number.
     pub(crate) local: u64,
 }
 
-/// Stores an intent to bring a message to somebody, or to the room that it names.
+/// Stores the intent to send a message to a person or a room.
 pub(crate) async fn intend_to(db: &mut SqliteConnection, local: u64, to: &To) -> Result<(), VaultError> {
     match to {
         To::Person(alias) => intend(db, local, alias).await,
@@ -72,13 +70,13 @@ async fn intend(db: &mut SqliteConnection, local: u64, alias: &Alias) -> Result<
     Ok(())
 }
 
-/// An intent was sealed, or given up.
+/// Deletes an intent, after its message was encrypted or has failed.
 pub(crate) async fn forget_intent(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
     sqlx::query("DELETE FROM intents WHERE local = ?").bind(int(local)).execute(db).await?;
     Ok(())
 }
 
-/// Whether a message waits to be sealed for the first time: nobody else has heard of it.
+/// Returns true if a message was never encrypted, so that nobody else can have it.
 pub(crate) async fn is_unsealed(db: &mut SqliteConnection, local: u64) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM intents i JOIN messages m ON m.local = i.local WHERE i.local = ? AND m.id IS NULL)",
@@ -88,7 +86,7 @@ pub(crate) async fn is_unsealed(db: &mut SqliteConnection, local: u64) -> Result
     .await?)
 }
 
-/// A message of which nobody else has heard goes as if it had not been written.
+/// Deletes a message that was never encrypted, with its intent.
 pub(crate) async fn withdraw(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
     forget_intent(&mut *db, local).await?;
     uploads::release(&mut *db, local).await?;
@@ -96,9 +94,9 @@ pub(crate) async fn withdraw(db: &mut SqliteConnection, local: u64) -> Result<()
     Ok(())
 }
 
-/// Intents whose room can take them now, in order. One that names a room stays in it; the others go to the direct room
-/// with the lowest id. To a room that was left goes nothing but the word of that, and nothing at all to somebody whose domain
-/// contradicts the own relay.
+/// Returns the intents whose rooms are ready, in order. An intent that names a room stays in it; the others go
+/// to the direct room in which the peer wrote last, or else to that with the lowest id. A room that was left
+/// gets only the announcement of that. A person whose domain contradicts this account's relay gets nothing.
 pub(crate) async fn sealable(
     db: &mut SqliteConnection,
     limit: u32,
@@ -149,7 +147,7 @@ fn body(row: &SqliteRow) -> Result<MessageBody, VaultError> {
     })
 }
 
-/// Aliases for which intents wait without a room, and none is about to take this device in.
+/// Returns the aliases that have intents but no room, unless a room is about to add this device.
 pub(crate) async fn without_room(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Alias>, VaultError> {
     let rows = sqlx::query(
         "SELECT i.alias AS alias FROM intents i
@@ -166,7 +164,7 @@ pub(crate) async fn without_room(db: &mut SqliteConnection, now: Millis) -> Resu
     rows.iter().map(|row| name(row, "alias")).collect()
 }
 
-/// The intents for an alias that have no room, in order.
+/// Returns the intents for an alias that have no room, in order.
 pub(crate) async fn intents_for(db: &mut SqliteConnection, alias: &Alias) -> Result<Vec<u64>, VaultError> {
     let rows = sqlx::query(
         "SELECT i.local AS local FROM intents i JOIN messages m ON m.local = i.local
@@ -178,8 +176,8 @@ pub(crate) async fn intents_for(db: &mut SqliteConnection, alias: &Alias) -> Res
     rows.iter().map(|row| number(row, "local")).collect()
 }
 
-/// Messages that wait to be sealed again for a room that cannot go on are freed from it: they go to the next room. What was
-/// deleted meanwhile goes nowhere, and a mark keeps what it says.
+/// Detaches messages that wait to be encrypted again from a broken room, so that they go to the next one.
+/// Deleted messages are dropped, and a mark keeps its content.
 pub(crate) async fn requeue_from_broken_rooms(db: &mut SqliteConnection) -> Result<(), VaultError> {
     sqlx::query(
         "DELETE FROM intents WHERE local IN (SELECT m.local FROM messages m JOIN rooms r ON r.room = m.room
@@ -197,7 +195,7 @@ pub(crate) async fn requeue_from_broken_rooms(db: &mut SqliteConnection) -> Resu
     Ok(())
 }
 
-/// The intents for a room, in order.
+/// Returns the intents for a room, in order.
 pub(crate) async fn intents_of_room(
     db: &mut SqliteConnection,
     room: &RoomId,
@@ -211,7 +209,7 @@ pub(crate) async fn intents_of_room(
     rows.iter().map(|row| number(row, "local")).collect()
 }
 
-/// Whether anything of ours waits in a room, or is on its way to the relay.
+/// Returns true if a room has an intent or an item in the outbox.
 pub(crate) async fn waits_in(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM outbox WHERE room = ?1)
@@ -235,7 +233,7 @@ pub(crate) async fn has_control(db: &mut SqliteConnection, room: &RoomId) -> Res
     .await?)
 }
 
-/// Whether a message is shown to anybody.
+/// Returns true if the progress of a message is reported to the user.
 pub(crate) async fn is_shown(db: &mut SqliteConnection, local: u64) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE local = ? AND kind <> 'control')")
         .bind(int(local))
@@ -243,7 +241,7 @@ pub(crate) async fn is_shown(db: &mut SqliteConnection, local: u64) -> Result<bo
         .await?)
 }
 
-/// Says at all intents for an alias why they wait.
+/// Sets the reason for the delay of all intents for an alias.
 pub(crate) async fn set_waiting(
     db: &mut SqliteConnection,
     alias: &Alias,
@@ -269,7 +267,7 @@ fn read(row: &SqliteRow) -> Result<Outgoing, VaultError> {
     })
 }
 
-/// Stores a sealed message.
+/// Adds an encrypted message to the outbox.
 pub(crate) async fn push(db: &mut SqliteConnection, item: &Outgoing) -> Result<(), VaultError> {
     sqlx::query("INSERT INTO outbox (number, room, epoch, body, local) VALUES (?, ?, ?, ?, ?)")
         .bind(int(item.number.0))
@@ -282,7 +280,7 @@ pub(crate) async fn push(db: &mut SqliteConnection, item: &Outgoing) -> Result<(
     Ok(())
 }
 
-/// Sealed messages behind a number, in order.
+/// Returns the items of the outbox after a number, in order.
 pub(crate) async fn behind(
     db: &mut SqliteConnection,
     after: Number,
@@ -298,13 +296,13 @@ pub(crate) async fn behind(
 
 /// A message that the relay accepted.
 pub(crate) struct Accepted {
-    /// Its place.
+    /// Local number.
     pub(crate) local: u64,
-    /// Its room.
     pub(crate) room: RoomId,
 }
 
-/// The relay has everything up to this number: returns what of it is shown and newly there, in order.
+/// Records that the relay has accepted everything up to this number. Returns the newly accepted messages that
+/// are reported to the user, in order.
 pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result<Vec<Accepted>, VaultError> {
     sqlx::query(
         "UPDATE messages SET state = 'accepted', reason = NULL
@@ -313,7 +311,7 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
     .bind(int(through.0))
     .execute(&mut *db)
     .await?;
-    // What was deleted while it was on its way was kept for that way only.
+    // A message that was deleted in transit was kept only until the relay had it.
     sqlx::query(
         "UPDATE messages SET content = NULL
          WHERE local IN (SELECT local FROM outbox WHERE number <= ?) AND (deleted IS NOT NULL
@@ -335,13 +333,13 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
         .collect()
 }
 
-/// Takes a sealed message out.
+/// Removes an item from the outbox.
 pub(crate) async fn remove(db: &mut SqliteConnection, item: Number) -> Result<(), VaultError> {
     sqlx::query("DELETE FROM outbox WHERE number = ?").bind(int(item.0)).execute(db).await?;
     Ok(())
 }
 
-/// Gives a sealed message another, lower number.
+/// Gives an item of the outbox a lower number.
 pub(crate) async fn renumber(db: &mut SqliteConnection, from: Number, to: Number) -> Result<(), VaultError> {
     sqlx::query("UPDATE outbox SET number = ? WHERE number = ?")
         .bind(int(to.0))
@@ -351,7 +349,7 @@ pub(crate) async fn renumber(db: &mut SqliteConnection, from: Number, to: Number
     Ok(())
 }
 
-/// A message goes back to be sealed again. Its own alias no longer matters: it stays in its room.
+/// Turns an item of the outbox back into an intent. It stays in its room, whatever alias it was written to.
 pub(crate) async fn requeue_for_encryption(
     db: &mut SqliteConnection,
     item: &Outgoing,
@@ -368,23 +366,23 @@ pub(crate) async fn requeue_for_encryption(
     Ok(())
 }
 
-/// How many messages are sealed and not accepted.
+/// Returns the number of items in the outbox.
 pub(crate) async fn count(db: &mut SqliteConnection) -> Result<u64, VaultError> {
     let count: i64 = sqlx::query_scalar("SELECT count(*) FROM outbox").fetch_one(db).await?;
     Ok(count.unsigned_abs())
 }
 
-/// An own message that waits.
+/// An outgoing message that the relay does not have yet.
 pub(crate) struct Waiting {
-    /// Its place.
+    /// Local number.
     pub(crate) local: u64,
-    /// For whom it is.
+    /// Recipient of a direct message.
     pub(crate) to: Option<Alias>,
-    /// Why it waits.
+    /// Reason for the delay.
     pub(crate) reason: Option<String>,
 }
 
-/// All own messages that the relay does not have.
+/// Returns all outgoing messages that the relay does not have yet.
 pub(crate) async fn waiting(db: &mut SqliteConnection) -> Result<Vec<Waiting>, VaultError> {
     let rows = sqlx::query(
         "SELECT local, to_alias, reason FROM messages

@@ -1,4 +1,4 @@
-//! Own messages that wait to be sealed.
+//! Outgoing messages before their encryption.
 
 use std::fmt;
 
@@ -11,12 +11,12 @@ use crate::model::body::{Expiry, Mentions, MessageBody};
 use crate::vault::db::columns::{int, json_column, number};
 use crate::vault::messages::order;
 
-/// To whom something goes.
+/// Recipient of a message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum To {
-    /// To somebody, in whichever direct room there is by then.
+    /// A person. The direct room is chosen when the message is encrypted.
     Person(Alias),
-    /// To a room of many.
+    /// A group or an announcement room.
     Room(RoomId),
 }
 
@@ -45,7 +45,7 @@ impl To {
     }
 }
 
-/// Stores a message to be sealed; returns its place.
+/// Stores an outgoing message. Returns its local number.
 pub(crate) async fn insert(
     db: &mut SqliteConnection,
     to: &To,
@@ -79,23 +79,21 @@ pub(crate) async fn insert(
     Ok(local)
 }
 
-/// A mark that is to be sealed.
+/// An outgoing mark: a reaction, edit, deletion or setting.
 pub(crate) struct Outgoing<'a> {
-    /// To whom it goes.
     pub(crate) to: &'a To,
-    /// This account.
     pub(crate) author: &'a AccountId,
-    /// Its id, as far as the room is known in which it will be sealed.
+    /// Provisional if the room is not known yet.
     pub(crate) id: &'a MessageId,
     /// The message that it changes, if it is about one.
     pub(crate) about: Option<&'a MessageId>,
-    /// What is in its seal.
+    /// Encoded content.
     pub(crate) content: &'a [u8],
-    /// Whether nobody asks what becomes of it.
+    /// Whether its progress is hidden from the user.
     pub(crate) quiet: bool,
 }
 
-/// Stores the content of a mark to be sealed, which no history shows; returns its place.
+/// Stores an outgoing mark, which no history shows. Returns its local number.
 pub(crate) async fn insert_mark(
     db: &mut SqliteConnection,
     mark: &Outgoing<'_>,
@@ -119,7 +117,7 @@ pub(crate) async fn insert_mark(
     number(&row, "local")
 }
 
-/// A message that was never sealed says something else.
+/// Replaces the text of a message that was never encrypted.
 pub(crate) async fn rewrite(
     db: &mut SqliteConnection,
     local: u64,

@@ -1,4 +1,4 @@
-//! Messages.
+//! The table of messages: storing, reading, and their states.
 
 use posthouse_spec::{AccountId, MessageId, Millis, Number, RoomId};
 use sqlx::Row as _;
@@ -17,10 +17,10 @@ use crate::vault::db::columns::{
     enum_by_name, id, int, json, json_column, number, optional_id, optional_name, optional_number,
 };
 
-/// The rank of what came through this vault, as migration 4 has it; what was imported has a lower one.
+/// Lowest rank of a message that was sent or received here (see migration 4). Imported messages rank below it.
 const LIVE: u64 = 1 << 62;
 
-/// Every column of [`Message`], with the aliases that stand for its accounts now.
+/// Selects every column of [`Message`], with the current aliases of its accounts.
 macro_rules! select {
     ($rest:literal) => {
         concat!(
@@ -61,7 +61,7 @@ macro_rules! select {
     };
 }
 
-/// The columns, for a condition of another file.
+/// The query without a condition, for other files to add theirs.
 pub(crate) const SELECT: &str = select!("");
 
 /// Reads a row of [`SELECT`].
@@ -112,7 +112,8 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
     })
 }
 
-/// What a message answers: all that is known of it, or its id alone.
+/// Reads the reference to the message that a reply answers. It has only the id if that message is not in the
+/// vault.
 fn quoted(row: &SqliteRow) -> Result<Option<Quote>, VaultError> {
     let Some(id) = optional_id(row, "about", MessageId::from_slice)? else { return Ok(None) };
     let message = json(row, "quoted")?;
@@ -128,38 +129,35 @@ pub(crate) async fn details(db: &mut SqliteConnection, local: u64) -> Result<Det
     Ok(row.map(|row| json(&row, "details")).transpose()?.flatten().unwrap_or_default())
 }
 
-/// A message that came.
+/// A received message.
 pub(crate) struct Incoming<'a> {
-    /// The room.
     pub(crate) room: &'a RoomId,
-    /// With whom the conversation is.
+    /// Peer of a direct room.
     pub(crate) peer: Option<&'a AccountId>,
-    /// Who wrote it.
+    /// Author.
     pub(crate) account: Option<&'a AccountId>,
-    /// Its id.
     pub(crate) id: Option<&'a MessageId>,
     /// Whether this account wrote it, on another device.
     pub(crate) own: bool,
-    /// When the relay took it.
+    /// Time at which the relay received it.
     pub(crate) sent: Millis,
-    /// When its sender says that it was written.
+    /// Time at which it was written, according to its author.
     pub(crate) written: Option<Millis>,
-    /// What was in the seal.
+    /// Decrypted content, encoded.
     pub(crate) content: Option<&'a [u8]>,
-    /// The body; absent where the message could not be decrypted or is not shown.
+    /// Absent if the message could not be decrypted or is not shown.
     pub(crate) body: Option<&'a MessageBody>,
     /// Whether it mentions this account.
     pub(crate) mentioned: bool,
-    /// The state.
     pub(crate) state: MessageState,
-    /// Why it could not be decrypted, or is not shown.
+    /// Reason why it could not be decrypted, or is not shown.
     pub(crate) reason: Option<&'a str>,
-    /// The hash of the sealed body.
+    /// Hash of the ciphertext.
     pub(crate) body_hash: Option<[u8; 32]>,
 }
 
-/// Stores a message that came; `None` where its sender's id is there already. One that could not be opened before takes the place
-/// of the line that stood for it.
+/// Stores a received message. Returns `None` for a duplicate of its author's id. A message that could not be
+/// decrypted before replaces its placeholder.
 pub(crate) async fn insert_incoming(
     db: &mut SqliteConnection,
     message: &Incoming<'_>,
@@ -204,7 +202,7 @@ pub(crate) async fn insert_incoming(
     row.map(|row| number(&row, "local")).transpose()
 }
 
-/// Whether a sealed body was opened before.
+/// Returns true if a ciphertext was decrypted before.
 pub(crate) async fn was_opened(db: &mut SqliteConnection, body_hash: &[u8; 32]) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE body_hash = ? AND state = 'received')",
@@ -214,23 +212,21 @@ pub(crate) async fn was_opened(db: &mut SqliteConnection, body_hash: &[u8; 32]) 
     .await?)
 }
 
-/// What is kept of an own message when it is sealed.
+/// Data that is stored when an outgoing message is encrypted.
 pub(crate) struct EncryptedForm<'a> {
-    /// Its place.
+    /// Local number.
     pub(crate) local: u64,
-    /// Its room.
     pub(crate) room: &'a RoomId,
-    /// With whom.
+    /// Peer of a direct room.
     pub(crate) peer: Option<&'a AccountId>,
-    /// Its id.
     pub(crate) id: &'a MessageId,
-    /// What is in the seal: the same again if it is sealed again.
+    /// Encoded content. It stays the same if the message is encrypted again.
     pub(crate) content: &'a [u8],
-    /// Under which number it is submitted.
+    /// Number under which it is submitted.
     pub(crate) number: Number,
 }
 
-/// An own message was sealed.
+/// Records that an outgoing message was encrypted.
 pub(crate) async fn set_sealed(
     db: &mut SqliteConnection,
     sealed: &EncryptedForm<'_>,
@@ -251,7 +247,7 @@ pub(crate) async fn set_sealed(
     Ok(())
 }
 
-/// What became of an own message.
+/// Sets the state of an outgoing message.
 pub(crate) async fn set_state(
     db: &mut SqliteConnection,
     local: u64,
@@ -267,7 +263,7 @@ pub(crate) async fn set_state(
     Ok(())
 }
 
-/// Under which number an own message is submitted now; `None` while it waits to be sealed again.
+/// Sets the number under which an outgoing message is submitted; `None` while it waits to be encrypted again.
 pub(crate) async fn set_number(
     db: &mut SqliteConnection,
     local: u64,
@@ -281,7 +277,7 @@ pub(crate) async fn set_number(
     Ok(())
 }
 
-/// The own message that was submitted under this number.
+/// Returns the outgoing message that was submitted under this number.
 pub(crate) async fn by_number(
     db: &mut SqliteConnection,
     room: &RoomId,
@@ -295,7 +291,7 @@ pub(crate) async fn by_number(
     row.map(|row| number(&row, "local")).transpose()
 }
 
-/// One message, or an own mark.
+/// Returns a message or an outgoing mark by its local number.
 pub(crate) async fn by_local(db: &mut SqliteConnection, local: u64) -> Result<Option<Message>, VaultError> {
     sqlx::query(select!("WHERE m.local = ? AND m.kind <> 'control'"))
         .bind(int(local))
@@ -315,7 +311,7 @@ pub(crate) async fn by_locals(db: &mut SqliteConnection, locals: &[u64]) -> Resu
     rows.iter().map(read).collect()
 }
 
-/// Messages behind a place, of all conversations, oldest first.
+/// Returns the messages of all conversations after a local number, oldest first.
 pub(crate) async fn behind(
     db: &mut SqliteConnection,
     after: u64,
@@ -331,13 +327,13 @@ pub(crate) async fn behind(
     rows.iter().map(read).collect()
 }
 
-/// All unread messages, oldest first.
+/// Returns all unread messages, oldest first.
 pub(crate) async fn unread(db: &mut SqliteConnection) -> Result<Vec<Message>, VaultError> {
     let rows = sqlx::query(select!("WHERE m.unread = 1 ORDER BY m.local")).fetch_all(db).await?;
     rows.iter().map(read).collect()
 }
 
-/// Whether somebody has ever written to this account alone.
+/// Returns true if a person has ever sent a direct message to this account.
 pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
     Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ?1 AND account = ?1)")
         .bind(peer.as_bytes().as_slice())
@@ -347,15 +343,14 @@ pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> 
 
 /// A message that was read.
 pub(crate) struct Read {
-    /// Its room.
     pub(crate) room: RoomId,
-    /// Its conversation, as records name it.
+    /// Key of its conversation in the shared records.
     pub(crate) conversation: String,
-    /// When the relay took it.
+    /// Time at which the relay received it.
     pub(crate) sent: Millis,
 }
 
-/// A message was read; returns which one, if that is new.
+/// Marks a message as read. Returns it if it was unread.
 pub(crate) async fn mark_read(db: &mut SqliteConnection, local: u64) -> Result<Option<Read>, VaultError> {
     let row = sqlx::query(
         "UPDATE messages SET unread = 0 WHERE unread = 1 AND local = ? AND room IS NOT NULL
@@ -374,7 +369,7 @@ pub(crate) async fn mark_read(db: &mut SqliteConnection, local: u64) -> Result<O
     .transpose()
 }
 
-/// When the first message of a conversation was sent that nobody has read.
+/// Returns the time at which the first unread message of a conversation was sent.
 pub(crate) async fn first_unread(
     db: &mut SqliteConnection,
     conversation: &str,
@@ -388,7 +383,7 @@ pub(crate) async fn first_unread(
     row.map(|row| Ok(Millis(number(&row, "sent")?))).transpose()
 }
 
-/// Everything in a conversation up to a time was read; returns what was not before, with its room.
+/// Marks a conversation as read up to a time. Returns the messages that were unread, with their rooms.
 pub(crate) async fn read_until(
     db: &mut SqliteConnection,
     conversation: &[u8],
@@ -406,7 +401,7 @@ pub(crate) async fn read_until(
         .collect()
 }
 
-/// Nobody is shown this line.
+/// Hides an entry from the history.
 pub(crate) async fn conceal(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
     sqlx::query("UPDATE messages SET kind = 'control', unread = 0 WHERE local = ?")
         .bind(int(local))
