@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn who_asks_as_an_honest_relay_does_waits_and_who_asks_more_is_refused() {
+    fn requests_at_an_honest_rate_wait_and_faster_ones_are_refused() {
         let mut budget = Budget::new(PeerLimits { requests_per_second: 100, ..PeerLimits::default() });
         for _ in 0..200 {
             assert_eq!(budget.handle_request(RequestKind::Room, NOW), Ok(0));

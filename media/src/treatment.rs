@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_a_picture_goes() {
+    fn data_after_a_picture_is_removed() {
         let picture = quarters(60, 40);
         for original in [jpeg(&picture, 1), png(&picture, 1), webp(&picture, 1)] {
             let (_, expected) = sent(&original, "a", Treatment::AsFile);

@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_done_to_it_is_told_by_the_segment() {
+    fn damage_is_reported_with_its_segment() {
         let sealed = seal(&vec![7; 3 * SEGMENT_LEN]);
         let (step, start) = (SEGMENT_LEN + SEGMENT_TAG, 32);
         for segment in 0..3 {

@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_another_meaning_or_none_is_refused() {
+    fn an_ambiguous_or_invalid_address_is_refused() {
         for bad in [
             "",
             "@",

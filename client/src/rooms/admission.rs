@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn of_several_reasons_the_one_that_lasts_is_told() {
+    fn a_refusal_names_the_most_permanent_reason() {
         let told = |link: LinkRow, conditions: JoinConditions| join_outcome(&link, &conditions, NOW);
         assert_eq!(told(link(), conditions()), JoinOutcome::Admitted);
         assert_eq!(told(LinkRow { approve: true, ..link() }, conditions()), JoinOutcome::Waits);

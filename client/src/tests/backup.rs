@@ -165,7 +165,7 @@ async fn wrong_words_are_told_by_their_place() {
 }
 
 #[tokio::test]
-async fn what_was_altered_or_cut_off_is_refused_by_its_segment() {
+async fn an_altered_or_truncated_backup_is_refused_with_its_segment() {
     let kept = Kept::written().await;
     let whole = fs::read(&kept.file).expect("the file");
     let step = 65_552;
@@ -256,7 +256,7 @@ async fn a_vault_without_a_backup_key_learns_it_from_the_words() {
 }
 
 #[tokio::test]
-async fn of_every_table_it_is_decided_whether_a_backup_holds_it() {
+async fn every_table_is_either_backed_up_or_excluded() {
     let world = World::new();
     let alice = world.person("alice").await;
     let mut reader = alice.context().vault.read().await.expect("a turn");

@@ -103,7 +103,7 @@ fn devices(id: u64, about: u8) -> ChangeRow {
 }
 
 #[test]
-fn who_comes_back_with_a_new_device_is_let_in_before_the_lost_one_goes() {
+fn a_new_device_is_added_before_the_lost_one_is_removed() {
     let lost = [(BOB, 2)];
     let plan = planned_without(&context(), &[devices(1, BOB)], &packages(&[BOB], 1), &lost);
     assert_eq!((plan.taken.len(), plan.contents.adds.len(), plan.contents.removes.len()), (1, 1, 0));
@@ -130,7 +130,7 @@ fn devices_wait_until_their_key_packages_are_claimed() {
 }
 
 #[test]
-fn what_goes_together_goes_into_one_commit() {
+fn compatible_changes_share_one_commit() {
     let wanted = [add(1, CAROL), remove(2, BOB), add(3, DAVE)];
     let plan = planned(&context(), &wanted, &packages(&[CAROL, DAVE], 1));
     assert_eq!(plan.taken, [1, 2, 3]);
@@ -148,7 +148,7 @@ fn people_come_in_by_other_commits_than_those_that_change_the_rules() {
 }
 
 #[test]
-fn who_is_held_up_holds_up_only_what_is_about_them() {
+fn a_delayed_change_delays_only_changes_of_the_same_person() {
     let wanted = [add(1, CAROL), role(2, CAROL, Role::Admin), role(3, BOB, Role::Admin)];
     let plan = planned(&context(), &wanted, &BTreeMap::new());
     assert_eq!((&plan.taken[..], &plan.behind[..]), (&[3][..], &[2][..]));
@@ -167,7 +167,7 @@ fn changes_about_one_person_keep_their_order() {
 }
 
 #[test]
-fn what_the_room_is_already_needs_no_commit() {
+fn a_change_without_effect_needs_no_commit() {
     let wanted = [add(1, BOB), remove(2, CAROL), role(3, OWN, Role::Owner)];
     let plan = planned(&context(), &wanted, &BTreeMap::new());
     assert_eq!(plan.done, [1, 2, 3]);
@@ -187,7 +187,7 @@ fn handing_the_room_over_goes_alone_and_last() {
 }
 
 #[test]
-fn who_goes_takes_no_role_along() {
+fn a_removed_member_keeps_no_role() {
     let mut context = context();
     context.admins = posthouse_spec::cbor::List::new(vec![account(BOB)]).expect("one");
     let plan = planned(&context, &[remove(1, BOB)], &BTreeMap::new());
@@ -207,7 +207,7 @@ fn no_more_devices_than_the_suite_admits() {
 }
 
 #[test]
-fn what_was_decided_against_waits_for_its_time() {
+fn a_rejected_change_waits_for_its_retry() {
     let mut late = remove(1, BOB);
     late.due = Millis(101);
     let plan = planned(&context(), &[late, role(2, BOB, Role::Admin)], &BTreeMap::new());

@@ -59,7 +59,7 @@ async fn consent_before_the_check_waits_for_it() {
 }
 
 #[tokio::test]
-async fn who_is_blocked_is_not_heard() {
+async fn messages_of_a_blocked_person_are_not_shown() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);
     let room = a_letter_from(&world, &alice, &bob, &["one"]).await;
@@ -77,7 +77,7 @@ async fn who_is_blocked_is_not_heard() {
 }
 
 #[tokio::test]
-async fn who_is_no_longer_blocked_is_heard_in_the_room_to_which_they_write() {
+async fn messages_of_an_unblocked_person_are_shown_in_their_room() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);
     let room = a_letter_from(&world, &alice, &bob, &["one"]).await;
@@ -124,7 +124,7 @@ async fn an_invitation_for_somebody_else_is_dropped() {
 }
 
 #[tokio::test]
-async fn who_is_accepted_before_the_check_is_a_contact_after_it() {
+async fn a_person_accepted_before_the_check_is_a_contact_after_it() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
     alice.client.create_room(&wanted("Tea", &[&bob])).await.expect("made");

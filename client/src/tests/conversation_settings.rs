@@ -54,7 +54,7 @@ async fn a_message_disappears_once_it_was_read_and_though_nobody_was_there() {
 }
 
 #[tokio::test]
-async fn who_comes_later_hears_how_long_messages_stay() {
+async fn a_later_member_learns_the_timer() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);

@@ -37,7 +37,7 @@ fn record(name: &str, value: Option<&str>, time: u64) -> Record {
 }
 
 #[tokio::test]
-async fn what_one_device_does_the_other_does_and_has_nothing_to_add() {
+async fn records_of_one_device_are_applied_by_the_other_and_not_sent_back() {
     let world = World::new();
     // Two vaults that know the same person act as two devices.
     let (phone, laptop, bob) =
@@ -79,7 +79,7 @@ async fn what_one_device_does_the_other_does_and_has_nothing_to_add() {
 }
 
 #[tokio::test]
-async fn what_makes_no_sense_is_passed_over() {
+async fn invalid_records_are_skipped() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);
     alice.trusts(&bob).await;

@@ -51,7 +51,7 @@ async fn a_timer_and_a_pin_stand_between_the_same_messages_for_both() {
 }
 
 #[tokio::test]
-async fn of_two_concurrent_timers_the_later_one_is_in_force() {
+async fn the_later_of_two_concurrent_timers_is_in_force() {
     let (world, alice, bob) = letters(&["one"]).await;
     let (hers, his) = (Conversation::With(bob.alias().clone()), Conversation::With(alice.alias().clone()));
     for seconds in [60, 600, 6000] {

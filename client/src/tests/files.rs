@@ -209,7 +209,7 @@ async fn a_backup_that_fails_to_restore_leaves_no_files() {
 }
 
 #[tokio::test]
-async fn what_is_to_be_seen_once_is_not_forwarded() {
+async fn a_view_once_file_is_not_forwarded() {
     let alice = World::new().person("alice").await;
     let to = Conversation::With("bob@h.localhost".parse().unwrap());
     let path = alice.key_file.with_file_name("roses.jpg");

@@ -160,7 +160,7 @@ async fn a_lost_answer_changes_nothing_twice() {
 }
 
 #[tokio::test]
-async fn what_is_refused_says_why() {
+async fn a_refused_change_has_a_reason() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);
@@ -206,7 +206,7 @@ async fn a_refusal_of_the_hub_is_tried_again_one_by_one() {
 }
 
 #[tokio::test]
-async fn what_one_may_not_holds_up_nothing_that_one_may() {
+async fn a_forbidden_change_does_not_delay_permitted_ones() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);
@@ -296,7 +296,7 @@ async fn key_packages_of_another_suite_are_of_no_use() {
 }
 
 #[tokio::test]
-async fn who_is_removed_meanwhile_changes_nothing_more() {
+async fn a_member_who_is_removed_meanwhile_changes_nothing_more() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);

@@ -357,7 +357,7 @@ async fn an_export_that_another_program_wrote_again_is_the_same_export() {
 }
 
 #[tokio::test]
-async fn what_is_too_old_is_deleted_with_its_index() {
+async fn old_messages_are_deleted_with_their_index() {
     let world = World::new();
     let (alice, bob, founded) = friends(&world).await;
     tells(&world, &alice, &bob, &["an old secret", "a new letter"]).await;

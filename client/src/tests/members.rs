@@ -18,7 +18,7 @@ use crate::model::room_summary::RoomState;
 use crate::{ClientError, NewRoom, RoomChange, RoomFault};
 
 #[tokio::test]
-async fn who_is_removed_sees_it_and_keeps_what_was_said() {
+async fn a_removed_member_sees_the_removal_and_keeps_the_history() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 2).await, hub.person("carol", 1).await);
@@ -96,7 +96,7 @@ async fn an_invitation_that_does_not_hold_keeps_no_later_one_out() {
 }
 
 #[tokio::test]
-async fn who_was_removed_still_gets_what_was_said_before() {
+async fn a_removed_member_still_gets_earlier_messages() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 2).await);
     let all = [&alice, &bob];
@@ -112,7 +112,7 @@ async fn who_was_removed_still_gets_what_was_said_before() {
 }
 
 #[tokio::test]
-async fn who_leaves_is_let_go_by_whoever_is_there() {
+async fn a_leaving_member_is_removed_by_any_online_member() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);
@@ -162,7 +162,7 @@ async fn only_admins_write_in_a_room_for_announcements() {
 }
 
 #[tokio::test]
-async fn what_a_room_is_called_is_said_once_and_to_newcomers() {
+async fn the_name_of_a_room_is_sent_once_and_to_new_members() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);
@@ -263,7 +263,7 @@ async fn nobody_lets_another_leave() {
 }
 
 #[tokio::test]
-async fn who_may_not_change_the_room_does_not_name_it() {
+async fn a_member_without_permission_cannot_rename_the_room() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
     let room = group(&hub, &[&alice, &bob]).await;
@@ -313,7 +313,7 @@ async fn an_invitation_of_one_who_may_not_invite_is_not_joined() {
 }
 
 #[tokio::test]
-async fn what_waits_for_a_room_that_is_left_is_not_sent() {
+async fn messages_queued_for_a_room_that_was_left_are_not_sent() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
     let all = [&alice, &bob];

@@ -249,7 +249,7 @@ async fn reactions_come_and_go_and_answers_quote() {
 }
 
 #[tokio::test]
-async fn what_nobody_has_heard_is_changed_without_a_word() {
+async fn an_unsent_message_is_changed_without_a_notification() {
     let (world, alice, bob) = letters(&["first"]).await;
     let sent = alice.client.send(bob.alias(), "secnod").await.expect("queued").local;
     assert_eq!(alice.client.edit(sent, "second").await.expect("changed"), sent);

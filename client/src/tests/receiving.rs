@@ -64,7 +64,7 @@ async fn a_message_that_its_sender_sealed_twice_is_shown_once() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_opened_is_said() {
+async fn an_undecryptable_message_is_reported() {
     let world = World::new();
     let (alice, bob, _) = friends(&world).await;
     let items = letters(&world, &alice, &bob, &["zero", "one", "two"]).await;
@@ -143,7 +143,7 @@ async fn two_rooms_at_once() -> (Person, Person, RoomId) {
 }
 
 #[tokio::test]
-async fn of_two_rooms_founded_at_once_the_letters_keep_their_order() {
+async fn messages_keep_their_order_in_two_rooms_created_at_once() {
     let (alice, bob, hers) = two_rooms_at_once().await;
     bob.finds_out(&hers).await;
     bob.client.accept(alice.alias()).await.expect("joined");
@@ -151,7 +151,7 @@ async fn of_two_rooms_founded_at_once_the_letters_keep_their_order() {
 }
 
 #[tokio::test]
-async fn what_waited_for_an_invitation_is_opened_when_that_is_given_up() {
+async fn messages_held_for_an_invitation_are_decrypted_when_it_is_given_up() {
     let (alice, bob, hers) = two_rooms_at_once().await;
     let context = bob.context();
     let request = {

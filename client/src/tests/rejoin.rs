@@ -43,7 +43,7 @@ async fn returns(person: &Person, room: &RoomId) -> Vec<bool> {
 }
 
 #[tokio::test]
-async fn who_lost_the_keys_of_a_room_comes_back_and_reads_all_of_it() {
+async fn a_device_that_lost_the_keys_of_a_room_rejoins_and_reads_everything() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);
@@ -80,7 +80,7 @@ async fn who_lost_the_keys_of_a_room_comes_back_and_reads_all_of_it() {
 }
 
 #[tokio::test]
-async fn who_answers_in_anothers_place_does_not_silence_them() {
+async fn an_answer_in_place_of_another_member_does_not_silence_them() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);
@@ -144,7 +144,7 @@ async fn where_the_key_of_the_leaf_is_lost_too_people_meet_in_another_room() {
 }
 
 #[tokio::test]
-async fn what_was_missed_is_fetched_and_else_the_room_is_entered_anew() {
+async fn missed_commits_are_fetched_or_else_the_room_is_rejoined() {
     for no_log in [false, true] {
         let hub = Hub::new(World::new()).await;
         let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
@@ -167,7 +167,7 @@ async fn what_was_missed_is_fetched_and_else_the_room_is_entered_anew() {
 }
 
 #[tokio::test]
-async fn who_writes_into_an_epoch_that_is_over_finds_out_by_asking() {
+async fn a_device_that_writes_in_a_past_epoch_finds_out_by_asking() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
     let room = group(&hub, &[&alice, &bob]).await;
@@ -206,7 +206,7 @@ async fn another_commit_that_is_faster_keeps_nobody_out() {
 }
 
 #[tokio::test]
-async fn who_was_removed_meanwhile_is_told_so() {
+async fn a_member_who_was_removed_meanwhile_is_told_so() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 1).await);
     let room = group(&hub, &[&alice, &bob]).await;
@@ -221,7 +221,7 @@ async fn who_was_removed_meanwhile_is_told_so() {
 }
 
 #[tokio::test]
-async fn who_was_removed_while_they_were_lost_can_be_invited_again() {
+async fn a_member_who_was_removed_while_out_of_sync_can_be_invited_again() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 2).await);
     let all = [&alice, &bob];

@@ -193,7 +193,7 @@ async fn a_member_whose_new_device_cannot_be_invited_yet_stays_in_the_group() {
 }
 
 #[tokio::test]
-async fn who_adds_a_new_device_to_a_direct_room_does_not_become_a_contact() {
+async fn adding_a_new_device_to_a_direct_room_makes_nobody_a_contact() {
     let world = World::new();
     let (zed, bob) = (world.person("zed").await, world.person("bob").await);
     let founded = world.found(&bob, &zed).await;

@@ -17,7 +17,7 @@ async fn role_in_context(seen_by: &Person, room: &RoomId, of: &Person) -> Role {
 }
 
 #[tokio::test]
-async fn who_has_left_is_added_again_only_without_the_role() {
+async fn a_member_who_has_left_is_added_again_only_without_the_role() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 2).await, hub.person("carol", 1).await);

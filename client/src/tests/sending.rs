@@ -29,7 +29,7 @@ async fn states(person: &Person, other: &Person) -> Vec<MessageState> {
 }
 
 #[tokio::test]
-async fn what_was_not_accepted_is_sent_again_byte_for_byte() {
+async fn an_unaccepted_message_is_sent_again_byte_for_byte() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);
     world.found(&alice, &bob).await;
@@ -80,7 +80,7 @@ async fn a_stale_epoch_waits_for_the_decision_and_keeps_the_order() {
 }
 
 #[tokio::test]
-async fn what_stands_behind_a_stale_message_waits_for_no_further_epoch() {
+async fn messages_after_a_stale_one_wait_for_no_further_epoch() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);
     let with_bob = world.found(&alice, &bob).await;
@@ -179,7 +179,7 @@ async fn word_of_a_failure_reaches_the_message() {
 }
 
 #[tokio::test]
-async fn of_two_rooms_with_one_person_the_lower_is_written_to() {
+async fn messages_go_to_the_lower_of_two_rooms_with_one_person() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);
     let mine = world.found(&alice, &bob).await;

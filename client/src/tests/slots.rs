@@ -106,7 +106,7 @@ async fn reads(person: &Person, count: usize) {
 }
 
 #[tokio::test]
-async fn who_sends_learns_what_came_and_what_was_read() {
+async fn a_sender_learns_of_delivery_and_reading() {
     let world = World::new();
     let (alice, bob, room) = friends(&world).await;
     let places = letters(&world, &alice, &bob, &["one", "two", "three"]).await;
@@ -136,7 +136,7 @@ async fn who_sends_learns_what_came_and_what_was_read() {
 }
 
 #[tokio::test]
-async fn who_switches_receipts_off_neither_tells_nor_is_told() {
+async fn disabled_receipts_are_neither_sent_nor_shown() {
     let world = World::new();
     let (alice, bob, _) = friends(&world).await;
     let off = PrivacyChange { receipts: Some(false), ..PrivacyChange::default() };
@@ -159,7 +159,7 @@ async fn who_switches_receipts_off_neither_tells_nor_is_told() {
 }
 
 #[tokio::test]
-async fn who_comes_later_is_not_waited_for() {
+async fn a_later_member_does_not_count_as_a_recipient() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob, carol) =
         (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 1).await);

@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_is_no_manifest_is_named_so() {
+    async fn a_response_that_is_no_manifest_is_reported_as_such() {
         let base = serve(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nhi".to_vec()).await;
         let fault = fault_of(&format!("\"b.example\" = \"{base}\""), "b.example").await;
         assert!(matches!(fault, DiscoveryError::Malformed { .. }), "{fault}");

@@ -230,7 +230,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_handed_on_is_never_more_than_a_neighbour_takes() {
+    fn forwarding_stays_within_the_limit_of_a_neighbour() {
         let (mut forward_limits, mut neighbour_limits, neighbour) = (
             ForwardLimits::new(),
             RateLimiter::new(Rate::new(1, REFILL_MS, BURST), MAX_LIMITED),

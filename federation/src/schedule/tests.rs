@@ -167,7 +167,7 @@ fn relays_that_failed_leave_room_for_others() {
 }
 
 #[test]
-fn who_is_only_greeted_is_called_once() {
+fn a_peer_that_only_gets_a_hello_is_dialled_once() {
     let mut schedule = Schedule::default();
     schedule.handle_want(&domain(0));
     assert_eq!(steps(&mut schedule, 0), [Step::Connect(domain(0))]);

@@ -102,7 +102,7 @@ async fn a_reservation_is_made_again_after_the_other_relay_was_down() {
 }
 
 #[tokio::test]
-async fn who_is_not_on_the_list_gets_no_reservation() {
+async fn an_unlisted_relay_gets_no_reservation() {
     let network = TestNetwork::new().await;
     let (mut p, mut home) = public_and_home(&network, &["other.localhost"], false).await;
     let trouble = || {

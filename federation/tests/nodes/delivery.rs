@@ -68,7 +68,7 @@ async fn each_transport_does_alone() {
 }
 
 #[tokio::test]
-async fn what_waited_for_a_relay_arrives_when_it_returns() {
+async fn queued_items_arrive_when_their_relay_returns() {
     let network = TestNetwork::new().await;
     let (mut a, mut b) = two(&network).await;
     a.post(&b, "item 0");

@@ -246,7 +246,7 @@ async fn greet(mut control: libp2p_stream::Control, target: PeerId, relay: &Rela
 type Lie<'a> = Box<dyn Fn(&Relay) -> Vec<u8> + 'a>;
 
 #[tokio::test]
-async fn what_does_not_hold_is_not_handed_on() {
+async fn invalid_gossip_is_not_forwarded() {
     let network = TestNetwork::new().await;
     let mut b = Relay::new(&network, "b.localhost", 2);
     let mut known = Relay::new(&network, "known.localhost", 5);

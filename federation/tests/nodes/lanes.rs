@@ -70,7 +70,7 @@ async fn a_relay_restored_from_a_copy_sends_what_it_numbers_anew() {
 }
 
 #[tokio::test]
-async fn what_the_other_relay_has_already_is_sent_again_after_a_restore() {
+async fn delivered_items_are_sent_again_after_a_restore() {
     let network = TestNetwork::new().await;
     let (mut a, mut b) = two(&network).await;
     cross(&a, &b, &["1"]).await;

@@ -83,7 +83,7 @@ async fn whoever_is_cut_off_is_so_on_all_its_connections() {
 }
 
 #[tokio::test]
-async fn what_is_for_known_relays_ends_with_the_last_hello_whatever_else_is_connected() {
+async fn services_for_known_relays_end_with_the_last_hello_despite_other_connections() {
     let network = TestNetwork::new().await;
     let mut a = timeless(&network);
     a.circuits = Circuits { offer_to: Some([].into()), ..Circuits::default() };

@@ -152,7 +152,7 @@ async fn a_question_that_does_not_come_whole_breaks_no_rule() {
 }
 
 #[tokio::test]
-async fn what_waits_is_counted_while_a_lane_works() {
+async fn the_backlog_is_counted_while_a_lane_works() {
     let network = TestNetwork::new().await;
     let (mut a, evil) = met(&network).await;
     let mut streams = opened(&evil, deliver::PROTOCOL);
