@@ -33,6 +33,8 @@
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! `docs/integrate/sdk.md` is a guide, and `examples/echo_bot.rs` a complete program.
 
 mod backup;
 mod blocking;
@@ -114,3 +116,8 @@ pub use text::encoding::{NotText, decoded, is_utf16};
 pub use text::folding::{folded, folded_name};
 pub use text::printable::{legible, legible_line};
 pub use text::recovery_words::recovery_words;
+
+/// Compiles the code in the guide.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/integrate/sdk.md")]
+struct Guide;

@@ -93,6 +93,23 @@ impl Client {
     /// # Errors
     /// A file cannot be read, is unsuitable, may contain location data or is too large for the relay, the text
     /// is too long, or as for [`Client::send`] and [`Client::send_to_room`].
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Conversation, FileToSend, Treatment};
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let photo = FileToSend {
+    ///     path: "roses.jpg".into(),
+    ///     name: None,
+    ///     treatment: Treatment::Standard,
+    ///     voice: false,
+    ///     once: false,
+    /// };
+    /// client.send_files(&Conversation::With("bob@b.example".parse()?), vec![photo], "The roses").await?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn send_files(
         &self,
         to: &Conversation,

@@ -35,6 +35,22 @@ impl Client {
     ///
     /// # Errors
     /// There is no such conversation, or the vault cannot be read.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Conversation, Page};
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let bob = Conversation::With("bob@b.example".parse()?);
+    /// let page = Page { limit: Some(50), ..Page::default() };
+    /// let newest = client.history(&bob, page).await?;
+    /// if let Some(first) = newest.first() {
+    ///     let earlier = client.history(&bob, Page { before: Some(first.local), ..page }).await?;
+    ///     println!("{} earlier messages", earlier.len());
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn history(&self, of: &Conversation, page: Page) -> Result<Vec<Message>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;

@@ -103,6 +103,20 @@ impl Client {
     ///
     /// # Errors
     /// The profile belongs to another account, or the vault, the network or the relay fails.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Client, Profile, Unlock};
+    ///
+    /// # async fn example() -> Result<(), posthouse_client::ClientError> {
+    /// let profile = Profile::locate(None, "default")?;
+    /// let alias = "alice@a.example".parse()?;
+    /// let registered = Client::register(&profile, Unlock::Keyring, &alias, None, None).await?;
+    /// println!("Write down your recovery code: {}", *registered.recovery_code);
+    /// registered.client.recovery_code_shown().await?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn register(
         profile: &Profile,
         unlock: Unlock,
@@ -191,6 +205,19 @@ impl Client {
     /// # Errors
     /// The profile has no vault, another process has opened it, the key is wrong, the vault is
     /// damaged, or its registration is unfinished.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Client, Profile, Unlock};
+    ///
+    /// # async fn example() -> Result<(), posthouse_client::ClientError> {
+    /// let profile = Profile::locate(None, "bot")?;
+    /// let client = Client::open(&profile, Unlock::KeyFile("bot.key".into())).await?;
+    /// println!("{}", client.whoami().await?.alias);
+    /// client.close().await?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn open(profile: &Profile, unlock: Unlock) -> Result<Self, ClientError> {
         let vault = Vault::open(profile, &unlock).await?;
         let (owner, begun) = {
@@ -290,6 +317,16 @@ impl Client {
     ///
     /// # Errors
     /// The vault cannot be read.
+    ///
+    /// # Examples
+    /// ```
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// for room in client.rooms().await? {
+    ///     println!("{}: {} unread", room.room, room.unread);
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn rooms(&self) -> Result<Vec<RoomSummary>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let listed = room::list(reader.db()?).await?;
@@ -324,6 +361,19 @@ impl Client {
     ///
     /// # Errors
     /// The vault cannot be read.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::legible;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// for message in client.inbox().await?.into_iter().flat_map(|unread| unread.messages) {
+    ///     println!("{}", legible(&message.text.unwrap_or_default()));
+    ///     client.mark_read(&[message.local]).await?;
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn inbox(&self) -> Result<Vec<Unread>, ClientError> {
         let unread = message::unread(self.0.vault.read().await?.db()?).await?;
         let mut conversations: Vec<Unread> = Vec::new();
@@ -382,11 +432,34 @@ impl Client {
     }
 
     /// Exchanges data with the relay: submits what waits, and stores what arrives. Only one sync
-    /// can run at a time. All other methods may be called meanwhile.
+    /// can run at a time. All other methods may be called meanwhile. The sync waits while
+    /// `events` is full, so either read the events or drop the receiver.
     ///
     /// # Errors
     /// Another sync is running, or an error of the vault, the connection or the relay ended the
     /// sync. With [`Until::Cancelled`], connection errors are retried.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Event, Until, legible};
+    /// use tokio::sync::mpsc;
+    /// use tokio_util::sync::CancellationToken;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let stop = CancellationToken::new();
+    /// let (sender, mut events) = mpsc::channel(64);
+    /// let print = async {
+    ///     while let Some(event) = events.recv().await {
+    ///         if let Event::Message(message) = event {
+    ///             println!("{}", legible(&message.text.unwrap_or_default()));
+    ///         }
+    ///     }
+    /// };
+    /// let (ended, ()) = tokio::join!(client.sync(Until::Cancelled(stop.clone()), sender), print);
+    /// ended?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn sync(&self, until: Until, events: mpsc::Sender<Event>) -> Result<SyncReport, ClientError> {
         sync::run(&self.0, until, sync::UploadWait::Whole, events).await
     }

@@ -39,6 +39,26 @@ impl Client {
     /// # Errors
     /// The name or description is too long, an invited person is blocked or is this account, or the
     /// vault cannot be written.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{NewRoom, RoomChange};
+    /// use posthouse_spec::room::{RoomKind, Suite};
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let garden = NewRoom {
+    ///     kind: RoomKind::Group,
+    ///     name: "Garden".into(),
+    ///     description: String::new(),
+    ///     members: vec!["bob@b.example".parse()?],
+    ///     suite: Suite::PostQuantum,
+    /// };
+    /// let room = client.create_room(&garden).await?.room;
+    /// client.change_room(&room, &RoomChange::Add { alias: "carol@c.example".parse()? }).await?;
+    /// client.send_to_room(&room, "Welcome").await?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn create_room(&self, wanted: &NewRoom) -> Result<CreatedRoom, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
         for alias in &wanted.members {

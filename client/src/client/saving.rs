@@ -32,6 +32,19 @@ impl Client {
     ///
     /// # Errors
     /// There is no such file, it has expired, the relay cannot be reached, or the file cannot be written.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::SaveTo;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// # let message = client.message(1).await?;
+    /// for file in &message.files {
+    ///     client.save_file(message.local, file.number, &SaveTo::Folder("downloads".into())).await?;
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn save_file(&self, local: u64, number: u64, to: &SaveTo) -> Result<PathBuf, ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
         let others = self.relays_with(&message).await?;

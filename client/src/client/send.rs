@@ -42,6 +42,22 @@ impl Client {
     /// # Errors
     /// The text is too long, the person is blocked, deleted or this account itself, or the vault cannot be
     /// written.
+    ///
+    /// # Examples
+    /// ```
+    /// use std::time::Duration;
+    ///
+    /// use posthouse_client::Until;
+    /// use tokio::sync::mpsc;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let sent = client.send(&"bob@b.example".parse()?, "Hello").await?;
+    /// let (events, _) = mpsc::channel(1);
+    /// client.sync(Until::Idle { timeout: Duration::from_secs(30) }, events).await?;
+    /// println!("The message is {}", client.message(sent.local).await?.state.name());
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn send(&self, to: &Alias, text: &str) -> Result<Sent, ClientError> {
         let local = self.queue_message(&To::Person(to.clone()), MessageBody::of(text)).await?;
         Ok(Sent { local, to: to.clone(), state: MessageState::Queued })

@@ -27,6 +27,7 @@ mod outage;
 mod packages;
 mod released;
 mod rpc;
+mod sdk_example;
 mod secrecy;
 mod service_manager;
 mod terminal;
