@@ -12,8 +12,7 @@ use proptest::test_runner::RngSeed;
 use crate::ffmpeg::Ffmpeg;
 use crate::pictures::png::chunk;
 use crate::samples::*;
-use crate::sound::voice;
-use crate::sound::voice::voice_with;
+use crate::sound::voice::{voice, voice_with};
 use crate::treatment::prepare_with;
 use crate::{PrepareError, Prepared, Treatment, picture_preview, thumbhash_to_png};
 

@@ -204,7 +204,7 @@ mod tests {
         for n in 0..2 * MAX_ENTRIES {
             table.record_violation(&domain(&format!("n{n}.example")), PeerRule::Malformed, 1, NOW);
         }
-        assert!(table.lock().len() <= MAX_ENTRIES);
+        assert!(table.0.lock().len() <= MAX_ENTRIES);
         assert!(matches!(table.treatment(&worst, NOW), Treatment::CutOff(_)));
     }
 }

@@ -64,7 +64,7 @@ mod tests {
             failures.record(&name(n), Millis(10 + n as u64), &"no answer");
         }
         let end = Millis(10 + MAX_FAILURES as u64);
-        assert_eq!(failures.0.lock().expect("free").len(), MAX_FAILURES);
+        assert_eq!(failures.0.lock().len(), MAX_FAILURES);
         assert_eq!(failures.recent(&name(0), end), None, "the oldest one made room");
         assert_eq!(failures.recent(&name(1), end).as_deref(), Some("no answer"));
         assert_eq!(failures.recent(&name(MAX_FAILURES), end).as_deref(), Some("no answer"));
