@@ -1,5 +1,6 @@
 //! Files for tests, as cameras, phones and recorders write them.
-#![cfg_attr(not(test), expect(dead_code, clippy::unwrap_used, reason = "the fuzz targets use some as seeds"))]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
+#![cfg_attr(not(test), expect(dead_code, reason = "the fuzz targets use only some as seeds"))]
 
 use std::fs::File;
 use std::io::{Cursor, Write};
