@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use posthouse_media::{PrepareError, Prepared, Source, Treatment, picture_preview, prepare, voice};
 use posthouse_spec::Millis;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Refusal;
@@ -17,17 +18,16 @@ use tokio::time::timeout;
 use super::Client;
 use super::broadcast_lists::{queued, store_for_each};
 use super::send::store_or_hold;
-use crate::context::clock;
+use crate::clock;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::kept::delete_unused;
-use crate::files::prepare::{PrepareError, Prepared, Source, Treatment, picture_preview, prepare, voice};
 use crate::files::seal::{SealedFile, seal};
-use crate::files::transfer::{Transfer, TransferStep};
 use crate::model::body::{Details, MessageBody};
 use crate::model::file::StoredFile;
 use crate::model::message::Conversation;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::model::transfer::{Transfer, TransferStep};
+use crate::rooms::client_tx::ClientTx;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::files::folder::ChunkFolder;
@@ -66,9 +66,9 @@ struct SealedMessage {
 pub struct FileToSend {
     /// The file on this machine. It is read once, and not needed afterwards.
     pub path: PathBuf,
-    /// Name that the receivers see, if it is another one.
+    /// Name that the recipients see. The default is the name in `path`.
     pub name: Option<String>,
-    /// What is done to the file before it is sent.
+    /// Conversion of the file, and removal of its metadata.
     pub treatment: Treatment,
     /// Whether it is a recording that becomes a voice message.
     pub voice: bool,
@@ -77,12 +77,12 @@ pub struct FileToSend {
     pub once: bool,
 }
 
-/// A message with files that was stored to be sent.
+/// A queued message with files.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredFiles {
     /// Local number of the message.
     pub local: u64,
-    /// What the sender should know, such as subtitles that were removed.
+    /// Notes for the sender, for example that subtitles were removed.
     pub notes: Vec<String>,
 }
 
@@ -91,8 +91,25 @@ impl Client {
     /// a sync uploads them and then sends the message.
     ///
     /// # Errors
-    /// A file cannot be read or is unsuitable, may tell its place, or is too large for the relay, the text is too long, or as for [`Client::send`] and
-    /// [`Client::send_to_room`].
+    /// A file cannot be read, is unsuitable, may contain location data or is too large for the relay, the text
+    /// is too long, or as for [`Client::send`] and [`Client::send_to_room`].
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Conversation, FileToSend, Treatment};
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let photo = FileToSend {
+    ///     path: "roses.jpg".into(),
+    ///     name: None,
+    ///     treatment: Treatment::Standard,
+    ///     voice: false,
+    ///     once: false,
+    /// };
+    /// client.send_files(&Conversation::With("bob@b.example".parse()?), vec![photo], "The roses").await?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn send_files(
         &self,
         to: &Conversation,
@@ -106,10 +123,10 @@ impl Client {
         // Refused before a large file is read.
         drop(self.begin_message(&to, text).await?);
         let mut message = Box::pin(self.seal_message(files, text)).await?;
-        let mut inbound = self.begin_message(&to, text).await?;
-        self.store_blobs(&mut inbound, &mut message).await?;
-        let local = store_or_hold(&mut inbound, &to, message.body.clone()).await?;
-        Box::pin(self.finish_with_files(inbound, &mut message, &[local])).await?;
+        let mut tx = self.begin_message(&to, text).await?;
+        self.store_blobs(&mut tx, &mut message).await?;
+        let local = store_or_hold(&mut tx, &to, message.body.clone()).await?;
+        Box::pin(self.finish_with_files(tx, &mut message, &[local])).await?;
         Ok(StoredFiles { local, notes: message.notes })
     }
 
@@ -127,10 +144,10 @@ impl Client {
         // Refused before a large file is read.
         drop(self.begin_list_message(name, text).await?);
         let mut message = Box::pin(self.seal_message(files, text)).await?;
-        let (mut inbound, people) = self.begin_list_message(name, text).await?;
-        self.store_blobs(&mut inbound, &mut message).await?;
-        let sent = store_for_each(&mut inbound, people, &message.body).await?;
-        Box::pin(self.finish_with_files(inbound, &mut message, &queued(&sent))).await?;
+        let (mut tx, people) = self.begin_list_message(name, text).await?;
+        self.store_blobs(&mut tx, &mut message).await?;
+        let sent = store_for_each(&mut tx, people, &message.body).await?;
+        Box::pin(self.finish_with_files(tx, &mut message, &queued(&sent))).await?;
         Ok(sent.iter().map(|sent| StoredFiles { local: sent.local, notes: message.notes.clone() }).collect())
     }
 
@@ -188,7 +205,7 @@ impl Client {
     async fn encrypt(&self, file: FileToSend, limits: Limits) -> Result<(Prepared, SealedFile), ClientError> {
         let (folder, transfers) = (self.0.vault.files().clone(), Arc::clone(&self.0.transfers));
         let report = move |transfer| transfers.report(transfer);
-        let work = tokio::task::spawn_blocking(move || encrypt(&folder, &file, limits, report));
+        let work = crate::blocking::run(move || encrypt(&folder, &file, limits, report));
         work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
     }
 
@@ -216,15 +233,15 @@ impl Client {
     /// Stores the blobs of a message. A file that was sent before gets its earlier blob instead.
     async fn store_blobs(
         &self,
-        inbound: &mut InboundTx<'_>,
+        tx: &mut ClientTx<'_>,
         message: &mut SealedMessage,
     ) -> Result<(), ClientError> {
         let now = clock::now();
         for (file, sealed) in message.body.details.files.iter_mut().zip(&message.files) {
-            let before = uploads::sent_before(inbound.tx.db()?, &sealed.digest).await?;
+            let before = uploads::sent_before(tx.vault.db()?, &sealed.digest).await?;
             let before = before.filter(|before| before.size == sealed.size && !file.once);
             let known = match &before {
-                Some(before) => blobs::find(inbound.tx.db()?, &before.blob).await?,
+                Some(before) => blobs::find(tx.vault.db()?, &before.blob).await?,
                 None => None,
             };
             let folder = self.0.vault.files();
@@ -232,7 +249,7 @@ impl Client {
             // The same content again needs no other upload.
             match before.filter(|_| known.as_ref().is_some_and(is_here)) {
                 Some(before) => (file.blob, file.secret) = (before.blob, before.secret),
-                None => blobs::put(inbound.tx.db()?, &sealed.blob, true, now).await?,
+                None => blobs::put(tx.vault.db()?, &sealed.blob, true, now).await?,
             }
         }
         Ok(())
@@ -241,17 +258,17 @@ impl Client {
     /// Stores that the files are to be uploaded for these messages, commits, and keeps the new chunks.
     async fn finish_with_files(
         &self,
-        mut inbound: InboundTx<'_>,
+        mut tx: ClientTx<'_>,
         message: &mut SealedMessage,
         locals: &[u64],
     ) -> Result<(), ClientError> {
         let SealedMessage { body, files, .. } = message;
         if let Some(local) = locals.last() {
             for (file, sealed) in body.details.files.iter().zip(files.iter()) {
-                uploads::remember(inbound.tx.db()?, &sealed.digest, &file.blob, *local).await?;
+                uploads::remember(tx.vault.db()?, &sealed.digest, &file.blob, *local).await?;
             }
         }
-        self.finish_with_uploads(inbound, body, locals).await?;
+        self.finish_with_uploads(tx, body, locals).await?;
         for (file, sealed) in body.details.files.iter().zip(files.iter_mut()) {
             if file.blob == sealed.blob.blob {
                 sealed.written.keep();

@@ -1,4 +1,8 @@
 //! Public API of the client.
+//!
+//! The body of an `async fn` is compiled in every crate that polls it. So the large operations below this
+//! API, such as `sync::run`, are plain functions that return a `BoxFuture`: they and all that they await
+//! are compiled once, in this crate.
 
 mod abuse_report;
 mod account_deletion;
@@ -25,6 +29,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::slot::SlotKind;
@@ -39,9 +44,10 @@ pub use self::files::{FileToSend, StoredFiles};
 pub use self::new_person::NewPerson;
 pub use self::pictures::Picture;
 pub use self::rooms::CreatedRoom;
+use crate::clock;
 use crate::connection::{Domains, Relay, RelayUrl};
 use crate::context::typing::Typing;
-use crate::context::{Context, KeyedLocks, Signals, clock};
+use crate::context::{Context, KeyedLocks, Signals};
 use crate::enrol::{cloned_vault, register};
 use crate::error::device::DeviceFault;
 use crate::error::room::RoomFault;
@@ -97,6 +103,20 @@ impl Client {
     ///
     /// # Errors
     /// The profile belongs to another account, or the vault, the network or the relay fails.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Client, Profile, Unlock};
+    ///
+    /// # async fn example() -> Result<(), posthouse_client::ClientError> {
+    /// let profile = Profile::locate(None, "default")?;
+    /// let alias = "alice@a.example".parse()?;
+    /// let registered = Client::register(&profile, Unlock::Keyring, &alias, None, None).await?;
+    /// println!("Write down your recovery code: {}", *registered.recovery_code);
+    /// registered.client.recovery_code_shown().await?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn register(
         profile: &Profile,
         unlock: Unlock,
@@ -111,7 +131,7 @@ impl Client {
             RelayUrl::parse(url)?;
         }
         let vault = Vault::create(profile, &unlock).await?;
-        match Box::pin(Self::register_in(&vault, alias, relay_url, invite)).await {
+        match Self::register_in(&vault, alias, relay_url, invite).await {
             Ok((owner, relay)) => {
                 let recovery_code = owner.recovery.clone().unwrap_or_default();
                 let client = Self::with(vault, relay, Domains::from_environment(), owner);
@@ -129,25 +149,27 @@ impl Client {
         }
     }
 
-    async fn register_in(
-        vault: &Vault,
-        alias: &Alias,
-        relay_url: Option<&str>,
-        invite: Option<&str>,
-    ) -> Result<(Owner, Relay), ClientError> {
-        let mut owner = register::begin(vault, alias, relay_url).await?;
-        let relay = Relay::new(RelayUrl::parse(&owner.relay_url)?)?;
-        if owner.registered.is_some() && (owner.recovery.is_none() || invite.is_some()) {
-            match relay.token(&owner).await {
-                Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) => {
-                    register::register_again(vault, &relay, &owner, invite).await?;
+    fn register_in<'a>(
+        vault: &'a Vault,
+        alias: &'a Alias,
+        relay_url: Option<&'a str>,
+        invite: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<(Owner, Relay), ClientError>> {
+        Box::pin(async move {
+            let mut owner = register::begin(vault, alias, relay_url).await?;
+            let relay = Relay::new(RelayUrl::parse(&owner.relay_url)?)?;
+            if owner.registered.is_some() && (owner.recovery.is_none() || invite.is_some()) {
+                match relay.token(&owner).await {
+                    Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) => {
+                        register::register_again(vault, &relay, &owner, invite).await?;
+                    }
+                    _ if owner.recovery.is_none() => return Err(ClientError::AlreadyRegistered(owner.alias)),
+                    _ => {}
                 }
-                _ if owner.recovery.is_none() => return Err(ClientError::AlreadyRegistered(owner.alias)),
-                _ => {}
             }
-        }
-        register::confirm(vault, &relay, &mut owner, invite).await?;
-        Ok((owner, relay))
+            register::confirm(vault, &relay, &mut owner, invite).await?;
+            Ok((owner, relay))
+        })
     }
 
     /// Deletes the vault of a profile, with all history. No process may have it open.
@@ -183,6 +205,19 @@ impl Client {
     /// # Errors
     /// The profile has no vault, another process has opened it, the key is wrong, the vault is
     /// damaged, or its registration is unfinished.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Client, Profile, Unlock};
+    ///
+    /// # async fn example() -> Result<(), posthouse_client::ClientError> {
+    /// let profile = Profile::locate(None, "bot")?;
+    /// let client = Client::open(&profile, Unlock::KeyFile("bot.key".into())).await?;
+    /// println!("{}", client.whoami().await?.alias);
+    /// client.close().await?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn open(profile: &Profile, unlock: Unlock) -> Result<Self, ClientError> {
         let vault = Vault::open(profile, &unlock).await?;
         let (owner, begun) = {
@@ -282,6 +317,16 @@ impl Client {
     ///
     /// # Errors
     /// The vault cannot be read.
+    ///
+    /// # Examples
+    /// ```
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// for room in client.rooms().await? {
+    ///     println!("{}: {} unread", room.room, room.unread);
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn rooms(&self) -> Result<Vec<RoomSummary>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let listed = room::list(reader.db()?).await?;
@@ -316,6 +361,19 @@ impl Client {
     ///
     /// # Errors
     /// The vault cannot be read.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::legible;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// for message in client.inbox().await?.into_iter().flat_map(|unread| unread.messages) {
+    ///     println!("{}", legible(&message.text.unwrap_or_default()));
+    ///     client.mark_read(&[message.local]).await?;
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn inbox(&self) -> Result<Vec<Unread>, ClientError> {
         let unread = message::unread(self.0.vault.read().await?.db()?).await?;
         let mut conversations: Vec<Unread> = Vec::new();
@@ -374,13 +432,36 @@ impl Client {
     }
 
     /// Exchanges data with the relay: submits what waits, and stores what arrives. Only one sync
-    /// can run at a time. All other methods may be called meanwhile.
+    /// can run at a time. All other methods may be called meanwhile. The sync waits while
+    /// `events` is full, so either read the events or drop the receiver.
     ///
     /// # Errors
     /// Another sync is running, or an error of the vault, the connection or the relay ended the
     /// sync. With [`Until::Cancelled`], connection errors are retried.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::{Event, Until, legible};
+    /// use tokio::sync::mpsc;
+    /// use tokio_util::sync::CancellationToken;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let stop = CancellationToken::new();
+    /// let (sender, mut events) = mpsc::channel(64);
+    /// let print = async {
+    ///     while let Some(event) = events.recv().await {
+    ///         if let Event::Message(message) = event {
+    ///             println!("{}", legible(&message.text.unwrap_or_default()));
+    ///         }
+    ///     }
+    /// };
+    /// let (ended, ()) = tokio::join!(client.sync(Until::Cancelled(stop.clone()), sender), print);
+    /// ended?;
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn sync(&self, until: Until, events: mpsc::Sender<Event>) -> Result<SyncReport, ClientError> {
-        Box::pin(sync::run(&self.0, until, sync::UploadWait::Whole, events)).await
+        sync::run(&self.0, until, sync::UploadWait::Whole, events).await
     }
 
     /// Syncs as [`Client::sync`] does with [`Until::Idle`], which waits for uploads for as long as they make progress. Here
@@ -394,7 +475,7 @@ impl Client {
         timeout: Duration,
         events: mpsc::Sender<Event>,
     ) -> Result<SyncReport, ClientError> {
-        Box::pin(sync::run(&self.0, Until::Idle { timeout }, sync::UploadWait::Brief, events)).await
+        sync::run(&self.0, Until::Idle { timeout }, sync::UploadWait::Brief, events).await
     }
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use posthouse_media::thumbhash_to_png;
 use posthouse_spec::Domain;
 use zeroize::Zeroizing;
 
@@ -12,13 +13,12 @@ use crate::error::ClientError;
 use crate::error::file::FileFault;
 use crate::files::download::{Download, blocking};
 use crate::files::kept::delete_unused;
-use crate::files::prepare::thumbhash_to_png;
 use crate::files::save::{SaveTo, save};
-use crate::files::transfer::{Transfer, TransferStep};
 use crate::model::file::StoredFile;
 use crate::model::message::{Direction, Message};
+use crate::model::transfer::{Transfer, TransferStep};
 use crate::profile::Profile;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::undecrypted::ask_for_file;
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::uploads;
@@ -32,6 +32,19 @@ impl Client {
     ///
     /// # Errors
     /// There is no such file, it has expired, the relay cannot be reached, or the file cannot be written.
+    ///
+    /// # Examples
+    /// ```
+    /// use posthouse_client::SaveTo;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// # let message = client.message(1).await?;
+    /// for file in &message.files {
+    ///     client.save_file(message.local, file.number, &SaveTo::Folder("downloads".into())).await?;
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn save_file(&self, local: u64, number: u64, to: &SaveTo) -> Result<PathBuf, ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
         let others = self.relays_with(&message).await?;
@@ -117,20 +130,20 @@ impl Client {
         Ok(())
     }
 
-    /// Asks the others in the conversation to upload a file again that no relay has any more. They do so when
-    /// their clients are connected, if they still have it.
+    /// Asks the other members to upload a file again that no relay has any more. Their clients do so when they
+    /// are connected, if they still have it.
     ///
     /// # Errors
     /// There is no such file, or the vault cannot be written.
     pub async fn request_file(&self, local: u64, number: u64) -> Result<(), ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
         let Some(room) = message.room else { return Ok(()) };
-        let mut inbound = InboundTx::begin(&self.0).await?;
-        ask_for_file(&mut inbound, &room, file.blob).await?;
-        self.finish(inbound).await
+        let mut tx = ClientTx::begin(&self.0).await?;
+        ask_for_file(&mut tx, &room, file.blob).await?;
+        self.finish(tx).await
     }
 
-    /// Returns the small picture of a file, which came with its message: JPEG, or PNG if it is only blurred.
+    /// Returns the preview of a file, which is part of its message: JPEG, or PNG if there is only a blurred one.
     ///
     /// # Errors
     /// There is no such file, or the vault cannot be read.

@@ -1,5 +1,5 @@
-//! What a person says: to somebody, to a room, in answer to a message, or by handing one on. All of it is stored and needs no
-//! network; a sync that is running sends it at once.
+//! Sending, replying and forwarding. A message is stored first, which needs no network. A running sync sends it
+//! at once.
 
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Fact, MimiContent};
@@ -19,7 +19,7 @@ use crate::model::message::MessageState;
 use crate::model::message::Sent;
 use crate::model::message::SentToRoom;
 use crate::model::room::MessageKind;
-use crate::rooms::inbound_tx::InboundTx;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::slots::rounded;
 use crate::text::mention::mentioned;
 use crate::vault::account::records;
@@ -33,55 +33,75 @@ use crate::vault::people::{contacts, deleted_accounts, profiles};
 use crate::vault::rooms::facts::Subject;
 use crate::vault::rooms::{facts, members, room};
 
-/// Why a message for a room of many waits.
+/// Reason for the delay of a message to a room that has not added this device yet.
 const NOT_LET_IN: &str = "waiting for a member to let this device in";
 
 impl Client {
-    /// Stores a message for somebody.
+    /// Queues a text for a person. A sync sends it, and creates the direct room if there is none.
     ///
     /// # Errors
-    /// The text is too long, who it is for is blocked, or what the vault says.
+    /// The text is too long, the person is blocked, deleted or this account itself, or the vault cannot be
+    /// written.
+    ///
+    /// # Examples
+    /// ```
+    /// use std::time::Duration;
+    ///
+    /// use posthouse_client::Until;
+    /// use tokio::sync::mpsc;
+    ///
+    /// # async fn example(client: posthouse_client::Client) -> Result<(), posthouse_client::ClientError> {
+    /// let sent = client.send(&"bob@b.example".parse()?, "Hello").await?;
+    /// let (events, _) = mpsc::channel(1);
+    /// client.sync(Until::Idle { timeout: Duration::from_secs(30) }, events).await?;
+    /// println!("The message is {}", client.message(sent.local).await?.state.name());
+    /// # Ok(())
+    /// # }
+    /// ```
     pub async fn send(&self, to: &Alias, text: &str) -> Result<Sent, ClientError> {
         let local = self.queue_message(&To::Person(to.clone()), MessageBody::of(text)).await?;
         Ok(Sent { local, to: to.clone(), state: MessageState::Queued })
     }
 
-    /// Stores a message for a room of many.
+    /// Queues a text for a group or an announcement room.
     ///
     /// # Errors
-    /// The text is too long, there is no such room, it is over, the own role does not write there, or what the vault says.
+    /// The text is too long, there is no such room, it is closed, the role does not permit writing, or the vault
+    /// cannot be written.
     pub async fn send_to_room(&self, room: &RoomId, text: &str) -> Result<SentToRoom, ClientError> {
         let local = self.queue_message(&To::Room(*room), MessageBody::of(text)).await?;
         Ok(SentToRoom { local, room: *room, state: MessageState::Queued })
     }
 
-    /// Stores an answer to a message, for where that one stands; returns the answer's place.
+    /// Queues a reply to a message, in the same conversation. Returns the local number of the reply.
     ///
     /// # Errors
-    /// There is no such message, it says nothing, it was not sent yet, or as for [`Client::send`] and [`Client::send_to_room`].
+    /// There is no such message, it has no text or was not sent yet, or as for [`Client::send`] and
+    /// [`Client::send_to_room`].
     pub async fn reply(&self, local: u64, text: &str) -> Result<u64, ClientError> {
         let message = self.message(local).await?;
         let in_reply_to = Some(message.id.ok_or(MarkFault::NotSent(local))?);
         if message.text.is_none() {
             return Err(MarkFault::NoText(local).into());
         }
-        let to = self.place_of(&message).await?;
+        let to = self.reply_target(&message).await?;
         self.queue_message(&to, MessageBody { in_reply_to, ..MessageBody::of(text) }).await
     }
 
-    /// Hands the text and the files of a message on, marked as such; returns the new message's place.
+    /// Queues a copy of a message's text and files, marked as forwarded. Returns the local number of the copy.
     ///
     /// # Errors
-    /// There is no such message, it says nothing or is to be seen once, or as for [`Client::send`] and [`Client::send_to_room`].
+    /// There is no such message, it is empty or has a view-once file, or as for [`Client::send`] and
+    /// [`Client::send_to_room`].
     pub async fn forward(&self, local: u64, to: &Conversation) -> Result<u64, ClientError> {
         let body = self.forwarded_body(local).await?;
         let to = match to {
             Conversation::With(alias) => To::Person(alias.clone()),
             Conversation::Room(room) => To::Room(*room),
         };
-        let mut inbound = self.begin_message(&to, &body.text).await?;
-        let new = store_or_hold(&mut inbound, &to, body.clone()).await?;
-        self.finish_with_uploads(inbound, &body, &[new]).await?;
+        let mut tx = self.begin_message(&to, &body.text).await?;
+        let new = store_or_hold(&mut tx, &to, body.clone()).await?;
+        self.finish_with_uploads(tx, &body, &[new]).await?;
         Ok(new)
     }
 
@@ -101,16 +121,16 @@ impl Client {
     /// Stores that the own relay is to keep the files of `body` for each of these messages, and commits.
     pub(super) async fn finish_with_uploads(
         &self,
-        mut inbound: InboundTx<'_>,
+        mut tx: ClientTx<'_>,
         body: &MessageBody,
         locals: &[u64],
     ) -> Result<(), ClientError> {
         for local in locals {
             for file in &body.details.files {
-                uploads::put(inbound.tx.db()?, *local, &file.blob).await?;
+                uploads::put(tx.vault.db()?, *local, &file.blob).await?;
             }
         }
-        self.finish(inbound).await?;
+        self.finish(tx).await?;
         self.0.signals.files.notify_waiters();
         Ok(())
     }
@@ -122,52 +142,52 @@ impl Client {
     /// There is no such message, it has not failed, or as for [`Client::send`] and [`Client::send_to_room`].
     pub async fn retry(&self, local: u64) -> Result<u64, ClientError> {
         let to = self.recipient_of(&self.message(local).await?).await?;
-        let mut inbound = self.begin_message(&to, "").await?;
+        let mut tx = self.begin_message(&to, "").await?;
         // Read in the transaction, so that two calls send it once.
-        let failed = message::by_local(inbound.tx.db()?, local).await?;
+        let failed = message::by_local(tx.vault.db()?, local).await?;
         let failed = failed.ok_or(ClientError::UnknownMessage(local))?;
         if failed.state != MessageState::Failed {
             return Err(MarkFault::NotFailed(local).into());
         }
         let text =
             failed.text.filter(|_| failed.kind == MessageKind::Text).ok_or(MarkFault::NoText(local))?;
-        let details = message::details(inbound.tx.db()?, local).await?;
+        let details = message::details(tx.vault.db()?, local).await?;
         let blobs: Vec<_> = details.files.iter().map(|file| file.blob).collect();
         let in_reply_to = failed.answers.map(|answered| answered.id);
         let body = MessageBody { in_reply_to, details, ..MessageBody::of(&text) };
-        let new = store_or_hold(&mut inbound, &to, body).await?;
+        let new = store_or_hold(&mut tx, &to, body).await?;
         for blob in &blobs {
-            uploads::put(inbound.tx.db()?, new, blob).await?;
+            uploads::put(tx.vault.db()?, new, blob).await?;
         }
-        uploads::release(inbound.tx.db()?, local).await?;
-        actions::hide(inbound.tx.db()?, local).await?;
+        uploads::release(tx.vault.db()?, local).await?;
+        actions::hide(tx.vault.db()?, local).await?;
         if let Some(id) = failed.id {
-            let now = inbound.now;
-            records::set(inbound.tx.db()?, &format!("hidden/{id}"), Some("true".to_owned()), now).await?;
+            let now = tx.now;
+            records::set(tx.vault.db()?, &format!("hidden/{id}"), Some("true".to_owned()), now).await?;
         }
-        self.finish(inbound).await?;
+        self.finish(tx).await?;
         self.share_changes();
         self.0.signals.files.notify_waiters();
         Ok(new)
     }
 
     async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
-        let mut inbound = self.begin_message(to, &body.text).await?;
-        let local = store_or_hold(&mut inbound, to, body).await?;
-        self.finish(inbound).await?;
+        let mut tx = self.begin_message(to, &body.text).await?;
+        let local = store_or_hold(&mut tx, to, body).await?;
+        self.finish(tx).await?;
         Ok(local)
     }
 
-    /// Begins a transaction for a text that may be said there.
-    pub(super) async fn begin_message(&self, to: &To, text: &str) -> Result<InboundTx<'_>, ClientError> {
+    /// Begins a transaction, after checking that the text may be sent to this recipient.
+    pub(super) async fn begin_message(&self, to: &To, text: &str) -> Result<ClientTx<'_>, ClientError> {
         self.0.enrolled()?;
         check_length(text)?;
-        let mut inbound = InboundTx::begin(&self.0).await?;
+        let mut tx = ClientTx::begin(&self.0).await?;
         match to {
-            To::Person(alias) => check_person(&mut inbound, alias).await?,
-            To::Room(room) => check_writes(&mut inbound, room).await?,
+            To::Person(alias) => check_person(&mut tx, alias).await?,
+            To::Room(room) => check_writes(&mut tx, room).await?,
         }
-        Ok(inbound)
+        Ok(tx)
     }
 
     /// Returns the recipient of an own message, also if it was not sent yet.
@@ -176,11 +196,11 @@ impl Client {
         if message.peer_account.is_none() && message.room.is_none() {
             return message.peer.clone().map(To::Person).ok_or(ClientError::UnknownMessage(message.local));
         }
-        self.place_of(message).await
+        self.reply_target(message).await
     }
 
-    /// Where what is about a message goes.
-    pub(super) async fn place_of(&self, message: &Message) -> Result<To, ClientError> {
+    /// Returns the recipient of replies and reactions to a message.
+    pub(super) async fn reply_target(&self, message: &Message) -> Result<To, ClientError> {
         let Some(peer) = &message.peer_account else {
             let room = message.room.ok_or(ClientError::UnknownMessage(message.local))?;
             return Ok(To::Room(room));
@@ -190,40 +210,40 @@ impl Client {
     }
 }
 
-/// Stores what is said to whom it may be said to, with the reason if it has to wait; returns its place.
+/// Stores a message as [`store_outgoing`] does, with the reason if it has to wait for its room.
 pub(super) async fn store_or_hold(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     to: &To,
     body: MessageBody,
 ) -> Result<u64, ClientError> {
-    let local = store_outgoing(inbound, to, body).await?;
+    let local = store_outgoing(tx, to, body).await?;
     if let To::Room(room) = to
-        && room::is_awaited(inbound.tx.db()?, room).await?
+        && room::is_awaited(tx.vault.db()?, room).await?
     {
-        message::set_state(inbound.tx.db()?, local, MessageState::Queued, Some(NOT_LET_IN)).await?;
+        message::set_state(tx.vault.db()?, local, MessageState::Queued, Some(NOT_LET_IN)).await?;
     }
     Ok(local)
 }
 
-/// Stores what is said to whom it may be said to; returns its place.
+/// Stores a message for a recipient that was checked before. Returns its local number.
 pub(super) async fn store_outgoing(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     to: &To,
     mut body: MessageBody,
 ) -> Result<u64, ClientError> {
-    let within = conversation_of(inbound, to).await?;
+    let within = conversation_of(tx, to).await?;
     if let Some(within) = &within {
-        let (db, now) = (inbound.tx.db()?, inbound.now);
+        let (db, now) = (tx.vault.db()?, tx.now);
         let timer = facts::find(db, within, &Subject::Timer).await?.and_then(|fact| fact.value);
         body.expiry = timer.map(Expiry::AfterReading);
         finish_draft(db, within, &body.text, now).await?;
     }
-    body.mentions = mentions(inbound, to, &body.text).await?;
-    let (own, now) = (inbound.owner.account.id(), inbound.now);
-    introduce(inbound, to, within.as_ref()).await?;
-    let local = outgoing::insert(inbound.tx.db()?, to, &own, &body, now).await?;
-    outbox::intend_to(inbound.tx.db()?, local, to).await?;
-    slot_state::set_active(inbound.tx.db()?, rounded(now)).await?;
+    body.mentions = mentions(tx, to, &body.text).await?;
+    let (own, now) = (tx.owner.account.id(), tx.now);
+    introduce(tx, to, within.as_ref()).await?;
+    let local = outgoing::insert(tx.vault.db()?, to, &own, &body, now).await?;
+    outbox::intend_to(tx.vault.db()?, local, to).await?;
+    slot_state::set_active(tx.vault.db()?, rounded(now)).await?;
     Ok(local)
 }
 
@@ -247,7 +267,7 @@ async fn finish_draft(
     Ok(())
 }
 
-/// Somebody's alias as it is now: one that has changed hands is not theirs any more.
+/// Returns an account's current alias. An alias that has passed to another account does not count.
 async fn alias_of(db: &mut SqliteConnection, peer: &AccountId) -> Result<To, ClientError> {
     let (alias, _) = contacts::alias_and_standing(db, peer).await?;
     alias.map(To::Person).ok_or_else(|| ClientError::UnknownConversation(format!("with account {peer}")))
@@ -260,84 +280,79 @@ pub(super) fn check_length(text: &str) -> Result<(), ClientError> {
     Ok(())
 }
 
-/// Somebody can be written to.
-pub(super) async fn check_person(inbound: &mut InboundTx<'_>, alias: &Alias) -> Result<(), ClientError> {
-    if *alias == inbound.owner.alias {
+/// Checks that this account may write to a person.
+pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
+    if *alias == tx.owner.alias {
         return Err(ClientError::OwnAlias(alias.clone()));
     }
-    match contacts::named(inbound.tx.db()?, alias).await? {
+    match contacts::named(tx.vault.db()?, alias).await? {
         Some((_, Relationship::Blocked)) => Err(ClientError::Blocked(alias.clone())),
-        Some((account, _)) if deleted_accounts::find(inbound.tx.db()?, &account).await?.is_some() => {
+        Some((account, _)) if deleted_accounts::find(tx.vault.db()?, &account).await?.is_some() => {
             Err(ClientError::AccountDeleted(alias.clone()))
         }
         _ => Ok(()),
     }
 }
 
-/// This account writes in a room of many. What is written while a member is still to let this device in waits for that.
-pub(super) async fn check_writes(inbound: &mut InboundTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    if room::is_awaited(inbound.tx.db()?, room).await? {
+/// Checks that this account may write in a room. If the room has not added this device yet, the message may wait
+/// for that.
+pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    if room::is_awaited(tx.vault.db()?, room).await? {
         return Ok(());
     }
-    let row = usable_room(inbound, room).await?;
-    let (context, role) = context_and_role(inbound, &row).await?;
+    let row = usable_room(tx, room).await?;
+    let (context, role) = context_and_role(tx, &row).await?;
     if role < context.policy.write {
         return Err(not_allowed("write", context.policy.write, role));
     }
     Ok(())
 }
 
-/// Says who this account is where nobody has heard it, or it has changed since. Somebody who has never answered is not told.
+/// Queues this account's profile, unless the conversation has this version. A person who has never written does
+/// not get it.
 async fn introduce(
-    inbound: &mut InboundTx<'_>,
+    tx: &mut ClientTx<'_>,
     to: &To,
     within: Option<&ConversationId>,
 ) -> Result<(), ClientError> {
     match within {
-        Some(ConversationId::Peer(peer)) if !message::has_written(inbound.tx.db()?, peer).await? => {
+        Some(ConversationId::Peer(peer)) if !message::has_written(tx.vault.db()?, peer).await? => {
             return Ok(());
         }
         Some(_) => {}
         None => return Ok(()),
     }
-    let Some(profile) = published_profile(inbound.tx.db()?).await? else { return Ok(()) };
-    if !profiles::introduce(inbound.tx.db()?, &to.to_string(), profile.version).await? {
+    let Some(profile) = published_profile(tx.vault.db()?).await? else { return Ok(()) };
+    if !profiles::introduce(tx.vault.db()?, &to.to_string(), profile.version).await? {
         return Ok(());
     }
     let content = MimiContent::fact(rand::random(), &Fact::Profile(Box::new(profile))).to_cbor();
-    let (author, now) = (inbound.owner.account.id(), inbound.now);
+    let (author, now) = (tx.owner.account.id(), tx.now);
     // It gets its id when it is sealed; nothing refers to it before.
     let id = MessageId::new(rand::random());
     let mark =
         outgoing::Outgoing { to, author: &author, id: &id, about: None, content: &content, quiet: true };
-    let place = outgoing::insert_mark(inbound.tx.db()?, &mark, now).await?;
-    Ok(outbox::intend_to(inbound.tx.db()?, place, to).await?)
+    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
+    Ok(outbox::intend_to(tx.vault.db()?, queued, to).await?)
 }
 
-/// The conversation to which something goes, if there is one yet.
-async fn conversation_of(
-    inbound: &mut InboundTx<'_>,
-    to: &To,
-) -> Result<Option<ConversationId>, ClientError> {
+/// Returns the conversation with a recipient, if there is one yet.
+async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
     Ok(match to {
         To::Room(room) => Some(ConversationId::Room(*room)),
         To::Person(alias) => {
-            contacts::named(inbound.tx.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
+            contacts::named(tx.vault.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
         }
     })
 }
 
-/// Whom a text mentions of those who will read it.
-pub(super) async fn mentions(
-    inbound: &mut InboundTx<'_>,
-    to: &To,
-    text: &str,
-) -> Result<Mentions, ClientError> {
+/// Returns the members of the room that a text mentions.
+pub(super) async fn mentions(tx: &mut ClientTx<'_>, to: &To, text: &str) -> Result<Mentions, ClientError> {
     let To::Room(room) = to else { return Ok(Mentions::default()) };
     if !text.contains('@') {
         return Ok(Mentions::default());
     }
-    let listed = members::list(inbound.tx.db()?, room).await?;
+    let listed = members::list(tx.vault.db()?, room).await?;
     let people: Vec<(Alias, AccountId)> =
         listed.into_iter().filter_map(|member| Some((member.alias?, member.row.account))).collect();
     List::new(mentioned(text, &people))

@@ -14,11 +14,12 @@ use posthouse_spec::{BlobName, Domain};
 use zeroize::Zeroizing;
 
 use super::at_once::AtOnce;
-use super::transfer::{Transfer, TransferStep};
-use crate::context::{Context, clock};
+use crate::clock;
+use crate::context::Context;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::file::StoredFile;
+use crate::model::transfer::{Transfer, TransferStep};
 use crate::vault::files::blobs;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::rooms::members;
@@ -238,6 +239,6 @@ pub(crate) async fn is_available(
 pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, VaultError> + Send + 'static,
 ) -> Result<T, ClientError> {
-    let done = tokio::task::spawn_blocking(work).await;
+    let done = crate::blocking::run(work).await;
     Ok(done.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))??)
 }

@@ -3,21 +3,21 @@
 use posthouse_spec::{Alias, Millis};
 
 use super::world::{Person, World};
-use crate::context::clock;
+use crate::clock;
 use crate::model::message::Conversation;
 use crate::model::presence::PrivacyChange;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::device_room;
-use crate::rooms::inbound_tx::InboundTx;
 use crate::vault::account::records;
 use crate::vault::account::records::Record;
 
 /// Processes records from another device.
 async fn hears(person: &Person, told: &[Record]) {
-    let mut inbound = InboundTx::begin(person.context()).await.expect("a transaction");
+    let mut tx = ClientTx::begin(person.context()).await.expect("a transaction");
     for record in told {
-        device_room::hear(&mut inbound, record).await.expect("heard");
+        device_room::hear(&mut tx, record).await.expect("heard");
     }
-    inbound.commit().await.expect("durable");
+    tx.commit().await.expect("durable");
 }
 
 /// Returns the records that wait to be shared.
@@ -37,7 +37,7 @@ fn record(name: &str, value: Option<&str>, time: u64) -> Record {
 }
 
 #[tokio::test]
-async fn what_one_device_does_the_other_does_and_has_nothing_to_add() {
+async fn records_of_one_device_are_applied_by_the_other_and_not_sent_back() {
     let world = World::new();
     // Two vaults that know the same person act as two devices.
     let (phone, laptop, bob) =
@@ -79,7 +79,7 @@ async fn what_one_device_does_the_other_does_and_has_nothing_to_add() {
 }
 
 #[tokio::test]
-async fn what_makes_no_sense_is_passed_over() {
+async fn invalid_records_are_skipped() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);
     alice.trusts(&bob).await;

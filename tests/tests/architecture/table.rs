@@ -45,10 +45,11 @@ pub(crate) const CRATES: &[Crate] = &[
         only: None,
         never: &["openmls", "libp2p", "libp2p-stream"],
     },
+    Crate { folder: "media", name: "posthouse-media", siblings: &["posthouse-spec"], only: None, never: IO },
     Crate {
         folder: "client",
         name: "posthouse-client",
-        siblings: &["posthouse-spec", "posthouse-crypto"],
+        siblings: &["posthouse-spec", "posthouse-crypto", "posthouse-media"],
         only: None,
         never: &["openmls", "libp2p", "axum"],
     },
@@ -67,6 +68,20 @@ pub(crate) const CRATES: &[Crate] = &[
         never: &["openmls", "sqlx", "libp2p"],
     },
 ];
+
+/// Two folders of a crate that may import each other.
+pub(crate) struct Pair {
+    /// Folder of the crate.
+    pub(crate) folder: &'static str,
+    pub(crate) modules: [&'static str; 2],
+    pub(crate) why: &'static str,
+}
+
+pub(crate) const PAIRS: &[Pair] = &[Pair {
+    folder: "client",
+    modules: ["error", "model"],
+    why: "`ClientError` contains errors of the model, and is the error of the model's public parsers",
+}];
 
 /// The one crate that alone may switch on the member's side of rooms in what is shipped.
 pub(crate) const MEMBER_SIDE: &str = "client";

@@ -1,0 +1,181 @@
+//! The transaction that processes incoming items and stores the user's actions: a vault transaction,
+//! the events that are reported after the commit, and the limits for deferred items.
+
+use std::collections::HashMap;
+
+use posthouse_crypto::message_id;
+use posthouse_spec::client::Delivery;
+use posthouse_spec::{MessageId, Millis, RoomId};
+
+use crate::clock;
+use crate::context::{Context, Signals};
+use crate::error::{ClientError, VaultError};
+use crate::model::event::{Event, Notice};
+use crate::vault::Tx;
+use crate::vault::account::owner::Owner;
+use crate::vault::messages::deferred::QueueLoad;
+use crate::vault::messages::system_messages::ControlMessage;
+use crate::vault::messages::unattributed::Unattributed;
+use crate::vault::messages::{deferred, message, system_messages};
+
+/// Maximum number of deferred messages for one room: enough for a month of lively chat.
+const MAX_HELD_ITEMS: u64 = 10_000;
+/// Maximum size of the deferred messages for one room, bytes: 64 MiB.
+const MAX_HELD_BYTES: u64 = 64 * 1024 * 1024;
+/// Maximum number of deferred items for unknown rooms.
+const MAX_STRAYS: u64 = 1024;
+
+/// Result of processing an item.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ItemOutcome {
+    /// The item was processed.
+    Done,
+    /// The item must be deferred.
+    Later,
+}
+
+/// A vault transaction, with the events and wake-ups that follow its commit.
+pub(crate) struct ClientTx<'a> {
+    pub(crate) vault: Tx<'a>,
+    /// Account and device of this vault.
+    pub(crate) owner: &'a Owner,
+    /// Time at which the transaction began.
+    pub(crate) now: Millis,
+    /// Whether there is work that needs requests to the relay.
+    pub(crate) work: bool,
+    /// Whether the timer of a disappearing message has started.
+    pub(crate) timers: bool,
+    /// Whether another own device is waiting for the history.
+    pub(crate) guests: bool,
+    /// Whether another own device offers the history.
+    pub(crate) offers: bool,
+    /// Whether files are to be uploaded again, or were deleted.
+    pub(crate) files: bool,
+    /// Room that this transaction joins.
+    pub(crate) joining: Option<RoomId>,
+    signals: &'a Signals,
+    events: Vec<Event>,
+    loads: HashMap<RoomId, QueueLoad>,
+}
+
+impl<'a> ClientTx<'a> {
+    /// Begins a transaction.
+    pub(crate) async fn begin(context: &'a Context) -> Result<Self, VaultError> {
+        Ok(Self {
+            vault: context.vault.begin().await?,
+            owner: &context.owner,
+            now: clock::now(),
+            work: false,
+            timers: false,
+            guests: false,
+            offers: false,
+            files: false,
+            joining: None,
+            signals: &context.signals,
+            events: Vec::new(),
+            loads: HashMap::new(),
+        })
+    }
+
+    /// Returns the time at which the transaction began, by the relay's clock if the local one is
+    /// wrong.
+    pub(crate) fn time(&self) -> Millis {
+        self.signals.correct_time(self.now)
+    }
+
+    /// Converts a time of the relay's clock to this device's clock.
+    pub(crate) fn local_time(&self, time: Millis) -> Millis {
+        self.signals.local_time(time)
+    }
+
+    /// Checks whether items are live: everything that waited in the mailbox before this connection
+    /// has been processed.
+    pub(crate) fn is_live(&self) -> bool {
+        self.signals.is_caught_up()
+    }
+
+    /// Reports an event after the commit.
+    pub(crate) fn emit(&mut self, event: Event) {
+        self.events.push(event);
+    }
+
+    /// Stores the id of a message that is not shown. Returns `None` if it was received before.
+    pub(crate) async fn note_control(
+        &mut self,
+        message: &Unattributed,
+    ) -> Result<Option<MessageId>, ClientError> {
+        let id = message_id(&message.account, &message.room, &message.content);
+        let control = ControlMessage {
+            room: &message.room,
+            account: &message.account,
+            id: &id,
+            sent: message.received,
+            body_hash: &message.body_hash,
+        };
+        let now = self.now;
+        Ok(system_messages::note_control(self.vault.db()?, &control, now).await?.then_some(id))
+    }
+
+    /// Reports a notice to the user after the commit.
+    pub(crate) fn notice(&mut self, code: &str, detail: String, room: Option<RoomId>) {
+        tracing::warn!(code, detail, "notice");
+        self.emit(Event::Notice(Notice { code: code.to_owned(), detail, alias: None, room }));
+    }
+
+    /// Reports a stored message after the commit.
+    pub(crate) async fn emit_message(&mut self, local: u64) -> Result<(), VaultError> {
+        if let Some(message) = message::by_local(self.vault.db()?, local).await? {
+            self.emit(Event::Message(Box::new(message)));
+        }
+        Ok(())
+    }
+
+    /// Defers an item. Returns `false` if a message exceeds the limits. All other items are rare
+    /// and necessary for the room, so they have no limit.
+    pub(crate) async fn defer(&mut self, room: &RoomId, item: &Delivery) -> Result<bool, ClientError> {
+        let load = match self.loads.get(room) {
+            Some(load) => *load,
+            None => deferred::load(self.vault.db()?, room).await?,
+        };
+        let full = load.items >= MAX_HELD_ITEMS || load.bytes >= MAX_HELD_BYTES;
+        if full && let Delivery::Message(_) = item {
+            return Ok(false);
+        }
+        deferred::push(self.vault.db()?, room, item).await?;
+        let bytes = if let Delivery::Message(message) = item { message.body.len() as u64 } else { 0 };
+        self.loads.insert(*room, QueueLoad { items: load.items + 1, bytes: load.bytes + bytes });
+        Ok(true)
+    }
+
+    /// Defers an item for an unknown room, unless there are too many.
+    pub(crate) async fn defer_unknown(&mut self, room: &RoomId, item: &Delivery) -> Result<(), ClientError> {
+        if deferred::count_unknown(self.vault.db()?).await? < MAX_STRAYS {
+            deferred::push(self.vault.db()?, room, item).await?;
+        } else {
+            let detail = format!(
+                "received an item for room {room}, to which this device was not invited; it was dropped"
+            );
+            self.notice("unknown-room", detail, Some(*room));
+        }
+        Ok(())
+    }
+
+    /// Commits the transaction. Returns the events to report, and whether there is work.
+    pub(crate) async fn commit(self) -> Result<(Vec<Event>, bool), VaultError> {
+        self.vault.commit().await?;
+        if self.timers {
+            self.signals.timers.notify_one();
+        }
+        if self.guests {
+            self.signals.guests.notify_one();
+        }
+        // The history waits for the rooms that have not added this device yet.
+        if self.offers || self.events.iter().any(|event| matches!(event, Event::RoomChanged { .. })) {
+            self.signals.history.notify_one();
+        }
+        if self.files {
+            self.signals.files.notify_waiters();
+        }
+        Ok((self.events, self.work))
+    }
+}
