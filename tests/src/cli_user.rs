@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use parking_lot::Mutex;
 use serde_json::Value;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::process::Command;
@@ -167,7 +167,7 @@ impl CliUser {
     /// Returns the name and the value of the environment variable that unlocks the vault.
     #[must_use]
     pub fn unlocking(&self) -> (&'static str, String) {
-        match &*self.lock() {
+        match &*self.lock.lock() {
             Lock::Passphrase(passphrase) => ("POSTHOUSE_PASSPHRASE", passphrase.clone()),
             Lock::KeyFile(file) => ("POSTHOUSE_KEY_FILE", file.display().to_string()),
         }
@@ -175,17 +175,12 @@ impl CliUser {
 
     /// Sets the passphrase for all further commands.
     pub fn set_passphrase(&self, passphrase: &str) {
-        *self.lock() = Lock::Passphrase(passphrase.to_owned());
+        *self.lock.lock() = Lock::Passphrase(passphrase.to_owned());
     }
 
     /// Sets an environment variable for all further commands, such as `POSTHOUSE_OVERRIDES`.
     pub fn set_variable(&self, name: &str, value: &str) {
-        let mut environment = self.environment.lock().unwrap_or_else(PoisonError::into_inner);
-        environment.insert(name.to_owned(), value.to_owned());
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Lock> {
-        self.lock.lock().unwrap_or_else(PoisonError::into_inner)
+        self.environment.lock().insert(name.to_owned(), value.to_owned());
     }
 
     /// Returns a command with JSON output that is ready to be started.
@@ -204,7 +199,7 @@ impl CliUser {
         }
         let (name, value) = self.unlocking();
         command.env("POSTHOUSE_HOME", &self.home).env(name, value);
-        command.envs(&*self.environment.lock().unwrap_or_else(PoisonError::into_inner));
+        command.envs(&*self.environment.lock());
         command.arg("--json").args(args);
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
         command
@@ -322,7 +317,7 @@ impl CliUser {
     /// # Errors
     /// The texts do not arrive, or there is not exactly one contact.
     pub async fn expect(&self, texts: &[&str]) -> Result<()> {
-        let friends = self.friends.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let friends = self.friends.lock().clone();
         let [friend] = &friends[..] else { bail!("{} has not one friend: {friends:?}", self.alias) };
         self.expect_from_alias(friend, texts).await
     }
@@ -396,7 +391,7 @@ impl CliUser {
     }
 
     fn remember(&self, other: &Self) {
-        let mut friends = self.friends.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut friends = self.friends.lock();
         if !friends.contains(&other.alias) {
             friends.push(other.alias.clone());
         }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
 
 use anyhow::{Context as _, Result, ensure};
+use parking_lot::Mutex;
 use tempfile::TempDir;
 
 use crate::relay_process::RelayProcess;
@@ -52,7 +52,7 @@ impl Network {
     /// # Errors
     /// The file cannot be written.
     pub fn add_override(&self, domain: &str, url: &str) -> Result<()> {
-        let mut overrides = self.overrides.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut overrides = self.overrides.lock();
         overrides.insert(domain.to_owned(), url.to_owned());
         let text: String =
             overrides.iter().map(|(domain, url)| format!("\"{domain}\" = \"{url}\"\n")).collect();

@@ -5,9 +5,9 @@ use std::fs::{self, OpenOptions};
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use anyhow::{Context as _, Result, bail};
+use parking_lot::{Mutex, MutexGuard};
 use tokio::io::{AsyncBufReadExt as _, BufReader, Lines};
 use tokio::process::{Child, ChildStdout, Command};
 use tokio_util::task::AbortOnDropHandle;
@@ -164,7 +164,7 @@ impl RelayProcess {
     /// Sets an environment variable for all processes started from now on, such as
     /// `POSTHOUSE_REGISTRATION`.
     pub fn set_variable(&self, name: &str, value: &str) {
-        let mut environment = self.environment.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut environment = self.environment.lock();
         environment.insert(name.to_owned(), value.to_owned());
     }
 
@@ -299,11 +299,11 @@ impl RelayProcess {
     }
 
     fn program(&self) -> MutexGuard<'_, PathBuf> {
-        self.program.lock().unwrap_or_else(PoisonError::into_inner)
+        self.program.lock()
     }
 
     fn ready(&self) -> MutexGuard<'_, Ready> {
-        self.ready.lock().unwrap_or_else(PoisonError::into_inner)
+        self.ready.lock()
     }
 
     fn command(&self, args: &[&str], stderr: Stdio) -> Command {
@@ -315,7 +315,7 @@ impl RelayProcess {
                 command.env_remove(name);
             }
         }
-        command.envs(&*self.environment.lock().unwrap_or_else(PoisonError::into_inner));
+        command.envs(&*self.environment.lock());
         command
     }
 

@@ -2,9 +2,10 @@
 
 use std::num::NonZeroU16;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use anyhow::{Context as _, Result, bail};
+use parking_lot::Mutex;
 use pty_process::{OwnedWritePty, Size};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::process::Child;
@@ -104,7 +105,7 @@ impl Terminal {
                 let mut bytes = vec![0; 64 * 1024];
                 // A terminal whose program has ended fails to read.
                 while let Ok(count @ 1..) = output.read(&mut bytes).await {
-                    screen.lock().unwrap_or_else(PoisonError::into_inner).process(&bytes[..count]);
+                    screen.lock().process(&bytes[..count]);
                     changes.send_modify(|count| *count += 1);
                 }
             }
@@ -131,7 +132,7 @@ impl Terminal {
     /// Returns the screen as text, without spaces at the end of a row.
     #[must_use]
     pub fn screen(&self) -> String {
-        let parser = self.screen.lock().unwrap_or_else(PoisonError::into_inner);
+        let parser = self.screen.lock();
         let (_, columns) = parser.screen().size();
         let rows: Vec<String> =
             parser.screen().rows(0, columns.get()).map(|row| row.trim_end().to_owned()).collect();
@@ -186,7 +187,7 @@ impl Terminal {
     /// The terminal is gone.
     pub fn resize(&mut self, columns: u16, rows: u16) -> Result<()> {
         if let (Some(rows), Some(columns)) = (NonZeroU16::new(rows), NonZeroU16::new(columns)) {
-            self.screen.lock().unwrap_or_else(PoisonError::into_inner).set_size(rows, columns);
+            self.screen.lock().set_size(rows, columns);
         }
         Ok(self.keys.resize(Size::new(rows, columns))?)
     }

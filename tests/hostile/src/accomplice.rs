@@ -1,11 +1,12 @@
 //! A relay that keeps the form of the protocol and lies. It publishes any record, decides any commit
 //! in its rooms, and passes on messages of any device. It has one user, who founds the rooms.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use futures::{AsyncWriteExt as _, StreamExt as _};
 use libp2p::Stream;
+use parking_lot::Mutex;
 use posthouse_crypto::identity::genesis;
 use posthouse_crypto::room::member::{Keys, LeafIdentity, PendingCommit, Room};
 use posthouse_crypto::{Account, SealSecret, SigningKey, follow, key_package_hash, lineage};
@@ -173,7 +174,7 @@ impl Accomplice {
         let alias = claim.peek()?.alias;
         let binding = self.identity.ordering.sign(&AliasBinding { claim, bound: now() });
         let record = AccountRecord { binding, chain: List::new(account.chain().to_vec())?, deleted };
-        let mut published = self.published.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut published = self.published.lock();
         published.push(Published { alias, account: account.id(), record: record.clone() });
         Ok(record)
     }
@@ -278,7 +279,7 @@ async fn look_up(mut stream: Stream, published: Arc<Mutex<Vec<Published>>>) -> R
 }
 
 fn find(published: &Mutex<Vec<Published>>, request: &KeysRequest) -> Option<AccountRecord> {
-    let published = published.lock().unwrap_or_else(PoisonError::into_inner);
+    let published = published.lock();
     let found = published.iter().find(|entry| match request {
         KeysRequest::Alias(name) => entry.alias.name == *name,
         KeysRequest::Chain(account) | KeysRequest::Record(account) => entry.account == *account,

@@ -1,11 +1,11 @@
 //! Breaks many rules at the same time, at full speed.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
 use futures::{AsyncWriteExt as _, StreamExt as _};
+use parking_lot::Mutex;
 use posthouse_spec::ids::Incarnation;
 use posthouse_spec::limits::MAX_ENVELOPE;
 use posthouse_spec::peer::deliver::ReceiptFrame;
@@ -50,16 +50,16 @@ pub async fn flood(evil: &Identity, relay: &Domain, addresses: &[String], time: 
         }
     };
     futures::future::join_all((0..CONNECTIONS).map(one)).await;
-    report.into_inner().unwrap_or_else(PoisonError::into_inner)
+    report.into_inner()
 }
 
 pub(crate) fn count(report: &Mutex<FloodReport>, what: &'static str) {
-    let mut all = report.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut all = report.lock();
     *all.tried.entry(what).or_default() += 1;
 }
 
 pub(crate) fn refused(report: &Mutex<FloodReport>, rule: &'static str) {
-    let mut all = report.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut all = report.lock();
     *all.refused.entry(rule).or_default() += 1;
 }
 

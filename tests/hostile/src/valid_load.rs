@@ -2,12 +2,12 @@
 //! their credit, and requests.
 
 use std::collections::VecDeque;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 use futures::AsyncWriteExt as _;
 use futures::future::{join, join_all};
+use parking_lot::Mutex;
 use posthouse_spec::cbor::{List, Octets};
 use posthouse_spec::envelope::{CanaryItem, Envelope, Item, LaneClass, MessageItem};
 use posthouse_spec::ids::{Epoch, Incarnation, LaneSeq, RoomId};
@@ -53,7 +53,7 @@ pub async fn send_valid_load(
     };
     // After this time, whatever is still running is cancelled.
     let _ = tokio::time::timeout_at(until.into(), all).await;
-    report.into_inner().unwrap_or_else(PoisonError::into_inner)
+    report.into_inner()
 }
 
 /// Uses one connection until a hello fails on it.

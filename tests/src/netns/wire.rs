@@ -1,9 +1,10 @@
 //! An emulated wire: carries frames between two TAP devices, with delay, loss and cuts.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
+use parking_lot::Mutex;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 use tokio::sync::mpsc;
@@ -52,22 +53,18 @@ impl Wire {
 
     /// Sets the quality of the wire from now on.
     pub fn set(&self, quality: WireQuality) {
-        *lock(&self.quality) = quality;
+        *self.quality.lock() = quality;
     }
 
     /// Drops all frames until [`restore`](Self::restore).
     pub fn cut(&self) {
-        lock(&self.quality).cut = true;
+        self.quality.lock().cut = true;
     }
 
     /// Carries frames again, with the same quality as before.
     pub fn restore(&self) {
-        lock(&self.quality).cut = false;
+        self.quality.lock().cut = false;
     }
-}
-
-fn lock(quality: &Mutex<WireQuality>) -> MutexGuard<'_, WireQuality> {
-    quality.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 struct Frame {
@@ -84,7 +81,7 @@ async fn take(
     let mut buffer = vec![0; FRAME];
     // Receiving fails when the device has been removed with its namespace.
     while let Ok(length) = from.recv(&mut buffer).await {
-        let WireQuality { delay, loss, cut } = *lock(&quality);
+        let WireQuality { delay, loss, cut } = *quality.lock();
         if cut || dice.random_bool(loss.clamp(0.0, 1.0)) {
             continue;
         }

@@ -1,9 +1,10 @@
 //! Wake-ups: a device that is not connected is told once that something waits, and the push service learns nothing else.
 
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
+use parking_lot::Mutex;
 use posthouse_tests::{CliUser, Network, until};
 use serde_json::Value;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -41,8 +42,8 @@ impl PushService {
                     }
                 }
                 bytes.truncate(len);
-                serving.requests.lock().unwrap_or_else(std::sync::PoisonError::into_inner).push(bytes);
-                let answer = *serving.answer.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+                serving.requests.lock().push(bytes);
+                let answer = *serving.answer.lock();
                 let answer = format!("HTTP/1.1 {answer}\r\ncontent-length: 0\r\nconnection: close\r\n\r\n");
                 let _ = stream.write_all(answer.as_bytes()).await;
             }
@@ -51,11 +52,11 @@ impl PushService {
     }
 
     fn answer(&self, answer: &'static str) {
-        *self.answer.lock().unwrap_or_else(std::sync::PoisonError::into_inner) = answer;
+        *self.answer.lock() = answer;
     }
 
     fn requests(&self) -> Vec<Vec<u8>> {
-        self.requests.lock().unwrap_or_else(std::sync::PoisonError::into_inner).clone()
+        self.requests.lock().clone()
     }
 
     /// Waits until there are so many requests, and makes sure that there are no more.

@@ -14,7 +14,7 @@ use crate::two_relays::TwoRelays;
 async fn a_committer_is_charged_for_the_relays_that_the_hub_asks() {
     let mut setup = TwoRelays::with_bob().await;
     setup.alice.commit_renewal(&setup.a).await;
-    assert_eq!(*setup.network.charged.lock().unwrap(), [(setup.alice.who.account, setup.b.domain.clone())]);
+    assert_eq!(*setup.network.charged.lock(), [(setup.alice.who.account, setup.b.domain.clone())]);
 }
 
 #[tokio::test]

@@ -1,10 +1,11 @@
 //! A relay inside the test process, its connections to the others, and the transfer of envelopes.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use posthouse_crypto::{SigningKey, Verified, key_hash, lineage, manifest_hash, verify};
 use posthouse_federation::host::{Inbox as _, Outbox as _, Received};
 use posthouse_federation::{Clock, LaneId, ReceiveError};
@@ -67,7 +68,7 @@ impl TestNetwork {
     /// Interrupts the connection between two relays, or restores it.
     pub(crate) fn set_disconnected(&self, one: &Domain, other: &Domain, apart: bool) {
         let pair = (one.min(other).clone(), one.max(other).clone());
-        let mut all = self.apart.lock().expect("not poisoned");
+        let mut all = self.apart.lock();
         if apart {
             all.insert(pair)
         } else {
@@ -78,12 +79,12 @@ impl TestNetwork {
     /// Returns whether one relay can reach another.
     pub(crate) fn reaches(&self, one: &Domain, other: &Domain) -> bool {
         let pair = (one.min(other).clone(), one.max(other).clone());
-        let down = self.down.lock().expect("not poisoned").contains(other);
-        !down && !self.apart.lock().expect("not poisoned").contains(&pair)
+        let down = self.down.lock().contains(other);
+        !down && !self.apart.lock().contains(&pair)
     }
 
     pub(crate) fn set_down(&self, relay: &TestRelay, down: bool) {
-        let mut all = self.down.lock().expect("not poisoned");
+        let mut all = self.down.lock();
         if down {
             all.insert(relay.domain.clone())
         } else {
@@ -95,8 +96,7 @@ impl TestNetwork {
 #[async_trait]
 impl ManifestLookup for TestNetwork {
     async fn manifest(&self, domain: &Domain) -> Result<Verified<Manifest>, LinkError> {
-        let known =
-            self.manifests.lock().expect("not poisoned").get(domain).and_then(|all| all.last().cloned());
+        let known = self.manifests.lock().get(domain).and_then(|all| all.last().cloned());
         known.ok_or_else(|| LinkError(format!("no relay of {domain}")))
     }
 
@@ -109,7 +109,7 @@ impl ManifestLookup for TestNetwork {
         if newest.seq < seq {
             return Err(LinkError(format!("{domain} has not published manifest {seq} yet")));
         }
-        let all = self.manifests.lock().expect("not poisoned");
+        let all = self.manifests.lock();
         Ok(all.get(domain).and_then(|all| all.iter().find(|manifest| manifest.seq == seq)).cloned())
     }
 }
@@ -123,7 +123,7 @@ struct HubConnection {
 #[async_trait]
 impl HubLink for HubConnection {
     async fn room(&self, hub: &Domain, request: RoomRequest) -> Result<RoomResponse, LinkError> {
-        let rooms = self.network.rooms.lock().expect("not poisoned").get(hub).cloned();
+        let rooms = self.network.rooms.lock().get(hub).cloned();
         match rooms.filter(|_| self.network.reaches(&self.from, hub)) {
             Some(rooms) => Ok(rooms.answer(self.network.clock()(), &self.from, request).await),
             None => Err(LinkError(format!("{hub} does not answer"))),
@@ -131,7 +131,7 @@ impl HubLink for HubConnection {
     }
 
     async fn chain(&self, home: &Domain, account: AccountId) -> Result<Option<Chain>, LinkError> {
-        let store = self.network.stores.lock().expect("not poisoned").get(home).cloned();
+        let store = self.network.stores.lock().get(home).cloned();
         let Some(store) = store.filter(|_| self.network.reaches(&self.from, home)) else {
             return Err(LinkError(format!("{home} does not answer")));
         };
@@ -140,11 +140,7 @@ impl HubLink for HubConnection {
     }
 
     async fn charge(&self, by: AccountId, homes: &[&Domain], _: Millis) -> Result<(), RoomRefused> {
-        self.network
-            .charged
-            .lock()
-            .expect("not poisoned")
-            .extend(homes.iter().map(|home| (by, (*home).clone())));
+        self.network.charged.lock().extend(homes.iter().map(|home| (by, (*home).clone())));
         Ok(())
     }
 }
@@ -195,7 +191,7 @@ impl TestRelay {
             circuits: None,
         };
         let manifest = verify(&root.sign(&manifest), &root.public()).expect("just signed");
-        network.manifests.lock().expect("not poisoned").insert(domain(name), vec![manifest]);
+        network.manifests.lock().insert(domain(name), vec![manifest]);
         let folder = tempfile::tempdir().expect("a folder");
         let parts = parts(folder.path(), &domain(name), &ordering, network).await;
         let Parts { store, rooms, host, sessions, stop } = parts;
@@ -217,7 +213,7 @@ impl TestRelay {
         };
         let next = verify(&self.root.sign(&next), &self.root.public()).expect("just signed");
         {
-            let mut all = self.network.manifests.lock().expect("not poisoned");
+            let mut all = self.network.manifests.lock();
             all.entry(self.domain.clone()).or_default().push(next);
         }
         self.restart().await;
@@ -330,8 +326,8 @@ async fn parts(
     let store = Store::open(folder, own, "test", store_callbacks).await.expect("the store opens");
     let rooms = RoomService::new(store.clone(), own.clone(), ordering.clone(), network.clone());
     rooms.connect(Arc::new(HubConnection { from: own.clone(), network: network.clone() }));
-    network.rooms.lock().expect("not poisoned").insert(own.clone(), rooms.clone());
-    network.stores.lock().expect("not poisoned").insert(own.clone(), store.clone());
+    network.rooms.lock().insert(own.clone(), rooms.clone());
+    network.stores.lock().insert(own.clone(), store.clone());
     let none = Config { domain: own.to_string(), ..Config::default() }.settings().expect("sound").mailbags;
     let holder = Arc::new(Holder::new(store.clone(), &none, network.clock()));
     let host = RelayHost::new(store.clone(), rooms.clone(), Arc::new(NoKeys), holder, network.clock());

@@ -4,10 +4,11 @@
 //! must have arrived.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use parking_lot::{Mutex, MutexGuard};
 use posthouse_crypto::room::member::Room;
 use posthouse_spec::client::{Delivery, Down, Refusal};
 use posthouse_spec::limits::SUBMIT_WINDOW;
@@ -47,7 +48,7 @@ struct Shared(Arc<Mutex<Seen>>);
 
 impl Shared {
     fn seen(&self) -> MutexGuard<'_, Seen> {
-        self.0.lock().expect("no task panics")
+        self.0.lock()
     }
 
     fn progress(&self, through: u64) {

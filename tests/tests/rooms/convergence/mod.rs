@@ -14,11 +14,11 @@ mod test_user;
 mod testbed;
 
 use std::panic::AssertUnwindSafe;
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use futures::FutureExt as _;
+use parking_lot::Mutex;
 use testbed::Testbed;
 use tokio::time::timeout;
 
@@ -94,7 +94,7 @@ fn whatever_happens_all_end_up_with_the_same() {
                     if let Err(found) = ran {
                         let last = &found.trace[found.trace.len().saturating_sub(TOLD)..];
                         println!("seed {seed}: {}, after\n{}", found.why, last.join("\n"));
-                        broken.lock().expect("not poisoned").push(found);
+                        broken.lock().push(found);
                         testbed = runtime.block_on(start());
                     }
                 }
@@ -102,7 +102,7 @@ fn whatever_happens_all_end_up_with_the_same() {
         }
     });
     println!("{seeds} seeds in {} s", began.elapsed().as_secs());
-    let broken = broken.into_inner().expect("not poisoned");
+    let broken = broken.into_inner();
     let told: Vec<String> =
         broken.iter().map(|found| format!("seed {}: {}", found.seed, found.why)).collect();
     assert!(

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 use axum::extract::{Path, Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::{get, post};
 use axum::{Json, Router};
+use parking_lot::Mutex;
 use posthouse_crypto::{Verified, verify};
 use posthouse_relay::accounts::Accounts;
 use posthouse_relay::app::{App, MetricsAccess, RequestIntake};
@@ -115,7 +116,7 @@ async fn serve(listener: TcpListener, relay: &TestRelay, directory: &Directory) 
         clock.clone(),
     );
     let known = (accounts.clone(), relay.store.clone());
-    directory.relays.lock().expect("not poisoned").insert(relay.domain.clone(), known);
+    directory.relays.lock().insert(relay.domain.clone(), known);
     let key = VapidKey::read(&VapidKey::generate().expect("randomness")).expect("a key");
     let sender = WakeSender::new(key, "https://a.example".into(), true).expect("a client");
     let wakes = Wakes::open(relay.store.clone(), relay.sessions.clone(), sender, clock.clone());
@@ -169,7 +170,7 @@ type LookupResult<T> = Result<Json<T>, Response>;
 impl LookupState {
     /// Returns the accounts and the store of another relay, if it can be reached.
     fn reach(&self, domain: &Domain) -> Option<(Accounts, posthouse_relay::store::Store)> {
-        let known = self.directory.relays.lock().expect("not poisoned").get(domain).cloned();
+        let known = self.directory.relays.lock().get(domain).cloned();
         known.filter(|_| *domain == self.at || self.directory.network.reaches(&self.at, domain))
     }
 }
