@@ -4,30 +4,23 @@
 //! distort the measurement.
 
 use std::ffi::OsStr;
-use std::fs::{self, OpenOptions};
+use std::fs;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, UdpSocket};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
 use posthouse_spec::Domain;
-use posthouse_tests::{ProcessGuard, tail};
+use posthouse_tests::{RelayProgram, RunningRelay, signal};
 use rand::RngExt as _;
 use serde_json::Value;
 use tempfile::TempDir;
-use tokio::io::{AsyncBufReadExt as _, BufReader, Lines};
-use tokio::process::{Child, ChildStdout, Command};
+use tokio::process::Command;
 
 use crate::cluster::{Cluster, database_cpu_seconds};
 use crate::endpoint::{Certificates, Endpoint};
 use crate::machine;
 
-/// Maximum time for the start of a relay.
-const PATIENCE: Duration = Duration::from_secs(30);
-/// Beginning of the line that a relay writes to standard output when it is ready.
-const READY: &str = "posthouse-relay ready ";
 /// Number of requests per minute that no scenario reaches.
 const NO_LIMIT: u32 = 10_000_000;
 /// Size of the largest file that the protocol supports, MiB.
@@ -86,24 +79,14 @@ pub(crate) struct Network {
 #[derive(Debug)]
 pub(crate) struct RelayProcess {
     domain: Domain,
-    folder: PathBuf,
+    program: RelayProgram,
     setup: Setup,
     endpoint: Endpoint,
     peers: SocketAddr,
     certificates: Option<Certificates>,
     /// Reserved ports, until the relay binds them.
     held: Vec<ReservedPort>,
-    running: Option<Running>,
-}
-
-#[derive(Debug)]
-struct Running {
-    // Dropped first, because the system may reuse a process id when its process has ended.
-    _guard: ProcessGuard,
-    child: Child,
-    pid: u32,
-    // Kept open, so that the relay can write to it.
-    _output: Lines<BufReader<ChildStdout>>,
+    running: Option<RunningRelay>,
 }
 
 impl Network {
@@ -191,12 +174,15 @@ impl RelayProcess {
         domain: &str,
         certificates: Option<&Certificates>,
     ) -> Result<Self> {
-        let folder = folder.join(domain);
-        fs::create_dir_all(&folder).with_context(|| format!("creating {}", folder.display()))?;
+        let mut program = RelayProgram::new(&setup.program, &folder.join(domain))?;
+        program.cores = setup.pinned.then_some(machine::RELAY_CORE);
+        if let Some(certificates) = certificates {
+            program.environment.insert("SSL_CERT_FILE".to_owned(), certificates.authority.clone().into());
+        }
         let (http, peers) = (ReservedPort::hold()?, ReservedPort::hold()?);
         Ok(Self {
             domain: domain.parse()?,
-            folder,
+            program,
             setup: setup.clone(),
             endpoint: Endpoint {
                 address: http.address,
@@ -216,7 +202,7 @@ impl RelayProcess {
 
     /// Returns the folder of the store.
     pub(crate) fn data(&self) -> &Path {
-        &self.folder
+        self.program.folder()
     }
 
     /// Returns the address for clients.
@@ -261,62 +247,38 @@ impl RelayProcess {
     /// Starts the process and waits until it is ready.
     pub(crate) async fn start(&mut self) -> Result<()> {
         self.held.clear();
-        let mut child = self.spawn()?;
-        let guard = ProcessGuard::on(&child)?;
-        let output = child.stdout.take().context("the relay has no standard output")?;
-        let mut lines = BufReader::new(output).lines();
-        let ready = tokio::time::timeout(PATIENCE, wait_ready(&mut lines)).await;
-        if !matches!(ready, Ok(Ok(true))) {
-            // The process may be waiting for something. Its log tells for what.
-            child.kill().await.context("ending a relay that did not start")?;
-            bail!("the relay of {} did not start; {}", self.domain, self.failure_details());
-        }
-        let pid = child.id().context("a relay ended as soon as it had started")?;
-        self.running = Some(Running { _guard: guard, child, pid, _output: lines });
+        self.running = Some(self.program.serve().await?);
         Ok(())
     }
 
     /// Kills the process, as a crash would.
     pub(crate) async fn kill(&mut self) -> Result<()> {
-        if let Some(mut running) = self.running.take() {
-            running.child.kill().await.with_context(|| format!("killing the relay of {}", self.domain))?;
+        if let Some(running) = self.running.take() {
+            running.kill().await.with_context(|| format!("killing the relay of {}", self.domain))?;
         }
         Ok(())
     }
 
     /// Stops the process without ending it (SIGSTOP): its connections stay open, but nothing
     /// answers.
-    pub(crate) async fn freeze(&self) -> Result<()> {
-        self.signal("-STOP").await
+    pub(crate) fn freeze(&self) -> Result<()> {
+        self.signal("STOP")
     }
 
     /// Continues a stopped process.
-    pub(crate) async fn thaw(&self) -> Result<()> {
-        self.signal("-CONT").await
+    pub(crate) fn thaw(&self) -> Result<()> {
+        self.signal("CONT")
     }
 
     /// Returns how this relay rates the conduct of another one, as `peers show` reports it; null if
     /// there is nothing to report.
     pub(crate) async fn conduct_of(&self, other: &str) -> Result<Value> {
-        let mut command = Command::new(&self.setup.program);
-        command.args(["peers", "show", other, "--json", "--config"]).arg(self.config());
-        let shown = self.bare(&mut command).output().await.context("asking a relay about another one")?;
-        if !shown.status.success() {
-            bail!("`peers show {other}` failed: {}", String::from_utf8_lossy(&shown.stderr));
-        }
-        let mut detail: Value =
-            serde_json::from_slice(&shown.stdout).context("`peers show --json` printed no JSON")?;
-        Ok(detail["conduct"].take())
+        Ok(self.program.json(&["peers", "show", other]).await?["conduct"].take())
     }
 
-    /// Sends a signal, named as an option of `kill`.
-    pub(crate) async fn signal(&self, signal: &str) -> Result<()> {
-        let pid = self.pid()?.to_string();
-        let status = Command::new("kill").args([signal, &pid]).status().await.context("running `kill`")?;
-        if !status.success() {
-            bail!("sending {signal} to the relay of {} failed: the process has ended", self.domain);
-        }
-        Ok(())
+    /// Sends a signal such as `KILL`.
+    pub(crate) fn signal(&self, name: &str) -> Result<()> {
+        signal(name, self.pid()?)
     }
 
     /// Returns the base URL.
@@ -334,54 +296,15 @@ impl RelayProcess {
         self.certificates.as_ref()
     }
 
-    fn failure_details(&self) -> String {
-        match tail(&self.log()).as_str() {
-            "" => {
-                format!("its log is empty, so run `{} serve` to see why", self.setup.program.display())
-            }
-            log => format!("its log ends:\n{log}"),
-        }
-    }
-
-    fn log(&self) -> PathBuf {
-        self.folder.join("relay.log")
-    }
-
-    fn config(&self) -> PathBuf {
-        self.folder.join("relay.toml")
-    }
-
     fn pid(&self) -> Result<u32> {
         let running = self.running.as_ref();
-        running.map(|running| running.pid).with_context(|| format!("the relay of {} is down", self.domain))
-    }
-
-    fn spawn(&self) -> Result<Child> {
-        let log =
-            OpenOptions::new().create(true).append(true).open(self.log()).context("opening a relay's log")?;
-        let mut command = self.setup.command(machine::RELAY_CORE, &self.setup.program);
-        command.arg("serve").arg("--config").arg(self.config()).current_dir(&self.folder);
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(log).kill_on_drop(true);
-        self.bare(&mut command).spawn().with_context(|| format!("starting {}", self.setup.program.display()))
-    }
-
-    /// Removes settings from the environment, which would override the configuration file. Adds the
-    /// certificate authority of this run.
-    fn bare<'a>(&self, command: &'a mut Command) -> &'a mut Command {
-        for (name, _) in std::env::vars_os() {
-            if name.to_str().is_some_and(|name| name.starts_with("POSTHOUSE_")) {
-                command.env_remove(name);
-            }
-        }
-        if let Some(authority) = self.authority() {
-            command.env("SSL_CERT_FILE", authority);
-        }
-        command
+        running.map(RunningRelay::pid).with_context(|| format!("the relay of {} is down", self.domain))
     }
 
     /// `public` is the node of this relay to which clients connect.
     fn configure(&self, public: &Self, overrides: &Path, sockets: u32) -> Result<()> {
-        let cluster = self.setup.cluster.as_ref().map(|cluster| cluster.configuration(&public.folder));
+        let cluster =
+            self.setup.cluster.as_ref().map(|cluster| cluster.configuration(public.program.folder()));
         let cluster = cluster.transpose()?.unwrap_or_default();
         let tls = self.certificates.as_ref().map_or_else(String::new, |files| {
             format!("certificate = '{}'\nkey = '{}'\n", files.certificate.display(), files.key.display())
@@ -419,13 +342,13 @@ claims_per_minute = {NO_LIMIT}
 level = "warn"
 "#,
             domain = self.domain,
-            data = self.folder.join("data").display(),
+            data = self.program.data().display(),
             url = public.url(),
             http = self.endpoint.address,
             peers = self.peers,
             overrides = overrides.display(),
         );
-        fs::write(self.config(), config).context("writing a relay's configuration")
+        fs::write(self.program.config(), config).context("writing a relay's configuration")
     }
 }
 
@@ -454,13 +377,4 @@ impl ReservedPort {
             PORTS.end
         )
     }
-}
-
-async fn wait_ready(lines: &mut Lines<BufReader<ChildStdout>>) -> std::io::Result<bool> {
-    while let Some(line) = lines.next_line().await? {
-        if line.starts_with(READY) {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }

@@ -1,23 +1,16 @@
 //! A relay at a site, and its users.
 
-use std::fs::{self, OpenOptions};
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail};
-use serde_json::Value;
-use tokio::io::{AsyncBufReadExt as _, BufReader};
-use tokio::process::{Child, Command};
+use anyhow::{Context as _, Result};
 use tokio_util::task::AbortOnDropHandle;
 
 use super::manifest_server;
 use super::namespace::{Internet, Site};
-use crate::cli_user::CliUser;
-use crate::process::{ProcessGuard, tail, terminate, within};
+use crate::{CliUser, RelayProgram, RunningRelay, tail};
 
-/// Beginning of the line that a relay writes to standard output when it is ready.
-const READY: &str = "posthouse-relay ready ";
 /// URL of the relay for clients at the same site.
 const URL: &str = "http://127.0.0.1:6480";
 /// Interval between two checks of a condition.
@@ -29,23 +22,14 @@ const PATIENCE: Duration = Duration::from_secs(180);
 /// A relay at a site of its own.
 #[derive(Debug)]
 pub struct SiteRelay {
-    running: Option<Running>,
+    running: Option<RunningRelay>,
     domain: String,
-    folder: PathBuf,
-    relay: PathBuf,
+    program: RelayProgram,
     client: PathBuf,
     people: PathBuf,
     _manifest_server: AbortOnDropHandle<()>,
     // Last, because the namespace must be removed after its processes.
     site: Site,
-}
-
-#[derive(Debug)]
-struct Running {
-    // Dropped first, because the system may reuse a process id when its process has ended.
-    _guard: ProcessGuard,
-    child: Child,
-    _output: AbortOnDropHandle<()>,
 }
 
 impl SiteRelay {
@@ -64,14 +48,13 @@ impl SiteRelay {
         let relay = Self {
             running: None,
             domain: domain.to_owned(),
-            relay: site.wrap(&internet.programs().relay, &folder)?,
+            program: RelayProgram::new(&site.wrap(&internet.programs().relay, &folder)?, &folder)?,
             client: site.wrap(&internet.programs().client, &folder)?,
             people: internet.folder().join("people"),
             _manifest_server: manifest_server::publish(&site, &relays)?,
-            folder,
             site,
         };
-        fs::write(relay.config(), relay.configuration(&overrides, circuits))?;
+        fs::write(relay.program.config(), relay.configuration(&overrides, circuits))?;
         Ok(relay)
     }
 
@@ -90,7 +73,7 @@ impl SiteRelay {
     /// Returns the end of the relay's log.
     #[must_use]
     pub fn log(&self) -> String {
-        tail(&self.folder.join("relay.log"))
+        tail(&self.program.log())
     }
 
     /// Returns the complete log.
@@ -98,7 +81,7 @@ impl SiteRelay {
     /// # Errors
     /// The log cannot be read.
     pub fn whole_log(&self) -> Result<String> {
-        Ok(fs::read_to_string(self.folder.join("relay.log"))?)
+        Ok(fs::read_to_string(self.program.log())?)
     }
 
     /// Starts the relay and waits until it is ready.
@@ -106,24 +89,7 @@ impl SiteRelay {
     /// # Errors
     /// The process ends instead; the error contains the end of its log.
     pub async fn start(&mut self) -> Result<()> {
-        let log = OpenOptions::new().create(true).append(true).open(self.folder.join("relay.log"))?;
-        let mut child = self.command(&["serve"]).stderr(log).spawn().context("starting a relay")?;
-        let guard = ProcessGuard::on(&child)?;
-        let output = child.stdout.take().context("the process has no standard output")?;
-        let mut lines = BufReader::new(output).lines();
-        let ready = async {
-            while let Some(line) = lines.next_line().await? {
-                if line.starts_with(READY) {
-                    return anyhow::Ok(true);
-                }
-            }
-            Ok(false)
-        };
-        if !within("starting a relay", ready).await?? {
-            bail!("{} did not start; its log ends:\n{}", self.domain, self.log());
-        }
-        let drain = tokio::spawn(async move { while let Ok(Some(_)) = lines.next_line().await {} });
-        self.running = Some(Running { _guard: guard, child, _output: AbortOnDropHandle::new(drain) });
+        self.running = Some(self.program.serve().await?);
         Ok(())
     }
 
@@ -133,7 +99,7 @@ impl SiteRelay {
     /// The relay does not end in time.
     pub async fn stop(&mut self) -> Result<()> {
         match self.running.take() {
-            Some(mut running) => terminate(&mut running.child).await,
+            Some(running) => running.terminate().await,
             None => Ok(()),
         }
     }
@@ -152,13 +118,8 @@ impl SiteRelay {
     /// # Errors
     /// The relay does not answer.
     pub async fn via(&self, domain: &str) -> Result<Option<String>> {
-        let output = within("listing peers", self.command(&["peers", "list", "--json"]).output()).await??;
-        if !output.status.success() {
-            bail!("`peers list` failed: {}", String::from_utf8_lossy(&output.stderr));
-        }
-        let peers: Vec<Value> =
-            serde_json::from_slice(&output.stdout).context("what `peers list` printed")?;
-        let peer = peers.iter().find(|peer| peer["domain"] == domain);
+        let peers = self.program.json(&["peers", "list"]).await?;
+        let peer = peers.as_array().context("peers are a list")?.iter().find(|peer| peer["domain"] == domain);
         Ok(peer.and_then(|peer| peer["state"]["via"].as_str()).map(str::to_owned))
     }
 
@@ -178,11 +139,7 @@ impl SiteRelay {
     /// This does not happen in time; the error contains the end of the log.
     pub async fn until_reachability(&self, reachability: &str) -> Result<()> {
         let look = async || {
-            let output = self.command(&["reach", "--json"]).output().await?;
-            if !output.status.success() {
-                bail!("`reach` failed: {}", String::from_utf8_lossy(&output.stderr));
-            }
-            let reach: Value = serde_json::from_slice(&output.stdout).context("what `reach` printed")?;
+            let reach = self.program.json(&["reach"]).await?;
             Ok((reach["standing"] == reachability).then_some(()))
         };
         self.until(&format!("learning that it is {reachability}"), look).await
@@ -222,22 +179,6 @@ impl SiteRelay {
         tokio::time::timeout(PATIENCE, looking).await.with_context(slow)?
     }
 
-    fn config(&self) -> PathBuf {
-        self.folder.join("relay.toml")
-    }
-
-    fn command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(&self.relay);
-        command.args(args).arg("--config").arg(self.config()).current_dir(&self.folder);
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
-        for (name, _) in std::env::vars_os() {
-            if name.to_str().is_some_and(|name| name.starts_with("POSTHOUSE_")) {
-                command.env_remove(name);
-            }
-        }
-        command
-    }
-
     fn configuration(&self, overrides: &Path, circuits: &str) -> String {
         let address = self.site.address();
         // A relay in a home network announces nothing, because its address means nothing to others.
@@ -270,7 +211,7 @@ claims_per_minute = 100000
 level = "info,posthouse_federation=debug"
 "#,
             domain = self.domain,
-            data = self.folder.join("data").display(),
+            data = self.program.data().display(),
             overrides = overrides.display(),
         )
     }

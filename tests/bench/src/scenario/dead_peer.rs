@@ -68,13 +68,13 @@ async fn start(network: &Network, args: &Args, load: &mut PacedLoad) -> Result<R
 async fn die(relay: &mut RelayProcess, death: PeerFailure) -> Result<()> {
     match death {
         PeerFailure::Killed => relay.kill().await,
-        PeerFailure::Stopped => relay.freeze().await,
+        PeerFailure::Stopped => relay.freeze(),
     }
 }
 
 async fn return_from(relay: &mut RelayProcess, death: PeerFailure) -> Result<()> {
     match death {
         PeerFailure::Killed => relay.start().await,
-        PeerFailure::Stopped => relay.thaw().await,
+        PeerFailure::Stopped => relay.thaw(),
     }
 }

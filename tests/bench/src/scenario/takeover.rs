@@ -24,7 +24,7 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     check_open_files(u64::from(args.connections + PAIRS * 2))?;
     let (mut figures, mut tally) = (Map::new(), Tally::default());
     // Each on a new relay, because the node with the clients may become the owner.
-    for (figure, signal) in [("handover_pause_s", "-TERM"), ("takeover_pause_s", "-KILL")] {
+    for (figure, signal) in [("handover_pause_s", "TERM"), ("takeover_pause_s", "KILL")] {
         let pause = Box::pin(measure(args, setup, signal, &mut figures, &mut tally)).await?;
         figures.insert(figure.into(), json!(rounded(pause, 2)));
     }
@@ -51,7 +51,7 @@ async fn measure(
     }
     load.measure(0);
     load.run_for(WARM_UP).await?;
-    network.first_owner().context("the scenario has several nodes")?.signal(signal).await?;
+    network.first_owner().context("the scenario has several nodes")?.signal(signal)?;
     load.run_for(time).await?;
     let mut found = load.finish().await?;
     if let Some(ended) = held.try_join_next() {
