@@ -14,8 +14,6 @@ mod file_search;
 mod interactive_command;
 mod listen_until;
 mod metrics_and_log;
-#[cfg(target_os = "linux")]
-pub mod netns;
 mod network;
 pub mod postgres;
 mod process;

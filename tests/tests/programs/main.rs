@@ -19,12 +19,16 @@ mod erasure;
 mod faults;
 mod files;
 mod history;
+mod interop;
 mod key_rotation;
 mod kills;
 mod mailbags;
+#[cfg(target_os = "linux")]
+mod netns;
 mod outage;
 #[cfg(target_os = "linux")]
 mod packages;
+mod peer_rules;
 mod released;
 mod rpc;
 mod secrecy;

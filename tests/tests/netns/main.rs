@@ -1,7 +1,0 @@
-//! Tests on real networks: relays behind NAT, partitions, latency and loss. The kernel permits them
-//! only to root; other users see that they were skipped.
-#![cfg(target_os = "linux")]
-
-mod bad_networks;
-mod files;
-mod home_networks;
