@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_there_is_found_and_what_is_not_is_not() {
+    fn only_installed_programs_are_found() {
         assert!(find("sh").is_some_and(|path| path.is_absolute()));
         assert_eq!(find("a-program-that-nobody-has"), None);
     }

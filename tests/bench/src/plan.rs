@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_is_named_with_the_command_that_measures_it() {
+    fn a_missing_figure_is_named_with_the_command_that_measures_it() {
         for (without, words) in [("idle", "idle --tls"), ("distance", "latency distance --tls")] {
             let rest: Vec<&str> = ROWS.lines().filter(|row| !row.contains(without)).collect();
             let error = Costs::read(rest.join("\n").as_bytes()).unwrap_err().to_string();

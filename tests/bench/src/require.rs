@@ -95,13 +95,13 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_measured_keeps_no_bound() {
+    fn a_figure_that_was_not_measured_keeps_no_bound() {
         assert!(!met("ratio<=1.2", None) && !met("ratio>=1.2", None));
         assert!(!met("ratio<=1.2", Some(f64::NAN)));
     }
 
     #[test]
-    fn what_bounds_nothing_is_refused() {
+    fn a_requirement_that_bounds_nothing_is_refused() {
         for text in ["ratio", "ratio<2", "ratio<=", "ratio<=two", "ratio<=inf", "ratio>=NaN"] {
             assert!(text.parse::<Requirement>().is_err(), "{text}");
         }

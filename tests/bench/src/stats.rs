@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_come_is_lost() {
+    fn a_message_that_does_not_come_is_lost() {
         let mut track = track(8);
         send(&mut track, 3);
         run(&mut track, &[0, 2]);
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn what_comes_late_is_counted_once() {
+    fn a_late_message_is_counted_once() {
         let mut track = track(8);
         send(&mut track, 3);
         run(&mut track, &[0, 2, 1]);
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn what_comes_twice_is_a_duplicate_in_the_first_round_and_later() {
+    fn a_repeated_message_is_a_duplicate_in_the_first_round_and_later() {
         let mut track = track(4);
         send(&mut track, 2);
         run(&mut track, &[0, 1, 1, 0]);
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_sent_is_a_stranger() {
+    fn a_message_that_nobody_sent_is_a_stranger() {
         let mut track = track(4);
         send(&mut track, 1);
         assert_eq!(track.arrive(&[9], Instant::now()), Err(UnknownMessage));

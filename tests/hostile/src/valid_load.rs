@@ -242,7 +242,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_in_flight_stays_within_the_credit() {
+    fn envelopes_in_flight_stay_within_the_credit() {
         let mut flight = LaneWindow::default();
         assert!(!flight.admits(1, 1), "nothing may be sent before the relay has granted credit");
         flight.start(LaneSeq(5), Credit { items: 10, bytes: 100 });

@@ -100,8 +100,7 @@ async fn restores(relay: &RelayProcess) -> Result<f64> {
 }
 
 #[tokio::test]
-async fn whoever_writes_during_a_backup_goes_on_after_the_restore_and_nothing_from_before_is_missing()
--> Result<()> {
+async fn chat_during_a_backup_goes_on_after_the_restore_and_nothing_from_before_is_missing() -> Result<()> {
     let (mut network, alice, bob) = friends().await?;
     network.start("c.localhost").await?;
     let carol = CliUser::register(&network, "carol@a.localhost").await?;

@@ -60,7 +60,7 @@ async fn two_people_of_one_relay_write_to_each_other() -> Result<()> {
 }
 
 #[tokio::test]
-async fn whoever_was_offline_finds_everything_unread_once() -> Result<()> {
+async fn a_person_who_was_offline_finds_everything_unread_once() -> Result<()> {
     let (_network, alice, bob) = friends().await?;
     bob.ok(&["inbox"]).await?;
     for text in ["one", "two", "three"] {
@@ -130,7 +130,7 @@ async fn first_contact_works_while_the_other_relay_is_down() -> Result<()> {
 }
 
 #[tokio::test]
-async fn whoever_is_blocked_is_not_heard_and_not_told() -> Result<()> {
+async fn a_blocked_person_is_not_heard_and_not_told() -> Result<()> {
     let (network, alice, bob) = strangers().await?;
     alice.send(&bob, "buy this").await?;
     bob.await_request(&alice).await?;
@@ -147,7 +147,7 @@ async fn whoever_is_blocked_is_not_heard_and_not_told() -> Result<()> {
 }
 
 #[tokio::test]
-async fn whoever_is_blocked_sees_what_a_second_account_of_theirs_sees() -> Result<()> {
+async fn a_blocked_person_sees_what_a_second_account_of_theirs_sees() -> Result<()> {
     let (network, alice, bob) = strangers().await?;
     let second = CliUser::register(&network, "alicia@a.localhost").await?;
     alice.send(&bob, "buy this").await?;

@@ -79,7 +79,7 @@ async fn without_a_vault_nothing_works_but_register() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_is_mistyped_is_a_usage_error() -> Result<()> {
+async fn a_mistyped_command_is_a_usage_error() -> Result<()> {
     let (_network, alice) = alone().await?;
     for args in
         [&["send", "not an@alias", "x"][..], &["frobnicate"], &["send", "x@b.localhost", "x", "--lines"]]

@@ -10,7 +10,7 @@ fn texts(lines: &[Value]) -> Vec<&str> {
 }
 
 #[tokio::test]
-async fn what_was_said_outlives_the_machine() -> Result<()> {
+async fn history_outlives_the_machine() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;
     let bob = CliUser::new(&network, "bob@b.localhost")?;

@@ -108,7 +108,7 @@ pub(crate) fn from_environment(name: &str) -> Option<u64> {
 }
 
 #[tokio::test]
-async fn what_was_accepted_survives_kills_at_random_points() -> Result<()> {
+async fn accepted_messages_survive_kills_at_random_points() -> Result<()> {
     let kills = from_environment("POSTHOUSE_KILLS").unwrap_or(KILLS);
     let seed = from_environment("POSTHOUSE_SEED").unwrap_or_else(rand::random);
     println!("seed: POSTHOUSE_SEED={seed}");

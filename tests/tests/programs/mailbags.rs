@@ -139,7 +139,7 @@ async fn a_sends_and_dies_for_good_and_b_has_it_at_its_return() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_comes_by_lane_and_by_mailbag_is_there_once() -> Result<()> {
+async fn a_message_that_comes_by_lane_and_by_mailbag_is_there_once() -> Result<()> {
     let scenario = Scenario::start(&[HOLDER], &[HOLDER], &[]).await?;
     scenario.relay(RECEIVER).terminate().await?;
     let mut texts = letters(5);
@@ -174,7 +174,7 @@ fn copy_store(from: &Path, to: &Path) -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_a_restored_sender_leaves_is_not_taken_for_what_it_has_lost() -> Result<()> {
+async fn new_bags_of_a_restored_sender_are_not_taken_for_those_it_has_lost() -> Result<()> {
     let scenario = Scenario::start(&[HOLDER], &[HOLDER], &[]).await?;
     let anna = CliUser::register(&scenario.network, "anna@a.localhost").await?;
     anna.befriend(&scenario.bob).await?;

@@ -91,7 +91,7 @@ fn policy_binds_the_other_too() {
 }
 
 #[test]
-fn of_two_commits_for_an_epoch_one_is_dropped() {
+fn one_of_two_commits_for_an_epoch_is_dropped() {
     let mut room = TestRoom::with_bob();
     // Olga has a pending commit when Alice's is decided, and the other way round.
     let lost = room.olga.commit(|commit| commit);

@@ -16,7 +16,7 @@ fn another_implementation_joins_by_a_welcome_and_talks() {
 }
 
 #[test]
-fn what_it_seals_looks_like_what_we_seal() {
+fn messages_of_both_implementations_look_alike() {
     let mut room = TestRoom::new();
     let (ours, theirs) = (room.alice.encrypt("the same"), room.olga.encrypt("the same"));
     let (our_outside, their_outside) = (inspect(&ours).unwrap(), inspect(&theirs).unwrap());
@@ -32,7 +32,7 @@ fn all_of_three_hear_each_other() {
 }
 
 #[test]
-fn what_was_sealed_before_a_commit_is_opened_after_it() {
+fn a_message_from_before_a_commit_is_opened_after_it() {
     let mut room = TestRoom::with_bob();
     let (ours, theirs) = (room.alice.encrypt("before"), room.olga.encrypt("before"));
     let renewal = room.olga.commit(|commit| commit);

@@ -54,7 +54,7 @@ async fn only_one_of_many_commits_at_once_is_decided() {
 }
 
 #[tokio::test]
-async fn who_has_lost_three_times_is_let_go_first() {
+async fn a_device_that_has_lost_three_times_gets_the_next_turn() {
     let mut setup = TwoRelays::with_bob().await;
     for _ in 0..3 {
         let (_, losing) = setup.bob.renew();
@@ -73,7 +73,7 @@ async fn who_has_lost_three_times_is_let_go_first() {
 }
 
 #[tokio::test]
-async fn who_may_not_or_signs_wrongly_is_refused_before_the_commit_is_read() {
+async fn an_uploader_without_right_or_signature_is_refused_before_the_commit_is_read() {
     let mut setup = TwoRelays::with_bob().await;
     let (proposed, good) = setup.alice.renew();
     let commit = |who: &TestMember, upload| {

@@ -40,7 +40,7 @@ async fn a_hub_that_is_away_stops_changes_and_not_the_chat() {
 }
 
 #[tokio::test]
-async fn what_is_missing_is_fetched_from_the_hub() {
+async fn missing_decisions_are_fetched_from_the_hub() {
     let mut setup = TwoRelays::with_bob().await;
     setup.alice.commit_renewal(&setup.a).await;
     setup.alice.commit_renewal(&setup.a).await;
@@ -145,7 +145,7 @@ async fn a_welcome_from_a_relay_that_is_not_the_hub_is_refused() {
 }
 
 #[tokio::test]
-async fn whoever_blocked_the_sender_hears_nothing_and_the_sender_cannot_tell() {
+async fn a_blocked_sender_is_not_heard_and_cannot_tell() {
     let mut setup = TwoRelays::with_room().await;
     let claimed = setup.alice.claim(&setup.a, &setup.bob, &setup.b).await;
     setup.b.store.set_block(&setup.bob.who.account, &setup.alice.who.account, true).await.unwrap();
@@ -210,7 +210,7 @@ async fn a_hub_that_lets_in_a_device_in_anothers_name_is_not_followed() {
 }
 
 #[tokio::test]
-async fn what_an_older_hub_leaves_out_is_looked_up() {
+async fn data_that_an_older_hub_leaves_out_is_looked_up() {
     let mut setup = TwoRelays::new().await;
     let mut carol = TestMember::new(90, "carol", &setup.b).await;
     carol.upload_key_package(&setup.b).await;

@@ -40,7 +40,7 @@ async fn send_decision(
 }
 
 #[tokio::test]
-async fn what_was_decided_before_the_key_was_replaced_is_taken_after() {
+async fn a_decision_from_before_the_key_was_replaced_is_taken_after() {
     let mut setup = TwoRelays::with_bob().await;
     // These commits are decided while b is offline. When the old decisions arrive, b already knows
     // the new manifest.
@@ -59,7 +59,7 @@ async fn what_was_decided_before_the_key_was_replaced_is_taken_after() {
 }
 
 #[tokio::test]
-async fn what_is_missing_is_caught_up_with_under_both_keys() {
+async fn missing_decisions_are_fetched_under_both_keys() {
     let mut setup = TwoRelays::with_bob().await;
     setup.alice.commit_renewal(&setup.a).await;
     setup.a.replace_ordering_key(50).await;
@@ -70,7 +70,7 @@ async fn what_is_missing_is_caught_up_with_under_both_keys() {
 }
 
 #[tokio::test]
-async fn whoever_has_the_old_key_moves_nothing_once_the_room_has_seen_the_new_one() {
+async fn the_old_key_moves_nothing_once_the_room_has_seen_the_new_one() {
     let mut setup = TwoRelays::with_bob().await;
     let old = setup.a.ordering.clone();
     setup.a.replace_ordering_key(50).await;

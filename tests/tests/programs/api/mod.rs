@@ -103,7 +103,7 @@ async fn messages_cross_between_relays_once_and_in_order() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_was_not_acknowledged_comes_again_and_what_was_does_not() -> Result<()> {
+async fn only_unacknowledged_items_come_again() -> Result<()> {
     let mut network = Network::new()?;
     network.start("a.localhost").await?;
     let mut pair = Box::pin(DevicePair::meet(&network, "a.localhost", Suite::Classic)).await?;
@@ -249,7 +249,7 @@ async fn a_group_says_which_devices_stay_out() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_is_malformed_within_a_signature_is_called_malformed() -> Result<()> {
+async fn malformed_content_within_a_signature_is_called_malformed() -> Result<()> {
     let mut network = Network::new()?;
     network.start("a.localhost").await?;
     let refused = TestDevice::sign_up_as(network.relay("a.localhost"), "alice", "Alice").await?;

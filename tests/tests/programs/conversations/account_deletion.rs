@@ -27,7 +27,7 @@ async fn account(network: &Network, domain: &str, name: &str) -> Result<Value> {
 }
 
 #[tokio::test]
-async fn who_deletes_the_account_is_gone_for_all_others() -> Result<()> {
+async fn a_deleted_account_is_gone_for_all_others() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let (alice, words) = register_with_words(&network, "alice@a.localhost").await?;
     let anna = CliUser::register(&network, "anna@a.localhost").await?;

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::conversations::fixture::{FiveUsers, expect_error};
 
 #[tokio::test]
-async fn what_goes_to_a_list_is_read_by_each_alone() -> Result<()> {
+async fn a_message_to_a_list_is_read_by_each_alone() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { alice, anna, bob, carol, dave, .. } = &users;
     // Bob knows Alice. Anna and Carol do not know him.

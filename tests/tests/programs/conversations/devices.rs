@@ -109,7 +109,7 @@ async fn a_linking_that_fails_leaves_nothing_and_is_begun_again() -> Result<()> 
 }
 
 #[tokio::test]
-async fn who_has_lost_everything_comes_back_with_the_words() -> Result<()> {
+async fn an_account_without_devices_comes_back_with_the_words() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let (lost, words) = register_with_words(&network, "alice@a.localhost").await?;
     let bob = CliUser::register(&network, "bob@b.localhost").await?;
@@ -157,7 +157,7 @@ async fn who_has_lost_everything_comes_back_with_the_words() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_a_thief_added_with_a_stolen_phone_goes_with_it() -> Result<()> {
+async fn devices_that_a_stolen_phone_added_go_with_it() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let (phone, words) = register_with_words(&network, "alice@a.localhost").await?;
     let bob = CliUser::register(&network, "bob@b.localhost").await?;

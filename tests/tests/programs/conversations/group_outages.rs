@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::conversations::fixture::{FiveUsers, change_room, expect_error};
 
 #[tokio::test]
-async fn what_is_written_while_a_relay_is_down_arrives_in_order() -> Result<()> {
+async fn messages_written_while_a_relay_is_down_arrive_in_order() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, anna, bob, carol, .. } = &users;
     let garden = users.group("Garden", &[anna, bob, carol]).await?;
@@ -36,7 +36,7 @@ async fn what_is_written_while_a_relay_is_down_arrives_in_order() -> Result<()> 
 }
 
 #[tokio::test]
-async fn what_one_lane_holds_up_is_read_after_four_changes_of_the_room() -> Result<()> {
+async fn a_message_that_one_lane_holds_up_is_read_after_four_changes_of_the_room() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, anna, bob, carol, .. } = &users;
     let garden = users.group("Garden", &[anna, bob, carol]).await?;
@@ -70,7 +70,7 @@ async fn what_one_lane_holds_up_is_read_after_four_changes_of_the_room() -> Resu
 }
 
 #[tokio::test]
-async fn whoever_cannot_be_added_holds_up_nobody() -> Result<()> {
+async fn a_person_who_cannot_be_added_holds_up_nobody() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, anna, bob, carol, dave, .. } = &users;
     network.relay("c.localhost").terminate().await?;
@@ -147,7 +147,7 @@ async fn while_the_hub_is_down_chat_goes_on_and_changes_are_kept() -> Result<()>
 }
 
 #[tokio::test]
-async fn who_is_removed_while_their_relay_is_down_finds_it_out() -> Result<()> {
+async fn a_member_who_is_removed_while_their_relay_is_down_finds_it_out() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, anna, bob, carol, .. } = &users;
     let garden = users.group("Garden", &[anna, bob, carol]).await?;
@@ -171,7 +171,7 @@ async fn who_is_removed_while_their_relay_is_down_finds_it_out() -> Result<()> {
 }
 
 #[tokio::test]
-async fn who_leaves_without_a_connection_is_let_go_later() -> Result<()> {
+async fn a_member_who_leaves_without_a_connection_is_removed_later() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { network, alice, bob, carol, .. } = &users;
     let garden = users.group("Garden", &[bob, carol]).await?;
@@ -189,7 +189,7 @@ async fn who_leaves_without_a_connection_is_let_go_later() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_two_want_at_once_is_done_for_both() -> Result<()> {
+async fn concurrent_changes_of_two_members_are_both_made() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { alice, anna, bob, carol, dave, .. } = &users;
     let garden = users.group("Garden", &[bob]).await?;

@@ -128,7 +128,7 @@ async fn a_room_changes_its_name_its_roles_and_its_rules() -> Result<()> {
 }
 
 #[tokio::test]
-async fn who_is_removed_banned_or_leaves_is_out() -> Result<()> {
+async fn a_member_who_is_removed_banned_or_leaves_is_out() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { alice, anna, bob, carol, dave, .. } = &users;
     let garden = users.group("Garden", &[anna, bob, carol, dave]).await?;
@@ -197,7 +197,7 @@ async fn in_a_room_for_announcements_only_admins_write() -> Result<()> {
 }
 
 #[tokio::test]
-async fn whoever_does_not_know_who_invites_is_asked_first() -> Result<()> {
+async fn an_invitation_from_a_stranger_needs_consent() -> Result<()> {
     let mut network = Network::new()?;
     for domain in ["a.localhost", "b.localhost"] {
         network.start(domain).await?;
@@ -277,7 +277,7 @@ async fn a_running_listen_and_other_programs_do_it_too() -> Result<()> {
 }
 
 #[tokio::test]
-async fn whoever_blocked_who_invites_hears_nothing_and_is_not_betrayed() -> Result<()> {
+async fn an_invitation_from_a_blocked_person_is_dropped_and_the_block_stays_secret() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;
     let bob = CliUser::register(&network, "bob@b.localhost").await?;

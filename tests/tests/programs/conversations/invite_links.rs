@@ -20,7 +20,7 @@ async fn follow(person: &CliUser, link: &str, patience: &str) -> Result<String> 
 }
 
 #[tokio::test]
-async fn whoever_has_the_link_comes_in_while_its_maker_listens() -> Result<()> {
+async fn a_link_admits_its_holder_while_its_maker_listens() -> Result<()> {
     let users = FiveUsers::start().await?;
     let FiveUsers { alice, bob, carol, dave, .. } = &users;
     let garden = users.group("Garden", &[bob]).await?;
@@ -99,7 +99,7 @@ async fn an_admin_who_was_away_decides_who_comes_in() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_only_the_device_knows_is_called_queued() -> Result<()> {
+async fn a_change_that_only_the_device_knows_is_called_queued() -> Result<()> {
     let mut network = Network::new()?;
     network.start("a.localhost").await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;

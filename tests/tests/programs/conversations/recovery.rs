@@ -122,8 +122,7 @@ async fn stopped_for<T>(relay: &RelayProcess, work: impl FnOnce() -> Result<T>) 
 }
 
 #[tokio::test]
-async fn who_registered_after_the_copy_of_a_relay_was_made_is_still_there_when_it_is_restored() -> Result<()>
-{
+async fn an_account_that_is_newer_than_the_copy_of_a_relay_survives_its_restore() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let club = network.relay("a.localhost");
     let copy = network.folder().join("copy");
@@ -191,7 +190,7 @@ async fn the_24_words_are_never_silently_unseen() -> Result<()> {
 }
 
 #[tokio::test]
-async fn who_needs_an_invite_to_come_back_is_told_how() -> Result<()> {
+async fn a_person_who_needs_an_invite_to_come_back_is_told_how() -> Result<()> {
     let mut network = Network::new()?;
     let club = network.add("club.localhost").await?;
     club.set_variable("POSTHOUSE_REGISTRATION", "invite");

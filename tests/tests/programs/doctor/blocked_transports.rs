@@ -53,7 +53,7 @@ async fn quic_and_tcp_are_blocked() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_waits_for_ten_minutes_is_stuck() -> Result<()> {
+async fn a_lane_that_waits_for_ten_minutes_is_stuck() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;
     let bob = CliUser::register(&network, "bob@b.localhost").await?;

@@ -152,7 +152,7 @@ async fn nobody_serves_the_manifest() -> Result<()> {
 }
 
 #[tokio::test]
-async fn whoever_serves_the_manifest_speaks_no_tls() -> Result<()> {
+async fn the_server_of_the_manifest_speaks_no_tls() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let plain = network.relay("b.localhost").http_url();
     network.add_override("b.localhost", &plain.replace("http://", "https://"))?;

@@ -9,7 +9,7 @@ use posthouse_tests::{CliUser, Network, RelayProcess};
 use crate::doctor::peers_command;
 
 #[tokio::test]
-async fn what_waits_for_a_denied_relay_stays_and_goes_once_it_is_allowed() -> Result<()> {
+async fn messages_for_a_denied_relay_wait_until_it_is_allowed() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;
     let bob = CliUser::register(&network, "bob@b.localhost").await?;

@@ -148,7 +148,7 @@ async fn a_file_waits_for_its_relay_and_texts_overtake_it() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_cannot_be_sent_is_refused_with_advice() -> Result<()> {
+async fn a_file_that_cannot_be_sent_is_refused_with_advice() -> Result<()> {
     let (network, alice, bob) = friends().await?;
     let folder = network.folder().join("album");
     fs::create_dir(&folder)?;

@@ -48,7 +48,7 @@ async fn both_ways(alice: &CliUser, bob: &CliUser) -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_waited_during_a_partition_crosses_when_it_heals() -> Result<()> {
+async fn queued_messages_cross_when_a_partition_heals() -> Result<()> {
     let Some(mut internet) = Internet::open()? else { return Ok(()) };
     let a = start_relay(&mut internet, "a.example").await?;
     let b = start_relay(&mut internet, "b.example").await?;
@@ -87,6 +87,6 @@ async fn a_long_way_is_no_obstacle() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_gets_lost_on_the_way_is_sent_again() -> Result<()> {
+async fn lost_packets_are_sent_again() -> Result<()> {
     with_quality(WireQuality { delay: Duration::from_millis(10), loss: 0.05, ..WireQuality::default() }).await
 }

@@ -54,7 +54,7 @@ async fn expect_refusal(
 }
 
 #[tokio::test]
-async fn what_is_no_question_is_refused_by_each_protocol() -> Result<()> {
+async fn a_malformed_request_is_refused_by_each_protocol() -> Result<()> {
     let fixture = Fixture::start().await?;
     let connection = fixture.connect_with_hello().await?;
     for protocol in REQUEST_PROTOCOLS {

@@ -69,7 +69,7 @@ fn runtime() -> tokio::runtime::Runtime {
 }
 
 #[test]
-fn whatever_happens_all_end_up_with_the_same() {
+fn all_clients_end_up_with_the_same_room_and_messages() {
     if let Some(seed) = variable("POSTHOUSE_TOGETHER_SEED") {
         match runtime().block_on(async { run(&mut start().await, seed).await }) {
             Ok(trace) => println!("{}", trace.join("\n")),
