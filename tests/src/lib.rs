@@ -22,6 +22,7 @@ mod relay_process;
 mod relay_program;
 mod room;
 mod rpc;
+mod temporary_folder;
 mod terminal;
 pub mod tools;
 
@@ -39,4 +40,5 @@ pub use relay_process::RelayProcess;
 pub use relay_program::{RelayProgram, RunningRelay};
 pub use room::Room;
 pub use rpc::RpcProcess;
+pub use temporary_folder::temporary_folder;
 pub use terminal::{Key, Terminal};

@@ -9,6 +9,7 @@ use parking_lot::Mutex;
 use tempfile::TempDir;
 
 use crate::relay_process::RelayProcess;
+use crate::temporary_folder::temporary_folder;
 use posthouse_programs::Programs;
 
 /// A temporary folder with relays, users, and the file that maps each domain to a URL.
@@ -28,8 +29,7 @@ impl Network {
     /// The build fails, or the temporary folder cannot be created.
     pub fn new() -> Result<Self> {
         let programs = Programs::build()?.clone();
-        let folder =
-            tempfile::Builder::new().prefix("posthouse-").tempdir().context("making a temporary folder")?;
+        let folder = temporary_folder("posthouse-").context("making a temporary folder")?;
         let network = Self { relays: BTreeMap::new(), overrides: Mutex::default(), programs, folder };
         fs::write(network.overrides_file(), "")?;
         Ok(network)

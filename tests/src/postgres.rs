@@ -14,6 +14,7 @@ use tempfile::TempDir;
 use tokio::process::{Child, Command};
 
 use crate::process::{ProcessGuard, signal, tail, until, within};
+use crate::temporary_folder::temporary_folder;
 use crate::tools;
 
 /// Environment variable with the URL of a database. If it is set, the stores of tests are there.
@@ -138,7 +139,7 @@ impl PostgresServer {
     }
 
     fn new(programs: &Path) -> Result<Self> {
-        let folder = tempfile::Builder::new().prefix("posthouse-postgres-").tempdir()?;
+        let folder = temporary_folder("posthouse-postgres-")?;
         let is_root = folder.path().metadata()?.uid() == 0;
         if is_root {
             chown(folder.path(), Some(NOBODY), Some(NOBODY))?;

@@ -192,7 +192,7 @@ impl TestRelay {
         };
         let manifest = verify(&root.sign(&manifest), &root.public()).expect("just signed");
         network.manifests.lock().insert(domain(name), vec![manifest]);
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = posthouse_tests::temporary_folder("posthouse-").expect("a folder");
         let parts = parts(folder.path(), &domain(name), &ordering, network).await;
         let Parts { store, rooms, host, sessions, stop } = parts;
         let (domain, network) = (domain(name), network.clone());

@@ -51,7 +51,7 @@ impl S3Server {
     /// # Errors
     /// The folder or the socket cannot be made.
     pub(crate) async fn start(bucket: &str, key_id: &str, secret: &str) -> anyhow::Result<Self> {
-        let folder = tempfile::tempdir()?;
+        let folder = posthouse_tests::temporary_folder("posthouse-")?;
         std::fs::create_dir(folder.path().join(bucket))?;
         let files = FileSystem::new(folder.path()).map_err(|error| anyhow::anyhow!("{error:?}"))?;
         let mut service = S3ServiceBuilder::new(files);

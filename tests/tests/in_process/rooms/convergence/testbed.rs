@@ -45,7 +45,7 @@ impl Testbed {
     pub(super) async fn start() -> Self {
         let began = Instant::now();
         let directory = Directory { network: Arc::new(TestNetwork::live()), relays: Arc::default() };
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = posthouse_tests::temporary_folder("posthouse-").expect("a folder");
         let mut servers = Vec::new();
         for (nth, name) in ["a.example", "b.example", "c.example"].into_iter().enumerate() {
             servers.push(RelayServer::open(nth as u64, name, &directory).await);

@@ -30,7 +30,7 @@ pub(crate) enum Storage {
 
 impl Storage {
     pub(crate) fn folder() -> Result<Self> {
-        Ok(Self::Folder(tempfile::tempdir()?))
+        Ok(Self::Folder(posthouse_tests::temporary_folder("posthouse-")?))
     }
 
     pub(crate) async fn bucket() -> Result<Self> {

@@ -81,7 +81,7 @@ fn failed(error: ApiError) -> anyhow::Error {
 
 impl Service {
     async fn start(storage: Storage) -> Result<Self> {
-        let data = tempfile::tempdir()?;
+        let data = posthouse_tests::temporary_folder("posthouse-")?;
         let store = Store::open(data.path(), &DOMAIN.parse()?, "test", StoreCallbacks::none()).await?;
         let clock = Arc::new(AtomicU64::new(1_800_000_000_000));
         let blobs = Self::open(&storage, &store, &clock).await?;
@@ -105,7 +105,7 @@ impl Service {
 
     /// Starts a second relay on the same place for files: with a copy of the store as it is now, or with a new one.
     async fn second(&self, is_copy: bool) -> Result<(Blobs, TempDir)> {
-        let data = tempfile::tempdir()?;
+        let data = posthouse_tests::temporary_folder("posthouse-")?;
         if is_copy {
             Store::copy(self.data.path(), &data.path().join("relay.db")).await?;
         }

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use nix::sched::{CloneFlags, setns};
-use posthouse_tests::{Programs, tools};
+use posthouse_tests::{Programs, temporary_folder, tools};
 use tempfile::TempDir;
 use tun_rs::{DeviceBuilder, Layer, SyncDevice};
 
@@ -260,7 +260,7 @@ impl Internet {
         backbone.ip(&["link", "add", "segment", "type", "bridge"])?;
         backbone.ip(&["link", "set", "segment", "up"])?;
         let programs = Programs::build()?.clone();
-        let folder = tempfile::Builder::new().prefix("posthouse-netns-").tempdir()?;
+        let folder = temporary_folder("posthouse-netns-")?;
         std::fs::write(folder.path().join("overrides.toml"), "")?;
         Ok(Some(Self { name, backbone, sites: 0, programs, folder }))
     }
