@@ -295,7 +295,10 @@ impl CliUser {
         other.ok(&["accept", &self.alias]).await?;
         self.remember(other);
         other.remember(self);
-        other.expect_from(self, &["hello"]).await?;
+        // Usually `accept` has stored the text already, and no `listen` is needed.
+        if other.received(&self.alias, 1).await? != ["hello"] {
+            other.expect_from(self, &["hello"]).await?;
+        }
         other.send(self, "hello yourself").await?;
         self.expect_from(other, &["hello yourself"]).await
     }

@@ -23,12 +23,13 @@ impl CliUser {
         let mut seen = Vec::new();
         let wait = async {
             loop {
-                if let Ok(event) = tokio::time::timeout(LOOK, listener.next()).await {
-                    seen.push(event?);
-                }
-                // Events arrive in bursts, and each check starts a process.
-                while let Ok(event) = tokio::time::timeout(LULL, listener.next()).await {
-                    seen.push(event?);
+                // Each check starts a process, so it waits for the end of a burst. The events of a full
+                // mailbox follow `connected` only after a while.
+                let mut pause = LOOK;
+                while let Ok(event) = tokio::time::timeout(pause, listener.next()).await {
+                    let event = event?;
+                    pause = if event["type"] == "connected" { LOOK } else { LULL };
+                    seen.push(event);
                 }
                 if done().await? {
                     return anyhow::Ok(());
