@@ -65,7 +65,7 @@ pub async fn run_again(names: &[&str], except: &[&str]) -> Result<()> {
     tests
         .args(names)
         .args(except.iter().flat_map(|name| ["--skip", name]))
-        .args(["--quiet", "--test-threads=2"]);
+        .args(["--quiet", "--test-threads=4"]);
     let output = tests.env(STORE, server.url()).kill_on_drop(true).output().await?;
     let said = String::from_utf8_lossy(&output.stdout);
     ensure!(

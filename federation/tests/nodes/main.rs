@@ -3,6 +3,7 @@
 #[path = "../common/mod.rs"]
 mod common;
 
+mod answers;
 mod circuits;
 mod conduct;
 mod crash;
@@ -14,5 +15,4 @@ mod keys;
 mod lanes;
 mod penalties;
 mod policy;
-mod responses;
 mod trust;

@@ -2,6 +2,7 @@
 //! test controls.
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
+mod abandoned_socket;
 mod accounts;
 mod administration;
 mod alarms;
@@ -23,7 +24,7 @@ mod wake;
 
 /// Requests and sockets then take the way through a node, too.
 #[tokio::test]
-async fn the_tests_pass_on_postgresql() -> anyhow::Result<()> {
+async fn a_store_in_postgresql_passes_the_tests() -> anyhow::Result<()> {
     let use_the_sqlite_file = [
         "a_stopped_relay_answers",
         "who_may_not_sign_an_event",

@@ -1,7 +1,5 @@
 //! The WebSocket: greeting, submit window, and the reasons for which the relay closes it.
 
-use std::time::Duration;
-
 use futures::{SinkExt as _, StreamExt as _};
 use posthouse_crypto::identity::{add_device, revoke_device};
 use posthouse_crypto::{Account, SealSecret, SigningKey};
@@ -13,7 +11,6 @@ use posthouse_spec::client::socket::{DeviceAck, Down, Goodbye, Hello, Ready, SOC
 use posthouse_spec::limits::{MAX_BODY, SESSION_LIFETIME_MS, SUBMIT_WINDOW};
 use posthouse_spec::{Cbor as _, Epoch, Incarnation, MailboxSeq, Number, RoomId};
 use serde_json::json;
-use tokio::io::AsyncReadExt as _;
 use tokio::net::TcpStream;
 use tokio_tungstenite::tungstenite::client::IntoClientRequest as _;
 use tokio_tungstenite::tungstenite::{Error, Message};
@@ -21,7 +18,7 @@ use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
 use crate::test_relay::{NOW, TestAccount, TestRelay};
 
-pub(crate) struct DeviceSocket(WebSocketStream<MaybeTlsStream<TcpStream>>);
+pub(crate) struct DeviceSocket(pub(crate) WebSocketStream<MaybeTlsStream<TcpStream>>);
 
 impl DeviceSocket {
     pub(crate) async fn open(relay: &TestRelay, user: &TestAccount) -> Self {
@@ -307,22 +304,5 @@ async fn a_device_that_never_says_hello_takes_no_places_from_others() {
     DeviceSocket::open(&relay, &bob).await.greet().await;
     silent[0].greet().await;
     DeviceSocket::open(&relay, &alice).await.greet().await;
-    relay.close().await;
-}
-
-#[tokio::test]
-async fn a_client_that_has_vanished_is_noticed_within_half_a_minute() {
-    let relay = TestRelay::start().await;
-    let alice = relay.register("alice").await;
-    let mut socket = DeviceSocket::open(&relay, &alice).await;
-    socket.greet().await;
-    let vanished = tokio::time::Instant::now();
-    // Reads the TCP stream directly, because the WebSocket library would answer pings.
-    let MaybeTlsStream::Plain(stream) = socket.0.get_mut() else { panic!("expected no TLS") };
-    let mut bytes = Vec::new();
-    tokio::time::timeout(Duration::from_secs(60), stream.read_to_end(&mut bytes)).await.unwrap().unwrap();
-    assert!(bytes.starts_with(&[0x89, 0]), "expected a ping, got {bytes:?}");
-    let seconds = vanished.elapsed().as_secs();
-    assert!((25..40).contains(&seconds), "noticed after {seconds} s");
     relay.close().await;
 }
