@@ -22,8 +22,10 @@ use super::world::World;
 use crate::context::clock;
 use crate::model::event::{Event, Until};
 
-/// Longer than any timeout of the client. The clock is paused and advances automatically.
+/// Longer than any timeout of the client.
 const FOREVER: Duration = Duration::from_secs(30 * 60);
+/// Part of the client's timeouts of 30 s that the tests skip.
+const SKIPPED: Duration = Duration::from_secs(20);
 
 /// Step at which the relay stops answering.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -123,6 +125,14 @@ fn ready() -> Ready {
     }
 }
 
+/// Moves the clock forward. It cannot stay paused, because it would then jump whenever the client waits
+/// for a socket or for the thread of its vault.
+async fn skip(time: Duration) {
+    tokio::time::pause();
+    tokio::time::advance(time).await;
+    tokio::time::resume();
+}
+
 async fn is_given_up_and_tried_again(scheme: &str, stop: Stop) {
     let mut relay = Silent::at(stop).await;
     let alice = World::new().person_at("alice", &format!("{scheme}://{}", relay.address)).await;
@@ -132,7 +142,7 @@ async fn is_given_up_and_tried_again(scheme: &str, stop: Stop) {
     let sync = tokio::spawn(async move { client.sync(until, events).await });
 
     relay.stopped.recv().await.expect("the client got there");
-    // From here on the clock advances whenever all tasks wait.
+    skip(SKIPPED).await;
     let gone = tokio::time::timeout(FOREVER, told.recv()).await;
     let gone = gone.unwrap_or_else(|_| panic!("it waits for ever at {stop:?}"));
     assert!(matches!(gone, Some(Event::Disconnected { .. })), "{gone:?}");
@@ -173,6 +183,7 @@ async fn a_line_that_falls_silent_is_given_up_after_half_a_minute() {
     // The WebSocket, and the first HTTP request.
     relay.stopped.recv().await.expect("the client got there");
     relay.stopped.recv().await.expect("the client got there");
+    skip(SKIPPED).await;
     // HTTP requests have their own timeouts, which are reported as notices.
     let reason = loop {
         match told.recv().await {
