@@ -42,6 +42,9 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (25, "revocations", include_str!("../../../migrations/0025_revocations.sql")),
 ];
 
+/// Maximum number of prepared statements that are kept. The vault has about 500.
+const STATEMENTS: usize = 512;
+
 /// SQLite result code for a malformed page.
 const SQLITE_CORRUPT: u32 = 11;
 /// SQLite result code for an I/O error.
@@ -59,7 +62,14 @@ pub(crate) async fn open(path: &Path, key: &VaultKey, create: bool) -> Result<Sq
         drop(open_private(path, false).map_err(file_error("make", path))?);
     }
     let mut connection = options(path, key).connect().await.map_err(|error| error_in(path, &error))?;
-    migrate(path, &mut connection).await?;
+    if create {
+        // One flush for the whole schema, instead of two for each migration.
+        let mut tx = connection.begin().await.map_err(|error| error_in(path, &error))?;
+        migrate(path, &mut tx).await?;
+        tx.commit().await.map_err(|error| error_in(path, &error))?;
+    } else {
+        migrate(path, &mut connection).await?;
+    }
     Ok(connection)
 }
 
@@ -79,6 +89,7 @@ fn options(path: &Path, key: &VaultKey) -> SqliteConnectOptions {
         // effect.
         .pragma("fullfsync", "ON")
         .pragma("temp_store", "MEMORY")
+        .statement_cache_capacity(STATEMENTS)
         .disable_statement_logging()
 }
 
