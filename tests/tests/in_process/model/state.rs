@@ -1,7 +1,6 @@
 //! State of the two relays, the device and the network, and the steps that change it.
 
 use std::collections::VecDeque;
-use std::fmt::Write as _;
 use std::hash::{Hash, Hasher};
 use std::sync::LazyLock;
 
@@ -79,19 +78,10 @@ pub(crate) struct State {
     pub(crate) fault: Option<String>,
 }
 
-/// Hashes the `Debug` output, which contains the complete state.
-pub(crate) struct Hashing<'a, H>(&'a mut H);
-
-impl<H: Hasher> std::fmt::Write for Hashing<'_, H> {
-    fn write_str(&mut self, text: &str) -> std::fmt::Result {
-        self.0.write(text.as_bytes());
-        Ok(())
-    }
-}
-
 impl Hash for State {
+    /// Hashes the `Debug` output, which contains the complete state. Many small writes would be much slower.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        write!(Hashing(hasher), "{self:?}").expect("hashing cannot fail");
+        hasher.write(format!("{self:?}").as_bytes());
     }
 }
 
