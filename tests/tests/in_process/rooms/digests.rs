@@ -9,6 +9,7 @@ use posthouse_spec::envelope::{DecidedItem, Item};
 use posthouse_spec::peer::{RoomRequest, RoomResponse};
 use posthouse_spec::room::{Decided, Decision};
 use posthouse_spec::{Ballot, Epoch, ManifestSeq};
+use posthouse_tests::until;
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{ConnectOptions as _, Connection as _};
 use tokio_util::sync::CancellationToken;
@@ -68,8 +69,12 @@ async fn a_relay_that_missed_decisions_fetches_them() {
     assert_eq!(setup.epochs().await, (Some(3), Some(1)));
     assert_eq!(compare(&setup.a, &setup.b).await, 1);
     watch(&setup, async || setup.epochs().await == (Some(3), Some(3))).await;
-    assert!(setup.bob.read(&setup.b).await.is_empty());
-    assert_eq!(setup.bob.epoch(), Epoch(3));
+    // Readers see the room's row a moment before the mailboxes of the same transaction.
+    let caught_up = async || {
+        assert!(setup.bob.read(&setup.b).await.is_empty());
+        Ok((setup.bob.epoch() == Epoch(3)).then_some(()))
+    };
+    until("the decisions for Bob", caught_up).await.unwrap();
     // The other relay can ask as well. If the digests are equal, nothing happens.
     setup.alice.commit_renewal(&setup.a).await;
     assert_eq!(compare(&setup.b, &setup.a).await, 1);
