@@ -17,7 +17,9 @@ impl RelayProcess {
     /// # Errors
     /// The relay does not answer.
     pub async fn metric(&self, name: &str, label: &str) -> Result<f64> {
-        let text = reqwest::get(format!("{}/metrics", self.direct_url())).await?.text().await?;
+        // Loading the system's root certificates would take longer than the request.
+        let client = reqwest::Client::builder().tls_certs_only([]).build()?;
+        let text = client.get(format!("{}/metrics", self.direct_url())).send().await?.text().await?;
         let values = text.lines().filter_map(|line| {
             let (series, value) = line.rsplit_once(' ')?;
             let (found, labels) = series.split_once('{').unwrap_or((series, ""));

@@ -4,13 +4,17 @@ use std::fs;
 use std::io::Write as _;
 use std::path::Path;
 use std::process::Stdio;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail};
 use tokio::process::{Child, Command};
 
 /// Maximum time for one operation of a process.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
+/// Minimum pause between two questions of [`until`].
+const MIN_PAUSE: Duration = Duration::from_millis(50);
+/// Maximum pause between two questions of [`until`].
+const MAX_PAUSE: Duration = Duration::from_millis(500);
 /// Maximum length of the shown part of a log, in bytes.
 const TAIL: usize = 4 * 1024;
 
@@ -36,10 +40,12 @@ pub(crate) async fn within<T>(what: &str, future: impl Future<Output = T>) -> Re
 pub async fn until<T>(what: &str, mut ask: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
     let asking = async {
         loop {
+            let began = Instant::now();
             if let Some(found) = ask().await? {
                 return Ok(found);
             }
-            tokio::time::sleep(Duration::from_millis(50)).await;
+            // A question that starts a process must not take the CPU from the work that it waits for.
+            tokio::time::sleep(began.elapsed().clamp(MIN_PAUSE, MAX_PAUSE)).await;
         }
     };
     within(what, asking).await?

@@ -13,8 +13,8 @@ use super::namespace::{Internet, Site};
 
 /// URL of the relay for clients at the same site.
 const URL: &str = "http://127.0.0.1:6480";
-/// Interval between two checks of a condition.
-const ASKING: Duration = Duration::from_millis(100);
+/// Interval between two checks of a condition. Most checks start a process.
+const ASKING: Duration = Duration::from_millis(500);
 /// Maximum time until a relay has found a connection. Hole punching and AutoNAT have pauses of
 /// their own, which grow on a busy machine.
 const PATIENCE: Duration = Duration::from_secs(180);
