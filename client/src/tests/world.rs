@@ -80,7 +80,7 @@ struct Home {
 
 impl Home {
     async fn new(name: &str) -> Self {
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = posthouse_tests::temporary_folder("posthouse-").expect("a folder");
         let profile = Profile::locate(Some(folder.path()), name).expect("a profile");
         let key_file = folder.path().join("key");
         let vault = Vault::create(&profile, &Unlock::KeyFile(key_file.clone())).await.expect("a vault");

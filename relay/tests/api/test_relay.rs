@@ -62,7 +62,7 @@ impl TestRelay {
     }
 
     pub(crate) async fn start_with(change: impl FnOnce(&mut Config)) -> Self {
-        let folder = tempfile::tempdir().unwrap();
+        let folder = posthouse_tests::temporary_folder("posthouse-").unwrap();
         let mut config =
             Config { domain: "a.localhost".into(), data: folder.path().join("data"), ..Config::default() };
         config.http.listen = "127.0.0.1:0".into();

@@ -129,7 +129,7 @@ impl World {
     }
 
     async fn within(quotas: Quotas) -> Self {
-        let folder = tempfile::tempdir().unwrap();
+        let folder = posthouse_tests::temporary_folder("posthouse-").unwrap();
         let store = open_with(folder.path(), StoreCallbacks::none(), quotas).await;
         Self::on(folder, store, quotas).await
     }
