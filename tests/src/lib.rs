@@ -14,15 +14,15 @@ mod file_search;
 mod interactive_command;
 mod listen_until;
 mod metrics_and_log;
-#[cfg(target_os = "linux")]
-pub mod netns;
 mod network;
 pub mod postgres;
 mod process;
 mod proxy;
 mod relay_process;
+mod relay_program;
 mod room;
 mod rpc;
+mod temporary_folder;
 mod terminal;
 pub mod tools;
 
@@ -37,6 +37,8 @@ pub use posthouse_launcher::Programs;
 pub use process::{ProcessGuard, signal, tail, terminate, until};
 pub use proxy::Proxy;
 pub use relay_process::RelayProcess;
+pub use relay_program::{RelayProgram, RunningRelay};
 pub use room::Room;
 pub use rpc::RpcProcess;
+pub use temporary_folder::temporary_folder;
 pub use terminal::{Key, Terminal};

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
 
 use anyhow::{Context as _, Result, ensure};
+use parking_lot::Mutex;
 use tempfile::TempDir;
 
 use crate::relay_process::RelayProcess;
+use crate::temporary_folder::temporary_folder;
 use posthouse_launcher::Programs;
 
 /// A temporary folder with relays, users, and the file that maps each domain to a URL.
@@ -28,8 +29,7 @@ impl Network {
     /// The build fails, or the temporary folder cannot be created.
     pub fn new() -> Result<Self> {
         let programs = Programs::build()?.clone();
-        let folder =
-            tempfile::Builder::new().prefix("posthouse-").tempdir().context("making a temporary folder")?;
+        let folder = temporary_folder("posthouse-").context("making a temporary folder")?;
         let network = Self { relays: BTreeMap::new(), overrides: Mutex::default(), programs, folder };
         fs::write(network.overrides_file(), "")?;
         Ok(network)
@@ -52,7 +52,7 @@ impl Network {
     /// # Errors
     /// The file cannot be written.
     pub fn add_override(&self, domain: &str, url: &str) -> Result<()> {
-        let mut overrides = self.overrides.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut overrides = self.overrides.lock();
         overrides.insert(domain.to_owned(), url.to_owned());
         let text: String =
             overrides.iter().map(|(domain, url)| format!("\"{domain}\" = \"{url}\"\n")).collect();
