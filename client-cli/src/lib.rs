@@ -1,14 +1,11 @@
-//! The `posthouse` program: chat on the command line. Other programs use its JSON-RPC through [`RpcService`].
+//! The `posthouse` program: chat on the command line. It is a shell around [`posthouse_service`].
 //!
-//! `run` starts the typed command. Commands on an open vault are defined in `command` and run on a `session`; `vault`
-//! opens the vault, or passes the request to the running `listen` that owns it. They print the same lines (`output`) as text,
-//! as JSON, or as the answer of a JSON-RPC method (`rpc`). `chat` shows
-//! them on the full screen. What needs a person or files of this process is in `local`.
+//! `args` parses the command line, and `run` starts the command. Most commands are requests to the service: `vault` passes
+//! them on, and `output` prints their lines as text or as JSON. What needs a person or files of this process is in `local`.
+//! `chat` shows the same lines on the full screen, and `rpc` serves other programs on standard input and output.
 
 mod args;
 mod chat;
-mod command;
-mod failure;
 mod local;
 mod options;
 mod output;
@@ -16,19 +13,20 @@ mod output;
 mod reference;
 mod rpc;
 mod run;
-mod session;
+mod unlock;
 mod vault;
 
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use failure::{Exit, Failure};
-pub use local::hostname::hostname;
-pub use local::programs::{find_program, open_with_default, start_program};
 use local::start_page;
 use output::Output;
-pub use rpc::{EventReceiver, PASSPHRASE_NEEDED, RpcError, RpcService};
+pub use posthouse_platform::hostname;
+pub use posthouse_platform::programs::{find_program, open_with_default, start_program};
+use posthouse_service::failure::{Exit, Failure};
+pub use posthouse_service::platform::PASSPHRASE_NEEDED;
+pub use posthouse_service::rpc::{EventReceiver, RpcError, RpcService};
 
 /// Environment variable that selects what is logged to standard error; nothing by default.
 const LOG_VARIABLE: &str = "POSTHOUSE_LOG";

@@ -7,12 +7,9 @@ use std::time::Duration;
 
 use clap::Args;
 use posthouse_client::Unlock;
+use posthouse_service::command::{MAX_TIMEOUT, Request, TimedRequest};
 
-use crate::command::{Request, TimedRequest};
 use crate::output::style::ColorChoice;
-
-/// Maximum time to try to reach the relay, seconds: one hour.
-pub(crate) const MAX_TIMEOUT: u64 = 3600;
 
 /// Options of every command.
 #[derive(Debug, Clone, Args)]
@@ -53,25 +50,6 @@ pub(crate) struct GlobalOptions {
 }
 
 impl GlobalOptions {
-    /// How long programs try to reach the relay.
-    pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
-
-    /// Returns the options of a program that has no command line of its own.
-    pub(crate) fn of_program(unlock: Option<Unlock>) -> Self {
-        Self {
-            profile: None,
-            home: None,
-            json: true,
-            key_file: None,
-            timeout: Self::TIMEOUT.as_secs(),
-            color: ColorChoice::Never,
-            yes: true,
-            help: None,
-            unquoted: None,
-            unlock,
-        }
-    }
-
     /// Reads options that were not typed from the environment.
     pub(crate) fn complete(&mut self, environment: impl Fn(&str) -> Option<OsString>) {
         let profile = || Some(environment("POSTHOUSE_PROFILE")?.to_string_lossy().into_owned());

@@ -3,11 +3,11 @@
 use std::fmt::Write as _;
 
 use clap::{Arg, ArgAction, Command, CommandFactory as _};
+use posthouse_service::rpc::EVENTS;
+use posthouse_service::rpc::method::{self, ResultShape};
 use serde_json::Value;
 
 use crate::args::Cli;
-use crate::rpc::EVENTS;
-use crate::rpc::method::{self, ResultShape};
 
 /// Environment variable that makes the tests write the pages.
 const WRITE: &str = "POSTHOUSE_WRITE_DOCS";
@@ -111,7 +111,7 @@ fn write_command(table: &mut String, page: &mut String, command: &Command, path:
 #[test]
 fn the_reference_of_commands_is_up_to_date() {
     let mut page = "# Command reference\n\n\
-<!-- Generated from the definitions of the commands in client-cli/src/command. -->\n\n\
+<!-- Generated from the definitions of the commands in client-service/src/command. -->\n\n\
 All commands of `posthouse`. `posthouse COMMAND --help` shows the same. [Using the commands](commands.md) has the options of every\n\
 command, environment variables and exit codes.\n\n| command | does |\n| --- | --- |\n"
         .to_owned();

@@ -3,27 +3,27 @@
 use std::time::Duration;
 
 use posthouse_client::Profile;
+use posthouse_service::command::Request;
+use posthouse_service::command::account::AccountCommand;
+use posthouse_service::command::conversation::ConversationCommand;
+use posthouse_service::command::device::DeviceCommand;
+use posthouse_service::command::history::HistoryCommand;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::command::values::PictureChoice;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
 use crate::args::parse::CommandLine;
 use crate::args::{Cli, Command, generated};
-use crate::command::Request;
-use crate::command::account::AccountCommand;
-use crate::command::conversation::ConversationCommand;
-use crate::command::device::DeviceCommand;
-use crate::command::history::HistoryCommand;
-use crate::command::message::MessageCommand;
-use crate::failure::{Exit, Failure};
 use crate::local::account_deletion::{self, Deletion};
 use crate::local::send::{self, TypedText};
 use crate::local::{backups, devices, export, listen, names, open, register};
 use crate::options::GlobalOptions;
-use crate::output::channel::OutputItem;
-use crate::output::line::Line;
-use crate::output::picture::protocol::PictureChoice;
 use crate::output::{Output, layout, question};
-use crate::vault::access::{VaultAccess, run_one};
+use crate::vault::{Vault, run_one};
 use crate::{chat, rpc};
 
 /// Maximum number of messages in the pager. `--before` shows earlier ones.
@@ -177,7 +177,7 @@ async fn read_messages(
         output.show_pictures(PictureChoice::Auto);
     }
     let nothing = request.nothing().unwrap_or_default();
-    let mut vault = VaultAccess::open(profile, global).await?;
+    let mut vault = Vault::open(profile, global).await?;
     let is_onwards =
         matches!(&request, Request::History(HistoryCommand::History { after: Some(_), before: None, .. }));
     let (mut shown, mut first, mut last) = (0, None, None);

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use posthouse_cli::{RpcError, RpcService};
 use posthouse_client::{Client, NewDevice, OldDevices, Profile, Recovery, Registered, Unlock};
+use posthouse_service::rpc::{RpcError, RpcService};
 use posthouse_spec::Alias;
 use posthouse_spec::client::linking::SCHEME;
 use serde::Deserialize;
@@ -120,7 +120,7 @@ impl Account {
     async fn open_with(&self, unlock: Unlock) -> Result<(), RpcError> {
         // The keyring is what the client tries by itself.
         let given = Some(unlock.clone()).filter(|unlock| !matches!(unlock, Unlock::Keyring));
-        let opened = RpcService::start(&self.profile, given).await;
+        let opened = RpcService::start(&posthouse_platform::Native, &self.profile, given).await;
         let service = Arc::new(opened.inspect_err(|error| set_closed(&self.closed, Some(error)))?);
         set_closed(&self.closed, None);
         *self.unlock.lock().unwrap_or_else(std::sync::PoisonError::into_inner) = Some(unlock);
@@ -179,7 +179,7 @@ impl Account {
         let registered =
             Box::pin(Client::register(&self.profile, unlock.clone(), alias, relay, invite)).await?;
         let device = registered.client.whoami().await?.device.to_string();
-        registered.client.name_device(&device, &posthouse_cli::hostname()).await?;
+        registered.client.name_device(&device, &posthouse_platform::hostname()).await?;
         *step = Some(Step::Words(registered, unlock));
         Ok(())
     }
@@ -244,7 +244,7 @@ impl Account {
         self.link_cancel().await?;
         let mut step = self.step.lock().await;
         let unlock = self.unlock(passphrase);
-        let name = posthouse_cli::hostname();
+        let name = posthouse_platform::hostname();
         let device = Box::pin(Client::link(&self.profile, unlock.clone(), alias, relay, &name)).await?;
         let code = device.code();
         *step = Some(Step::Link(Box::new(device), unlock));
@@ -340,7 +340,7 @@ impl Account {
                 }
             }
         }
-        let name = posthouse_cli::hostname();
+        let name = posthouse_platform::hostname();
         let how = Recovery { alias, relay_url: relay, words, name: &name, old };
         let recovered = Box::pin(Client::recover(&self.profile, unlock.clone(), how)).await?;
         recovered.client.close().await?;

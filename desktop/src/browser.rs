@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use posthouse_cli::find_program;
 use posthouse_client::Profile;
+use posthouse_platform::programs::find_program;
 
 use crate::instance::folder;
 

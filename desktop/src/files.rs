@@ -10,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use futures::stream;
-use posthouse_cli::RpcError;
+use posthouse_service::rpc::RpcError;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use posthouse_cli::RpcError;
 use posthouse_client::OldDevices;
+use posthouse_service::rpc::RpcError;
 use posthouse_spec::Alias;
 use qrcode::{Color, QrCode};
 use serde::Deserialize;

@@ -8,8 +8,8 @@ use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context as _, Result, bail};
-use posthouse_cli::{open_with_default, start_program};
 use posthouse_client::Profile;
+use posthouse_platform::programs::{open_with_default, start_program};
 use reqwest::Url;
 
 use crate::access::Access;

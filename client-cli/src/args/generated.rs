@@ -7,9 +7,9 @@ use std::path::Path;
 use clap::CommandFactory as _;
 use clap_complete::Shell;
 use clap_mangen::Man;
+use posthouse_service::failure::{Exit, Failure};
 
 use crate::args::{Cli, CompletionsArgs, ManArgs};
-use crate::failure::{Exit, Failure};
 use crate::output::Output;
 
 /// Prints the completions for a shell.

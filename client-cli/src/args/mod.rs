@@ -7,9 +7,9 @@ use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
+use posthouse_service::command::Request;
 
 use crate::chat::ChatArgs;
-use crate::command::Request;
 use crate::local::devices::{LinkArgs, RecoverArgs};
 use crate::local::open::OpenArgs;
 use crate::local::register::RegisterArgs;
@@ -88,9 +88,9 @@ mod tests {
     use std::time::Duration;
 
     use clap::CommandFactory as _;
+    use posthouse_service::command::message::MessageCommand;
 
     use super::*;
-    use crate::command::message::MessageCommand;
 
     #[test]
     fn the_help_of_every_command_has_examples() {

@@ -8,10 +8,10 @@ use std::ffi::OsString;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::parser::ValueSource;
 use clap::{CommandFactory as _, Parser as _};
+use posthouse_service::command::Request;
+use posthouse_service::command::message::MessageCommand;
 
 use super::{Cli, Command};
-use crate::command::Request;
-use crate::command::message::MessageCommand;
 use crate::output::layout;
 
 /// The argument after which no argument is an option.

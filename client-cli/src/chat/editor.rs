@@ -2,10 +2,9 @@
 
 use std::ops::Range;
 
+use posthouse_service::command::emoji;
 use unicode_segmentation::UnicodeSegmentation as _;
 use unicode_width::UnicodeWidthStr as _;
-
-use crate::command::emoji;
 
 /// A text with a cursor.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::path::PathBuf;
 
 use posthouse_client::Transfer;
+use posthouse_service::output::line::Line;
 use posthouse_spec::Millis;
 
-use crate::output::line::Line;
 use crate::output::text;
 
 /// Time without a report after which a transfer is no longer shown, milliseconds.

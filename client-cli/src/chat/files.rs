@@ -3,6 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use posthouse_client::{Conversation, Direction, Message, Treatment};
+use posthouse_platform::programs::has_opener;
+use posthouse_service::command::Request;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::failure::{Failure, MAY_TELL_PLACE};
+use posthouse_service::output::line::Line;
 use posthouse_spec::Millis;
 
 use super::chats::address_of;
@@ -10,11 +15,6 @@ use super::editor::Editor;
 use super::paths;
 use super::state::{Mode, Sending, State};
 use super::tasks::{FileJob, Purpose};
-use crate::command::Request;
-use crate::command::message::MessageCommand;
-use crate::failure::{Failure, MAY_TELL_PLACE};
-use crate::local::programs::has_opener;
-use crate::output::line::Line;
 use crate::output::style::clean;
 
 /// Maximum number of names that a completion shows.

@@ -2,6 +2,12 @@
 
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
 use posthouse_client::{Conversation, Direction, MessageState, Treatment, legible};
+use posthouse_service::command::Request;
+use posthouse_service::command::emoji;
+use posthouse_service::command::history::HistoryCommand;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::command::person::PersonCommand;
+use posthouse_service::output::line::Line;
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
 
@@ -11,12 +17,6 @@ use super::messages::Load;
 use super::state::{About, Mode, Open, OpenChat, Search, State};
 use super::tasks::{Purpose, Task};
 use super::view::{self, Hit};
-use crate::command::Request;
-use crate::command::emoji;
-use crate::command::history::HistoryCommand;
-use crate::command::message::MessageCommand;
-use crate::command::person::PersonCommand;
-use crate::output::line::Line;
 use crate::output::text;
 
 /// Rows by which the mouse wheel scrolls.

@@ -3,8 +3,7 @@
 use std::collections::HashSet;
 
 use posthouse_client::{Direction, Message};
-
-use crate::command::history::HistoryCommand;
+use posthouse_service::command::history::HistoryCommand;
 
 /// Number of messages that are loaded at once.
 const PAGE: u64 = 100;

@@ -26,6 +26,11 @@ use clap::Args;
 use crossterm::event::{Event, EventStream};
 use futures::StreamExt as _;
 use posthouse_client::{Profile, Unlock};
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::{OutputItem, OutputSender};
+use posthouse_service::output::line::Line;
+use posthouse_service::platform::VaultChannels;
+use posthouse_service::vault::VaultConnection;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc::Receiver;
 use tokio::sync::{mpsc, oneshot, watch};
@@ -38,14 +43,10 @@ use self::passphrase::Passphrase;
 use self::state::State;
 use self::tasks::{Answer, TaskRunner};
 use self::terminal::{Notify, Screen};
-use crate::failure::{Exit, Failure};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::channel::{OutputItem, OutputSender};
-use crate::output::line::Line;
 use crate::output::style::now;
-use crate::vault::connection::{ConnectionKeeper, VaultConnection};
-use crate::vault::unlock;
+use crate::{unlock, vault};
 
 /// Maximum time for texts to be stored when the screen closes.
 const STORE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -92,13 +93,7 @@ pub(crate) async fn run(
     let (events, received) = OutputSender::channel();
     let (publish, connection) = watch::channel(None);
     let end = CancellationToken::new();
-    let keeper = ConnectionKeeper {
-        profile: profile.clone(),
-        global: global.clone(),
-        publish,
-        events,
-        end: end.clone(),
-    };
+    let keeper = vault::keeper(profile, global, VaultChannels { publish, events, end: end.clone() });
     let is_shown = AtomicBool::new(false);
     let (questions, asked) = mpsc::channel::<Question>(1);
     // Before the screen is shown the terminal asks, afterwards the screen.

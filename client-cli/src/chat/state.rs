@@ -6,6 +6,14 @@ use posthouse_client::{
     Conversation, Message, MessageKind, Request as ContactRequest, RoomSummary, Treatment, TypingUpdate,
     Whoami, folded_name,
 };
+use posthouse_service::command::Request;
+use posthouse_service::command::conversation::ConversationCommand;
+use posthouse_service::command::history::HistoryCommand;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::command::person::PersonCommand;
+use posthouse_service::command::room::{GroupCommand, RoomCommand};
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::line::Line;
 use posthouse_spec::{Millis, RoomId};
 
 use super::chats::{Chat, Chats, EntryKey, address_of, new_address};
@@ -14,14 +22,6 @@ use super::file_state::Files;
 use super::messages::{Load, Messages};
 use super::passphrase::Passphrase;
 use super::tasks::{Answer, Purpose, Task};
-use crate::command::Request;
-use crate::command::conversation::ConversationCommand;
-use crate::command::history::HistoryCommand;
-use crate::command::message::MessageCommand;
-use crate::command::person::PersonCommand;
-use crate::command::room::{GroupCommand, RoomCommand};
-use crate::failure::{Exit, Failure};
-use crate::output::line::Line;
 use crate::output::style::clean;
 use crate::output::text;
 

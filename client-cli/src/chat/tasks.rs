@@ -5,6 +5,12 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use posthouse_client::{Conversation, Profile};
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::command::{Request, TimedRequest};
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::{OutputItem, OutputSender};
+use posthouse_service::output::line::Line;
+use posthouse_service::vault::VaultConnection;
 use posthouse_spec::RoomId;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio_util::sync::CancellationToken;
@@ -12,13 +18,7 @@ use tokio_util::task::TaskTracker;
 
 use super::messages::Load;
 use super::paths::download_folder;
-use crate::command::message::MessageCommand;
-use crate::command::{Request, TimedRequest};
-use crate::failure::{Exit, Failure};
 use crate::local::open;
-use crate::output::channel::{OutputItem, OutputSender};
-use crate::output::line::Line;
-use crate::vault::connection::VaultConnection;
 
 /// Maximum number of answers that wait to be shown.
 const PENDING_ANSWERS: usize = 64;

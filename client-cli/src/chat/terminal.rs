@@ -10,13 +10,13 @@ use crossterm::event::{
 use crossterm::execute;
 use crossterm::terminal::{EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode};
 use posthouse_client::legible_line;
+use posthouse_service::failure::{Exit, Failure};
 use posthouse_spec::Millis;
 use ratatui::Terminal;
 use ratatui::backend::CrosstermBackend;
 
 use super::state::State;
 use super::view::{self, Theme};
-use crate::failure::{Exit, Failure};
 
 /// How a new message is announced while another window or chat is open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]

@@ -2,6 +2,10 @@
 
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyModifiers};
 use posthouse_client::Message;
+use posthouse_service::command::Request;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::line::Line;
 use posthouse_spec::Millis;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
@@ -11,10 +15,6 @@ use super::messages::Load;
 use super::state::{Open, State};
 use super::tasks::{Answer, Purpose, Task};
 use super::view::{self, Theme};
-use crate::command::Request;
-use crate::command::message::MessageCommand;
-use crate::failure::{Exit, Failure};
-use crate::output::line::Line;
 
 const NOW: Millis = Millis(1_795_174_500_000);
 const MONO: Theme = Theme { has_colours: false, is_unicode: true };

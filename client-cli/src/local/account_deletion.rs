@@ -3,18 +3,19 @@
 use std::io::IsTerminal as _;
 
 use posthouse_client::{Client, ClientError, Profile, VaultError};
+use posthouse_platform::access::{LISTENER_GONE, RETRY_INTERVAL};
+use posthouse_service::command::Request;
+use posthouse_service::command::account::AccountCommand;
+use posthouse_service::command::values::RecoveryWords;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
 use tokio::time::{Instant, sleep};
 
 use super::input;
-use crate::command::Request;
-use crate::command::account::AccountCommand;
-use crate::command::values::RecoveryWords;
-use crate::failure::{Exit, Failure};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::channel::OutputItem;
-use crate::output::line::Line;
-use crate::vault::access::{LISTENER_GONE, RETRY_INTERVAL, VaultAccess};
+use crate::vault::Vault;
 
 /// A typed `account delete`.
 #[derive(Debug, Clone, Copy)]
@@ -43,7 +44,7 @@ pub(crate) async fn run(
     // A running `listen` ends with the account, perhaps before it has answered. Then the vault knows that it is deleted.
     let mut deadline = None;
     loop {
-        let mut vault = VaultAccess::open(profile, global).await?;
+        let mut vault = Vault::open(profile, global).await?;
         let done = loop {
             let command = AccountCommand::Delete {
                 yes: false,

@@ -3,17 +3,17 @@
 use std::path::Path;
 
 use posthouse_client::{Client, Profile, Report, Unlock};
+use posthouse_service::command::Request;
+use posthouse_service::command::backup::{BackupCommand, line};
+use posthouse_service::command::values::RecoveryWords;
+use posthouse_service::failure::Failure;
+use posthouse_service::output::line::{BackupAction, Line};
 
 use super::input;
-use crate::command::Request;
-use crate::command::backup::{BackupCommand, line};
-use crate::command::values::RecoveryWords;
-use crate::failure::Failure;
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::line::{BackupAction, Line};
-use crate::vault::access::{VaultAccess, run_one};
-use crate::vault::unlock;
+use crate::unlock;
+use crate::vault::{Vault, run_one};
 
 /// Runs a command on backups.
 ///
@@ -39,7 +39,7 @@ pub(crate) async fn run(
             output.line(&line(BackupAction::Verified, &file, report))
         }
         BackupCommand::Create { .. } => {
-            let mut vault = VaultAccess::open(profile, global).await?;
+            let mut vault = Vault::open(profile, global).await?;
             let mut run = async |command| {
                 let request = global.timed(Request::Backup(command));
                 vault.run(request, output, |item, output| output.item(item)).await

@@ -8,24 +8,24 @@ use posthouse_client::{
     Client, ClientError, DeviceFault, HistoryError, NewDevice, OldDevices, Profile, Recovered, Recovery,
     Unlock, address,
 };
+use posthouse_platform::hostname;
+use posthouse_service::command::Request;
+use posthouse_service::command::device::DeviceCommand;
+use posthouse_service::command::values::RecoveryWords;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::{OutputItem, OutputSender};
+use posthouse_service::output::line::{Enrolled, Line};
+use posthouse_service::session::wait_for_history;
 use posthouse_spec::client::linking::SCHEME;
 use posthouse_spec::{Alias, DeviceId};
 use tokio_util::sync::CancellationToken;
 
 use super::backups::damage_warning;
-use super::hostname::hostname;
 use super::input;
-use crate::command::Request;
-use crate::command::device::DeviceCommand;
-use crate::command::values::RecoveryWords;
-use crate::failure::{Exit, Failure};
 use crate::options::GlobalOptions;
-use crate::output::channel::{OutputItem, OutputSender};
-use crate::output::line::{Enrolled, Line};
 use crate::output::{Output, text};
-use crate::session::vault_session::wait_for_history;
-use crate::vault::access::VaultAccess;
-use crate::vault::unlock;
+use crate::unlock;
+use crate::vault::Vault;
 
 /// `link`
 #[derive(Debug, Args)]
@@ -217,7 +217,7 @@ pub(crate) async fn link_other(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let mut vault = VaultAccess::open(profile, global).await?;
+    let mut vault = Vault::open(profile, global).await?;
     let mut run = async |command| {
         let request = global.timed(Request::Device(command));
         vault.run(request, output, |item, output| output.item(item)).await
@@ -244,13 +244,13 @@ pub(crate) async fn revoke(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let mut vault = VaultAccess::open(profile, global).await?;
+    let mut vault = Vault::open(profile, global).await?;
     let done = revoke_in(&mut vault, device, yes, keep_added, global, output).await;
     done.and(vault.close().await)
 }
 
 async fn revoke_in(
-    vault: &mut VaultAccess,
+    vault: &mut Vault,
     device: String,
     yes: bool,
     keep_added: bool,

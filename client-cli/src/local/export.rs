@@ -6,14 +6,14 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
 
 use posthouse_client::Profile;
+use posthouse_service::command::Request;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
 
-use crate::command::Request;
-use crate::failure::{Exit, Failure};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::channel::OutputItem;
-use crate::output::line::Line;
-use crate::vault::access::VaultAccess;
+use crate::vault::Vault;
 
 /// Runs the export, and writes its lines to `path`.
 ///
@@ -26,7 +26,7 @@ pub(crate) async fn run(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let mut vault = VaultAccess::open(profile, global).await?;
+    let mut vault = Vault::open(profile, global).await?;
     let mut file = create(path)?;
     let failed = |error: io::Error| {
         let message = format!("cannot write {}: {error}; the file is not complete", path.display());

@@ -3,11 +3,11 @@
 use std::io::{Cursor, IsTerminal as _, Write as _};
 
 use posthouse_client::{decoded, is_utf16, recovery_words};
+use posthouse_service::failure::{Exit, Failure};
 use posthouse_spec::limits::MAX_TEXT;
 use tokio::io::{AsyncBufRead, AsyncBufReadExt as _, AsyncRead, AsyncReadExt as _, BufReader};
 use zeroize::Zeroizing;
 
-use crate::failure::{Exit, Failure};
 use crate::output::question::OpenQuestion;
 
 /// Maximum number of texts that are stored before they are sent.

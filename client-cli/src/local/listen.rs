@@ -1,16 +1,17 @@
 //! `listen`: owns the vault and serves other commands, or follows the process that does until that ends.
 
-use posthouse_client::Profile;
+use posthouse_client::{Client, Profile};
+use posthouse_platform::access::{LISTENER_GONE, RETRY_INTERVAL, VaultAccess};
+use posthouse_platform::daemon;
+use posthouse_service::command::history::HistoryCommand;
+use posthouse_service::command::{Request, recovery_code_warning};
+use posthouse_service::failure::{Failure, ROLLED_BACK};
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use crate::command::history::HistoryCommand;
-use crate::command::{Request, recovery_code_warning};
-use crate::failure::{Failure, ROLLED_BACK};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::vault::access::{LISTENER_GONE, RETRY_INTERVAL, VaultAccess};
-use crate::vault::daemon;
+use crate::vault::Vault;
 
 /// Prints events until `stop`.
 ///
@@ -24,15 +25,15 @@ pub(crate) async fn run(
 ) -> Result<(), Failure> {
     let mut is_renewed = false;
     loop {
-        let Some(vault) = stop.run_until_cancelled(VaultAccess::open(profile, global)).await else {
+        let Some(vault) = stop.run_until_cancelled(Vault::open(profile, global)).await else {
             return Ok(());
         };
         match vault? {
-            VaultAccess::Local(client) => {
+            Vault(VaultAccess::Local(client)) => {
                 if let Some(warning) = recovery_code_warning(&client).await? {
                     output.line(&warning)?;
                 }
-                let done = daemon::run(client.clone(), profile, output, stop.child_token()).await;
+                let done = own(client.clone(), profile, output, stop.child_token()).await;
                 client.close().await?;
                 // A vault that was rolled back becomes another device when it is opened again.
                 if is_renewed || !matches!(&done, Err(failure) if failure.code == ROLLED_BACK) {
@@ -51,4 +52,23 @@ pub(crate) async fn run(
             }
         }
     }
+}
+
+/// Owns the vault and prints its events, until `stop` or until the live sync ends.
+///
+/// # Errors
+/// The socket cannot be created, the live sync fails, or the output is closed.
+async fn own(
+    client: Client,
+    profile: &Profile,
+    output: &mut Output,
+    stop: CancellationToken,
+) -> Result<(), Failure> {
+    let (vault, mut events) = daemon::start(client, profile, stop)?;
+    let mut shown = Ok(());
+    while let (Ok(()), Some(item)) = (&shown, events.recv().await) {
+        shown = output.live(item);
+    }
+    let ended = vault.end().await;
+    shown.and(ended)
 }

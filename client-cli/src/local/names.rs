@@ -1,20 +1,20 @@
 //! People whom the command line names by the name that this account uses for them.
 
 use posthouse_client::{Person, Profile};
+use posthouse_service::command::Request;
+use posthouse_service::command::contact::ContactCommand;
+use posthouse_service::command::person::PersonCommand;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
+use posthouse_service::session::resolve;
 use posthouse_spec::Alias;
 
 use crate::args::Cli;
 use crate::args::parse::CommandLine;
-use crate::command::Request;
-use crate::command::contact::ContactCommand;
-use crate::command::person::PersonCommand;
-use crate::failure::{Exit, Failure};
 use crate::output::Output;
-use crate::output::channel::OutputItem;
-use crate::output::line::Line;
-use crate::session::resolve;
-use crate::vault::access::VaultAccess;
-use crate::vault::unlock;
+use crate::unlock;
+use crate::vault::Vault;
 
 /// Finds the alias for each name, with the contacts in the vault.
 ///
@@ -27,7 +27,7 @@ pub(crate) async fn resolve(mut typed: CommandLine) -> Result<Cli, Failure> {
     let global = &mut typed.cli.global;
     let profile = Profile::locate(global.home.as_deref(), global.profile())?;
     let mut known = unlock::given(global);
-    let mut vault = VaultAccess::open_with(&profile, global, &mut known, unlock::ask).await?;
+    let mut vault = Vault::open_with(&profile, global, &mut known, unlock::ask).await?;
     let (mut people, mut asking): (Vec<Person>, Vec<Alias>) = (Vec::new(), Vec::new());
     let requests =
         [Request::Contact(ContactCommand::List), Request::Person(PersonCommand::Requests { offline: true })];

@@ -5,18 +5,18 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use posthouse_client::{Client, Profile};
+use posthouse_platform::programs::open_with_default;
+use posthouse_service::command::Request;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::command::values::message_number;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
 
 use super::harmless::is_harmless;
-use super::programs::open_with_default;
-use crate::command::Request;
-use crate::command::message::MessageCommand;
-use crate::command::values::message_number;
-use crate::failure::{Exit, Failure};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::channel::OutputItem;
-use crate::output::line::Line;
-use crate::vault::access::VaultAccess;
+use crate::vault::Vault;
 
 /// `open`
 #[derive(Debug, Args)]
@@ -40,7 +40,7 @@ pub(crate) async fn run(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let mut vault = VaultAccess::open(profile, global).await?;
+    let mut vault = Vault::open(profile, global).await?;
     let folder = folder_for_copies(profile, args.message)?;
     let save = MessageCommand::Save { message: args.message, file: args.file, to: Some(folder.clone()) };
     let mut saved = Vec::new();

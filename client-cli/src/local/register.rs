@@ -6,16 +6,16 @@ use std::time::Duration;
 
 use clap::Args;
 use posthouse_client::{Client, ClientError, NewPerson, Profile, Registered, Unlock, new_address};
+use posthouse_platform::hostname;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::line::{self, Line};
 use posthouse_spec::Alias;
 use zeroize::Zeroizing;
 
-use super::hostname::hostname;
 use super::input;
-use crate::failure::{Exit, Failure};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::line::{self, Line};
-use crate::vault::unlock;
+use crate::unlock;
 
 /// Error code of a relay that wants a one-time code or a sign-in.
 const PROOF_REQUIRED: &str = "proof-required";

@@ -3,17 +3,17 @@
 use std::path::PathBuf;
 
 use posthouse_client::Profile;
+use posthouse_service::command::Request;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::failure::{Exit, Failure, MAY_TELL_PLACE};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
 use tokio::io::{AsyncWriteExt as _, BufReader};
 
 use super::input;
-use crate::command::Request;
-use crate::command::message::MessageCommand;
-use crate::failure::{Exit, Failure, MAY_TELL_PLACE};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::channel::OutputItem;
-use crate::output::line::Line;
-use crate::vault::access::{VaultAccess, run_one};
+use crate::vault::{Vault, run_one};
 
 /// A typed `send`.
 #[derive(Debug, Clone, Copy)]
@@ -131,7 +131,7 @@ async fn send_lines(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let mut vault = VaultAccess::open(profile, global).await?;
+    let mut vault = Vault::open(profile, global).await?;
     let done = match input::unicode(stdin).await {
         Ok(mut stdin) => loop {
             let batch = input::batch(&mut stdin).await;

@@ -1,18 +1,18 @@
 //! What `posthouse` alone shows at a terminal: who you are, what is new, and the first commands.
 
 use posthouse_client::{Client, Profile};
+use posthouse_service::command::Request;
+use posthouse_service::command::history::HistoryCommand;
+use posthouse_service::command::person::PersonCommand;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
 
-use crate::command::Request;
-use crate::command::history::HistoryCommand;
-use crate::command::person::PersonCommand;
-use crate::failure::{Exit, Failure};
 use crate::options::GlobalOptions;
 use crate::output::Output;
-use crate::output::channel::OutputItem;
-use crate::output::line::Line;
 use crate::output::style::clean;
-use crate::vault::access::VaultAccess;
-use crate::vault::unlock;
+use crate::unlock;
+use crate::vault::Vault;
 
 /// First commands of somebody with an account.
 const COMMANDS: &str = "
@@ -55,7 +55,7 @@ const LOCKED: &str = "locked";
 /// Returns whose vault it is, and what is new in it.
 async fn news(global: &GlobalOptions, profile: &Profile) -> Result<String, Failure> {
     let locked = async |_: &Profile| Err(Failure::new(Exit::Vault, LOCKED, ""));
-    let mut vault = VaultAccess::open_with(profile, global, &mut unlock::given(global), locked).await?;
+    let mut vault = Vault::open_with(profile, global, &mut unlock::given(global), locked).await?;
     let mut sentences = Vec::new();
     let (mut unread, mut asking) = (Vec::new(), Vec::new());
     let requests = [

@@ -1,8 +1,6 @@
 //! Everything that the program prints, except for `rpc`: lines to standard output, errors and warnings to standard error.
 
-pub(crate) mod channel;
 pub(crate) mod layout;
-pub(crate) mod line;
 pub(crate) mod picture;
 pub(crate) mod question;
 pub(crate) mod style;
@@ -12,13 +10,14 @@ use std::io;
 use std::io::{IsTerminal as _, Write as _};
 
 use posthouse_client::Message;
+use posthouse_service::command::values::PictureChoice;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::{Line, PictureLine};
 
-use self::channel::OutputItem;
-use self::line::{Line, PictureLine};
 use self::picture::place::PictureLayout;
-use self::picture::protocol::{PictureChoice, Protocol};
+use self::picture::protocol::Protocol;
 use self::style::{ColorChoice, Style};
-use crate::failure::{Exit, Failure};
 
 /// Maximum size of a picture below a message, columns and rows.
 const PICTURE_COLUMNS: u16 = 48;

@@ -4,11 +4,11 @@ use std::io::{Write as _, stderr};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use posthouse_client::legible;
+use posthouse_service::failure::Failure;
+use posthouse_service::output::channel::OutputItem;
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, BufReader};
 
 use super::Output;
-use super::channel::OutputItem;
-use crate::failure::Failure;
 
 /// Number of questions that wait for an answer.
 static OPEN: AtomicUsize = AtomicUsize::new(0);

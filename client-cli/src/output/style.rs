@@ -1,7 +1,9 @@
 //! Colours, times, and text of other people without control characters.
 
 use clap::ValueEnum;
-use posthouse_client::{Moment, legible, legible_line};
+use posthouse_client::{legible, legible_line};
+
+pub(crate) use posthouse_service::output::time::{day, moment, short_day, time};
 use posthouse_spec::Millis;
 
 /// When output has colours.
@@ -84,35 +86,6 @@ pub(crate) fn hanging(text: &str, below: &str) -> String {
     legible(text).trim_end_matches('\n').replace('\t', "    ").replace('\n', below)
 }
 
-/// Returns a date and time by the reader's clock, such as `2026-12-21 09:20`.
-pub(crate) fn time(at: Millis) -> String {
-    let at = Moment::here(at);
-    format!("{} {}", at.date(), at.time())
-}
-
-/// Returns a day by the reader's clock, such as `Monday 21 December`, with the year if it is not this one.
-pub(crate) fn day(at: Millis, now: Millis) -> String {
-    let is_this_year = Moment::here(at).year == Moment::here(now).year;
-    format_day(at, if is_this_year { "%A %-d %B" } else { "%A %-d %B %Y" })
-}
-
-/// Returns a day by the reader's clock, such as `21 Dec`.
-pub(crate) fn short_day(at: Millis) -> String {
-    format_day(at, "%-d %b")
-}
-
-/// Returns the time of today, or the day and time, such as `21 Dec 09:20`.
-pub(crate) fn moment(at: Millis, now: Millis) -> String {
-    let (time, today) = (Moment::here(at), Moment::here(now));
-    if time.date() == today.date() { time.time() } else { format!("{} {}", short_day(at), time.time()) }
-}
-
-fn format_day(at: Millis, format: &str) -> String {
-    let date = Moment::here(at).date();
-    let day = date.parse::<jiff::civil::Date>();
-    day.map_or_else(|_| date.clone(), |day| day.strftime(format).to_string())
-}
-
 /// Returns the current time.
 pub(crate) fn now() -> Millis {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
@@ -122,16 +95,6 @@ pub(crate) fn now() -> Millis {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_day_has_its_year_where_that_is_not_clear() {
-        let at = |text: &str| Moment::parse(text).unwrap().millis_here();
-        let now = at("2026-12-21T12:00");
-        assert_eq!(day(at("2026-12-01T09:20"), now), "Tuesday 1 December");
-        assert_eq!(day(at("2025-12-01T09:20"), now), "Monday 1 December 2025");
-        assert_eq!(moment(at("2026-12-21T09:20"), now), "09:20");
-        assert_eq!(moment(at("2026-12-01T09:20"), now), "1 Dec 09:20");
-    }
 
     #[test]
     fn nobody_plays_with_the_terminal() {

@@ -65,6 +65,19 @@ fn the_relay_is_built_without_the_members_side() {
     );
 }
 
+#[test]
+fn the_desktop_client_is_built_without_terminal_crates() {
+    let args = ["tree", "--package", "posthouse-desktop", "--edges", "normal", "--prefix", "none"];
+    let mut cargo = Command::new(env!("CARGO"));
+    let output = cargo.current_dir(root()).args(args).args(["--offline", "--locked"]).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let tree = String::from_utf8(output.stdout).unwrap();
+    let crates: Vec<&str> = tree.lines().filter_map(|line| line.split(' ').next()).collect();
+    assert!(crates.contains(&"posthouse-service"), "the output must contain the desktop's dependencies");
+    let found: Vec<_> = table::TERMINAL.iter().filter(|name| crates.contains(name)).collect();
+    assert!(found.is_empty(), "the desktop client depends on {found:?}");
+}
+
 mod the_rules_bite {
     use crate::rules::{cycles, dependencies, imports};
     use crate::scan::references;

@@ -53,20 +53,38 @@ pub(crate) const CRATES: &[Crate] = &[
         never: &["openmls", "libp2p", "axum"],
     },
     Crate {
+        folder: "client-service",
+        name: "posthouse-service",
+        siblings: &["posthouse-spec", "posthouse-client"],
+        only: None,
+        never: &["openmls", "sqlx", "libp2p", "axum", "reqwest", "rustix", "nix", "libc", "socket2"],
+    },
+    Crate {
+        folder: "client-platform",
+        name: "posthouse-platform",
+        siblings: &["posthouse-client", "posthouse-service"],
+        only: None,
+        never: &["openmls", "sqlx", "libp2p", "axum", "reqwest"],
+    },
+    Crate {
         folder: "client-cli",
         name: "posthouse",
-        siblings: &["posthouse-spec", "posthouse-client"],
+        siblings: &["posthouse-spec", "posthouse-client", "posthouse-service", "posthouse-platform"],
         only: None,
         never: &["openmls", "sqlx", "libp2p", "axum", "reqwest"],
     },
     Crate {
         folder: "desktop",
         name: "posthouse-desktop",
-        siblings: &["posthouse-spec", "posthouse-client", "posthouse-cli"],
+        siblings: &["posthouse-spec", "posthouse-client", "posthouse-service", "posthouse-platform"],
         only: None,
         never: &["openmls", "sqlx", "libp2p"],
     },
 ];
+
+/// Crates that read keys or draw on a terminal. Only `client-cli` may have them among its dependencies.
+pub(crate) const TERMINAL: &[&str] =
+    &["ratatui", "ratatui-core", "crossterm", "rpassword", "textwrap", "posthouse"];
 
 /// The one crate that alone may switch on the member's side of rooms in what is shipped.
 pub(crate) const MEMBER_SIDE: &str = "client";
@@ -229,22 +247,45 @@ pub(crate) const MODULES: &[Module] = &[
         why: "the vault is below everything that is kept in it",
     },
     Module {
-        folder: "client-cli",
+        folder: "client-service",
+        modules: &["command", "failure", "output", "platform", "rpc", "session", "unlock", "vault"],
+        never: &[
+            "std::env",
+            "std::io::IsTerminal",
+            "std::io::stderr",
+            "std::io::stdin",
+            "std::io::stdout",
+            "std::net",
+            "std::os",
+            "std::process",
+            "std::thread",
+            "tokio::io::stderr",
+            "tokio::io::stdin",
+            "tokio::io::stdout",
+            "tokio::net",
+            "tokio::process",
+            "tokio::runtime",
+            "tokio::signal",
+            "tokio::task::spawn_blocking",
+        ],
+        why: "the service has no terminal, sockets, signals or threads: they belong to a shell or to client-platform",
+    },
+    Module {
+        folder: "client-service",
         modules: &["command", "session"],
-        never: &["crate::args", "crate::chat", "crate::local", "crate::rpc", "crate::vault"],
+        never: &["crate::platform", "crate::rpc", "crate::vault"],
         why: "a command runs the same way from the command line, a running `listen` and JSON-RPC",
+    },
+    Module {
+        folder: "client-service",
+        modules: &["output"],
+        never: &["crate::command", "crate::rpc", "crate::session", "crate::vault"],
+        why: "output is below everything that reports",
     },
     Module {
         folder: "client-cli",
         modules: &["output"],
-        never: &[
-            "crate::chat",
-            "crate::command",
-            "crate::local",
-            "crate::rpc",
-            "crate::session",
-            "crate::vault",
-        ],
+        never: &["crate::args", "crate::chat", "crate::local", "crate::rpc", "crate::vault"],
         why: "output is below everything that prints",
     },
 ];

@@ -15,6 +15,7 @@ use ratatui::widgets::{Clear, Paragraph};
 use unicode_width::UnicodeWidthStr as _;
 
 use self::messages::{Context, Row};
+
 pub(crate) use self::theme::Theme;
 use self::theme::fit;
 use super::chats::{Chat, EntryKey};

@@ -2,9 +2,11 @@
 
 use std::io::{IsTerminal as _, stdout};
 
+use posthouse_service::command::values::PictureChoice;
+
 use super::blocks::Colours;
 use super::graphics::Graphics;
-use super::protocol::{PictureChoice, Protocol};
+use super::protocol::Protocol;
 use super::question::{Answer, ask};
 
 /// Variables of programs that draw a terminal of their own inside another one, and do not pass pictures on.

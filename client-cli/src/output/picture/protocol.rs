@@ -1,41 +1,9 @@
 //! The forms in which a terminal shows pictures.
 
-use std::str::FromStr;
-
-use clap::ValueEnum;
-
 use super::blocks::{self, Colours, half_blocks};
 use super::decode::{PictureError, decode};
 use super::graphics::Graphics;
 use super::place::PictureLayout;
-
-/// How pictures are shown.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-pub(crate) enum PictureChoice {
-    /// In the best form that the terminal is known to show.
-    #[default]
-    Auto,
-    /// By the kitty graphics protocol.
-    Kitty,
-    /// As inline images of iTerm2.
-    Iterm,
-    /// As sixels.
-    Sixel,
-    /// As half blocks.
-    Blocks,
-    /// Not at all.
-    None,
-}
-
-impl FromStr for PictureChoice {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        <Self as ValueEnum>::from_str(text, true).map_err(|_| {
-            "pictures are shown as `auto`, `kitty`, `iterm`, `sixel`, `blocks` or `none`".to_owned()
-        })
-    }
-}
 
 /// The form in which this terminal shows pictures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

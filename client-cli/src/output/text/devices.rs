@@ -1,11 +1,11 @@
 //! Devices, as people read them.
 
 use posthouse_client::{Device, HistoryProgress, RevokedDevice};
+use posthouse_service::output::line::{AccountDeleted, Enrolled};
 use posthouse_spec::Alias;
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;
 
-use crate::output::line::{AccountDeleted, Enrolled};
 use crate::output::style::{Style, clean, time};
 
 /// Digits of an id that stand for a device.

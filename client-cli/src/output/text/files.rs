@@ -1,8 +1,8 @@
 //! Files of messages, and their transfers.
 
 use posthouse_client::{Attachment, Transfer, TransferStep, size_in_words};
+use posthouse_service::output::line::PictureLine;
 
-use crate::output::line::PictureLine;
 use crate::output::style::{Style, clean};
 
 /// Width of a progress bar, characters.

@@ -1,8 +1,8 @@
 //! Lines about history and backups.
 
 use posthouse_client::{BackupFiles, size_in_words};
+use posthouse_service::output::line::{BackupAction, BackupLine};
 
-use crate::output::line::{BackupAction, BackupLine};
 use crate::output::style::{Style, clean, time};
 
 /// A day, milliseconds.

@@ -15,10 +15,10 @@ pub(crate) mod room;
 use std::fmt::Write as _;
 
 use posthouse_client::{Device, Notice, Request, RoomChange};
+use posthouse_service::output::line::{ContactState, DeliveryLine, Line, Registered, SentLine, SentState};
 use posthouse_spec::room::RoomKind;
 
 use self::room::name;
-use super::line::{ContactState, DeliveryLine, Line, Registered, SentLine, SentState};
 use super::style::{Style, clean, indented};
 
 /// Number of words of the recovery code on one line.

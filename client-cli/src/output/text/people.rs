@@ -3,9 +3,9 @@
 use std::fmt::Write as _;
 
 use posthouse_client::{AbuseReport, ContactStatus, Moment, Person, Proof, SafetyNumber};
+use posthouse_service::output::line::ProfileLine;
 
 use super::room::name;
-use crate::output::line::ProfileLine;
 use crate::output::style::{Style, clean, indented};
 
 /// Somebody, with what is kept of them.

@@ -4,10 +4,10 @@ use posthouse_client::{
     DeliveryState, MessageReceipts, MessageState, Presence, Privacy, ReceiptCounts, ReceiptUpdate,
     RecipientStatus, TypingUpdate,
 };
+use posthouse_service::output::line::{PrivacyLine, WakeLine};
 use posthouse_spec::client::http::WakeHop;
 use posthouse_spec::{AccountId, Alias};
 
-use crate::output::line::{PrivacyLine, WakeLine};
 use crate::output::style::{Style, clean, time};
 
 fn who(alias: Option<&Alias>, account: &AccountId) -> String {

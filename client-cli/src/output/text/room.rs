@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 
 use posthouse_client::{ChangeState, ChangeStatus, PeerRef, RoomMember, RoomRules, RoomState, RoomSummary};
+use posthouse_service::output::line::{RoomCreated, RoomDetails, RoomProfileLine};
 use posthouse_spec::room::{Role, RoomKind};
 use unicode_width::UnicodeWidthStr as _;
 
-use crate::output::line::{RoomCreated, RoomDetails, RoomProfileLine};
 use crate::output::style::{Style, clean, indented, moment, now};
 
 /// How somebody is called.

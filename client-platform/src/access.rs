@@ -1,0 +1,170 @@
+//! Access to the vault: this process opens it, or a running `listen` runs the commands.
+
+use std::time::Duration;
+
+use posthouse_client::{Client, Profile, Unlock};
+use posthouse_service::command::TimedRequest;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::{OutputItem, OutputSender};
+use posthouse_service::unlock;
+use posthouse_service::vault::{CommandRunner as _, LocalVault};
+use tokio::io::BufReader;
+use tokio::net::UnixStream;
+use tokio::time::{Instant, sleep};
+
+use crate::socket::{self, ClientAnswer, Reply};
+
+/// Interval of attempts to open a vault that another command uses.
+pub const RETRY_INTERVAL: Duration = Duration::from_millis(20);
+
+/// Error code: the `listen` that owned the vault has ended.
+pub const LISTENER_GONE: &str = "listener-gone";
+
+/// Access to the vault.
+pub enum VaultAccess {
+    /// This process has opened the vault.
+    Local(Client),
+    /// A running `listen` owns the vault.
+    Daemon(BufReader<UnixStream>),
+}
+
+impl VaultAccess {
+    /// Opens the vault, or connects to the `listen` that owns it. Waits up to `timeout` for a short command that uses the vault.
+    ///
+    /// `known` opens the vault. Where a passphrase is needed, `ask` asks for it, and it becomes `known`.
+    ///
+    /// # Errors
+    /// The vault cannot be opened or is in use until the timeout, or `ask` fails.
+    pub async fn open(
+        profile: &Profile,
+        timeout: Duration,
+        known: &mut Option<Unlock>,
+        ask: impl AsyncFn(&Profile) -> Result<Unlock, Failure>,
+    ) -> Result<Self, Failure> {
+        let deadline = Instant::now() + timeout;
+        loop {
+            let connected = socket::connect(profile).await.map_err(|error| {
+                let path = socket::path(profile);
+                let message =
+                    format!("cannot reach the running `listen` at {}: {error}; stop it", path.display());
+                Failure::new(Exit::Other, "socket", message)
+            })?;
+            if let Some(stream) = connected {
+                return Ok(Self::Daemon(BufReader::new(stream)));
+            }
+            match unlock::open(profile, known, &ask).await {
+                Err(failure) if failure.code == "vault-busy" && Instant::now() < deadline => {
+                    sleep(RETRY_INTERVAL).await
+                }
+                opened => return opened.map(Self::Local),
+            }
+        }
+    }
+
+    /// Runs a command, and passes its output to `show`.
+    ///
+    /// # Errors
+    /// The command fails, the `listen` has ended, or `show` fails.
+    pub async fn run(
+        &mut self,
+        request: TimedRequest,
+        show: impl AsyncFnMut(OutputItem) -> Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        match self {
+            Self::Local(client) => run_locally(client.clone(), request, show).await,
+            Self::Daemon(stream) => run_remotely(stream, &request, show).await,
+        }
+    }
+
+    /// Closes the vault.
+    ///
+    /// # Errors
+    /// The vault fails.
+    pub async fn close(self) -> Result<(), Failure> {
+        match self {
+            Self::Local(client) => Ok(client.close().await?),
+            Self::Daemon(_) => Ok(()),
+        }
+    }
+}
+
+async fn run_locally(
+    client: Client,
+    request: TimedRequest,
+    mut show: impl AsyncFnMut(OutputItem) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let (sender, mut items) = OutputSender::channel();
+    // The command ends with this function, so that an interrupted one closes its vault.
+    let work = LocalVault::on_demand(client).start(request, sender);
+    while let Some(item) = items.recv().await {
+        show(item).await?;
+    }
+    match work.await {
+        Ok(done) => done,
+        Err(_) => Err(Failure::new(
+            Exit::Other,
+            "internal",
+            "the command stopped unexpectedly; the vault is as it was",
+        )),
+    }
+}
+
+async fn run_remotely(
+    stream: &mut BufReader<UnixStream>,
+    request: &TimedRequest,
+    mut show: impl AsyncFnMut(OutputItem) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let (sender, mut items) = OutputSender::channel();
+    let forward = async move { forward(stream, request, &sender).await };
+    let print = async move {
+        while let Some(item) = items.recv().await {
+            show(item).await?;
+        }
+        Ok(())
+    };
+    let (forwarded, shown) = tokio::join!(forward, print);
+    shown.and(forwarded)
+}
+
+/// Sends a request to the running `listen`, and forwards its output.
+///
+/// # Errors
+/// The command fails, the `listen` has ended, or the output is closed.
+pub(crate) async fn forward(
+    stream: &mut BufReader<UnixStream>,
+    request: &TimedRequest,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let broken = |error: std::io::Error| listener_gone(&format!("went away in the middle: {error}"));
+    socket::write(stream, request).await.map_err(broken)?;
+    loop {
+        let reply = tokio::select! {
+            reply = socket::read(stream) => reply.map_err(broken)?,
+            () = output.closed() => return Err(Failure::pipe_closed()),
+        };
+        match reply {
+            Some(Reply::Line(line)) => output.line(line).await?,
+            Some(Reply::Export(text)) => output.item(OutputItem::Export(text)).await?,
+            Some(Reply::Confirm) => {
+                output.shown().await?;
+                socket::write(stream, &ClientAnswer::Shown).await.map_err(broken)?;
+            }
+            Some(Reply::Question(question)) => {
+                let answer = match output.confirm(question).await {
+                    Err(failure) if failure.is_pipe_closed() => return Err(failure),
+                    Err(_) => ClientAnswer::No,
+                    Ok(()) => ClientAnswer::Yes,
+                };
+                socket::write(stream, &answer).await.map_err(broken)?;
+            }
+            Some(Reply::Done) => return Ok(()),
+            Some(Reply::Failed(failure)) => return Err(failure),
+            None => return Err(listener_gone("ended before it was done with this")),
+        }
+    }
+}
+
+/// Returns the failure for a `listen` that has ended.
+pub(crate) fn listener_gone(how: &str) -> Failure {
+    Failure::new(Exit::Other, LISTENER_GONE, format!("the running `listen` {how}: run the command again"))
+}

@@ -1,0 +1,182 @@
+//! Commands on contacts and profiles: `contact …`, `profile …`.
+
+use std::path::PathBuf;
+
+use clap::{ArgGroup, Subcommand};
+use posthouse_client::{Label, PictureChange, ProfileChange, address};
+use posthouse_spec::Alias;
+use posthouse_spec::client::http::Base64;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::values::read_picture;
+use crate::failure::Failure;
+use crate::output::channel::OutputSender;
+use crate::output::line::{Line, ProfileLine};
+use crate::session::resolve;
+use crate::session::vault_session::{RequestOptions, VaultSession};
+
+/// End of the help of `contact`.
+pub(super) const CONTACT_EXAMPLES: &str = "\
+Examples:
+  posthouse contact list
+  posthouse contact name bob@b.example Bobby
+  posthouse send Bobby 'Dear Bob'
+
+Names and notes are yours alone: nobody else sees them.";
+
+/// End of the help of `profile`.
+pub(super) const PROFILE_EXAMPLES: &str = "\
+Examples:
+  posthouse profile set --name Alice --status 'in the garden' --picture alice.png
+  posthouse profile show bob@b.example
+
+Others get it with the next message that you write to them. No relay sees it.";
+
+/// `contact …`
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command")]
+pub enum ContactCommand {
+    /// Lists who may write to you, with your names and notes for them.
+    #[command(after_help = "Examples:\n  posthouse contact list\n  posthouse --json contact list")]
+    #[serde(rename = "contact-list")]
+    #[schema(title = "people: [person]")]
+    List,
+    /// Gives somebody a name of your own. An empty one removes it.
+    #[command(after_help = "Examples:\n  posthouse contact name bob@b.example Bobby")]
+    #[serde(rename = "contact-name")]
+    #[schema(title = "person")]
+    Name {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+        /// Your name for them.
+        #[arg(allow_hyphen_values = true)]
+        name: String,
+    },
+    /// Stores a note about somebody. An empty one removes it.
+    #[command(after_help = "Examples:\n  posthouse contact note bob@b.example 'has the cellar key'")]
+    #[serde(rename = "contact-note")]
+    #[schema(title = "person")]
+    Note {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+        /// The note.
+        #[arg(allow_hyphen_values = true)]
+        note: String,
+    },
+    /// Removes a contact with name and notes. When they invite you again, they have to ask.
+    #[command(
+        after_help = "Examples:\n  posthouse contact remove bob@b.example\n\nThe conversation stays, and they can still write there: `block` ends that."
+    )]
+    #[serde(rename = "contact-remove")]
+    #[schema(title = "person")]
+    Remove {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+    },
+}
+
+/// `profile …`
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command")]
+pub enum ProfileCommand {
+    /// Shows the profile of somebody, or your own.
+    #[command(after_help = "Examples:\n  posthouse profile show\n  posthouse profile show bob@b.example")]
+    #[serde(rename = "profile-show")]
+    #[schema(title = "profile")]
+    Show {
+        /// The person [default: you].
+        #[arg(value_parser = address)]
+        alias: Option<Alias>,
+    },
+    /// Changes your profile. Options that you leave out change nothing.
+    #[command(
+        after_help = "Examples:\n  posthouse profile set --name Alice\n  posthouse profile set --status '' --no-picture",
+        group = ArgGroup::new("change").required(true).multiple(true).args(["name", "status", "file", "no_picture"])
+    )]
+    #[serde(rename = "profile-set")]
+    #[schema(title = "profile")]
+    Set {
+        /// Your name.
+        #[arg(long, allow_hyphen_values = true)]
+        name: Option<String>,
+        /// A short text about you.
+        #[arg(long, allow_hyphen_values = true)]
+        status: Option<String>,
+        /// A picture: a PNG, JPEG, GIF or WebP file. A large one is made smaller.
+        #[arg(long = "picture", value_name = "FILE")]
+        #[serde(skip)]
+        file: Option<PathBuf>,
+        /// A picture: the bytes of a PNG, JPEG, GIF or WebP file.
+        #[arg(skip)]
+        picture: Option<Base64>,
+        /// Removes the picture.
+        #[arg(long, conflicts_with = "file")]
+        #[serde(default)]
+        no_picture: bool,
+    },
+}
+
+impl ContactCommand {
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let client = session.client();
+        let person = match self {
+            Self::List => {
+                for person in client.contacts().await? {
+                    output.line(Line::Person(Box::new(person))).await?;
+                }
+                return Ok(());
+            }
+            Self::Name { alias, name } => {
+                resolve::check_name(&name)?;
+                client.label(&alias, Label::Name, name.trim()).await?
+            }
+            Self::Note { alias, note } => client.label(&alias, Label::Note, &note).await?,
+            Self::Remove { alias } => {
+                let question =
+                    format!("Remove {alias} from your contacts, with your name and notes for them?");
+                options.confirm(output, question).await?;
+                client.remove_contact(&alias).await?
+            }
+        };
+        output.line(Line::Person(Box::new(person))).await
+    }
+}
+
+impl ProfileCommand {
+    /// Reads the picture.
+    pub(super) fn resolve(&mut self) -> Result<(), Failure> {
+        if let Self::Set { file: Some(file), picture, .. } = self {
+            *picture = Some(read_picture(file)?);
+        }
+        Ok(())
+    }
+
+    pub(super) async fn run(self, session: &VaultSession, output: &OutputSender) -> Result<(), Failure> {
+        let client = session.client();
+        let (alias, profile) = match self {
+            Self::Show { alias } => {
+                let profile = client.profile_of(alias.as_ref()).await?;
+                (alias, profile)
+            }
+            Self::Set { name, status, picture, no_picture, file: _ } => {
+                let picture = match picture {
+                    Some(picture) => PictureChange::Set(picture.0),
+                    None if no_picture => PictureChange::Clear,
+                    None => PictureChange::Keep,
+                };
+                let change = ProfileChange { name, description: status, picture };
+                (None, client.set_profile(&change).await?)
+            }
+        };
+        output.line(Line::Profile(Box::new(ProfileLine { alias, profile }))).await
+    }
+}

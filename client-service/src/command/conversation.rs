@@ -1,0 +1,342 @@
+//! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `archive`, `unread`, `retention`, `privacy`,
+//! `picture`.
+
+use std::fmt::Write as _;
+use std::path::PathBuf;
+
+use clap::Subcommand;
+use posthouse_client::{Conversation, ConversationFlag, PrivacyChange, RoomSummary};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::values::{Retention, retention, switch};
+use super::{duration, files, picture};
+use crate::failure::Failure;
+use crate::output::channel::OutputSender;
+use crate::output::line::{Line, PrivacyLine};
+use crate::session::delivery::{OutgoingAction, send_and_report};
+use crate::session::recipient::Recipient;
+use crate::session::resolve;
+use crate::session::vault_session::{RequestOptions, VaultSession};
+
+/// Maximum number of answers of a poll.
+const MAX_ANSWERS: usize = 20;
+
+/// A command on one conversation.
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command", rename_all = "kebab-case")]
+pub enum ConversationCommand {
+    /// Shows the others of a conversation that you are typing.
+    #[command(
+        after_help = "Examples:\n  posthouse typing bob@b.example\n  posthouse typing Garden --stop\n\n\
+It is shown for 5 seconds, is not stored, and reaches only people who are connected."
+    )]
+    #[schema(title = "nothing")]
+    Typing {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// Ends it before the 5 seconds are over.
+        #[arg(long)]
+        #[serde(default)]
+        stop: bool,
+    },
+    /// Sends a poll: a question with numbered answers.
+    #[command(
+        after_help = "Examples:\n  posthouse poll Garden 'When do we water?' Monday Tuesday\n  posthouse vote 120 2"
+    )]
+    #[schema(title = "sent: [sent]")]
+    Poll {
+        /// Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list.
+        #[arg(value_name = "ALIAS|ROOM|LIST")]
+        to: String,
+        /// The question.
+        #[arg(allow_hyphen_values = true)]
+        question: String,
+        /// The answers, 2 to 20.
+        #[arg(required = true, num_args = 2.., allow_negative_numbers = true)]
+        options: Vec<String>,
+    },
+    /// Shows or sets how long messages stay after they are read, for everybody.
+    #[command(
+        after_help = "Examples:\n  posthouse disappear bob@b.example 7d\n  posthouse disappear Garden\n  posthouse disappear Garden off\n\n\
+It applies to everybody, and to messages written from now on. The time starts when a message is read; for its author, when it is sent.\n\
+A dishonest program may keep the message."
+    )]
+    #[schema(title = "disappear")]
+    Disappear {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// A duration such as 30s, 5m, 12h, 7d or 4w, or `off`. Without it the setting is shown.
+        #[arg(value_name = "TIME|off")]
+        after: Option<String>,
+    },
+    /// Shows or stores an unfinished text.
+    #[command(
+        after_help = "Examples:\n  posthouse draft Garden 'Dear all, about the slugs'\n  posthouse draft Garden\n  posthouse draft Garden ''"
+    )]
+    #[schema(title = "draft")]
+    Draft {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// The draft. An empty text deletes it; without a text it is shown.
+        #[arg(allow_hyphen_values = true)]
+        text: Option<String>,
+    },
+    /// Stops showing a conversation's messages as they arrive.
+    #[command(
+        after_help = "Examples:\n  posthouse mute Garden 8h\n  posthouse mute Garden\n  posthouse mute Garden off\n\n\
+`listen` does not show its messages then, except those that mention you. Nothing is lost: they are in the `inbox`."
+    )]
+    #[schema(title = "room")]
+    Mute {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// A duration such as 8h or 1w, or `off`. Without it the conversation is muted until you end it.
+        #[arg(value_name = "TIME|off")]
+        until: Option<String>,
+    },
+    /// Archives a conversation: it is listed after the others.
+    #[command(after_help = "Examples:\n  posthouse archive Garden\n  posthouse archive Garden --off")]
+    #[schema(title = "room")]
+    Archive {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// Removes it from the archive.
+        #[arg(long)]
+        #[serde(default)]
+        off: bool,
+    },
+    /// Marks a conversation as unread.
+    #[command(after_help = "Examples:\n  posthouse unread Garden\n\n`history` removes the mark.")]
+    #[schema(title = "room")]
+    Unread {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// Removes the mark.
+        #[arg(long)]
+        #[serde(default)]
+        off: bool,
+    },
+    /// Shows or sets after how many days a conversation's messages are deleted from this vault.
+    #[command(
+        after_help = "Examples:\n  posthouse retention bob@b.example\n  posthouse retention bob@b.example 30\n  posthouse retention Garden off\n\n\
+Messages are deleted from this vault only; other people keep theirs."
+    )]
+    #[schema(title = "retention")]
+    Retention {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// A number of days, or `off`. Without it the setting is shown.
+        #[arg(value_name = "DAYS|off", value_parser = retention)]
+        keep: Option<Retention>,
+    },
+    /// Shows or sets what others may know of you: receipts, typing, last seen.
+    #[command(
+        after_help = "Examples:\n  posthouse privacy\n  posthouse privacy --last-seen off\n  posthouse privacy bob@b.example --receipts on --last-seen on\n  posthouse privacy Garden --reset\n\n\
+Each works both ways: if you switch it off, you do not see it of others either."
+    )]
+    #[schema(title = "privacy")]
+    Privacy {
+        /// Only in this conversation: a person, or a room (name, id, or the beginning of the id) [default: in all others].
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: Option<String>,
+        /// Whether others see which messages you have received and read.
+        #[arg(long, value_name = "on|off", value_parser = switch)]
+        receipts: Option<bool>,
+        /// Whether others see that you are typing.
+        #[arg(long, value_name = "on|off", value_parser = switch)]
+        typing: Option<bool>,
+        /// Whether contacts see when you were connected last.
+        #[arg(long, value_name = "on|off", value_parser = switch)]
+        last_seen: Option<bool>,
+        /// First removes the settings of the conversation, so that the general ones apply.
+        #[arg(long)]
+        #[serde(default)]
+        reset: bool,
+    },
+    /// Shows or saves the picture of a person or a room, in its full size.
+    #[command(
+        after_help = "Examples:\n  posthouse picture bob@b.example\n  posthouse picture Garden --to garden.jpg\n\n\
+`profile set --picture` and `room picture` change a picture."
+    )]
+    #[schema(title = "picture")]
+    Picture {
+        /// A person, or a room (name, id, or the beginning of the id) [default: you].
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: Option<String>,
+        /// Saves it in this folder, or as this new file.
+        #[arg(long, value_name = "FOLDER|FILE")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[schema(value_type = Option<String>)]
+        to: Option<PathBuf>,
+        /// Does not fetch new messages first, which may bring a newer picture.
+        #[arg(long)]
+        #[serde(default)]
+        offline: bool,
+    },
+}
+
+impl ConversationCommand {
+    /// Makes paths absolute.
+    pub(super) fn resolve(&mut self) -> Result<(), Failure> {
+        if let Self::Picture { to: Some(to), .. } = self {
+            *to = files::full(to)?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let client = session.client();
+        let local = options.offline(true);
+        match self {
+            Self::Typing { with, stop } => {
+                let conversation = resolve::conversation(session, &with, local, output).await?;
+                if !client.typing(&conversation, !stop).await? {
+                    let why = "not sent: typing notifications are switched off for this chat (see `privacy`), or the chat is empty";
+                    return output.warn("not-told", why).await;
+                }
+                if session.live().is_none() {
+                    session.refresh(options, output).await?;
+                }
+                Ok(())
+            }
+            Self::Poll { to, question, options: answers } => {
+                let text = poll(&question, &answers)?;
+                let to = Recipient::find(session, &to, options, output).await?;
+                send_and_report(session, to, &[OutgoingAction::Send(&text)], options, output).await
+            }
+            Self::Disappear { with, after } => disappear(session, with, after, options, output).await,
+            Self::Draft { with, text } => {
+                let conversation = resolve::conversation(session, &with, local, output).await?;
+                if let Some(text) = &text {
+                    client.set_draft(&conversation, text).await?;
+                }
+                output.line(Line::Draft { text: client.draft(&conversation).await?, with }).await
+            }
+            Self::Mute { with, until } => {
+                let time = until.as_deref().map(duration::seconds).transpose()?;
+                let is_on = time != Some(None);
+                set_shelf(session, &with, ConversationFlag::Muted(time.flatten()), is_on, local, output).await
+            }
+            Self::Archive { with, off } => {
+                set_shelf(session, &with, ConversationFlag::Archived, !off, local, output).await
+            }
+            Self::Unread { with, off } => {
+                set_shelf(session, &with, ConversationFlag::Unread, !off, local, output).await
+            }
+            Self::Retention { with, keep } => {
+                let conversation = resolve::conversation(session, &with, local, output).await?;
+                let deleted = match keep {
+                    None => None,
+                    Some(Retention::Days(days)) => {
+                        let question = format!(
+                            "Delete messages with {with} from this device after {days} days? Older ones go now."
+                        );
+                        options.confirm(output, question).await?;
+                        Some(client.set_retention(&conversation, Some(days)).await?)
+                    }
+                    Some(Retention::Forever(_)) => Some(client.set_retention(&conversation, None).await?),
+                };
+                let days = client.retention(&conversation).await?;
+                output.line(Line::Retention { with, days, deleted }).await
+            }
+            Self::Privacy { with, receipts, typing, last_seen, reset } => {
+                let change = PrivacyChange { receipts, typing, last_seen, reset };
+                let conversation = match &with {
+                    Some(with) => Some(resolve::conversation(session, with, local, output).await?),
+                    None => None,
+                };
+                let privacy = if change == PrivacyChange::default() {
+                    client.privacy(conversation.as_ref()).await?
+                } else {
+                    client.set_privacy(conversation.as_ref(), &change).await?
+                };
+                output.line(Line::Privacy(PrivacyLine { with, privacy })).await
+            }
+            Self::Picture { with, to, offline } => {
+                session.refresh(options.offline(offline), output).await?;
+                Box::pin(picture::run(session, with.as_deref(), to, local, output)).await
+            }
+        }
+    }
+}
+
+/// Mutes, archives or marks a conversation, or ends that, and shows the conversation.
+async fn set_shelf(
+    session: &VaultSession,
+    with: &str,
+    shelf: ConversationFlag,
+    is_on: bool,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let conversation = resolve::conversation(session, with, options, output).await?;
+    session.client().set_conversation_flag(&conversation, shelf, is_on).await?;
+    let is_meant = |room: &RoomSummary| match &conversation {
+        Conversation::Room(id) => room.room == *id,
+        Conversation::With(alias) => {
+            room.peer.as_ref().is_some_and(|peer| peer.alias.as_ref() == Some(alias))
+        }
+    };
+    match session.client().rooms().await?.into_iter().find(is_meant) {
+        Some(room) => output.line(Line::Room(Box::new(room))).await,
+        None => Ok(()),
+    }
+}
+
+async fn disappear(
+    session: &VaultSession,
+    with: String,
+    after: Option<String>,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let timer = after.as_deref().map(duration::seconds).transpose()?;
+    let conversation = resolve::conversation(session, &with, options, output).await?;
+    if let Some(seconds) = timer {
+        let to = Recipient::find(session, &with, options, output).await?;
+        let action = OutgoingAction::SetTimer(&conversation, seconds);
+        send_and_report(session, to, &[action], options, output).await?;
+    }
+    output.line(Line::Disappear { seconds: session.client().timer(&conversation).await?, with }).await
+}
+
+/// Returns a poll as text: every client shows it, and a vote is a reaction with the number of the answer.
+fn poll(question: &str, answers: &[String]) -> Result<String, Failure> {
+    let is_blank = question.trim().is_empty() || answers.iter().any(|answer| answer.trim().is_empty());
+    if is_blank || !(2..=MAX_ANSWERS).contains(&answers.len()) {
+        let message = format!("a poll has a question and 2 to {MAX_ANSWERS} answers, none of them empty");
+        return Err(Failure::usage("bad-poll", message));
+    }
+    let mut text = question.to_owned();
+    for (number, answer) in (1..).zip(answers) {
+        // Writing to a string cannot fail.
+        let _ = write!(text, "\n{number}. {answer}");
+    }
+    Ok(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_poll_is_a_text_that_people_can_read() {
+        let answers = ["Monday".to_owned(), "Tuesday".to_owned()];
+        assert_eq!(poll("When?", &answers).unwrap(), "When?\n1. Monday\n2. Tuesday");
+        assert_eq!(poll("When?", &answers[..1]).unwrap_err().code, "bad-poll");
+        assert_eq!(poll(" ", &answers).unwrap_err().code, "bad-poll");
+    }
+}

@@ -1,0 +1,299 @@
+//! Commands on invite links: `room link`, `links`, `unlink`, `join`, `applicants`, `admit`, `refuse`.
+
+use std::collections::HashSet;
+
+use clap::Subcommand;
+use posthouse_client::{Category, ClientError, Event, Join, JoinState, LinkTerms, Until, address};
+use posthouse_spec::Alias;
+use serde::{Deserialize, Serialize};
+use tokio::sync::broadcast::Receiver;
+use tokio::sync::broadcast::error::RecvError;
+use tokio::sync::mpsc;
+use tokio::time::{Instant, timeout_at};
+use tokio_util::sync::CancellationToken;
+use utoipa::ToSchema;
+
+use crate::failure::{Exit, Failure};
+use crate::output::channel::OutputSender;
+use crate::output::line::Line;
+use crate::session::resolve;
+use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions};
+use crate::session::vault_session::{
+    ConnectionState, LiveSync, PENDING_EVENTS, RequestOptions, VaultSession,
+};
+
+/// Maximum validity of a link, days.
+const MAX_DAYS: u64 = 3650;
+/// Maximum number of people that a limited link admits.
+const MAX_USES: u64 = 1000;
+
+/// A command on invite links.
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command")]
+pub enum InviteLinkCommand {
+    /// Creates an invite link: whoever has it may come into the room.
+    #[command(
+        name = "link",
+        after_help = "Examples:\n  posthouse room link Garden\n  posthouse room link Garden --approve --uses 10 --days 7\n\n\
+This device lets people in, and tells you who asks, whenever it is connected: `listen` does it at once. Relays learn nothing of a link."
+    )]
+    #[serde(rename = "room-link")]
+    #[schema(title = "room-link")]
+    Create {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// You decide on each who follows it: see `room applicants`.
+        #[arg(long)]
+        #[serde(default)]
+        approve: bool,
+        /// Maximum number of people who can join with it [default: no limit].
+        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_USES))]
+        uses: Option<u64>,
+        /// Number of days for which it is valid [default: until it is withdrawn].
+        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_DAYS))]
+        days: Option<u64>,
+    },
+    /// Lists the invite links to a room that were created here.
+    #[command(name = "links", after_help = "Examples:\n  posthouse room links Garden")]
+    #[serde(rename = "room-links")]
+    #[schema(title = "links: [room-link]")]
+    List {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+    },
+    /// Withdraws an invite link: nobody can join with it any more.
+    #[command(name = "unlink", after_help = "Examples:\n  posthouse room unlink Garden 3")]
+    #[serde(rename = "room-unlink")]
+    #[schema(title = "room-link")]
+    Revoke {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The link, or its number, which is `id` in JSON.
+        link: String,
+    },
+    /// Follows an invite link, and waits for a while to be let in.
+    #[command(after_help = "Examples:\n  posthouse room join posthouse:join/alice@a.example/4ODg…\n\n\
+The device that made the link is asked. If it is offline, it answers later. Run the same command again to see the state.")]
+    #[serde(rename = "room-join")]
+    #[schema(title = "join")]
+    Join {
+        /// The complete link.
+        link: String,
+    },
+    /// Lists who asks to be let into a room.
+    #[command(after_help = "Examples:\n  posthouse room applicants Garden")]
+    #[serde(rename = "room-applicants")]
+    #[schema(title = "applicants: [applicant]")]
+    Applicants {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// Shows what the vault holds without asking the relay first.
+        #[arg(long)]
+        #[serde(default)]
+        offline: bool,
+    },
+    /// Admits people who ask to join.
+    #[command(after_help = "Examples:\n  posthouse room admit Garden dave@b.example")]
+    #[serde(rename = "room-admit")]
+    #[schema(title = "changes: [change]")]
+    Admit {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The people.
+        #[arg(value_name = "ALIAS", required = true, value_parser = address)]
+        members: Vec<Alias>,
+    },
+    /// Refuses people who ask to be let in.
+    #[command(after_help = "Examples:\n  posthouse room refuse Garden mallory@m.example")]
+    #[serde(rename = "room-refuse")]
+    #[schema(title = "refused: [applicant-refused]")]
+    Refuse {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The people.
+        #[arg(value_name = "ALIAS", required = true, value_parser = address)]
+        members: Vec<Alias>,
+    },
+}
+
+impl InviteLinkCommand {
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let client = session.client();
+        let find =
+            async |room: String| Ok::<_, Failure>(resolve::room(session, &room, options, output).await?.room);
+        match self {
+            Self::Join { link } => join(session, &link, options, output).await,
+            Self::Create { room, approve, uses, days } => {
+                let room = find(room).await?;
+                let terms = LinkTerms { approve, uses, days };
+                let link = match client.create_link(&room, terms).await {
+                    Err(error) => {
+                        session.refresh_for_retry(error, options, output).await?;
+                        client.create_link(&room, terms).await?
+                    }
+                    Ok(link) => link,
+                };
+                output.line(Line::RoomLink(link)).await
+            }
+            Self::List { room } => {
+                for link in client.links(&find(room).await?).await? {
+                    output.line(Line::RoomLink(link)).await?;
+                }
+                Ok(())
+            }
+            Self::Revoke { room, link } => {
+                let link = client.revoke_link(&find(room).await?, &link).await?;
+                output.line(Line::RoomLink(link)).await
+            }
+            Self::Applicants { room, offline } => {
+                let options = options.offline(offline);
+                session.refresh(options, output).await?;
+                let room = resolve::room(session, &room, options, output).await?.room;
+                for applicant in client.applicants(&room).await? {
+                    output.line(Line::Applicant(applicant)).await?;
+                }
+                Ok(())
+            }
+            Self::Admit { room, members } => {
+                let room = find(room).await?;
+                let (watch, mut requested) = (Watch::begin(session), Vec::new());
+                for alias in &members {
+                    requested.push(client.admit(&room, alias).await?);
+                }
+                let decided = wait_for_decisions(watch, requested, options, output).await?;
+                for status in &decided {
+                    output.line(Line::Change(status.clone())).await?;
+                }
+                check_refused(&decided)
+            }
+            Self::Refuse { room, members } => {
+                let room = find(room).await?;
+                for alias in &members {
+                    let applicant = client.refuse(&room, alias).await?;
+                    let queued = send_or_queue(session, &room, options, output).await?;
+                    output.line(Line::ApplicantRefused { applicant, queued }).await?;
+                }
+                Ok(())
+            }
+        }
+    }
+}
+
+/// Follows a link. Without an answer in time, joining continues with later syncs.
+async fn join(
+    session: &VaultSession,
+    link: &str,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    // Subscribes first, so that no event is missed.
+    let live = session.live().map(|live| (live, live.events()));
+    let join = session.client().join(link).await?;
+    let mut progress = JoinProgress { join, output, warned: HashSet::new(), is_caught_up: live.is_some() };
+    let deadline = Instant::now() + options.timeout;
+    match live {
+        Some((live, events)) => progress.watch(live, events, deadline).await?,
+        None => progress.sync(session, deadline).await?,
+    }
+    let join = progress.join;
+    output.line(Line::Join(join.clone())).await?;
+    match join.state {
+        JoinState::Refused | JoinState::Unanswered => {
+            let why = join.reason.unwrap_or_else(|| "the link leads nowhere".to_owned());
+            let code = join.code.as_deref().unwrap_or("link-failed");
+            let message = format!("could not join by the link of {}: {why}", join.maker);
+            Err(Failure::new(Exit::Refused, code, message))
+        }
+        _ => Ok(()),
+    }
+}
+
+struct JoinProgress<'a> {
+    join: Join,
+    output: &'a OutputSender,
+    /// Warnings that were shown already.
+    warned: HashSet<String>,
+    /// Whether everything that waited at the relay has arrived: a later answer may follow an earlier one.
+    is_caught_up: bool,
+}
+
+impl JoinProgress<'_> {
+    /// Returns whether the decision is made, or is up to a person.
+    fn is_settled(&self) -> bool {
+        self.is_caught_up && (self.join.state.is_over() || self.join.state == JoinState::Waiting)
+    }
+
+    /// Processes an event. Returns whether the relay is out of reach.
+    async fn process(&mut self, event: Event) -> Result<bool, Failure> {
+        match event {
+            Event::CaughtUp => self.is_caught_up = true,
+            Event::Join(join) if join.link == self.join.link => self.join = join,
+            Event::Notice(notice) if self.warned.insert(notice.detail.clone()) => {
+                self.output.warn(&notice.code, notice.detail).await?;
+            }
+            Event::Disconnected { reason, .. } => {
+                let what = if self.join.queued { "not asked yet" } else { "the answer cannot arrive now" };
+                self.output.warn("waiting", format!("{what}: {reason}")).await?;
+                return Ok(true);
+            }
+            _ => {}
+        }
+        Ok(false)
+    }
+
+    /// Syncs until the join is settled, or until the deadline.
+    async fn sync(&mut self, session: &VaultSession, deadline: Instant) -> Result<(), Failure> {
+        let (events, mut received) = mpsc::channel(PENDING_EVENTS);
+        let stop = CancellationToken::new();
+        let sync = session.client().sync(Until::Cancelled(stop.clone()), events);
+        let watch = async {
+            let _stop = stop.drop_guard();
+            while !self.is_settled() {
+                let Ok(Some(event)) = timeout_at(deadline, received.recv()).await else { break };
+                if self.process(event).await? {
+                    break;
+                }
+            }
+            Ok::<(), Failure>(())
+        };
+        let (synced, watched) = tokio::join!(sync, watch);
+        watched?;
+        match synced {
+            Err(error) if is_fatal(&error) => Err(error.into()),
+            _ => Ok(()),
+        }
+    }
+
+    /// Watches the live sync until the join is settled, or until the deadline.
+    async fn watch(
+        &mut self,
+        live: &LiveSync,
+        mut events: Receiver<Event>,
+        deadline: Instant,
+    ) -> Result<(), Failure> {
+        let state = live.state().borrow().clone();
+        if let ConnectionState::Down { reason } = state {
+            return self.process(Event::Disconnected { reason, retry_in_ms: 0 }).await.map(drop);
+        }
+        while !self.is_settled() {
+            let event = match timeout_at(deadline, events.recv()).await {
+                Ok(Ok(event)) => event,
+                Ok(Err(RecvError::Lagged(_))) => continue,
+                _ => break,
+            };
+            if self.process(event).await? {
+                break;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn is_fatal(error: &ClientError) -> bool {
+    matches!(error.category(), Category::Auth | Category::Vault)
+}

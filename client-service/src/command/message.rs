@@ -1,0 +1,419 @@
+//! Commands on messages: `send`, `reply`, `react`, `edit`, `delete`, `forward`, `pin`, `star`, `vote`.
+
+use std::path::{Path, PathBuf};
+
+use clap::Subcommand;
+use posthouse_client::{Direction, FileToSend, Treatment, address, legible_line};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::values::message_number;
+use super::{emoji, files};
+use crate::failure::{Exit, Failure};
+use crate::output::channel::OutputSender;
+use crate::output::line::Line;
+use crate::session::delivery::{OutgoingAction, send_and_report};
+use crate::session::recipient::Recipient;
+use crate::session::vault_session::{RequestOptions, VaultSession};
+
+/// Longest beginning of a message in a question, characters.
+const MAX_DESCRIBED: usize = 200;
+
+/// A command on messages.
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command", rename_all = "kebab-case")]
+pub enum MessageCommand {
+    /// Sends a text or files. Without a connection they are stored: the next command that connects sends them, and `retry`
+    /// finishes a long upload.
+    #[command(
+        after_help = "Examples:\n  posthouse send bob@b.example 'Dear Bob'\n  posthouse send Garden 'The roses are out'\n  posthouse send bob@b.example --file roses.jpg --caption 'Look!'\n  tail -f log | posthouse send bob@b.example - --lines\n  posthouse send bob@b.example -- \"$text\""
+    )]
+    #[schema(title = "sent: [sent]")]
+    Send {
+        /// Recipient: a person such as bob@b.example, a room (name, id, or the beginning of the id), or a broadcast list.
+        to: String,
+        /// The text, or - to read it from standard input. After --, everything is text.
+        #[arg(allow_hyphen_values = true, required_unless_present = "files")]
+        #[serde(skip)]
+        text: Option<String>,
+        /// With -: every line of standard input is a message of its own.
+        #[arg(long)]
+        #[serde(skip)]
+        lines: bool,
+        /// Whether a text that is `-` stands for itself.
+        #[arg(skip)]
+        #[serde(skip)]
+        is_literal: bool,
+        /// Texts, each a message of its own, sent in this order. With files, the first one is their caption.
+        #[arg(skip)]
+        #[serde(default)]
+        texts: Vec<String>,
+        /// Files to send as one message. Pictures are made smaller, and lose what they say about place and camera. - is standard
+        /// input.
+        #[arg(long = "file", value_name = "FILE", num_args = 1..)]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        #[schema(value_type = Vec<String>)]
+        files: Vec<PathBuf>,
+        /// A text that belongs to the files.
+        #[arg(long, requires = "files", conflicts_with = "text", allow_hyphen_values = true)]
+        #[serde(skip)]
+        caption: Option<String>,
+        /// The name of the file for the others.
+        #[arg(long, requires = "files")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        name: Option<String>,
+        /// The name of each file for the others, in the same order.
+        #[arg(skip)]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        names: Vec<String>,
+        /// Sends pictures in their full size. Only their metadata is removed.
+        #[arg(long, requires = "files")]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        as_file: bool,
+        /// Changes nothing, so that also the metadata is sent, such as the place where a picture was taken.
+        #[arg(long, requires = "files", conflicts_with = "as_file")]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        original: bool,
+        /// Sends a recording as a voice message.
+        #[arg(long, requires = "files", conflicts_with_all = ["as_file", "original"])]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        voice: bool,
+        /// Asks the others' clients to delete the files after they were opened. Nobody can enforce this.
+        #[arg(long, requires = "files")]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        once: bool,
+    },
+    /// Saves the files of a message.
+    #[command(
+        after_help = "Examples:\n  posthouse save 120\n  posthouse save 120 --to ~/Pictures\n  posthouse save 120 --file 2 --to roses.jpg"
+    )]
+    #[schema(title = "saved: [saved]")]
+    Save {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// Only this file, if the message has several: 1 for the first one.
+        #[arg(long, value_name = "NUMBER")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        file: Option<u64>,
+        /// A folder, or the name of a new file. A folder whose name ends with / is created [default: the current folder].
+        #[arg(long, value_name = "FOLDER|FILE")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[schema(value_type = Option<String>)]
+        to: Option<PathBuf>,
+    },
+    /// Returns a part of a file of a message: from `offset` to the end, at most one mebibyte.
+    #[command(skip)]
+    #[schema(title = "file-part")]
+    ReadFile {
+        /// The message: its number in `history`, which is `local` in JSON.
+        message: u64,
+        /// The number of the file in the message [default: 1].
+        #[serde(default = "first_file")]
+        #[schema(required = false)]
+        file: u64,
+        /// Position in the file, bytes [default: 0].
+        #[serde(default)]
+        offset: u64,
+        /// Returns the small picture of the file instead, which came with the message.
+        #[serde(default)]
+        preview: bool,
+    },
+    /// Asks the others in the conversation to upload a file again that no relay has any more.
+    #[command(skip)]
+    #[schema(title = "nothing")]
+    RequestFile {
+        /// The message: its number in `history`, which is `local` in JSON.
+        message: u64,
+        /// The number of the file in the message [default: 1].
+        #[serde(default = "first_file")]
+        #[schema(required = false)]
+        file: u64,
+    },
+    /// Replies to a message.
+    #[command(
+        after_help = "Examples:\n  posthouse reply 120 'So do I'\n  posthouse reply 120 '@bob@b.example knows'"
+    )]
+    #[schema(title = "sent: [sent]")]
+    Reply {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// The reply.
+        #[arg(allow_hyphen_values = true)]
+        text: String,
+    },
+    /// Reacts to a message, or removes reactions.
+    #[command(
+        after_help = "Examples:\n  posthouse react 120 \u{1f339}\n  posthouse react 120 thumbsup\n  posthouse react 120 \u{1f339} --take-back\n  posthouse react 120 --take-back"
+    )]
+    #[schema(title = "sent: [sent]")]
+    React {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// An emoji. The command line also takes its name, such as heart.
+        #[arg(required_unless_present = "take_back", allow_negative_numbers = true)]
+        reaction: Option<String>,
+        /// Removes the reaction; without one, all of yours to this message.
+        #[arg(long)]
+        #[serde(default)]
+        take_back: bool,
+    },
+    /// Changes the text of a message of yours, for everybody.
+    #[command(
+        after_help = "Examples:\n  posthouse edit 120 'Dear Bob, at eight'\n\nEverybody sees the new text, and that it was changed."
+    )]
+    #[schema(title = "sent: [sent]")]
+    Edit {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// The new text.
+        #[arg(allow_hyphen_values = true)]
+        text: String,
+    },
+    /// Deletes a message for everybody, or only here.
+    #[command(after_help = "Examples:\n  posthouse delete 120\n  posthouse delete 120 --here\n\n\
+Everybody sees that a message was deleted. People who have read it know it, and a dishonest program may keep it.")]
+    #[schema(title = "sent: [sent]")]
+    Delete {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// Only from this vault: nobody is told, and the others keep it.
+        #[arg(long)]
+        #[serde(default)]
+        here: bool,
+    },
+    /// Forwards a message with its files.
+    #[command(
+        after_help = "Examples:\n  posthouse forward 120 carol@c.example\n  posthouse forward 120 Garden"
+    )]
+    #[schema(title = "sent: [sent]")]
+    Forward {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list.
+        #[arg(value_name = "ALIAS|ROOM|LIST")]
+        to: String,
+    },
+    /// Sends a failed message again, with its files, or finishes an interrupted upload.
+    #[command(after_help = "Examples:\n  posthouse retry 120")]
+    #[schema(title = "sent: [sent]")]
+    Retry {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+    },
+    /// Pins a message for everybody.
+    #[command(
+        after_help = "Examples:\n  posthouse pin 120\n  posthouse pin 120 --off\n  posthouse history Garden --pinned"
+    )]
+    #[schema(title = "sent: [sent]")]
+    Pin {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// Removes the pin.
+        #[arg(long)]
+        #[serde(default)]
+        off: bool,
+    },
+    /// Marks a message for yourself.
+    #[command(
+        after_help = "Examples:\n  posthouse star 120\n  posthouse star 120 --off\n  posthouse history Garden --starred"
+    )]
+    #[schema(title = "message")]
+    Star {
+        /// The message: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// Removes the star.
+        #[arg(long)]
+        #[serde(default)]
+        off: bool,
+    },
+    /// Votes in a poll. Another vote replaces the one before.
+    #[command(after_help = "Examples:\n  posthouse vote 120 2")]
+    #[schema(title = "sent: [sent]")]
+    Vote {
+        /// The poll: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// The number of the answer.
+        option: u64,
+    },
+}
+
+impl MessageCommand {
+    /// Returns the command that sends texts.
+    pub fn send(to: String, texts: Vec<String>) -> Self {
+        Self::Send {
+            to,
+            text: None,
+            lines: false,
+            is_literal: false,
+            texts,
+            files: Vec::new(),
+            caption: None,
+            name: None,
+            names: Vec::new(),
+            as_file: false,
+            original: false,
+            voice: false,
+            once: false,
+        }
+    }
+
+    /// Replaces the name of an emoji by the emoji. Programs send what they mean.
+    pub(super) fn resolve(&mut self) -> Result<(), Failure> {
+        match self {
+            Self::React { reaction: Some(reaction), take_back: false, .. } => {
+                *reaction = emoji::reaction(reaction)?;
+            }
+            Self::Send { files, name: Some(_), .. } if files.len() > 1 => {
+                return Err(Failure::usage(
+                    "bad-file-name",
+                    "--name is for one file: send the files one by one, or omit it",
+                ));
+            }
+            Self::Send { files, .. } => {
+                for file in files.iter_mut().filter(|file| file.as_os_str() != "-") {
+                    *file = files::existing(file)?;
+                }
+            }
+            Self::Save { to, .. } => *to = Some(files::full(to.as_deref().unwrap_or(Path::new(".")))?),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Returns the files of a `send`.
+    fn files_to_send(&self) -> Vec<FileToSend> {
+        let Self::Send { files, name, names, as_file, original, voice, once, .. } = self else {
+            return Vec::new();
+        };
+        let treatment = match (as_file, original) {
+            (_, true) => Treatment::Original,
+            (true, _) => Treatment::AsFile,
+            _ => Treatment::Standard,
+        };
+        let file = |(number, path): (usize, &PathBuf)| FileToSend {
+            path: path.clone(),
+            name: names.get(number).or(name.as_ref()).cloned(),
+            treatment,
+            voice: *voice,
+            once: *once,
+        };
+        files.iter().enumerate().map(file).collect()
+    }
+
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let client = session.client();
+        let (message, action) = match &self {
+            Self::Send { to, texts, .. } => {
+                let to = Recipient::find(session, to, options, output).await.map_err(|failure| {
+                    let alias = texts.first().and_then(|text| address(text.trim()).ok());
+                    match alias.filter(|_| failure.exit == Exit::NotFound) {
+                        Some(alias) => {
+                            let message = format!(
+                                "the recipient comes first: `posthouse send {alias} \"{}\"`",
+                                legible_line(to)
+                            );
+                            Failure::usage("swapped", message)
+                        }
+                        None => failure,
+                    }
+                })?;
+                let files = self.files_to_send();
+                let actions: Vec<_> = match (files.as_slice(), texts.as_slice()) {
+                    ([], []) => return Err(Failure::usage("empty-text", "there is nothing to send")),
+                    ([], texts) => texts.iter().map(|text| OutgoingAction::Send(text)).collect(),
+                    (files, texts) => {
+                        vec![OutgoingAction::SendFiles(files, texts.first().map_or("", String::as_str))]
+                    }
+                };
+                return send_and_report(session, to, &actions, options, output).await;
+            }
+            Self::Save { message, file, to } => {
+                return Box::pin(files::save(session, *message, *file, to.as_deref(), options, output)).await;
+            }
+            Self::ReadFile { message, file, offset, preview } => {
+                let part = files::part(client, *message, *file, *offset, *preview).await?;
+                return output.line(Line::FilePart(part)).await;
+            }
+            Self::RequestFile { message, file } => {
+                return Box::pin(files::request(session, (*message, *file), options, output)).await;
+            }
+            Self::Forward { message, to } => {
+                let to = Recipient::find(session, to, options, output).await?;
+                return send_and_report(session, to, &[OutgoingAction::Forward(*message)], options, output)
+                    .await;
+            }
+            Self::Star { message, off } => {
+                client.star(*message, !off).await?;
+                return output.line(Line::Message(Box::new(client.message(*message).await?))).await;
+            }
+            Self::Delete { message, here: true } => {
+                let shown = describe(session, *message).await?;
+                options.confirm(output, format!("Delete this message here?\n{shown}\n")).await?;
+                client.delete_here(*message).await?;
+                return output.line(Line::Deleted { message: *message }).await;
+            }
+            Self::Delete { message, .. } => {
+                let shown = describe(session, *message).await?;
+                options.confirm(output, format!("Delete this message for everybody?\n{shown}\n")).await?;
+                (*message, OutgoingAction::Delete(*message))
+            }
+            Self::Reply { message, text } => (*message, OutgoingAction::Reply(*message, text)),
+            Self::Edit { message, text } => (*message, OutgoingAction::Edit(*message, text)),
+            Self::Retry { message } => (*message, OutgoingAction::Retry(*message)),
+            Self::Pin { message, off } => (*message, OutgoingAction::Pin(*message, !off)),
+            Self::Vote { message, option } => (*message, OutgoingAction::Vote(*message, *option)),
+            Self::React { message, reaction: Some(typed), take_back: true } => {
+                // Reactions of version 0.1.0 may be words, such as `heart`.
+                let is_there = client.message(*message).await.is_ok_and(|message| {
+                    message.reactions.iter().any(|reaction| reaction.reaction.as_str() == typed)
+                });
+                let reaction = if is_there { typed } else { emoji::named(typed).unwrap_or(typed) };
+                (*message, OutgoingAction::RemoveReaction(*message, Some(reaction)))
+            }
+            Self::React { message, reaction: None, take_back: true } => {
+                (*message, OutgoingAction::RemoveReaction(*message, None))
+            }
+            Self::React { message, reaction, .. } => {
+                let missing = || Failure::usage("bad-reaction", "name the reaction, such as an emoji");
+                (*message, OutgoingAction::React(*message, reaction.as_deref().ok_or_else(missing)?))
+            }
+        };
+        let to = Recipient::of(session, message).await?;
+        send_and_report(session, to, &[action], options, output).await?;
+        // A message that was never sent is deleted without a notice to others.
+        let is_withdrawn =
+            matches!(action, OutgoingAction::Delete(_)) && client.message(message).await.is_err();
+        if is_withdrawn { output.line(Line::Deleted { message }).await } else { Ok(()) }
+    }
+}
+
+fn first_file() -> u64 {
+    1
+}
+
+/// Returns the author and the beginning of a message, for a question about it.
+async fn describe(session: &VaultSession, message: u64) -> Result<String, Failure> {
+    let message = session.client().message(message).await?;
+    let author = match message.direction {
+        Direction::Out => "you".to_owned(),
+        Direction::In => message.sender.map_or_else(|| "somebody".to_owned(), |alias| alias.to_string()),
+    };
+    let text = legible_line(message.text.as_deref().unwrap_or("(no text)"));
+    let end = text.char_indices().nth(MAX_DESCRIBED).map_or(text.len(), |(end, _)| end);
+    Ok(format!("    {author}: {}{}", &text[..end], if end < text.len() { "…" } else { "" }))
+}

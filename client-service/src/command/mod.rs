@@ -1,0 +1,231 @@
+//! Commands on an open vault. One enum for each family defines the command line, the method of `rpc` and the request to a
+//! running `listen` together, and runs them:
+//!
+//! - Doc comments are the help text, and the reference of commands and methods.
+//! - A field with `#[serde(skip)]` exists only on the command line, one with `#[arg(skip)]` only in requests.
+//! - `#[schema(title)]` makes a command a method and names its result: `type` of one output line, `field: [type]` for a
+//!   list, or `nothing`.
+
+pub mod account;
+pub mod backup;
+pub mod broadcast_list;
+pub mod contact;
+pub mod conversation;
+pub mod device;
+mod duration;
+pub mod emoji;
+mod export;
+mod files;
+pub mod history;
+pub mod invite_link;
+pub mod message;
+pub mod person;
+mod picture;
+mod receipts;
+pub mod room;
+pub mod values;
+pub mod wake;
+
+use std::pin::Pin;
+use std::time::Duration;
+
+use account::AccountCommand;
+use backup::BackupCommand;
+use broadcast_list::ListCommand;
+use clap::Subcommand;
+use contact::{ContactCommand, ProfileCommand};
+use conversation::ConversationCommand;
+use device::DeviceCommand;
+use history::HistoryCommand;
+use message::MessageCommand;
+use person::PersonCommand;
+use posthouse_client::Client;
+use room::RoomCommand;
+use serde::{Deserialize, Serialize};
+use utoipa::PartialSchema as _;
+use utoipa::openapi::{RefOr, Schema};
+use wake::WakeCommand;
+
+use crate::failure::Failure;
+use crate::output::channel::OutputSender;
+use crate::output::line::Line;
+use crate::session::resolve;
+use crate::session::vault_session::{RequestOptions, VaultSession};
+
+/// Default time to try to reach the relay.
+pub const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+/// Maximum time to try to reach the relay, seconds: one hour.
+pub const MAX_TIMEOUT: u64 = 3600;
+
+/// A command on an open vault.
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum Request {
+    /// Commands that send and change messages.
+    #[command(flatten)]
+    Message(MessageCommand),
+    /// Commands that read messages.
+    #[command(flatten)]
+    History(HistoryCommand),
+    /// Commands on the settings of a conversation.
+    #[command(flatten)]
+    Conversation(ConversationCommand),
+    /// Commands on people.
+    #[command(flatten)]
+    Person(PersonCommand),
+    /// Names people, and keeps notes about them.
+    #[command(subcommand, arg_required_else_help = true, after_help = contact::CONTACT_EXAMPLES)]
+    Contact(ContactCommand),
+    /// Shows and changes what people say of themselves.
+    #[command(subcommand, arg_required_else_help = true, after_help = contact::PROFILE_EXAMPLES)]
+    Profile(ProfileCommand),
+    /// Makes and changes groups and announcement rooms.
+    #[command(subcommand, arg_required_else_help = true, after_help = room::EXAMPLES)]
+    Room(RoomCommand),
+    /// Makes and changes broadcast lists: people to whom you write at once.
+    #[command(subcommand, arg_required_else_help = true, after_help = broadcast_list::EXAMPLES)]
+    List(ListCommand),
+    /// Lists, links, names and revokes the devices of the account.
+    #[command(subcommand, arg_required_else_help = true, after_help = device::EXAMPLES)]
+    Device(DeviceCommand),
+    /// Sets how a push service wakes this device when something waits for it.
+    #[command(subcommand, arg_required_else_help = true, after_help = wake::EXAMPLES)]
+    Wake(WakeCommand),
+    /// Deletes the account.
+    #[command(subcommand, arg_required_else_help = true, after_help = account::EXAMPLES)]
+    Account(AccountCommand),
+    /// Writes, checks and restores encrypted backups.
+    #[command(subcommand, arg_required_else_help = true, after_help = backup::EXAMPLES)]
+    Backup(BackupCommand),
+}
+
+/// A request as it is sent to a running `listen`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TimedRequest {
+    /// The command.
+    #[serde(flatten)]
+    pub request: Request,
+    /// How long to try to reach the relay, milliseconds.
+    pub timeout_ms: u64,
+    /// Whether a person can be asked before something is destroyed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub asks: bool,
+    /// An argument, and the text without quotation marks behind it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unquoted: Option<(String, String)>,
+}
+
+/// Result of a running command.
+type Running<'a> = Pin<Box<dyn Future<Output = Result<(), Failure>> + Send + 'a>>;
+
+impl Request {
+    /// Resolves what only the calling process can: files, relative paths, and names of emoji.
+    ///
+    /// # Errors
+    /// A file cannot be read, or a name stands for no emoji.
+    pub fn resolve(&mut self) -> Result<(), Failure> {
+        match self {
+            Self::Message(command) => command.resolve(),
+            Self::History(command) => command.resolve(),
+            Self::Conversation(command) => command.resolve(),
+            Self::Profile(command) => command.resolve(),
+            Self::Room(RoomCommand::Group(command)) => command.resolve(),
+            Self::Backup(command) => command.resolve(),
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns what a person reads if a command that lists something finds nothing.
+    pub fn nothing(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::History(HistoryCommand::Inbox { .. }) => "Nothing new.",
+            Self::History(HistoryCommand::Rooms { .. }) => {
+                "No chats yet. Write to somebody: `posthouse send bob@b.example Hello`"
+            }
+            Self::History(HistoryCommand::History { .. }) => "No messages.",
+            Self::History(HistoryCommand::Search { .. }) => "No message contains that.",
+            Self::Person(PersonCommand::Requests { .. }) => "Nobody asks to talk.",
+            Self::Person(PersonCommand::Presence { .. } | PersonCommand::Reject { .. }) => "Nobody.",
+            Self::Contact(ContactCommand::List) => "No contacts yet.",
+            Self::List(ListCommand::Show { .. }) => {
+                "No broadcast lists yet. See `posthouse list create --help`"
+            }
+            Self::Room(RoomCommand::InviteLink(_)) => "None.",
+            _ => return None,
+        })
+    }
+
+    /// Schemas of all commands, in the order of the reference.
+    pub fn schemas() -> Vec<RefOr<Schema>> {
+        vec![
+            MessageCommand::schema(),
+            HistoryCommand::schema(),
+            ConversationCommand::schema(),
+            PersonCommand::schema(),
+            ContactCommand::schema(),
+            ProfileCommand::schema(),
+            room::GroupCommand::schema(),
+            invite_link::InviteLinkCommand::schema(),
+            ListCommand::schema(),
+            DeviceCommand::schema(),
+            WakeCommand::schema(),
+            AccountCommand::schema(),
+        ]
+    }
+}
+
+impl TimedRequest {
+    /// Creates the request of a program: nobody is asked for a confirmation.
+    pub fn new(request: Request, timeout: Duration) -> Self {
+        let timeout_ms = u64::try_from(timeout.as_millis()).unwrap_or(u64::MAX);
+        Self { request, timeout_ms, asks: false, unquoted: None }
+    }
+
+    /// Runs the command on an open vault.
+    ///
+    /// # Errors
+    /// The command fails. Output that was sent before stays valid.
+    pub(crate) async fn run(self, session: &VaultSession, output: &OutputSender) -> Result<(), Failure> {
+        // Events begin with `listening`.
+        let is_listen = matches!(self.request, Request::History(HistoryCommand::Listen));
+        if let Some(warning) = recovery_code_warning(session.client()).await?.filter(|_| !is_listen) {
+            output.line(warning).await?;
+        }
+        if let Some((before, text)) = &self.unquoted {
+            resolve::check_unquoted(session, before, text).await?;
+        }
+        let options = RequestOptions { asks: self.asks, ..RequestOptions::online(self.timeout_ms) };
+        // Boxed, because the largest of these would otherwise be on the stack of every caller.
+        let running: Running<'_> = match self.request {
+            Request::Message(command) => Box::pin(command.run(session, options, output)),
+            Request::History(command) => Box::pin(command.run(session, options, output)),
+            Request::Conversation(command) => Box::pin(command.run(session, options, output)),
+            Request::Person(command) => Box::pin(command.run(session, options, output)),
+            Request::Contact(command) => Box::pin(command.run(session, options, output)),
+            Request::Profile(command) => Box::pin(command.run(session, output)),
+            Request::Room(command) => Box::pin(command.run(session, options, output)),
+            Request::List(command) => Box::pin(command.run(session, options, output)),
+            Request::Device(command) => Box::pin(command.run(session, options, output)),
+            Request::Wake(command) => Box::pin(command.run(session, output)),
+            Request::Account(command) => Box::pin(command.run(session, options, output)),
+            Request::Backup(command) => Box::pin(command.run(session, output)),
+        };
+        running.await
+    }
+}
+
+/// Returns a warning for every command until the recovery code was shown completely.
+///
+/// # Errors
+/// The vault fails.
+pub async fn recovery_code_warning(client: &Client) -> Result<Option<Line>, Failure> {
+    if !client.is_recovery_code_unseen().await? {
+        return Ok(None);
+    }
+    let alias = client.whoami().await?.alias;
+    let message = format!(
+        "the 24 words of your recovery code were never shown: without them a lost device cannot be replaced. \
+         `posthouse register {alias}` shows them, while no `listen` runs"
+    );
+    Ok(Some(Line::Warning { code: "words-unseen".to_owned(), message }))
+}

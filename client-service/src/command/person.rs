@@ -1,0 +1,183 @@
+//! Commands about people: `whoami`, `requests`, `accept`, `block`, `reject`, `report`, `verify`, `presence`.
+
+use clap::Subcommand;
+use posthouse_client::{ClientError, PeerRef, address};
+use posthouse_spec::Alias;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::values::message_number;
+use crate::failure::Failure;
+use crate::output::channel::OutputSender;
+use crate::output::line::{ContactLine, ContactState, Line};
+use crate::session::vault_session::{RequestOptions, VaultSession};
+
+/// A command about people.
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command", rename_all = "kebab-case")]
+pub enum PersonCommand {
+    /// Shows the alias, account and device of this profile.
+    #[command(after_help = "Examples:\n  posthouse whoami\n  posthouse --profile work --json whoami")]
+    #[schema(title = "identity")]
+    Whoami,
+    /// Lists who asks to talk. What they wrote is shown after you accept them.
+    #[command(after_help = "Examples:\n  posthouse requests")]
+    #[schema(title = "requests: [request]")]
+    Requests {
+        /// Shows what the vault holds without asking the relay first.
+        #[arg(long)]
+        #[serde(default)]
+        offline: bool,
+    },
+    /// Accepts somebody who asks to talk.
+    #[command(after_help = "Examples:\n  posthouse accept bob@b.example")]
+    #[schema(title = "contact")]
+    Accept {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+    },
+    /// Blocks somebody. They do not see that.
+    #[command(after_help = "Examples:\n  posthouse block mallory@m.example")]
+    #[schema(title = "contact")]
+    Block {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+    },
+    /// Rejects the requests of one person, or all.
+    #[command(
+        after_help = "Examples:\n  posthouse reject mallory@m.example\n  posthouse reject --all\n\nThey are not told, and may ask again; `block` prevents that."
+    )]
+    #[schema(title = "rejected: [contact]")]
+    Reject {
+        /// The person.
+        #[arg(required_unless_present = "all", conflicts_with = "all", value_parser = address)]
+        alias: Option<Alias>,
+        /// Rejects everybody who asks to talk.
+        #[arg(long)]
+        #[serde(default)]
+        all: bool,
+    },
+    /// Writes a report about somebody, and sends it to the operator of your relay with --send.
+    #[command(
+        after_help = "Examples:\n  posthouse report mallory@m.example --why 'sells fake roses' > report.txt\n  \
+posthouse report mallory@m.example --message 120 --message 121 --send\n\n\
+A relay cannot read messages, so the report shows some to its operator. Without --send nothing is sent: you can give it to the operator of their relay, too. It shows the messages that you choose, \
+or the last 10 that they wrote to you alone, and nothing in it proves who wrote them."
+    )]
+    #[schema(title = "report")]
+    Report {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+        /// The reason.
+        #[arg(long, value_name = "TEXT", allow_hyphen_values = true)]
+        why: Option<String>,
+        /// Messages of theirs to show, by number; the option may be repeated [default: the last 10].
+        #[arg(long = "message", value_name = "MESSAGE", value_parser = message_number)]
+        #[serde(default)]
+        messages: Vec<u64>,
+        /// Sends the report to the operator of your relay.
+        #[arg(long)]
+        #[serde(default)]
+        send: bool,
+    },
+    /// Shows the safety number to compare with somebody.
+    #[command(
+        after_help = "Examples:\n  posthouse verify bob@b.example\n  posthouse verify bob@b.example --same"
+    )]
+    #[schema(title = "safety-number")]
+    Verify {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+        /// Records that you have compared the number with theirs, and that the two are the same.
+        #[arg(long)]
+        #[serde(default)]
+        same: bool,
+    },
+    /// Shows when contacts were connected last.
+    #[command(
+        after_help = "Examples:\n  posthouse presence\n  posthouse --json presence bob@b.example | jq .last_seen"
+    )]
+    #[schema(title = "people: [presence]")]
+    Presence {
+        /// The person [default: all contacts].
+        #[arg(value_parser = address)]
+        alias: Option<Alias>,
+        /// Shows what the vault holds without asking the relay first.
+        #[arg(long)]
+        #[serde(default)]
+        offline: bool,
+    },
+}
+
+impl PersonCommand {
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let client = session.client();
+        let contact = async |state: ContactState, peer: PeerRef| {
+            output.line(Line::Contact(ContactLine { state, peer })).await
+        };
+        match self {
+            Self::Whoami => output.line(Line::Identity(client.whoami().await?)).await,
+            Self::Requests { offline } => {
+                session.refresh(options.offline(offline), output).await?;
+                for request in client.requests().await? {
+                    output.line(Line::Request(request)).await?;
+                }
+                Ok(())
+            }
+            Self::Accept { alias } => {
+                let peer = match client.accept(&alias).await {
+                    // The request may still wait at the relay.
+                    Err(ClientError::NoRequest(_)) => {
+                        session.refresh(options, output).await?;
+                        client.accept(&alias).await?
+                    }
+                    accepted => accepted?,
+                };
+                contact(ContactState::Accepted, peer).await?;
+                session.refresh(options, output).await.map(drop)
+            }
+            Self::Block { alias } => {
+                contact(ContactState::Blocked, client.block(&alias).await?).await?;
+                session.refresh(options, output).await.map(drop)
+            }
+            Self::Reject { alias, all } => {
+                if alias.is_none() && !all {
+                    return Err(Failure::usage("usage", "name whom to reject, or say that it is all"));
+                }
+                session.refresh(options, output).await?;
+                for peer in client.reject(alias.as_ref()).await? {
+                    contact(ContactState::Rejected, peer).await?;
+                }
+                Ok(())
+            }
+            Self::Report { alias, why, messages, send } => {
+                let report = client.create_abuse_report(&alias, why, &messages).await?;
+                if send {
+                    client.send_abuse_report(&report).await?;
+                }
+                output.line(Line::Report(Box::new(report))).await
+            }
+            Self::Verify { alias, same } => {
+                let number =
+                    if same { client.confirm_number(&alias).await? } else { client.verify(&alias).await? };
+                output.line(Line::SafetyNumber(number)).await
+            }
+            Self::Presence { alias, offline } => {
+                session.refresh(options.offline(offline), output).await?;
+                for presence in client.presence(alias.as_ref()).await? {
+                    output.line(Line::Presence(presence)).await?;
+                }
+                Ok(())
+            }
+        }
+    }
+}

@@ -1,0 +1,506 @@
+//! Commands on groups and announcement rooms: `room …`.
+
+use std::path::PathBuf;
+
+use clap::{ArgGroup, Subcommand};
+use posthouse_client::{
+    ChangeState, ChangeStatus, Client, ClientError, NewRoom, PictureChange, ProfileChange, RoomChange, Who,
+    address,
+};
+use posthouse_spec::client::http::Base64;
+use posthouse_spec::room::{Role, RoomKind};
+use posthouse_spec::{Alias, RoomId};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::invite_link::InviteLinkCommand;
+use super::values::{Person, RoleName, SuiteName, read_picture};
+use crate::failure::Failure;
+use crate::output::channel::OutputSender;
+use crate::output::line::{Line, RoomCreated, RoomDetails, RoomProfileLine};
+use crate::session::resolve;
+use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions};
+use crate::session::vault_session::{RequestOptions, VaultSession};
+
+/// End of the help of `room`.
+pub(super) const EXAMPLES: &str = "\
+Examples:
+  posthouse room create Garden bob@b.example carol@c.example
+  posthouse room show Garden
+  posthouse room add Garden dave@b.example
+  posthouse send Garden 'The roses are out'
+  posthouse room link Garden --approve
+
+ROOM is the room's name, its id, or the first 8 digits of that or more; `posthouse room show` shows the id.
+A change is decided by the relay that orders the room's changes. What cannot be decided now is kept, and goes on with the next \
+command that connects.";
+
+/// `room …`
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum RoomCommand {
+    /// Commands on the room itself.
+    #[command(flatten)]
+    Group(GroupCommand),
+    /// Commands on its invite links.
+    #[command(flatten)]
+    InviteLink(InviteLinkCommand),
+}
+
+/// A command on a group or an announcement room.
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command")]
+pub enum GroupCommand {
+    /// Creates a group, or an announcement room.
+    #[command(
+        after_help = "Examples:\n  posthouse room create Garden bob@b.example carol@c.example\n  posthouse room create News --announcement --description 'What is new' bob@b.example\n  posthouse room create Everybody --suite classic"
+    )]
+    #[serde(rename = "room-create")]
+    #[schema(title = "room-created")]
+    Create {
+        /// The name.
+        name: String,
+        /// People to invite.
+        #[arg(value_name = "ALIAS", value_parser = address)]
+        #[serde(default)]
+        members: Vec<Alias>,
+        /// Only admins and owners write in it.
+        #[arg(long)]
+        #[serde(default)]
+        announcement: bool,
+        /// The description.
+        #[arg(long, value_name = "TEXT", default_value = "", allow_hyphen_values = true)]
+        #[serde(default)]
+        description: String,
+        /// The ciphersuite; the classic one admits more devices.
+        #[arg(long, value_name = "SUITE", default_value = "post-quantum", value_enum)]
+        #[serde(default)]
+        suite: SuiteName,
+    },
+    /// Shows a room: its members, who may do what, and which changes wait.
+    #[command(after_help = "Examples:\n  posthouse room show Garden\n  posthouse --json room show 3f9a01c2")]
+    #[serde(rename = "room-show")]
+    #[schema(title = "room-details")]
+    Show {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// Shows what the vault holds without asking the relay first.
+        #[arg(long)]
+        #[serde(default)]
+        offline: bool,
+    },
+    /// Adds people to a room.
+    #[command(after_help = "Examples:\n  posthouse room add Garden dave@b.example erin@c.example")]
+    #[serde(rename = "room-add")]
+    #[schema(title = "changes: [change]")]
+    Add {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The people.
+        #[arg(value_name = "ALIAS", required = true, value_parser = address)]
+        members: Vec<Alias>,
+    },
+    /// Removes people from a room.
+    #[command(after_help = "Examples:\n  posthouse room remove Garden dave@b.example")]
+    #[serde(rename = "room-remove")]
+    #[schema(title = "changes: [change]")]
+    Remove {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The people: an alias, or the account's id where no alias is known.
+        #[arg(value_name = "ALIAS", required = true)]
+        #[schema(value_type = Vec<Person>)]
+        members: Vec<Who>,
+    },
+    /// Leaves a room.
+    #[command(after_help = "Examples:\n  posthouse room leave Garden")]
+    #[serde(rename = "room-leave")]
+    #[schema(title = "room-left")]
+    Leave {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+    },
+    /// Makes somebody an admin, or an owner.
+    #[command(
+        after_help = "Examples:\n  posthouse room promote Garden bob@b.example\n  posthouse room promote Garden bob@b.example --owner"
+    )]
+    #[serde(rename = "room-promote")]
+    #[schema(title = "change")]
+    Promote {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The person: an alias, or the account's id where no alias is known.
+        #[arg(value_name = "ALIAS")]
+        #[schema(value_type = Person)]
+        member: Who,
+        /// Makes them an owner.
+        #[arg(long)]
+        #[serde(default)]
+        owner: bool,
+    },
+    /// Makes an admin or owner an ordinary member.
+    #[command(after_help = "Examples:\n  posthouse room demote Garden bob@b.example")]
+    #[serde(rename = "room-demote")]
+    #[schema(title = "change")]
+    Demote {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The person: an alias, or the account's id where no alias is known.
+        #[arg(value_name = "ALIAS")]
+        #[schema(value_type = Person)]
+        member: Who,
+    },
+    /// Removes somebody, who cannot be added again.
+    #[command(after_help = "Examples:\n  posthouse room ban Garden mallory@m.example")]
+    #[serde(rename = "room-ban")]
+    #[schema(title = "change")]
+    Ban {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The person: an alias, or the account's id where no alias is known.
+        #[arg(value_name = "ALIAS")]
+        #[schema(value_type = Person)]
+        member: Who,
+    },
+    /// Lifts a ban.
+    #[command(after_help = "Examples:\n  posthouse room unban Garden mallory@m.example")]
+    #[serde(rename = "room-unban")]
+    #[schema(title = "change")]
+    Unban {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The person: an alias, or the account's id where no alias is known.
+        #[arg(value_name = "ALIAS")]
+        #[schema(value_type = Person)]
+        member: Who,
+    },
+    /// Renames a room.
+    #[command(after_help = "Examples:\n  posthouse room rename Garden 'Garden and orchard'")]
+    #[serde(rename = "room-rename")]
+    #[schema(title = "room-profile")]
+    Rename {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The new name.
+        #[arg(allow_hyphen_values = true)]
+        name: String,
+    },
+    /// Changes the description of a room.
+    #[command(after_help = "Examples:\n  posthouse room describe Garden 'Who waters when'")]
+    #[serde(rename = "room-describe")]
+    #[schema(title = "room-profile")]
+    Describe {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The description.
+        #[arg(value_name = "TEXT", allow_hyphen_values = true)]
+        description: String,
+    },
+    /// Changes the picture of a room, or removes it.
+    #[command(
+        after_help = "Examples:\n  posthouse room picture Garden rose.png\n  posthouse room picture Garden --clear"
+    )]
+    #[serde(rename = "room-picture")]
+    #[schema(title = "room-profile")]
+    Picture {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// A PNG, JPEG, GIF or WebP file. A large one is made smaller.
+        #[arg(required_unless_present = "clear", conflicts_with = "clear")]
+        #[serde(skip)]
+        file: Option<PathBuf>,
+        /// Removes the picture.
+        #[arg(long)]
+        #[serde(skip)]
+        clear: bool,
+        /// The bytes of an image file; without them the picture is removed.
+        #[arg(skip)]
+        picture: Option<Base64>,
+    },
+    /// Changes who may do what. Options that you leave out change nothing.
+    #[command(
+        after_help = "Examples:\n  posthouse room policy Garden --add member\n  posthouse room policy Garden --write admin --change owner",
+        group = ArgGroup::new("least").required(true).multiple(true).args(["write", "add", "change"])
+    )]
+    #[serde(rename = "room-policy")]
+    #[schema(title = "change")]
+    Policy {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The lowest role that may write.
+        #[arg(long, value_name = "ROLE", value_enum)]
+        write: Option<RoleName>,
+        /// The lowest role that may add people.
+        #[arg(long, value_name = "ROLE", value_enum)]
+        add: Option<RoleName>,
+        /// The lowest role that may change name, picture and settings.
+        #[arg(long, value_name = "ROLE", value_enum)]
+        change: Option<RoleName>,
+    },
+    /// Makes somebody else the owner. You stay as an admin.
+    #[command(after_help = "Examples:\n  posthouse room transfer Garden bob@b.example")]
+    #[serde(rename = "room-transfer")]
+    #[schema(title = "change")]
+    Transfer {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The person: an alias, or the account's id where no alias is known.
+        #[arg(value_name = "ALIAS")]
+        #[schema(value_type = Person)]
+        member: Who,
+    },
+}
+
+impl RoomCommand {
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        match self {
+            Self::Group(command) => command.run(session, options, output).await,
+            Self::InviteLink(command) => Box::pin(command.run(session, options, output)).await,
+        }
+    }
+}
+
+impl GroupCommand {
+    /// Reads the picture.
+    pub(super) fn resolve(&mut self) -> Result<(), Failure> {
+        if let Self::Picture { file: Some(file), picture, .. } = self {
+            *picture = Some(read_picture(file)?);
+        }
+        Ok(())
+    }
+
+    async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let (room, changes) = match self {
+            Self::Create { name, members, announcement, description, suite } => {
+                let kind = if announcement { RoomKind::Announcement } else { RoomKind::Group };
+                let new = NewRoom { kind, name, description, members, suite: suite.into() };
+                return create(session, &new, options, output).await;
+            }
+            Self::Show { room, offline } => {
+                return show(session, &room, options.offline(offline), output).await;
+            }
+            Self::Leave { room } => return leave(session, &room, options, output).await,
+            Self::Rename { room, name } => {
+                let change = ProfileChange { name: Some(name), ..ProfileChange::default() };
+                return set_profile(session, &room, change, options, output).await;
+            }
+            Self::Describe { room, description } => {
+                let change = ProfileChange { description: Some(description), ..ProfileChange::default() };
+                return set_profile(session, &room, change, options, output).await;
+            }
+            Self::Picture { room, picture, .. } => {
+                let picture = picture.map_or(PictureChange::Clear, |picture| PictureChange::Set(picture.0));
+                let change = ProfileChange { picture, ..ProfileChange::default() };
+                return set_profile(session, &room, change, options, output).await;
+            }
+            Self::Add { room, members } => {
+                (room, members.into_iter().map(|alias| RoomChange::Add { alias }).collect())
+            }
+            Self::Remove { room, members } => {
+                (room, members.into_iter().map(|member| RoomChange::Remove { member }).collect())
+            }
+            Self::Promote { room, member, owner } => {
+                let role = if owner { Role::Owner } else { Role::Admin };
+                (room, vec![RoomChange::Role { member, role }])
+            }
+            Self::Demote { room, member } => (room, vec![RoomChange::Role { member, role: Role::Member }]),
+            Self::Ban { room, member } => (room, vec![RoomChange::Ban { member }]),
+            Self::Unban { room, member } => (room, vec![RoomChange::Unban { member }]),
+            Self::Policy { room, write, add, change } => {
+                let [write, add, change] = [write, add, change].map(|least| least.map(Role::from));
+                (room, vec![RoomChange::Policy { write, add, change }])
+            }
+            Self::Transfer { room, member } => (room, vec![RoomChange::Transfer { member }]),
+        };
+        for change in &changes {
+            let takes_away = matches!(
+                change,
+                RoomChange::Remove { .. } | RoomChange::Ban { .. } | RoomChange::Transfer { .. }
+            );
+            if takes_away {
+                options.confirm(output, format!("In {room}: {change}?")).await?;
+            }
+        }
+        change(session, &room, &changes, options, output).await
+    }
+}
+
+async fn create(
+    session: &VaultSession,
+    new: &NewRoom,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    check_room_name(&new.name)?;
+    let watch = Watch::begin(session);
+    let created = match session.client().create_room(new).await {
+        // Before the first sync the vault does not know its own relay.
+        Err(ClientError::Room { .. }) => {
+            session.refresh(options, output).await?;
+            session.client().create_room(new).await?
+        }
+        created => created?,
+    };
+    let rooms = session.client().rooms().await?;
+    if rooms
+        .iter()
+        .any(|room| room.room != created.room && resolve::is_called(&resolve::label(room), &new.name))
+    {
+        let message = format!(
+            "you have another chat called {}: commands will ask which one is meant. `posthouse room rename` changes a name",
+            new.name
+        );
+        output.warn("same-name", message).await?;
+    }
+    let is_alone = created.changes.is_empty();
+    let changes = wait_for_decisions(watch, created.changes, options, output).await?;
+    // With members, each change tells its own state.
+    let queued = is_alone && send_or_queue(session, &created.room, options, output).await?;
+    let (room, name) = (created.room, new.name.clone());
+    let announcement = new.kind == RoomKind::Announcement;
+    output.line(Line::RoomCreated(RoomCreated { room, name, announcement, queued, changes })).await
+}
+
+async fn show(
+    session: &VaultSession,
+    room: &str,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    session.refresh(options, output).await?;
+    let room = resolve::room(session, room, options.offline(true), output).await?;
+    let (client, id) = (session.client(), room.room);
+    let profile = client.room_profile(&id).await?;
+    let mut changes = client.changes(&id).await?;
+    changes.retain(|change| matches!(change.state, ChangeState::Waiting | ChangeState::Deciding));
+    let details = RoomDetails {
+        description: profile.description,
+        has_picture: profile.picture.is_some(),
+        picture: profile.picture,
+        rules: client.room_rules(&id).await?,
+        people: client.members(&id).await?,
+        changes,
+        room,
+    };
+    output.line(Line::RoomDetails(Box::new(details))).await
+}
+
+/// Leaves a room. The client of another member commits the removal.
+async fn leave(
+    session: &VaultSession,
+    room: &str,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let room = resolve::room(session, room, options, output).await?;
+    let question = format!("Leave {}, with {} people?", resolve::label(&room), room.members);
+    options.confirm(output, question).await?;
+    let room = room.room;
+    if let Err(error) = session.client().leave(&room).await {
+        session.refresh_for_retry(error, options, output).await?;
+        session.client().leave(&room).await?;
+    }
+    let queued = send_or_queue(session, &room, options, output).await?;
+    output.line(Line::RoomLeft { room, queued }).await
+}
+
+async fn set_profile(
+    session: &VaultSession,
+    room: &str,
+    change: ProfileChange,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    change.name.as_deref().map_or(Ok(()), check_room_name)?;
+    let room = resolve::room(session, room, options, output).await?.room;
+    let profile = match session.client().set_room_profile(&room, &change).await {
+        Err(error) => {
+            session.refresh_for_retry(error, options, output).await?;
+            session.client().set_room_profile(&room, &change).await?
+        }
+        Ok(profile) => profile,
+    };
+    let queued = send_or_queue(session, &room, options, output).await?;
+    output.line(Line::RoomProfile(RoomProfileLine { room, queued, profile })).await
+}
+
+fn check_room_name(name: &str) -> Result<(), Failure> {
+    if name.trim().is_empty() {
+        return Err(Failure::usage("empty-name", "a room needs a name by which people find it: write one"));
+    }
+    resolve::check_name(name)
+}
+
+/// Requests changes of members or rules, and reports what the room's hub decided.
+async fn change(
+    session: &VaultSession,
+    room: &str,
+    changes: &[RoomChange],
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let room = resolve::room(session, room, options, output).await?.room;
+    let watch = Watch::begin(session);
+    let (mut requested, mut failed) = (Vec::new(), None);
+    for change in changes {
+        match request_change(session, &room, change, options, output).await {
+            Ok(status) => requested.push(status),
+            Err(failure) => {
+                failed = Some(failure);
+                break;
+            }
+        }
+    }
+    let decided = wait_for_decisions(watch, requested, options, output).await?;
+    for status in &decided {
+        output.line(Line::Change(status.clone())).await?;
+    }
+    failed.map_or_else(|| check_refused(&decided), Err)
+}
+
+async fn request_change(
+    session: &VaultSession,
+    room: &RoomId,
+    change: &RoomChange,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<ChangeStatus, Failure> {
+    check_promotion(session.client(), room, change).await?;
+    match session.client().change_room(room, change).await {
+        Err(error) => {
+            session.refresh_for_retry(error, options, output).await?;
+            Ok(session.client().change_room(room, change).await?)
+        }
+        Ok(status) => Ok(status),
+    }
+}
+
+/// Refuses a promotion to a lower role than the member has.
+async fn check_promotion(client: &Client, room: &RoomId, change: &RoomChange) -> Result<(), Failure> {
+    let RoomChange::Role { member, role } = change else { return Ok(()) };
+    let is_meant = |alias: &Option<_>, account: &_| match member {
+        Who::Alias(named) => alias.as_ref() == Some(named),
+        Who::Account(named) => account == named,
+    };
+    let members = client.members(room).await?;
+    match members.iter().find(|listed| is_meant(&listed.alias, &listed.account)) {
+        Some(listed) if *role != Role::Member && listed.role > *role => {
+            let message = format!(
+                "{member} is {} of the room, which is more: `room demote` takes that away",
+                listed.role
+            );
+            Err(Failure::usage("has-more", message))
+        }
+        _ => Ok(()),
+    }
+}

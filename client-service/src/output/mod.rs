@@ -1,0 +1,5 @@
+//! What commands report: typed [lines](mod@line), and the bounded [`channel`] that carries them to whoever shows them.
+
+pub mod channel;
+pub mod line;
+pub mod time;

@@ -1,0 +1,301 @@
+//! Methods: their names, parameters and results, from the schemas of the commands.
+
+use std::sync::LazyLock;
+
+use posthouse_client::Who;
+use posthouse_spec::Alias;
+use posthouse_spec::client::http::Base64;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+
+use crate::command::Request;
+use crate::command::values::{Retention, RoleName, SuiteName};
+
+/// Version of the protocol. Methods, optional parameters, fields and events may be added to a version.
+pub const PROTOCOL: u32 = 1;
+/// Default number of messages in a result.
+pub const DEFAULT_LIMIT: u64 = 100;
+/// Maximum number of messages in a result.
+pub const MAX_LIMIT: u64 = 1000;
+
+/// Returns the version.
+pub const VERSION: &str = "rpc.version";
+/// Lists methods and events.
+pub const METHODS: &str = "rpc.methods";
+
+/// A method.
+#[derive(Debug, Clone, Serialize)]
+pub struct Method {
+    /// The name. With hyphens for underscores it is the `command` of a [`Request`].
+    pub name: String,
+    /// What it does.
+    #[serde(rename = "does")]
+    pub description: String,
+    /// The parameters, required ones first.
+    pub params: Vec<Param>,
+    /// The fields of the result.
+    pub result: ResultShape,
+}
+
+/// A parameter.
+#[derive(Debug, Clone, Serialize)]
+pub struct Param {
+    /// The name.
+    pub name: String,
+    /// The type.
+    pub kind: Kind,
+    /// Whether every call must give it.
+    pub required: bool,
+    /// What it means.
+    #[serde(rename = "is")]
+    pub description: String,
+}
+
+/// Type of a parameter.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Kind {
+    /// An alias.
+    Alias,
+    /// A list of aliases.
+    Aliases,
+    /// An alias or an account id.
+    Person,
+    /// A list of aliases or account ids.
+    Persons,
+    /// A role in a group.
+    Role,
+    /// An MLS ciphersuite.
+    Suite,
+    /// A number of days, or `off`.
+    Keep,
+    /// Bytes as base64url.
+    Bytes,
+    /// A string.
+    Text,
+    /// A list of strings, none of them empty.
+    Texts,
+    /// An unsigned integer.
+    Number,
+    /// A list of unsigned integers.
+    Numbers,
+    /// A boolean.
+    Flag,
+}
+
+/// Fields of a result, in addition to `warnings`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub enum ResultShape {
+    /// No fields.
+    Nothing,
+    /// The fields of one output line.
+    One {
+        /// The `type` of the line.
+        #[serde(rename = "type")]
+        line: String,
+    },
+    /// Output lines of one type in `field`.
+    List {
+        /// The name of the list.
+        field: String,
+        /// The `type` of the line.
+        #[serde(rename = "type")]
+        line: String,
+    },
+    /// Fields of `rpc` itself.
+    Own {
+        /// Their names.
+        fields: Vec<String>,
+    },
+}
+
+static ALL: LazyLock<Vec<Method>> = LazyLock::new(|| {
+    let own = |name: &str, description: &str, fields: &[&str]| Method {
+        name: name.to_owned(),
+        description: description.to_owned(),
+        params: Vec::new(),
+        result: ResultShape::Own { fields: fields.iter().map(ToString::to_string).collect() },
+    };
+    let mut methods = vec![
+        own(VERSION, "Returns the version of the protocol and of the program.", &["protocol", "program"]),
+        own(METHODS, "Lists methods and events.", &["methods", "events"]),
+    ];
+    for family in Request::schemas() {
+        let family = serde_json::to_value(family).unwrap_or_default();
+        methods.extend(family["oneOf"].as_array().into_iter().flatten().filter_map(Method::from_schema));
+    }
+    methods
+});
+
+/// Returns all methods.
+pub fn all() -> &'static [Method] {
+    &ALL
+}
+
+/// Returns the method with this name.
+pub fn find(name: &str) -> Option<&'static Method> {
+    ALL.iter().find(|method| method.name == name)
+}
+
+impl Method {
+    /// Reads a command. Returns `None` if it is not a method.
+    fn from_schema(schema: &Value) -> Option<Self> {
+        let result = match schema["title"].as_str()? {
+            "nothing" => ResultShape::Nothing,
+            title => match title.split_once(": [") {
+                Some((field, line)) => {
+                    ResultShape::List { field: field.to_owned(), line: line.trim_end_matches(']').to_owned() }
+                }
+                None => ResultShape::One { line: title.to_owned() },
+            },
+        };
+        let properties = schema["properties"].as_object()?;
+        let name = properties["command"]["enum"][0].as_str()?.replace('-', "_");
+        let required: Vec<&str> =
+            schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+        let param = |name: &str, required| {
+            let schema = properties.get(name)?;
+            let description = find_text(schema, "description").unwrap_or_default().to_owned();
+            Some(Param { name: name.to_owned(), kind: Kind::from_schema(schema)?, required, description })
+        };
+        let is_param = |name: &&str| *name != "command";
+        let optional = properties.keys().map(String::as_str).filter(|name| !required.contains(name));
+        let mut params: Vec<Param> =
+            required.iter().copied().filter(is_param).filter_map(|name| param(name, true)).collect();
+        params.extend(optional.filter(is_param).filter_map(|name| param(name, false)));
+        params.push(Param {
+            name: "timeout_ms".to_owned(),
+            kind: Kind::Number,
+            required: false,
+            description: "How long to try to reach the relay, milliseconds.".to_owned(),
+        });
+        let description = schema["description"].as_str().unwrap_or_default().to_owned();
+        Some(Self { name, description, params, result })
+    }
+
+    /// Returns whether the method has a parameter with this name.
+    pub fn takes(&self, name: &str) -> bool {
+        self.params.iter().any(|param| param.name == name)
+    }
+
+    /// Checks the names and types of parameters.
+    ///
+    /// # Errors
+    /// Returns what is wrong, and what to write.
+    pub fn check(&self, given: &Map<String, Value>) -> Result<(), String> {
+        for (name, value) in given {
+            let Some(param) = self.params.iter().find(|param| param.name == *name) else {
+                return Err(format!("`{}` takes no parameter `{name}`: {}", self.name, self.usage()));
+            };
+            if !param.kind.accepts(value) {
+                let (kind, is) = (param.kind.describe(), &param.description);
+                return Err(format!("`{name}` of `{}` is {kind}. {is}", self.name));
+            }
+        }
+        match self.params.iter().find(|param| param.required && !given.contains_key(&param.name)) {
+            Some(missing) => {
+                Err(format!("`{}` needs the parameter `{}`: {}", self.name, missing.name, self.usage()))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Lists the parameters.
+    pub fn usage(&self) -> String {
+        let names: Vec<String> = self
+            .params
+            .iter()
+            .map(|param| format!("`{}`{}", param.name, if param.required { " (required)" } else { "" }))
+            .collect();
+        if names.is_empty() { "it takes none".to_owned() } else { format!("it takes {}", names.join(", ")) }
+    }
+}
+
+/// Finds a text member of a schema, or of the alternatives in it.
+fn find_text<'a>(schema: &'a Value, member: &str) -> Option<&'a str> {
+    let below = || {
+        let alternatives = schema["oneOf"].as_array().or_else(|| schema["allOf"].as_array())?;
+        alternatives.iter().find_map(|schema| find_text(schema, member))
+    };
+    schema[member].as_str().or_else(below)
+}
+
+impl Kind {
+    fn from_schema(schema: &Value) -> Option<Self> {
+        if let Some(reference) = find_text(schema, "$ref") {
+            return match reference.rsplit('/').next()? {
+                "Alias" => Some(Self::Alias),
+                "Person" => Some(Self::Person),
+                "RoleName" => Some(Self::Role),
+                "SuiteName" => Some(Self::Suite),
+                "Retention" => Some(Self::Keep),
+                "Base64" => Some(Self::Bytes),
+                "Millis" => Some(Self::Number),
+                "RecoveryWords" => Some(Self::Text),
+                _ => None,
+            };
+        }
+        // An optional parameter may also be `null`.
+        let name = schema["type"].as_str().or_else(|| schema["type"][0].as_str())?;
+        match (name, schema.get("items")) {
+            ("array", Some(items)) => match Self::from_schema(items)? {
+                Self::Alias => Some(Self::Aliases),
+                Self::Person => Some(Self::Persons),
+                Self::Text => Some(Self::Texts),
+                Self::Number => Some(Self::Numbers),
+                _ => None,
+            },
+            ("string", _) => Some(Self::Text),
+            ("integer", _) => Some(Self::Number),
+            ("boolean", _) => Some(Self::Flag),
+            _ => None,
+        }
+    }
+
+    fn accepts(self, value: &Value) -> bool {
+        let all = |accepts: fn(&Value) -> bool| value.as_array().is_some_and(|list| list.iter().all(accepts));
+        match self {
+            Self::Alias => value.as_str().is_some_and(|text| text.parse::<Alias>().is_ok()),
+            Self::Aliases => all(|value| Self::Alias.accepts(value)),
+            Self::Person => parses_as::<Who>(value),
+            Self::Persons => parses_as::<Vec<Who>>(value),
+            Self::Role => parses_as::<RoleName>(value),
+            Self::Suite => parses_as::<SuiteName>(value),
+            Self::Keep => parses_as::<Retention>(value),
+            Self::Bytes => parses_as::<Base64>(value),
+            Self::Text => value.is_string(),
+            Self::Texts => {
+                let text = |value: &Value| value.as_str().is_some_and(|text| !text.trim().is_empty());
+                value != &Value::Array(Vec::new()) && all(text)
+            }
+            Self::Number => value.is_u64(),
+            Self::Numbers => all(Value::is_u64),
+            Self::Flag => value.is_boolean(),
+        }
+    }
+
+    /// Returns the type in words, with an example.
+    pub fn describe(self) -> &'static str {
+        match self {
+            Self::Alias => "an alias, such as \"bob@b.example\"",
+            Self::Aliases => "a list of aliases, such as [\"bob@b.example\"]",
+            Self::Person => "an alias, such as \"bob@b.example\", or an account's id",
+            Self::Persons => "a list of aliases, such as [\"bob@b.example\"], or of accounts' ids",
+            Self::Role => "\"member\", \"admin\" or \"owner\"",
+            Self::Keep => "a number of days, or \"off\"",
+            Self::Suite => "\"post-quantum\" or \"classic\"",
+            Self::Bytes => "bytes as base64url without padding",
+            Self::Text => "a text, in quotation marks",
+            Self::Texts => "a list of texts, at least one and none of them empty",
+            Self::Number => "a whole number, 0 or more",
+            Self::Numbers => "a list of whole numbers",
+            Self::Flag => "true or false",
+        }
+    }
+}
+
+fn parses_as<T: DeserializeOwned>(value: &Value) -> bool {
+    serde_json::from_value::<T>(value.clone()).is_ok()
+}

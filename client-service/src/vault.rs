@@ -1,0 +1,110 @@
+//! An open vault that runs commands.
+
+use std::sync::Arc;
+
+use posthouse_client::{Client, ClientError};
+use tokio::sync::mpsc::Receiver;
+use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::{AbortOnDropHandle, TaskTracker};
+
+use crate::command::TimedRequest;
+use crate::failure::{Exit, Failure};
+use crate::output::channel::{OutputItem, OutputSender};
+use crate::output::line::Line;
+use crate::session::events;
+use crate::session::vault_session::{LiveSync, VaultSession};
+
+/// A command that is running. Dropping the handle aborts it.
+pub type RunningCommand = AbortOnDropHandle<Result<(), Failure>>;
+
+/// Runs commands on a vault, whichever process has opened it.
+pub trait CommandRunner: Send + Sync {
+    /// Starts a command in a separate task, because an export blocks while its lines wait to be read.
+    fn start(&self, request: TimedRequest, output: OutputSender) -> RunningCommand;
+}
+
+/// A shared connection to a vault.
+pub type VaultConnection = Arc<dyn CommandRunner>;
+
+/// A vault that this process has opened.
+pub struct LocalVault {
+    session: Arc<VaultSession>,
+    commands: TaskTracker,
+}
+
+impl LocalVault {
+    /// Uses a vault without a live sync: a command connects to the relay when it needs to.
+    pub fn on_demand(client: Client) -> Self {
+        Self { session: Arc::new(VaultSession::on_demand(client)), commands: TaskTracker::new() }
+    }
+}
+
+impl CommandRunner for LocalVault {
+    fn start(&self, request: TimedRequest, output: OutputSender) -> RunningCommand {
+        let session = Arc::clone(&self.session);
+        AbortOnDropHandle::new(self.commands.spawn(async move { request.run(&session, &output).await }))
+    }
+}
+
+/// A vault that this process has opened, and keeps up to date.
+pub struct LiveVault {
+    vault: Arc<LocalVault>,
+    sync: JoinHandle<Result<(), ClientError>>,
+    stop: CancellationToken,
+}
+
+impl LiveVault {
+    /// Starts the live sync, and returns its events. They end with `stop`, which a failed sync cancels.
+    pub fn start(client: Client, stop: CancellationToken) -> (Self, Receiver<OutputItem>) {
+        let live = LiveSync::new();
+        let (mut received, transfers) = (live.events(), client.transfers());
+        let session = Arc::new(VaultSession::with_live_sync(client.clone(), live.clone()));
+        let tasks = TaskTracker::new();
+        let (sender, events) = OutputSender::channel();
+        tasks.spawn({
+            let stop = stop.clone();
+            let report = async move {
+                sender.line(Line::Listening { owner: true }).await?;
+                events::report(&mut received, transfers, &sender).await
+            };
+            // Fails only if the output is closed, which ends the output as well.
+            async move { drop(stop.run_until_cancelled(report).await) }
+        });
+        let sync = tasks.spawn({
+            let stop = stop.clone();
+            async move {
+                let ended = live.run(&client, stop.clone()).await;
+                stop.cancel();
+                ended
+            }
+        });
+        (Self { vault: Arc::new(LocalVault { session, commands: tasks }), sync, stop }, events)
+    }
+
+    /// Returns a connection that runs commands on this vault.
+    pub fn connection(&self) -> VaultConnection {
+        self.vault.clone()
+    }
+
+    /// Returns the tasks that have to end before the vault is closed.
+    pub fn tasks(&self) -> &TaskTracker {
+        &self.vault.commands
+    }
+
+    /// Stops the sync, and waits for all tasks.
+    ///
+    /// # Errors
+    /// The live sync failed.
+    pub async fn end(self) -> Result<(), Failure> {
+        self.stop.cancel();
+        self.tasks().close();
+        self.tasks().wait().await;
+        match self.sync.await {
+            Ok(ended) => Ok(ended?),
+            Err(_) => {
+                Err(Failure::new(Exit::Other, "internal", "the live sync stopped unexpectedly: start again"))
+            }
+        }
+    }
+}
