@@ -24,9 +24,10 @@ use local::start_page;
 use output::Output;
 pub use posthouse_platform::hostname;
 pub use posthouse_platform::programs::{find_program, open_with_default, start_program};
+pub use posthouse_service::failure::Failure as RpcError;
 use posthouse_service::failure::{Exit, Failure};
 pub use posthouse_service::platform::PASSPHRASE_NEEDED;
-pub use posthouse_service::rpc::{EventReceiver, RpcError, RpcService};
+pub use posthouse_service::rpc::{EventReceiver, RpcService};
 
 /// Environment variable that selects what is logged to standard error; nothing by default.
 const LOG_VARIABLE: &str = "POSTHOUSE_LOG";
@@ -52,7 +53,7 @@ pub fn main() -> ExitCode {
     let log = tracing_subscriber::fmt().with_env_filter(filter).log_internal_errors(false);
     log.with_writer(std::io::stderr).init();
     // `rpc` prints answers only.
-    let json = cli.global.json && !matches!(cli.command, args::Command::Rpc);
+    let json = cli.global.json && !matches!(cli.command, args::Command::Rpc(_));
     let mut output = Output::new(json, cli.global.color);
     let done = match tokio::runtime::Runtime::new() {
         Ok(runtime) => {

@@ -41,7 +41,7 @@ pub(crate) struct GlobalOptions {
     /// Prints the help of the command.
     #[arg(short, long, global = true, action = clap::ArgAction::HelpShort)]
     help: Option<bool>,
-    /// An argument, and the text without quotation marks behind it, which may belong to the name of a chat.
+    /// An argument, and the text without quotation marks after it, which may belong to the name of a chat.
     #[arg(skip)]
     pub(crate) unquoted: Option<(String, String)>,
     /// What has opened the vault already.

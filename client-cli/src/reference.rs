@@ -154,6 +154,7 @@ fn the_reference_of_methods_is_up_to_date() {
             ResultShape::Nothing => writeln!(page, "Result: only `warnings`.\n"),
             ResultShape::One { line } => writeln!(page, "Result: one `{line}`.\n"),
             ResultShape::List { field, line } => writeln!(page, "Result: `{field}`, a list of `{line}`.\n"),
+            ResultShape::Own { fields } if fields.is_empty() => writeln!(page, "Result: an empty object.\n"),
             ResultShape::Own { fields } => writeln!(page, "Result: `{}`.\n", fields.join("`, `")),
         };
         let remarks = remarks(written, &method.name);

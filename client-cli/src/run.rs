@@ -17,10 +17,10 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
 use crate::args::parse::CommandLine;
-use crate::args::{Cli, Command, generated};
+use crate::args::{Cli, Command, generated, names};
 use crate::local::account_deletion::{self, Deletion};
 use crate::local::send::{self, TypedText};
-use crate::local::{backups, devices, export, listen, names, open, register};
+use crate::local::{backups, devices, export, listen, open, register};
 use crate::options::GlobalOptions;
 use crate::output::{Output, layout, question};
 use crate::vault::{Vault, run_one};
@@ -51,7 +51,7 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
             listen::run(&global, &profile, output, stop).await
         }
         Command::Chat(args) => chat::run(args, &global, &profile, output, stop).await,
-        Command::Rpc => rpc::run(&global, &profile, stop).await,
+        Command::Rpc(args) => rpc::run(&args, &global, &profile, stop).await,
         Command::Link(args) => devices::link(&args, &global, &profile, output, stop).await,
         command => tokio::select! {
             done = dispatch(command, &global, &profile, output) => done,
@@ -111,7 +111,7 @@ async fn dispatch(
         Command::Open(args) => return open::run(&args, global, profile, output).await,
         Command::Vault(request) => request,
         // `run` has handled them.
-        Command::Link(_) | Command::Chat(_) | Command::Rpc | Command::Completions(_) | Command::Man(_) => {
+        Command::Link(_) | Command::Chat(_) | Command::Rpc(_) | Command::Completions(_) | Command::Man(_) => {
             return Ok(());
         }
     };

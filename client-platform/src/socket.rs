@@ -1,7 +1,16 @@
 //! The Unix socket of a running `listen`, and its protocol.
 //!
-//! A request is one line of JSON. The answer is lines of JSON, the last of which is `done` or `failed`. The client answers a
-//! line `confirm` with a line `shown` when everything before it was shown, and a line `question` with `yes` or `no`.
+//! The format is private to these programs, and may change with any version. Each side writes one JSON value a line:
+//!
+//! ```text
+//! client: {"command":"history","with":"bob@b.example","timeout_ms":10000,"offline":true}
+//! daemon: {"line":{…}} or {"export":"…"}    output, any number of times
+//! daemon: "confirm"                         the client answers "shown" when all output before it was shown
+//! daemon: {"question":"…"}                  only if the request has "asks":true; the client answers "yes" or "no"
+//! daemon: "done" or {"failed":{"code":…,"message":…,"exit":…}}
+//! ```
+//!
+//! Then the client may send its next request.
 
 use std::fs::{DirBuilder, Permissions};
 use std::os::unix::ffi::OsStrExt as _;

@@ -1,6 +1,4 @@
-//! Why a command failed, as scripts and people are told.
-
-use std::fmt;
+//! The error of a command: a stable code for scripts, and a message for people.
 
 use posthouse_client::{
     Category, ClientError, DeviceFault, FileFault, HistoryError, LinkFault, ListFault, RoomFault,
@@ -9,30 +7,30 @@ use posthouse_client::{
 use posthouse_spec::client::Refusal;
 use serde::{Deserialize, Serialize};
 
-/// Longest beginning of a text that names it, characters.
+/// Maximum length of a quoted text in a message, characters.
 const MAX_QUOTE: usize = 40;
 
-/// An exit code; `docs/user/commands.md` documents them.
+/// The category of a failure, which is also the exit code of the program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Exit {
-    /// Trouble of another kind.
+    /// Any other error.
     Other = 1,
-    /// What was typed makes no sense.
+    /// The command or its arguments are invalid.
     Usage = 2,
     /// A relay cannot be reached.
     Network = 3,
-    /// A relay said no, or does not take us for who we say we are.
+    /// A relay has refused the request, or the authentication.
     Refused = 4,
-    /// The vault is locked, damaged or opened the wrong way.
+    /// The vault is locked, damaged or needs another unlock method.
     Vault = 5,
     /// There is no such person, room or request.
     NotFound = 6,
-    /// Ctrl-C.
+    /// The command was interrupted, for example by Ctrl-C.
     Interrupted = 130,
 }
 
 impl Exit {
-    /// The stable name of the category.
+    /// Returns the stable name of the category.
     pub fn name(self) -> &'static str {
         match self {
             Self::Other => "other",
@@ -46,20 +44,21 @@ impl Exit {
     }
 }
 
-/// The stable name of a failure: the vault is an older copy of itself, and becomes another device when it is opened again.
+/// Error code: the vault is an older copy of itself, and becomes another device when it is opened again.
 pub const ROLLED_BACK: &str = "rolled-back";
 
-/// The stable name of a failure: a picture or video is not sent, because the place where it was made cannot be removed.
+/// Error code: a picture or video is not sent, because its location data cannot be removed.
 pub const MAY_TELL_PLACE: &str = "file-may-tell-place";
 
-/// A command that failed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The error of a command.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[error("{message}")]
 pub struct Failure {
     /// The stable name.
     pub code: String,
     /// What was tried, why it failed, what to do.
     pub message: String,
-    /// How the program ends.
+    /// The category.
     pub exit: Exit,
 }
 
@@ -74,7 +73,7 @@ impl Failure {
         Self::new(Exit::Usage, code, message)
     }
 
-    /// Whoever read our output has gone; there is nobody to complain to.
+    /// Returns the failure for output whose reader has closed it. It is not reported.
     pub fn pipe_closed() -> Self {
         Self::new(Exit::Other, "pipe-closed", "nobody reads the output any more")
     }
@@ -84,7 +83,7 @@ impl Failure {
         self.code == "pipe-closed"
     }
 
-    /// The failure of a text that is one of several: it names the text, and says how many behind it were not stored either.
+    /// Adds which of several texts has failed, and how many after it were not stored either.
     pub fn at_text(self, text: &str, behind: usize) -> Self {
         let mut beginning: String = legible_line(text).chars().take(MAX_QUOTE).collect();
         if beginning.len() < legible_line(text).len() {
@@ -94,17 +93,11 @@ impl Failure {
         Self { message: format!("\"{beginning}\" was not stored{behind}: {}", self.message), ..self }
     }
 
-    /// A message that the relay would never take, by the stable name of the reason.
+    /// Returns the failure for a message that the relay has refused for good, from the code of the reason.
     pub(crate) fn undelivered(code: &str, message: impl Into<String>) -> Self {
         let refusal = Refusal::ALL.iter().copied().find(|refusal| refusal.name() == code);
         let otherwise = if code == "file-gone" { Exit::NotFound } else { Exit::Refused };
         Self::new(refusal.map_or(otherwise, exit_of_refusal), code, message)
-    }
-}
-
-impl fmt::Display for Failure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
     }
 }
 

@@ -6,13 +6,13 @@
 //! There are no cookies: browsers send them to every port.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use axum::http::header::{AUTHORIZATION, HOST, ORIGIN};
 use axum::http::{HeaderMap, Method};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use parking_lot::Mutex;
 
 /// Name of this machine for the page. Browsers resolve it to loopback, and keep its data apart from other programs.
 pub(crate) const HOST_NAME: &str = "posthouse.localhost";
@@ -54,10 +54,6 @@ pub(crate) fn random_token() -> String {
     URL_SAFE_NO_PAD.encode(rand::random::<[u8; 32]>())
 }
 
-fn lock<T>(value: &Mutex<T>) -> MutexGuard<'_, T> {
-    value.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl Access {
     pub(crate) fn new(port: u16, secret: String) -> Self {
         let host = format!("{HOST_NAME}:{port}");
@@ -68,7 +64,7 @@ impl Access {
     /// Returns an address with a new ticket. What stands behind `#` is not sent to any server.
     pub(crate) fn address(&self, show: Option<&str>) -> String {
         let ticket = random_token();
-        let mut tickets = lock(&self.tickets);
+        let mut tickets = self.tickets.lock();
         tickets.retain(|_, ticket| ticket.made.elapsed() < TICKET_LIFETIME);
         tickets.insert(ticket.clone(), Ticket { made: Instant::now(), show: show.map(str::to_owned) });
         format!("{}/#{ticket}", self.origin)
@@ -77,19 +73,19 @@ impl Access {
     /// Returns an address with a new ticket, followed by those that are not used yet. It replaces an earlier address, which a
     /// browser that is still starting may not have read, so it must open both pages.
     pub(crate) fn address_for_all(&self, show: Option<&str>) -> String {
-        let earlier: String = lock(&self.tickets).keys().flat_map(|ticket| [SEPARATOR, ticket]).collect();
+        let earlier: String = self.tickets.lock().keys().flat_map(|ticket| [SEPARATOR, ticket]).collect();
         self.address(show) + &earlier
     }
 
     /// Exchanges the first unused ticket of an address for a session. Returns also what the page shows.
     pub(crate) fn redeem(&self, tickets: &str) -> Option<(Session, Option<String>)> {
         let Ticket { made, show } =
-            tickets.split(SEPARATOR).find_map(|ticket| lock(&self.tickets).remove(ticket))?;
+            tickets.split(SEPARATOR).find_map(|ticket| self.tickets.lock().remove(ticket))?;
         if made.elapsed() >= TICKET_LIFETIME {
             return None;
         }
         let session = Session { session: random_token(), files: random_token() };
-        let mut sessions = lock(&self.sessions);
+        let mut sessions = self.sessions.lock();
         if sessions.len() >= MAX_SESSIONS {
             sessions.remove(0);
         }
@@ -99,12 +95,12 @@ impl Access {
 
     /// Returns the session with this token.
     pub(crate) fn session(&self, token: &str) -> Option<Session> {
-        lock(&self.sessions).iter().find(|session| session.session == token).cloned()
+        self.sessions.lock().iter().find(|session| session.session == token).cloned()
     }
 
     /// Returns whether a path with this part may be read.
     pub(crate) fn may_read(&self, files: &str) -> bool {
-        lock(&self.sessions).iter().any(|session| session.files == files)
+        self.sessions.lock().iter().any(|session| session.files == files)
     }
 
     /// Returns whether the request comes from a page of this server, or opens one.

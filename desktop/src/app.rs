@@ -8,12 +8,15 @@ use std::time::{Duration, Instant};
 
 use anyhow::Result;
 use posthouse_client::{Profile, Unlock};
-use serde_json::{Value, json};
+use posthouse_platform::Native;
+use posthouse_service::account::Account;
+use posthouse_service::command::DEFAULT_TIMEOUT;
+use posthouse_service::rpc::RpcService;
+use serde::Serialize;
 use tokio::sync::broadcast;
 use tokio_util::sync::CancellationToken;
 
 use crate::access::Access;
-use crate::account::Account;
 use crate::instance::Instance;
 use crate::settings::Settings;
 use crate::uploads::Uploads;
@@ -24,6 +27,14 @@ const LOCK_INTERVAL: Duration = Duration::from_secs(10);
 /// Maximum number of events that wait for a slow window.
 const PENDING_EVENTS: usize = 64;
 
+/// An event of this program for all windows.
+#[derive(Debug, Clone, Copy, Serialize)]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub(crate) enum WindowEvent {
+    /// A new window takes the place of this one, which has to close itself.
+    CloseWindow,
+}
+
 /// The program. Clones share it.
 #[derive(Clone)]
 pub(crate) struct App(Arc<Parts>);
@@ -33,11 +44,10 @@ pub(crate) struct Parts {
     /// The relay's URL for a new account.
     pub(crate) relay: Option<String>,
     pub(crate) access: Access,
-    pub(crate) account: Account,
+    pub(crate) service: RpcService,
     pub(crate) settings: Settings,
     pub(crate) uploads: Uploads,
-    /// Events of this program for all windows.
-    pub(crate) events: broadcast::Sender<Value>,
+    pub(crate) events: broadcast::Sender<WindowEvent>,
     /// Number of windows that a person looks at.
     pub(crate) focused: AtomicUsize,
     pub(crate) quit: CancellationToken,
@@ -60,7 +70,7 @@ impl App {
     ) -> Self {
         Self(Arc::new(Parts {
             access: Access::new(instance.port, instance.secret.clone()),
-            account: Account::new(profile.clone(), key_file),
+            service: RpcService::new(Account::new(Native, profile.clone(), key_file), DEFAULT_TIMEOUT),
             settings: Settings::load(&profile),
             uploads: Uploads::new(profile.dir().to_owned()),
             events: broadcast::Sender::new(PENDING_EVENTS),
@@ -69,6 +79,10 @@ impl App {
             relay,
             profile,
         }))
+    }
+
+    pub(crate) fn account(&self) -> &Account {
+        self.service.account()
     }
 
     /// Returns an address that opens the page once.
@@ -91,10 +105,10 @@ impl App {
         loop {
             tokio::time::sleep(LOCK_INTERVAL).await;
             let minutes = self.settings.values().lock_after;
-            if self.has_focus() || self.account.service().is_none() {
+            if self.has_focus() || !self.account().is_open() {
                 used = Instant::now();
             } else if minutes > 0 && used.elapsed() >= Duration::from_secs(minutes * 60) {
-                self.account.close().await;
+                self.account().lock().await;
             }
         }
     }
@@ -103,7 +117,7 @@ impl App {
     /// the others.
     pub(crate) async fn raise(&self, chat: &str) {
         // Fails if there is no window.
-        let _ = self.events.send(json!({ "type": "close-window" }));
+        let _ = self.events.send(WindowEvent::CloseWindow);
         if let Err(error) = self.show_window(Some(chat).filter(|chat| !chat.is_empty())).await {
             tracing::warn!(%error, "cannot open a window");
         }

@@ -10,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use futures::stream;
-use posthouse_service::rpc::RpcError;
+use posthouse_service::failure::{Exit, Failure};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -103,15 +103,12 @@ pub(crate) async fn file(
                 Some(part) => Ok(part),
                 None => read(&app, message, file, at, false).await.and_then(|part| {
                     let decoded = URL_SAFE_NO_PAD.decode(part.bytes).map(Bytes::from);
-                    decoded.map_err(|error| RpcError { code: "internal".into(), message: error.to_string() })
+                    decoded.map_err(|error| Failure::new(Exit::Other, "internal", error.to_string()))
                 }),
             };
             Some(match part {
                 Ok(part) if part.is_empty() => (
-                    Err(RpcError {
-                        code: "file-damaged".into(),
-                        message: "the file is shorter than expected".into(),
-                    }),
+                    Err(Failure::new(Exit::Other, "file-damaged", "the file is shorter than expected")),
                     (end, None),
                 ),
                 Ok(mut part) => {
@@ -139,18 +136,13 @@ pub(crate) async fn file(
     }
 }
 
-async fn read(app: &App, message: u64, file: u64, offset: u64, preview: bool) -> Result<Part, RpcError> {
-    let service = app
-        .account
-        .service()
-        .ok_or_else(|| RpcError { code: "vault-closed".into(), message: "the vault is closed".into() })?;
+async fn read(app: &App, message: u64, file: u64, offset: u64, preview: bool) -> Result<Part, Failure> {
     let params = json!({ "message": message, "file": file, "offset": offset, "preview": preview });
-    let part: Value = service.call("read_file", params).await?;
-    serde_json::from_value(part)
-        .map_err(|error| RpcError { code: "internal".into(), message: error.to_string() })
+    let part: Value = app.service.call("read_file", params).await?;
+    serde_json::from_value(part).map_err(|error| Failure::new(Exit::Other, "internal", error.to_string()))
 }
 
-fn status(error: &RpcError) -> StatusCode {
+fn status(error: &Failure) -> StatusCode {
     match error.code.as_str() {
         "unknown-message" | "unknown-file" => StatusCode::NOT_FOUND,
         "file-gone" => StatusCode::GONE,

@@ -1,12 +1,11 @@
 //! The `posthouse-desktop` program: Posthouse in a window.
 //!
 //! The program serves a page on loopback ([`server`]) and opens it as a window of the browser that is installed
-//! ([`window`]). The page speaks the JSON-RPC of `posthouse rpc` over one WebSocket ([`socket`]); [`requests`] adds what
-//! needs no open vault, such as registration. [`access`] keeps everybody else out: other pages, other users of the machine.
+//! ([`window`]). The page speaks the JSON-RPC of [`posthouse_service`] over one WebSocket ([`socket`]); [`requests`] adds what
+//! only a desktop has, such as settings and uploads. [`access`] keeps everybody else out: other pages, other users of the machine.
 //! The program keeps running without a window, and shows new messages as [`notifications`].
 
 mod access;
-mod account;
 mod app;
 mod browser;
 mod connections;
@@ -130,7 +129,7 @@ async fn run(options: Options) -> Result<()> {
     };
     let app = App::new(profile, options.key_file.map(Unlock::KeyFile), options.relay, &instance);
     let serving = tokio::spawn(server::serve(instance.listener, app.clone()));
-    app.account.open_at_start().await;
+    app.account().try_unlock().await;
     let showing = notifications::spawn(app.clone());
     tray::spawn(app.clone());
     let locking = tokio::spawn(app.clone().lock_when_unused());
@@ -151,6 +150,6 @@ async fn run(options: Options) -> Result<()> {
     }
     showing.abort();
     locking.abort();
-    app.account.close().await;
+    app.account().lock().await;
     Ok(())
 }

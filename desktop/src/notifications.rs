@@ -27,27 +27,16 @@ struct Shown {
 
 /// Shows notifications as long as the program runs.
 pub(crate) fn spawn(app: App) -> JoinHandle<()> {
+    let mut events = app.service.events();
     tokio::spawn(async move {
-        let mut opened = app.account.watch();
         let mut open = OpenNotifications::default();
-        loop {
-            let Ok(service) = opened.wait_for(Option::is_some).await.map(|service| service.clone()) else {
-                return;
-            };
-            let Some(service) = service else { continue };
-            let mut events = service.events();
-            drop(service);
-            while let Some(event) = events.next().await {
-                if app.has_focus() {
-                    continue;
-                }
-                let settings = app.settings.values();
-                if let Some(shown) = describe(&event, settings.notifications, &settings.texts) {
-                    open.show(&app, &event, &shown, &settings.texts);
-                }
+        while let Some(event) = events.next().await {
+            if app.has_focus() {
+                continue;
             }
-            if opened.wait_for(Option::is_none).await.is_err() {
-                return;
+            let settings = app.settings.values();
+            if let Some(shown) = describe(&event, settings.notifications, &settings.texts) {
+                open.show(&app, &event, &shown, &settings.texts);
             }
         }
     })

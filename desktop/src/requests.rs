@@ -1,66 +1,230 @@
-//! Methods of this program, beside those of the account: they begin with `desktop.`.
+//! Methods of this program, beside those of the service: they begin with `desktop.`.
 
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
-use posthouse_client::OldDevices;
-use posthouse_service::rpc::RpcError;
-use posthouse_spec::Alias;
+use posthouse_service::account::AccountStatus;
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::line::BackupLine;
+use posthouse_service::rpc::setup::{self, RecoverParams, RecoveryLosses};
+use posthouse_service::rpc::typed::{Empty, TypedMethod};
+use posthouse_spec::client::http::{CodeResponse, RegistrationRules, SignInResponse, SignInStatus};
 use qrcode::{Color, QrCode};
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Map, Value, json};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
 use crate::app::App;
-use crate::launcher;
-use crate::settings::Backup;
-use crate::window;
+use crate::settings::{LastBackup, SettingChanges, SettingValues};
+use crate::{launcher, window};
 
 /// Beginning of the names of these methods.
 pub(crate) const PREFIX: &str = "desktop.";
 
-/// Whose account a new vault is for, and how the vault is opened.
+/// Names for which `desktop.NAME` is an alias of `setup.NAME`.
+pub(crate) const ALIASES: &[&str] = &[
+    "register",
+    "words",
+    "words_noted",
+    "show_words_again",
+    "link",
+    "link_number",
+    "link_finish",
+    "link_cancel",
+    "lock",
+];
+
+/// The methods that are not aliases. `desktop.focus` belongs to one window, so its socket handles it.
+pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
+    vec![
+        TypedMethod::new("desktop.status", status, "Returns the result of `setup.status`, and the settings."),
+        TypedMethod::new(
+            "desktop.prove",
+            prove,
+            "Calls one of the methods `setup.*` for a one-time code or a sign-in.",
+        ),
+        TypedMethod::new(
+            "desktop.recover",
+            recover,
+            "Calls `setup.recover`. Here `backup` is the id of an upload.",
+        ),
+        TypedMethod::new("desktop.unlock", unlock, "Calls `setup.unlock` with the passphrase in `text`."),
+        TypedMethod::new("desktop.settings", settings, "Changes some settings, and returns all."),
+        TypedMethod::new("desktop.install", install, "Adds the program to the menu of the desktop."),
+        TypedMethod::new("desktop.qr", qr, "Returns the QR code of `text`."),
+        TypedMethod::new("desktop.send_files", send_files, "Sends uploads as one message, and deletes them."),
+        TypedMethod::new("desktop.forget_upload", forget_upload, "Deletes the upload whose id is `text`."),
+        TypedMethod::new(
+            "desktop.backup",
+            back_up,
+            "Writes a backup into the folder for documents, and checks it.",
+        ),
+        TypedMethod::new(
+            "desktop.learn_words",
+            learn_words,
+            "Derives the key for backups from the 24 words in `text`, after `no-backup-key`.",
+        ),
+        TypedMethod::new(
+            "desktop.open_link",
+            open_link,
+            "Opens the link in `text` with the default browser.",
+        ),
+        TypedMethod::new("desktop.quit", quit, "Ends the program."),
+    ]
+});
+
+/// Runs a method.
+///
+/// # Errors
+/// The method fails, or there is none of this name.
+pub(crate) async fn run(app: &App, name: &str, params: Value) -> Result<Value, Failure> {
+    if let Some(alias) = name.strip_prefix(PREFIX).filter(|alias| ALIASES.contains(alias)) {
+        return app.service.call(&format!("setup.{alias}"), params).await;
+    }
+    match METHODS.iter().find(|method| method.signature.name == name) {
+        Some(method) => method.call(app.clone(), params).await,
+        None => Err(Failure::usage("unknown-method", format!("there is no method {name}"))),
+    }
+}
+
+fn failed(error: impl std::fmt::Display) -> Failure {
+    Failure::new(Exit::Other, "desktop", error.to_string())
+}
+
 #[derive(Deserialize)]
-struct Enrolment {
-    alias: String,
-    #[serde(default)]
+struct Text {
+    text: Zeroizing<String>,
+}
+
+#[derive(Serialize)]
+struct DesktopStatus {
+    #[serde(flatten)]
+    account: AccountStatus,
+    settings: SettingValues,
+    /// The relay's URL for a new account, from `--relay`.
     relay: Option<String>,
-    #[serde(default)]
-    invite: Option<String>,
-    /// Without it the keyring opens the vault.
-    #[serde(default)]
-    passphrase: Option<Zeroizing<String>>,
-    /// The 24 words, for a recovery.
-    #[serde(default)]
-    words: Zeroizing<String>,
-    /// An uploaded backup, for a recovery.
-    #[serde(default)]
-    backup: Option<String>,
-    /// Whether the other devices are revoked, for a recovery.
-    #[serde(default)]
-    revoke: bool,
+    /// The version of the program.
+    version: &'static str,
 }
 
-impl Enrolment {
-    fn alias(&self) -> Result<Alias, RpcError> {
-        posthouse_client::new_address(self.alias.trim(), filled(self.invite.as_ref()))
-            .map_err(|why| RpcError { code: why.code().into(), message: why.to_string() })
-    }
-
-    fn relay(&self) -> Option<&str> {
-        filled(self.relay.as_ref())
-    }
+async fn status(app: App, _: Empty) -> Result<DesktopStatus, Failure> {
+    Ok(DesktopStatus {
+        account: app.account().status().await,
+        settings: app.settings.values(),
+        relay: app.relay.clone(),
+        version: env!("CARGO_PKG_VERSION"),
+    })
 }
 
-fn filled(text: Option<&String>) -> Option<&str> {
-    text.map(|text| text.trim()).filter(|text| !text.is_empty())
-}
-
-/// Files to send as one message.
 #[derive(Deserialize)]
-struct Files {
+struct ProveParams {
+    step: ProofStep,
+    /// The address for the code, or the code.
+    #[serde(default)]
+    text: String,
+    invite: Option<String>,
+    passphrase: Option<Zeroizing<String>>,
+}
+
+/// A step of what the relay wants from a new person.
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum ProofStep {
+    /// `setup.rules`.
+    Rules,
+    /// `setup.send_code`.
+    Send,
+    /// `setup.enter_code`.
+    Enter,
+    /// `setup.sign_in`.
+    SignIn,
+    /// `setup.signed_in`.
+    SignedIn,
+}
+
+/// The result of a step.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum ProofResult {
+    Rules(RegistrationRules),
+    Sent(CodeResponse),
+    Entered(Empty),
+    SignIn(SignInResponse),
+    SignedIn(bool),
+}
+
+async fn prove(app: App, params: ProveParams) -> Result<ProofResult, Failure> {
+    let ProveParams { step, text, invite, passphrase } = params;
+    let unlock = json!({ "passphrase": passphrase });
+    Ok(match step {
+        ProofStep::Rules => ProofResult::Rules(call(&app, "setup.rules", unlock).await?),
+        ProofStep::Send => {
+            let params = json!({ "address": text, "invite": invite, "passphrase": passphrase });
+            ProofResult::Sent(call(&app, "setup.send_code", params).await?)
+        }
+        ProofStep::Enter => {
+            let params = json!({ "code": text, "passphrase": passphrase });
+            ProofResult::Entered(call(&app, "setup.enter_code", params).await?)
+        }
+        ProofStep::SignIn => ProofResult::SignIn(call(&app, "setup.sign_in", unlock).await?),
+        ProofStep::SignedIn => {
+            ProofResult::SignedIn(call::<SignInStatus>(&app, "setup.signed_in", unlock).await?.signed_in)
+        }
+    })
+}
+
+async fn call<R: DeserializeOwned>(app: &App, method: &str, params: Value) -> Result<R, Failure> {
+    serde_json::from_value(app.service.call(method, params).await?).map_err(failed)
+}
+
+async fn recover(app: App, mut params: RecoverParams) -> Result<RecoveryLosses, Failure> {
+    let upload = params.backup.take().map(|id| id.display().to_string());
+    params.backup = upload.as_ref().and_then(|id| app.uploads.find(id)).map(|(path, _)| path);
+    let losses = setup::recover(app.account().clone(), params).await?;
+    app.uploads.forget(upload.as_slice());
+    Ok(losses)
+}
+
+async fn unlock(app: App, Text { text }: Text) -> Result<Empty, Failure> {
+    app.account().unlock(Some(text)).await.map(|()| Empty {})
+}
+
+async fn settings(app: App, changes: SettingChanges) -> Result<SettingValues, Failure> {
+    let autostart = changes.autostart;
+    let values = app.settings.change(|values| changes.apply(values)).map_err(failed)?;
+    if let Some(autostart) = autostart {
+        launcher::set_autostart(&app.profile, autostart).map_err(failed)?;
+    }
+    Ok(values)
+}
+
+async fn install(app: App, _: Empty) -> Result<Empty, Failure> {
+    launcher::install(&app.profile).map(|()| Empty {}).map_err(failed)
+}
+
+#[derive(Serialize)]
+struct QrModules {
+    /// Number of modules in a row.
+    width: usize,
+    /// The modules, row by row: `1` is dark, `0` is light.
+    modules: String,
+}
+
+async fn qr(_: App, Text { text }: Text) -> Result<QrModules, Failure> {
+    let code = QrCode::new(text.as_str()).map_err(failed)?;
+    let modules =
+        code.to_colors().iter().map(|color| if *color == Color::Dark { '1' } else { '0' }).collect();
+    Ok(QrModules { width: code.width(), modules })
+}
+
+/// Except for `uploads` and `text`, these are parameters of `send`.
+#[derive(Deserialize)]
+struct SendFilesParams {
     to: String,
+    /// The ids of the uploads.
     uploads: Vec<String>,
+    /// The caption.
     #[serde(default)]
     text: String,
     #[serde(default)]
@@ -73,120 +237,8 @@ struct Files {
     once: bool,
 }
 
-#[derive(Deserialize)]
-struct Text {
-    text: Zeroizing<String>,
-}
-
-#[derive(Deserialize)]
-struct Answer {
-    yes: bool,
-}
-
-fn parameters<T: DeserializeOwned>(params: Value) -> Result<T, RpcError> {
-    serde_json::from_value(params)
-        .map_err(|error| RpcError { code: "bad-parameters".into(), message: error.to_string() })
-}
-
-fn failed(error: impl std::fmt::Display) -> RpcError {
-    RpcError { code: "desktop".into(), message: error.to_string() }
-}
-
-/// Runs a method.
-///
-/// # Errors
-/// The method fails, or there is none of this name.
-pub(crate) async fn run(app: &App, method: &str, params: Value) -> Result<Value, RpcError> {
-    let account = &app.account;
-    let done = |()| Value::Null;
-    match method {
-        "status" => {
-            let mut status = account.phase().await;
-            status["settings"] = serde_json::to_value(app.settings.values()).map_err(failed)?;
-            status["relay"] = app.relay.clone().into();
-            status["version"] = env!("CARGO_PKG_VERSION").into();
-            Ok(status)
-        }
-        "register" => {
-            let new: Enrolment = parameters(params)?;
-            let alias = new.alias()?;
-            let invite = filled(new.invite.as_ref());
-            Box::pin(account.register(&alias, new.relay(), invite, new.passphrase.clone())).await.map(done)
-        }
-        "prove" => Box::pin(account.prove(parameters(params)?)).await,
-        "words" => Ok(json!({ "words": account.words().await?.split_whitespace().collect::<Vec<_>>() })),
-        "show_words_again" => Box::pin(account.show_words_again()).await.map(done),
-        "words_noted" => account.words_noted().await.map(done),
-        "link" => {
-            let new: Enrolment = parameters(params)?;
-            Box::pin(account.link(&new.alias()?, new.relay(), new.passphrase.clone())).await
-        }
-        "link_number" => account.link_number().await,
-        "link_finish" => Box::pin(account.link_finish(parameters::<Answer>(params)?.yes)).await.map(done),
-        "link_cancel" => account.link_cancel().await.map(done),
-        "recover" => {
-            let new: Enrolment = parameters(params)?;
-            let backup = new.backup.as_ref().and_then(|id| app.uploads.find(id)).map(|(path, _)| path);
-            let old = if new.revoke { OldDevices::Revoke } else { OldDevices::Keep };
-            let (alias, relay) = (new.alias()?, new.relay());
-            let passphrase = new.passphrase.clone();
-            let recovering = account.recover(&alias, relay, &new.words, backup.as_deref(), old, passphrase);
-            let lacks = Box::pin(recovering).await?;
-            app.uploads.forget(new.backup.as_slice());
-            Ok(lacks)
-        }
-        "unlock" => account.open(Some(parameters::<Text>(params)?.text)).await.map(done),
-        "lock" => {
-            account.close().await;
-            Ok(Value::Null)
-        }
-        "settings" => {
-            let changes: Map<String, Value> = parameters(params)?;
-            let is_autostart = changes.contains_key("autostart");
-            let values = app.settings.change(changes).map_err(failed)?;
-            if is_autostart {
-                launcher::set_autostart(&app.profile, values.autostart).map_err(failed)?;
-            }
-            serde_json::to_value(values).map_err(failed)
-        }
-        "install" => launcher::install(&app.profile).map(done).map_err(failed),
-        "qr" => qr(&parameters::<Text>(params)?.text),
-        "send_files" => send_files(app, parameters(params)?).await,
-        "forget_upload" => {
-            app.uploads.forget(&[parameters::<Text>(params)?.text.to_string()]);
-            Ok(Value::Null)
-        }
-        "backup" => back_up(app).await,
-        "learn_words" => {
-            let service = account.service().ok_or_else(|| failed("the vault is closed"))?;
-            service.learn_words(&parameters::<Text>(params)?.text).await.map(done)
-        }
-        "open_link" => {
-            let link = parameters::<Text>(params)?.text;
-            let opened = tokio::task::spawn_blocking(move || window::open_link(&link)).await;
-            Ok(json!({ "opened": opened.unwrap_or_default() }))
-        }
-        "quit" => {
-            app.quit.cancel();
-            Ok(Value::Null)
-        }
-        _ => Err(RpcError {
-            code: "unknown-method".into(),
-            message: format!("there is no method {PREFIX}{method}"),
-        }),
-    }
-}
-
-/// Returns the modules of a QR code, row by row: `1` is dark.
-fn qr(text: &str) -> Result<Value, RpcError> {
-    let code = QrCode::new(text).map_err(failed)?;
-    let modules: String =
-        code.to_colors().iter().map(|color| if *color == Color::Dark { '1' } else { '0' }).collect();
-    Ok(json!({ "width": code.width(), "modules": modules }))
-}
-
-async fn send_files(app: &App, wanted: Files) -> Result<Value, RpcError> {
-    let service = app.account.service().ok_or_else(|| failed("the vault is closed"))?;
+/// Returns the result of `send`.
+async fn send_files(app: App, wanted: SendFilesParams) -> Result<Value, Failure> {
     let found: Option<Vec<_>> = wanted.uploads.iter().map(|id| app.uploads.find(id)).collect();
     let found = found.ok_or_else(|| failed("a file is not there any more: choose it again"))?;
     let (files, names): (Vec<_>, Vec<_>) = found.into_iter().unzip();
@@ -197,26 +249,53 @@ async fn send_files(app: &App, wanted: Files) -> Result<Value, RpcError> {
     if !wanted.text.trim().is_empty() {
         params["texts"] = json!([wanted.text]);
     }
-    let sent = service.call("send", params).await;
-    // The page hands them over again if it tries again.
+    let sent = app.service.call("send", params).await;
+    // The page uploads them again if it tries again.
     app.uploads.forget(&wanted.uploads);
     sent
 }
 
-/// Writes a backup into the person's folder for documents, and checks that it can be restored.
-async fn back_up(app: &App) -> Result<Value, RpcError> {
-    let service = app.account.service().ok_or_else(|| failed("the vault is closed"))?;
+async fn forget_upload(app: App, Text { text }: Text) -> Result<Empty, Failure> {
+    app.uploads.forget(&[text.to_string()]);
+    Ok(Empty {})
+}
+
+/// The object `backup` of `posthouse backup verify`.
+#[derive(Serialize)]
+#[serde(tag = "type", rename = "backup")]
+struct VerifiedBackup {
+    #[serde(flatten)]
+    line: BackupLine,
+}
+
+async fn back_up(app: App, _: Empty) -> Result<VerifiedBackup, Failure> {
     let home = std::env::var_os("HOME").map(PathBuf::from).ok_or_else(|| failed("HOME is not set"))?;
     let documents = home.join("Documents");
     let folder = if documents.is_dir() { documents } else { home };
-    let identity = service.call("whoami", json!({})).await?;
+    let identity = app.service.call("whoami", json!({})).await?;
     let file = folder.join(format!("{}.posthouse-backup", identity["alias"].as_str().unwrap_or("posthouse")));
-    let report = service.back_up(&file).await?;
-    let written = u64::try_from(jiff::Timestamp::now().as_millisecond()).unwrap_or_default();
-    let backup = Backup { file: file.display().to_string(), written };
-    let backup = json!({ "backup": serde_json::to_value(backup).map_err(failed)? });
-    if let Value::Object(changes) = backup {
-        app.settings.change(changes).map_err(failed)?;
-    }
-    Ok(report)
+    let line = app.service.back_up(&file).await?;
+    let backup = LastBackup { file: file.display().to_string(), written: posthouse_client::now().0 };
+    app.settings.change(|values| values.backup = Some(backup)).map_err(failed)?;
+    Ok(VerifiedBackup { line })
+}
+
+async fn learn_words(app: App, Text { text }: Text) -> Result<Empty, Failure> {
+    app.service.learn_words(&text).await.map(|()| Empty {})
+}
+
+#[derive(Serialize)]
+struct LinkOpened {
+    /// Whether a program has opened it.
+    opened: bool,
+}
+
+async fn open_link(_: App, Text { text }: Text) -> Result<LinkOpened, Failure> {
+    let opened = tokio::task::spawn_blocking(move || window::open_link(&text)).await;
+    Ok(LinkOpened { opened: opened.unwrap_or_default() })
+}
+
+async fn quit(app: App, _: Empty) -> Result<Empty, Failure> {
+    app.quit.cancel();
+    Ok(Empty {})
 }

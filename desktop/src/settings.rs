@@ -1,12 +1,11 @@
 //! Settings of the window and of the program. They contain no secret and no message.
 
 use std::path::PathBuf;
-use std::sync::{Mutex, PoisonError};
 
 use anyhow::Result;
+use parking_lot::Mutex;
 use posthouse_client::Profile;
-use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::instance::{folder, write_private};
 
@@ -28,7 +27,7 @@ pub(crate) enum Notifications {
 /// The settings.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Values {
+pub(crate) struct SettingValues {
     /// `system`, `light` or `dark`.
     pub(crate) theme: String,
     /// Size of the text, percent.
@@ -43,7 +42,43 @@ pub(crate) struct Values {
     /// Texts of notifications and of the tray, in the language of the page.
     pub(crate) texts: Texts,
     /// The last backup: the file, and when it was written.
-    pub(crate) backup: Option<Backup>,
+    pub(crate) backup: Option<LastBackup>,
+}
+
+/// Settings to change. The others stay as they are.
+#[derive(Debug, Deserialize)]
+pub(crate) struct SettingChanges {
+    theme: Option<String>,
+    text_size: Option<u16>,
+    /// `null` selects the language of the browser.
+    #[serde(default, deserialize_with = "present")]
+    language: Option<Option<String>>,
+    notifications: Option<Notifications>,
+    pub(crate) autostart: Option<bool>,
+    lock_after: Option<u64>,
+    texts: Option<Texts>,
+}
+
+/// Tells a field that is `null` from one that is absent.
+fn present<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Option<String>>, D::Error> {
+    Option::deserialize(field).map(Some)
+}
+
+impl SettingChanges {
+    pub(crate) fn apply(self, values: &mut SettingValues) {
+        fn set<T>(value: &mut T, change: Option<T>) {
+            if let Some(change) = change {
+                *value = change;
+            }
+        }
+        set(&mut values.theme, self.theme);
+        set(&mut values.text_size, self.text_size);
+        set(&mut values.language, self.language);
+        set(&mut values.notifications, self.notifications);
+        set(&mut values.autostart, self.autostart);
+        set(&mut values.lock_after, self.lock_after);
+        set(&mut values.texts, self.texts);
+    }
 }
 
 /// Texts that are shown outside of the page.
@@ -69,13 +104,13 @@ impl Default for Texts {
 
 /// A backup that was written.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Backup {
+pub(crate) struct LastBackup {
     pub(crate) file: String,
     /// Milliseconds since 1970.
     pub(crate) written: u64,
 }
 
-impl Default for Values {
+impl Default for SettingValues {
     fn default() -> Self {
         Self {
             theme: "system".into(),
@@ -93,7 +128,7 @@ impl Default for Values {
 /// The stored settings.
 pub(crate) struct Settings {
     path: PathBuf,
-    values: Mutex<Values>,
+    values: Mutex<SettingValues>,
 }
 
 impl Settings {
@@ -104,23 +139,38 @@ impl Settings {
         Self { path, values: Mutex::new(values.unwrap_or_default()) }
     }
 
-    pub(crate) fn values(&self) -> Values {
-        self.values.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    pub(crate) fn values(&self) -> SettingValues {
+        self.values.lock().clone()
     }
 
     /// Changes some settings. Returns all.
     ///
     /// # Errors
-    /// A value has the wrong type, or the file cannot be written.
-    pub(crate) fn change(&self, changes: Map<String, Value>) -> Result<Values> {
-        let mut values = self.values.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut all = serde_json::to_value(&*values)?;
-        if let Some(all) = all.as_object_mut() {
-            all.extend(changes);
-        }
-        let changed: Values = serde_json::from_value(all)?;
+    /// The file cannot be written.
+    pub(crate) fn change(&self, change: impl FnOnce(&mut SettingValues)) -> Result<SettingValues> {
+        let mut values = self.values.lock();
+        let mut changed = values.clone();
+        change(&mut changed);
         write_private(&self.path, &serde_json::to_string_pretty(&changed)?)?;
         *values = changed.clone();
         Ok(changed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_change_leaves_absent_settings_and_null_resets_the_language() {
+        let mut values = SettingValues { language: Some("de".into()), ..SettingValues::default() };
+        let mut change = |changes| {
+            serde_json::from_value::<SettingChanges>(changes).unwrap().apply(&mut values);
+            (values.text_size, values.language.clone())
+        };
+        assert_eq!(change(json!({ "text_size": 120 })), (120, Some("de".into())));
+        assert_eq!(change(json!({ "language": null })), (120, None));
     }
 }

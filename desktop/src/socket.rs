@@ -14,7 +14,7 @@ use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::sync::mpsc;
 
 use crate::access::Session;
-use crate::app::App;
+use crate::app::{App, WindowEvent};
 use crate::requests;
 
 /// Time in which a page must prove who it is.
@@ -25,7 +25,7 @@ const UNKNOWN_PAGE: u16 = 4403;
 const MAX_MESSAGE: usize = 1024 * 1024;
 /// Maximum number of messages that wait in each direction.
 const PENDING: usize = 64;
-/// Size of the buffer to the account, bytes.
+/// Size of the buffer to the service, bytes.
 const BUFFER: usize = 256 * 1024;
 
 /// First message of a page.
@@ -46,6 +46,15 @@ struct Call {
     method: String,
     #[serde(default)]
     params: Value,
+}
+
+/// The notification by which a page says whether it has the focus.
+pub(crate) const FOCUS: &str = "desktop.focus";
+
+#[derive(Deserialize)]
+pub(crate) struct FocusParams {
+    /// Whether a person looks at this window.
+    focused: bool,
 }
 
 /// Tells whether a person looks at the page, until it is dropped.
@@ -103,7 +112,7 @@ async fn serve(app: App, mut socket: WebSocket) {
     let own_events = async {
         let mut events = app.events.subscribe();
         while let Ok(event) = events.recv().await {
-            if out.send(notification(&event)).await.is_err() {
+            if out.send(notification(event)).await.is_err() {
                 break;
             }
         }
@@ -111,7 +120,7 @@ async fn serve(app: App, mut socket: WebSocket) {
     tokio::select! {
         () = write => {}
         () = Box::pin(read(&app, from_page, calls, &out)) => {}
-        () = Box::pin(use_account(&app, called, &out)) => {}
+        () = Box::pin(use_service(&app, called, &out)) => {}
         () = own_events => {}
         () = app.quit.cancelled() => {}
     }
@@ -124,7 +133,7 @@ fn prove(app: &App, text: &str) -> Option<(Session, Option<String>)> {
     }
 }
 
-fn notification(event: &Value) -> String {
+fn notification(event: WindowEvent) -> String {
     json!({ "jsonrpc": "2.0", "method": "event", "params": event }).to_string()
 }
 
@@ -139,19 +148,18 @@ async fn read(
     while let Some(Ok(message)) = page.next().await {
         let Message::Text(text) = message else { continue };
         let call: Option<Call> = serde_json::from_str(&text).ok();
-        let own = call.and_then(|call| Some((call.method.strip_prefix(requests::PREFIX)?.to_owned(), call)));
-        let Some((method, call)) = own else {
+        let Some(call) = call.filter(|call| call.method.starts_with(requests::PREFIX)) else {
             // Fails if the page is being closed.
             let _ = calls.send(text.replace('\n', " ")).await;
             continue;
         };
-        if method == "focus" {
-            focus.set(call.params["focused"] == true);
+        if call.method == FOCUS {
+            focus.set(FocusParams::deserialize(&call.params).is_ok_and(|params| params.focused));
             continue;
         }
         let (app, out) = (app.clone(), out.clone());
         tokio::spawn(async move {
-            let answer = match Box::pin(requests::run(&app, &method, call.params)).await {
+            let answer = match Box::pin(requests::run(&app, &call.method, call.params)).await {
                 Ok(result) => json!({ "jsonrpc": "2.0", "id": call.id, "result": result }),
                 Err(error) => {
                     let (code, message) = (error.code, error.message);
@@ -164,51 +172,29 @@ async fn read(
     }
 }
 
-/// Connects the page with the account whenever its vault is open.
-async fn use_account(app: &App, mut calls: mpsc::Receiver<String>, out: &mpsc::Sender<String>) {
-    let mut opened = app.account.watch();
-    loop {
-        let Ok(service) = opened.wait_for(Option::is_some).await.map(|service| service.clone()) else {
-            return;
-        };
-        let Some(service) = service else { continue };
-        if out.send(notification(&json!({ "type": "vault-opened" }))).await.is_err() {
-            return;
-        }
-        let (page_side, account_side) = tokio::io::duplex(BUFFER);
-        let (input, output) = tokio::io::split(account_side);
-        let (answers, mut requests) = tokio::io::split(page_side);
-        let mut answers = BufReader::new(answers).lines();
-        let pass_calls = async {
-            while let Some(call) = calls.recv().await {
-                let written = async {
-                    requests.write_all(call.as_bytes()).await?;
-                    requests.write_all(b"\n").await
-                };
-                if written.await.is_err() {
-                    break;
-                }
+/// Passes the requests of the page to the service, and its answers and events to the page.
+async fn use_service(app: &App, mut calls: mpsc::Receiver<String>, out: &mpsc::Sender<String>) {
+    let (page_side, service_side) = tokio::io::duplex(BUFFER);
+    let (input, output) = tokio::io::split(service_side);
+    let (answers, mut requests) = tokio::io::split(page_side);
+    let mut answers = BufReader::new(answers).lines();
+    let pass_calls = async {
+        while let Some(call) = calls.recv().await {
+            if requests.write_all(format!("{call}\n").as_bytes()).await.is_err() {
+                break;
             }
-        };
-        let pass_answers = async {
-            while let Ok(Some(line)) = answers.next_line().await {
-                if out.send(line).await.is_err() {
-                    break;
-                }
+        }
+    };
+    let pass_answers = async {
+        while let Ok(Some(line)) = answers.next_line().await {
+            if out.send(line).await.is_err() {
+                break;
             }
-        };
-        tokio::select! {
-            _ = Box::pin(service.serve(BufReader::new(input), output)) => {}
-            () = pass_calls => {}
-            () = pass_answers => {}
         }
-        drop(service);
-        if out.send(notification(&json!({ "type": "vault-closed" }))).await.is_err() {
-            return;
-        }
-        // The same vault is not opened again until it was reported as closed.
-        if opened.wait_for(Option::is_none).await.is_err() {
-            return;
-        }
+    };
+    tokio::select! {
+        _ = Box::pin(app.service.serve(BufReader::new(input), output, &app.quit)) => {}
+        () = pass_calls => {}
+        () = pass_answers => {}
     }
 }

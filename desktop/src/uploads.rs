@@ -8,11 +8,11 @@ use std::collections::HashMap;
 use std::fs::File;
 use std::os::fd::AsRawFd as _;
 use std::path::PathBuf;
-use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context as _, Result, bail};
 use axum::body::Body;
 use futures::StreamExt as _;
+use parking_lot::Mutex;
 use tokio::io::AsyncWriteExt as _;
 
 use crate::access::random_token;
@@ -50,7 +50,7 @@ impl Uploads {
         size: Option<u64>,
         body: Body,
     ) -> Result<String> {
-        if self.waiting.lock().unwrap_or_else(PoisonError::into_inner).len() >= MAX_WAITING {
+        if self.waiting.lock().len() >= MAX_WAITING {
             bail!("too many files wait to be sent: send fewer at once");
         }
         let file = if is_recording || size.is_some_and(|size| size <= MAX_IN_MEMORY) {
@@ -65,13 +65,13 @@ impl Uploads {
         }
         writer.flush().await.context("cannot store the file")?;
         let id = random_token();
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner).insert(id.clone(), Upload { name, file });
+        self.waiting.lock().insert(id.clone(), Upload { name, file });
         Ok(id)
     }
 
     /// Returns path and name of a file.
     pub(crate) fn find(&self, id: &str) -> Option<(PathBuf, String)> {
-        let waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
+        let waiting = self.waiting.lock();
         let upload = waiting.get(id)?;
         let path = format!("/proc/{}/fd/{}", std::process::id(), upload.file.as_raw_fd());
         Some((path.into(), upload.name.clone()))
@@ -79,7 +79,7 @@ impl Uploads {
 
     /// Deletes files that were sent, or will not be.
     pub(crate) fn forget(&self, ids: &[String]) {
-        let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut waiting = self.waiting.lock();
         waiting.retain(|id, _| !ids.contains(id));
     }
 }

@@ -5,9 +5,9 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context as _, Result, bail};
+use parking_lot::Mutex;
 use posthouse_client::Profile;
 use posthouse_platform::programs::{open_with_default, start_program};
 use reqwest::Url;
@@ -73,7 +73,7 @@ fn start_file(folder: &Path) -> Result<(PathBuf, Url)> {
 fn write_start_file(folder: &Path, access: &Access, show: Option<&str>) -> Result<Url> {
     // The file with the newest ticket must be the one that stays.
     static WRITING: Mutex<()> = Mutex::new(());
-    let _writing = WRITING.lock().unwrap_or_else(PoisonError::into_inner);
+    let _writing = WRITING.lock();
     let (path, address) = start_file(folder)?;
     let page = access.address_for_all(show);
     create_private(folder)?;

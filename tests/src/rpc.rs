@@ -33,9 +33,17 @@ impl CliUser {
     /// # Errors
     /// The process cannot be started.
     pub fn rpc(&self) -> Result<RpcProcess> {
+        self.rpc_with(&[])
+    }
+
+    /// Starts `posthouse rpc` with options.
+    ///
+    /// # Errors
+    /// The process cannot be started.
+    pub fn rpc_with(&self, options: &[&str]) -> Result<RpcProcess> {
         let log = self.home().join("rpc.log");
         let stderr = OpenOptions::new().create(true).append(true).open(&log)?;
-        let mut command = self.command(&["rpc"]);
+        let mut command = self.command(&[&["rpc"], options].concat());
         let mut child = command.stdin(Stdio::piped()).stderr(stderr).spawn().context("starting `rpc`")?;
         let input = child.stdin.take().context("the process has no standard input")?;
         let output = child.stdout.take().context("the process has no standard output")?;

@@ -1,6 +1,7 @@
 //! The command line.
 
 pub(crate) mod generated;
+pub(crate) mod names;
 pub(crate) mod parse;
 
 use std::path::PathBuf;
@@ -14,6 +15,7 @@ use crate::local::devices::{LinkArgs, RecoverArgs};
 use crate::local::open::OpenArgs;
 use crate::local::register::RegisterArgs;
 use crate::options::GlobalOptions;
+use crate::rpc::RpcArgs;
 
 /// End-to-end-encrypted chat between people of many relays.
 #[derive(Debug, Parser)]
@@ -55,10 +57,7 @@ pub(crate) enum Command {
     #[command(flatten)]
     Vault(Request),
     /// Serves other programs: commands as JSON-RPC 2.0 on standard input and output, and events as notifications.
-    #[command(
-        after_help = "Examples:\n  posthouse rpc < requests.jsonl\n  echo '{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"rpc.methods\"}' | posthouse rpc"
-    )]
-    Rpc,
+    Rpc(RpcArgs),
     /// Prints a file for the shell, so that Tab completes commands and options.
     Completions(CompletionsArgs),
     /// Writes man pages, one for each command.

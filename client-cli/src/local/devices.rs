@@ -4,20 +4,17 @@ use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use posthouse_client::{
-    Client, ClientError, DeviceFault, HistoryError, NewDevice, OldDevices, Profile, Recovered, Recovery,
-    Unlock, address,
-};
+use posthouse_client::{ClientError, DeviceFault, OldDevices, Profile, Unlock, address};
 use posthouse_platform::hostname;
 use posthouse_service::command::Request;
 use posthouse_service::command::device::DeviceCommand;
 use posthouse_service::command::values::RecoveryWords;
+use posthouse_service::enrolment::{Enrolment, LinkOffer, Linking};
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::channel::{OutputItem, OutputSender};
-use posthouse_service::output::line::{Enrolled, Line};
+use posthouse_service::output::line::Line;
 use posthouse_service::session::wait_for_history;
-use posthouse_spec::client::linking::SCHEME;
-use posthouse_spec::{Alias, DeviceId};
+use posthouse_spec::Alias;
 use tokio_util::sync::CancellationToken;
 
 use super::backups::damage_warning;
@@ -90,15 +87,12 @@ pub(crate) async fn link(
     stop: CancellationToken,
 ) -> Result<(), Failure> {
     let name = args.name.clone().unwrap_or_else(hostname);
-    let attempt =
-        async |unlock: Unlock| Client::link(profile, unlock, &args.alias, args.relay.as_deref(), &name).await;
+    let enrolment =
+        Enrolment { profile, alias: &args.alias, relay_url: args.relay.as_deref(), device_name: &name };
+    let attempt = async |unlock: Unlock| enrolment.link(unlock).await;
     let mut device = unlock::with_vault(global, profile, None, attempt).await?;
-    let code = device.code();
-    output.line(&Line::LinkCode {
-        alias: args.alias.clone(),
-        code: code.to_string(),
-        scan: format!("{SCHEME}{code}"),
-    })?;
+    let LinkOffer { code, scan } = device.offer();
+    output.line(&Line::LinkCode { alias: args.alias.clone(), code, scan })?;
     let Some(confirmed) = stop.run_until_cancelled(confirm_number(&mut device, output)).await else {
         // Otherwise the other device would wait.
         device.cancel().await?;
@@ -115,11 +109,12 @@ pub(crate) async fn link(
             return Err(failure);
         }
     }
-    let Some(client) = stop.run_until_cancelled(Box::pin(device.finish())).await else {
+    let Some(joined) = stop.run_until_cancelled(Box::pin(device.finish())).await else {
         return Err(interrupted());
     };
-    let client = client?;
-    output.line(&Line::Linked(enrolled(&client, Vec::new()).await?))?;
+    let joined = joined?;
+    output.line(&Line::Linked(joined.line().await?))?;
+    let client = joined.client;
     let (sender, mut items) = OutputSender::channel();
     let print = async {
         while let Some(item) = items.recv().await {
@@ -139,8 +134,8 @@ pub(crate) async fn link(
 }
 
 /// Waits for the other device, and asks whether both show the same number.
-async fn confirm_number(device: &mut NewDevice, output: &mut Output) -> Result<bool, Failure> {
-    let number = device.wait_for_existing_device().await?;
+async fn confirm_number(device: &mut Linking, output: &mut Output) -> Result<bool, Failure> {
+    let number = device.number().await?;
     output.line(&Line::LinkNumber { number })?;
     input::confirm("Does the other device show the same number? [y/N] ").await
 }
@@ -171,40 +166,19 @@ pub(crate) async fn recover(
         None => OtherDevices::Keep,
     };
     let name = args.name.clone().unwrap_or_else(hostname);
-    let recovery = Recovery {
-        alias: &args.alias,
-        relay_url: args.relay.as_deref(),
-        words: &words,
-        name: &name,
-        old: match others {
-            OtherDevices::Keep => OldDevices::Keep,
-            OtherDevices::Revoke => OldDevices::Revoke,
-        },
+    let enrolment =
+        Enrolment { profile, alias: &args.alias, relay_url: args.relay.as_deref(), device_name: &name };
+    let old = match others {
+        OtherDevices::Keep => OldDevices::Keep,
+        OtherDevices::Revoke => OldDevices::Revoke,
     };
-    let attempt = async |unlock: Unlock| {
-        let mut warning = None;
-        if let Some(file) = &args.backup {
-            match Client::restore_backup(profile, unlock.clone(), file, &words).await {
-                // An interrupted attempt has restored it.
-                Err(ClientError::History(HistoryError::HasVault)) => {}
-                restored => warning = damage_warning(&restored?),
-            }
-        }
-        Ok((Client::recover(profile, unlock, recovery).await?, warning))
-    };
-    let (Recovered { client, revoked }, warning) =
-        unlock::with_vault(global, profile, known, attempt).await?;
-    if let Some(warning) = warning {
+    let attempt = async |unlock: Unlock| enrolment.recover(unlock, &words, args.backup.as_deref(), old).await;
+    let joined = unlock::with_vault(global, profile, known, attempt).await?;
+    if let Some(warning) = joined.restored.as_ref().and_then(damage_warning) {
         output.line(&warning)?;
     }
-    output.line(&Line::Recovered(enrolled(&client, revoked).await?))?;
-    Ok(client.close().await?)
-}
-
-async fn enrolled(client: &Client, revoked: Vec<DeviceId>) -> Result<Enrolled, Failure> {
-    let who = client.whoami().await?;
-    let (alias, account, device, relay_url) = (who.alias, who.account, who.device, who.relay_url);
-    Ok(Enrolled { alias, account, device, relay_url, revoked })
+    output.line(&Line::Recovered(joined.line().await?))?;
+    Ok(joined.client.close().await?)
 }
 
 /// Runs `device link`: asks whether both devices show the same number.

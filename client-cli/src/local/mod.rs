@@ -7,7 +7,6 @@ pub(crate) mod export;
 mod harmless;
 mod input;
 pub(crate) mod listen;
-pub(crate) mod names;
 pub(crate) mod open;
 pub(crate) mod register;
 pub(crate) mod send;

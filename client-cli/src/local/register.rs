@@ -1,14 +1,15 @@
 //! `register`: creates an account and a vault, and shows the recovery code.
 
 use std::io::{IsTerminal as _, Write as _};
-use std::sync::Mutex;
 use std::time::Duration;
 
 use clap::Args;
-use posthouse_client::{Client, ClientError, NewPerson, Profile, Registered, Unlock, new_address};
+use parking_lot::Mutex;
+use posthouse_client::{Client, ClientError, NewPerson, Profile, Unlock, new_address};
 use posthouse_platform::hostname;
+use posthouse_service::enrolment::{Enrolment, NewAccount};
 use posthouse_service::failure::{Exit, Failure};
-use posthouse_service::output::line::{self, Line};
+use posthouse_service::output::line::Line;
 use posthouse_spec::Alias;
 use zeroize::Zeroizing;
 
@@ -66,29 +67,12 @@ pub(crate) async fn run(
         }
         other => other?,
     };
-    let who = registered.client.whoami().await?;
-    registered.client.name_device(&who.device.to_string(), &hostname()).await?;
-    output.line(&Line::Registered(line::Registered {
-        alias: who.alias,
-        account: who.account,
-        device: who.device,
-        relay_url: who.relay_url,
-        recovery_code: registered.recovery_code.to_string(),
-    }))?;
-    registered.client.recovery_code_shown().await?;
-    Ok(registered.client.close().await?)
+    output.line(&Line::Registered(registered.line().await?))?;
+    Ok(registered.words_noted().await?)
 }
 
 /// What has opened the vault, so that nobody is asked twice.
 type KnownUnlock = Mutex<Option<Unlock>>;
-
-fn known(unlock: &KnownUnlock) -> Option<Unlock> {
-    unlock.lock().unwrap_or_else(std::sync::PoisonError::into_inner).clone()
-}
-
-fn keep(known: &KnownUnlock, unlock: &Unlock) {
-    *known.lock().unwrap_or_else(std::sync::PoisonError::into_inner) = Some(unlock.clone());
-}
 
 async fn attempt(
     args: &RegisterArgs,
@@ -96,16 +80,19 @@ async fn attempt(
     global: &GlobalOptions,
     profile: &Profile,
     unlock: &KnownUnlock,
-) -> Result<Registered, Failure> {
+) -> Result<NewAccount, Failure> {
     let invite = args.invite.as_ref().map(|text| text.as_str());
+    let name = hostname();
+    let enrolment = Enrolment { profile, alias, relay_url: args.relay.as_deref(), device_name: &name };
     let attempt = async |by: Unlock| {
-        let done = Client::register(profile, by.clone(), alias, args.relay.as_deref(), invite).await;
+        let done = enrolment.register(by.clone(), invite).await;
         if !matches!(done, Err(ClientError::Vault(_))) {
-            keep(unlock, &by);
+            *unlock.lock() = Some(by);
         }
         done
     };
-    unlock::with_vault(global, profile, known(unlock), attempt).await
+    let known = unlock.lock().clone();
+    unlock::with_vault(global, profile, known, attempt).await
 }
 
 async fn person(
@@ -116,11 +103,12 @@ async fn person(
     let attempt = async |by: Unlock| {
         let found = Client::new_person(profile, by.clone()).await;
         if found.is_ok() {
-            keep(unlock, &by);
+            *unlock.lock() = Some(by);
         }
         found
     };
-    unlock::with_vault(global, profile, known(unlock), attempt).await
+    let known = unlock.lock().clone();
+    unlock::with_vault(global, profile, known, attempt).await
 }
 
 /// Does what the relay wants before a registration.

@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn whatever_the_pieces_whole_lines_come_out() {
+    async fn lines_are_complete_however_they_are_written() {
         let lines = written(0, &["{\"a\"", ":1}\n{", "}\n", "\n"]).await;
         assert_eq!(lines, ["{\"a\":1}", "{}", ""]);
     }

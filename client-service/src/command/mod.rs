@@ -110,7 +110,7 @@ pub struct TimedRequest {
     /// Whether a person can be asked before something is destroyed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub asks: bool,
-    /// An argument, and the text without quotation marks behind it.
+    /// An argument, and the text without quotation marks after it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unquoted: Option<(String, String)>,
 }

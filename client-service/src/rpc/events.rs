@@ -1,12 +1,18 @@
 //! Events that `rpc` sends as notifications.
 
 use serde::Serialize;
+use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc::Receiver;
+use tokio::sync::{broadcast, watch};
 
 use super::frame::Notification;
 use super::writer::LineSender;
+use crate::account::Account;
 use crate::failure::Failure;
+use crate::open_vault::{EventJson, OpenVault};
 use crate::output::channel::OutputItem;
+use crate::output::line::Line;
+use crate::session::events::missed_events;
 
 /// The events: the `type` of the parameters, and the meaning.
 pub const EVENTS: &[(&str, &str)] = &[
@@ -29,6 +35,8 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("join", "The state of a followed invite link has changed."),
     ("history-news", "Progress of a history transfer between two devices of the account."),
     ("notice", "Something that the user should know."),
+    ("vault-opened", "With `--setup`: the vault is open, and all methods work."),
+    ("vault-closed", "With `--setup`: the vault was closed."),
     ("stopped", "The last event, if `rpc` ends because of an error."),
 ];
 
@@ -39,6 +47,74 @@ struct Stopped<'a> {
     category: &'static str,
     code: &'a str,
     message: &'a str,
+}
+
+/// An event about the vault of an account.
+#[derive(Debug, Serialize)]
+#[serde(tag = "type", rename_all = "kebab-case")]
+enum VaultEvent {
+    /// The vault is open, and all methods work.
+    VaultOpened,
+    /// The vault was closed.
+    VaultClosed,
+}
+
+/// The events of an account from one moment on, and the state at that moment.
+pub(crate) struct Subscription {
+    events: broadcast::Receiver<EventJson>,
+    vault: watch::Receiver<Option<OpenVault>>,
+    is_open: bool,
+    connection_state: Option<EventJson>,
+}
+
+impl Subscription {
+    pub(crate) fn new(account: &Account) -> Self {
+        let (events, mut vault) = (account.events().subscribe(), account.watch());
+        let is_open = vault.borrow_and_update().is_some();
+        let connection_state = account.events().connection_state().filter(|_| is_open);
+        Self { events, vault, is_open, connection_state }
+    }
+}
+
+/// Sends the events of an account, and says when its vault opens and closes.
+///
+/// # Errors
+/// The output is closed.
+pub(crate) async fn follow(subscription: Subscription, lines: LineSender) -> Result<(), Failure> {
+    let Subscription { mut events, mut vault, mut is_open, connection_state } = subscription;
+    if is_open {
+        lines.send(&Notification::event(&VaultEvent::VaultOpened)?).await?;
+    }
+    if let Some(event) = connection_state {
+        lines.send(&Notification::event(&*event)?).await?;
+    }
+    loop {
+        tokio::select! {
+            // Not among the other events, because a slow client misses those, and must never miss a lock.
+            biased;
+            Ok(()) = vault.changed() => {
+                let is_open_now = vault.borrow_and_update().is_some();
+                if is_open {
+                    // What waits is of the vault that was closed.
+                    events = events.resubscribe();
+                    lines.send(&Notification::event(&VaultEvent::VaultClosed)?).await?;
+                }
+                if is_open_now {
+                    lines.send(&Notification::event(&VaultEvent::VaultOpened)?).await?;
+                }
+                is_open = is_open_now;
+            }
+            // The first events of a vault wait until `vault-opened` was sent.
+            event = events.recv(), if is_open => match event {
+                Ok(event) => lines.send(&Notification::event(&*event)?).await?,
+                Err(RecvError::Lagged(missed)) => {
+                    lines.send(&Notification::event(&Line::Notice(missed_events(missed)))?).await?;
+                }
+                Err(RecvError::Closed) => return Ok(()),
+            },
+            else => return Ok(()),
+        }
+    }
 }
 
 /// Sends every event of the vault.

@@ -1,14 +1,14 @@
-//! JSON-RPC 2.0 as types: what one line of input asks, and what one line of output answers.
+//! JSON-RPC 2.0 as types: requests, responses and notifications.
 //!
-//! An id is kept as it was written, so that whoever asked finds the same bytes in the answer.
+//! An id is kept as it was written, so that the caller finds the same bytes in the response.
 
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::failure::{Exit, Failure};
 
-/// Most requests of a batch, items.
+/// Maximum number of requests in a batch.
 pub(crate) const MAX_BATCH: usize = 16;
 
 /// Codes of the specification, section 5.1.
@@ -16,9 +16,9 @@ const PARSE_ERROR: i32 = -32700;
 const INVALID_REQUEST: i32 = -32600;
 const METHOD_NOT_FOUND: i32 = -32601;
 const INVALID_PARAMS: i32 = -32602;
-/// From here down a code is ours: less the exit code that the command would have ended with.
+/// The code of a failed command is this, minus its exit code.
 const FAILURE: i32 = -32000;
-/// Ours for [`Exit::Interrupted`], whose exit code is too large for the range.
+/// The code of [`Exit::Interrupted`], whose exit code is too large for the range.
 const INTERRUPTED: i32 = -32010;
 
 /// A request, or a notification where it has no id.
@@ -31,14 +31,14 @@ pub(crate) struct Call {
     pub(crate) params: Option<Value>,
 }
 
-/// A request that was refused before anything was done, and whose it was, as far as that can be told.
+/// An invalid request, with its id if that can be read.
 #[derive(Debug)]
 pub(crate) struct Invalid {
     pub(crate) id: Option<Box<RawValue>>,
     pub(crate) fault: Box<Fault>,
 }
 
-/// What one line of input asks.
+/// One line of input.
 #[derive(Debug)]
 pub(crate) enum Input {
     One(Result<Call, Invalid>),
@@ -47,25 +47,25 @@ pub(crate) enum Input {
 
 /// The only member that an invalid request is searched for.
 #[derive(Deserialize)]
-struct Owner {
+struct RequestId {
     #[serde(default, deserialize_with = "present")]
     id: Option<Box<RawValue>>,
 }
 
-/// A member that is there is something, even if it is `null`.
+/// Tells an id that is `null` from one that is absent.
 fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Box<RawValue>>, D::Error> {
     Box::<RawValue>::deserialize(deserializer).map(Some)
 }
 
 impl Input {
-    /// Takes a line apart.
+    /// Parses a line.
     pub(crate) fn parse(line: &[u8]) -> Self {
-        let nobodys = |fault| Self::One(Err(Invalid { id: None, fault: Box::new(fault) }));
+        let without_id = |fault| Self::One(Err(Invalid { id: None, fault: Box::new(fault) }));
         let value: &RawValue = match serde_json::from_slice(line) {
             Ok(value) => value,
             Err(error) => {
                 let message = format!("the line is not JSON: {error}; write one request or one batch a line");
-                return nobodys(Fault::usage(PARSE_ERROR, "parse-error", message));
+                return without_id(Fault::usage(PARSE_ERROR, "parse-error", message));
             }
         };
         if !value.get().starts_with('[') {
@@ -73,14 +73,14 @@ impl Input {
         }
         match serde_json::from_str::<Vec<&RawValue>>(value.get()) {
             Ok(calls) if calls.is_empty() => {
-                nobodys(Fault::invalid("empty-batch", "a batch holds at least one request"))
+                without_id(Fault::invalid("empty-batch", "a batch holds at least one request"))
             }
             Ok(calls) if calls.len() > MAX_BATCH => {
                 let message = format!("a batch holds at most {MAX_BATCH} requests: send it in parts");
-                nobodys(Fault::invalid("batch-too-large", message))
+                without_id(Fault::invalid("batch-too-large", message))
             }
             Ok(calls) => Self::Batch(calls.into_iter().map(|value| call(value.get())).collect()),
-            Err(error) => nobodys(Fault::usage(PARSE_ERROR, "parse-error", error.to_string())),
+            Err(error) => without_id(Fault::usage(PARSE_ERROR, "parse-error", error.to_string())),
         }
     }
 }
@@ -94,14 +94,15 @@ fn call(text: &str) -> Result<Call, Invalid> {
         Ok(call) => format!("`jsonrpc` is \"{}\"", call.jsonrpc),
         Err(error) => error.to_string(),
     };
-    let id = serde_json::from_str::<Owner>(text).ok().filter(|_| is_object).and_then(|owner| owner.id);
+    let id =
+        serde_json::from_str::<RequestId>(text).ok().filter(|_| is_object).and_then(|request| request.id);
     let message = format!(
         "this is no request: {why}; write {{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"whoami\",\"params\":{{}}}}"
     );
     Err(Invalid { id, fault: Box::new(Fault::invalid("invalid-request", message)) })
 }
 
-/// Why a request failed, as it is answered.
+/// The error object of a response.
 #[derive(Debug, Serialize)]
 pub(crate) struct Fault {
     pub(crate) code: i32,
@@ -111,15 +112,19 @@ pub(crate) struct Fault {
 
 #[derive(Debug, Serialize)]
 struct FaultData {
-    /// The category, as the exit codes have it.
-    category: &'static str,
+    #[serde(serialize_with = "category_name")]
+    category: Exit,
     /// The stable name.
     code: String,
-    /// What was told before it failed.
+    /// The output before the failure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lines: Vec<Value>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<Value>,
+}
+
+fn category_name<S: Serializer>(exit: &Exit, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(exit.name())
 }
 
 impl Fault {
@@ -127,7 +132,7 @@ impl Fault {
         Self::with(code, Failure::usage(name, message))
     }
 
-    /// What was written is no request.
+    /// Returns the error for JSON that is not a request.
     pub(crate) fn invalid(name: &str, message: impl Into<String>) -> Self {
         Self::usage(INVALID_REQUEST, name, message.into())
     }
@@ -141,18 +146,13 @@ impl Fault {
         Self::usage(INVALID_PARAMS, "bad-parameters", message)
     }
 
-    /// Returns the stable name, and the text for people.
-    pub(crate) fn into_parts(self) -> (String, String) {
-        (self.data.code, self.message)
-    }
-
     fn with(code: i32, failure: Failure) -> Self {
-        let category = failure.exit.name();
+        let category = failure.exit;
         let data = FaultData { category, code: failure.code, lines: Vec::new(), warnings: Vec::new() };
         Self { code, message: failure.message, data }
     }
 
-    /// The same, with what was told before.
+    /// Adds the output before the failure.
     pub(crate) fn after(mut self, lines: Vec<Value>, warnings: Vec<Value>) -> Self {
         (self.data.lines, self.data.warnings) = (lines, warnings);
         self
@@ -169,7 +169,13 @@ impl From<Failure> for Fault {
     }
 }
 
-/// An answer.
+impl From<Fault> for Failure {
+    fn from(fault: Fault) -> Self {
+        Self { code: fault.data.code, message: fault.message, exit: fault.data.category }
+    }
+}
+
+/// A response.
 #[derive(Debug, Serialize)]
 pub(crate) struct Answer {
     jsonrpc: &'static str,
@@ -181,7 +187,7 @@ pub(crate) struct Answer {
 }
 
 impl Answer {
-    /// An answer to whoever asked under `id`, or to nobody who could be told.
+    /// Creates the response to the request `id`. It is `None` if the request could not be read.
     pub(crate) fn new(id: Option<Box<RawValue>>, outcome: Result<Value, Fault>) -> Self {
         let (result, error) = match outcome {
             Ok(result) => (Some(result), None),
@@ -191,7 +197,7 @@ impl Answer {
     }
 }
 
-/// Something that happened.
+/// A notification to the client.
 #[derive(Debug, Serialize)]
 pub(crate) struct Notification {
     jsonrpc: &'static str,
@@ -200,17 +206,17 @@ pub(crate) struct Notification {
 }
 
 impl Notification {
-    /// An event.
+    /// Creates the notification of an event.
     ///
     /// # Errors
-    /// It has no JSON.
+    /// The event cannot be serialised.
     pub(crate) fn event(params: &(impl Serialize + ?Sized)) -> Result<Self, Failure> {
         let params = to_raw_value(params).map_err(no_json)?;
         Ok(Self { jsonrpc: "2.0", method: "event", params })
     }
 }
 
-/// A value of ours that has no JSON.
+/// Returns the failure for a value that cannot be serialised.
 pub(crate) fn no_json(error: serde_json::Error) -> Failure {
     Failure::new(Exit::Other, "internal", format!("cannot write a line as JSON: {error}"))
 }
@@ -247,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_request_is_refused_with_the_code_of_the_specification() {
+    fn an_invalid_request_is_refused_with_the_code_of_the_specification() {
         for line in ["", "{", "nonsense", "\u{0}", "[1"] {
             assert_eq!(code(line), PARSE_ERROR, "{line}");
         }

@@ -9,6 +9,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
+use super::setup::{self, SetupMethod};
 use crate::command::Request;
 use crate::command::values::{Retention, RoleName, SuiteName};
 
@@ -104,7 +105,7 @@ pub enum ResultShape {
         #[serde(rename = "type")]
         line: String,
     },
-    /// Fields of `rpc` itself.
+    /// Fields of a method that is not a command. It has no `warnings`.
     Own {
         /// Their names.
         fields: Vec<String>,
@@ -122,6 +123,7 @@ static ALL: LazyLock<Vec<Method>> = LazyLock::new(|| {
         own(VERSION, "Returns the version of the protocol and of the program.", &["protocol", "program"]),
         own(METHODS, "Lists methods and events.", &["methods", "events"]),
     ];
+    methods.extend(setup::methods().iter().map(Method::from));
     for family in Request::schemas() {
         let family = serde_json::to_value(family).unwrap_or_default();
         methods.extend(family["oneOf"].as_array().into_iter().flatten().filter_map(Method::from_schema));
@@ -153,18 +155,7 @@ impl Method {
         };
         let properties = schema["properties"].as_object()?;
         let name = properties["command"]["enum"][0].as_str()?.replace('-', "_");
-        let required: Vec<&str> =
-            schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-        let param = |name: &str, required| {
-            let schema = properties.get(name)?;
-            let description = find_text(schema, "description").unwrap_or_default().to_owned();
-            Some(Param { name: name.to_owned(), kind: Kind::from_schema(schema)?, required, description })
-        };
-        let is_param = |name: &&str| *name != "command";
-        let optional = properties.keys().map(String::as_str).filter(|name| !required.contains(name));
-        let mut params: Vec<Param> =
-            required.iter().copied().filter(is_param).filter_map(|name| param(name, true)).collect();
-        params.extend(optional.filter(is_param).filter_map(|name| param(name, false)));
+        let mut params = params_of(schema);
         params.push(Param {
             name: "timeout_ms".to_owned(),
             kind: Kind::Number,
@@ -211,6 +202,39 @@ impl Method {
             .collect();
         if names.is_empty() { "it takes none".to_owned() } else { format!("it takes {}", names.join(", ")) }
     }
+}
+
+impl From<&SetupMethod> for Method {
+    fn from(step: &SetupMethod) -> Self {
+        let signature = step.method.signature;
+        let json = |schema| serde_json::to_value(schema).unwrap_or_default();
+        let result = json(&step.result);
+        let fields = result["properties"].as_object().into_iter().flat_map(Map::keys).cloned().collect();
+        Self {
+            name: signature.name.to_owned(),
+            description: signature.description.to_owned(),
+            params: params_of(&json(&step.params)),
+            result: ResultShape::Own { fields },
+        }
+    }
+}
+
+/// Returns the parameters in the schema of an object, required ones first.
+fn params_of(schema: &Value) -> Vec<Param> {
+    let Some(properties) = schema["properties"].as_object() else { return Vec::new() };
+    let required: Vec<&str> =
+        schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    let param = |name: &str, required| {
+        let schema = properties.get(name)?;
+        let description = find_text(schema, "description").unwrap_or_default().to_owned();
+        Some(Param { name: name.to_owned(), kind: Kind::from_schema(schema)?, required, description })
+    };
+    let is_param = |name: &&str| *name != "command";
+    let optional = properties.keys().map(String::as_str).filter(|name| !required.contains(name));
+    let mut params: Vec<Param> =
+        required.iter().copied().filter(is_param).filter_map(|name| param(name, true)).collect();
+    params.extend(optional.filter(is_param).filter_map(|name| param(name, false)));
+    params
 }
 
 /// Finds a text member of a schema, or of the alternatives in it.

@@ -3,7 +3,7 @@
 //!
 //! `server` reads lines (`reader`), parses them (`frame`), checks the parameters against the [`method`] (`request`), runs the
 //! command and collects its output (`response`). All output goes through `writer`. [`serve`] does this for one client, and
-//! [`RpcService`] for any number of clients in one process.
+//! [`RpcService`] for any number of clients in one process. It also has the methods of [`setup`], which are [`typed`] functions.
 
 mod events;
 mod frame;
@@ -13,11 +13,13 @@ mod request;
 mod response;
 mod server;
 mod service;
+pub mod setup;
 mod single;
 #[cfg(test)]
 mod tests;
+pub mod typed;
 mod writer;
 
 pub use events::EVENTS;
-pub use service::{EventReceiver, RpcError, RpcService};
+pub use service::{EventReceiver, RpcService};
 pub use single::serve;

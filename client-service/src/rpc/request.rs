@@ -98,7 +98,7 @@ mod tests {
 
     #[test]
     fn every_method_with_all_its_parameters_is_a_request() {
-        for method in all().iter().filter(|method| !method.name.starts_with("rpc.")) {
+        for method in all().iter().filter(|method| !method.name.contains('.')) {
             let value = |kind| match kind {
                 Kind::Alias => json!("bob@b.example"),
                 Kind::Text => json!("bob@b.example"),
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_given_is_as_on_the_command_line() {
+    fn absent_parameters_have_the_defaults_of_the_command_line() {
         let call = ask("history", json!({ "with": "bob@b.example", "before": null })).unwrap();
         let Request::History(HistoryCommand::History { limit, before, offline, .. }) = call.request.request
         else {

@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_was_told_before_a_failure_goes_with_it() {
+    async fn a_failure_includes_the_output_before_it() {
         let warning = Line::Warning { code: "late".to_owned(), message: "too late".to_owned() };
         let told = told(vec![exported(1), OutputItem::Line(warning)], 9).await;
         let fault =

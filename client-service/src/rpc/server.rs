@@ -15,8 +15,11 @@ use super::method::{self, METHODS, Method, PROTOCOL, VERSION};
 use super::reader::{self, MAX_LINE, Next};
 use super::request::{MethodCall, method_call, parameters};
 use super::response::CollectedOutput;
+use super::setup;
 use super::writer::LineSender;
+use crate::account::Account;
 use crate::failure::{Exit, Failure};
+use crate::open_vault::interrupted;
 use crate::output::channel::OutputSender;
 use crate::vault::VaultConnection;
 
@@ -29,10 +32,19 @@ pub(crate) const GRACE: Duration = Duration::from_secs(3);
 
 const _: () = assert!(MAX_BATCH <= MAX_IN_FLIGHT, "a batch runs at the same time");
 
+/// What the methods work on.
+#[derive(Clone)]
+pub(crate) enum Backend {
+    /// A vault that stays open for as long as the server runs.
+    Vault(watch::Receiver<Option<VaultConnection>>),
+    /// An account, whose vault the methods `setup.*` create, open and close.
+    Account(Account),
+}
+
 /// Server of JSON-RPC requests.
 #[derive(Clone)]
 pub(crate) struct Server {
-    connection: watch::Receiver<Option<VaultConnection>>,
+    backend: Backend,
     lines: LineSender,
     end: CancellationToken,
     /// Default time to try to reach the relay.
@@ -43,13 +55,13 @@ pub(crate) struct Server {
 
 impl Server {
     pub(crate) fn new(
-        connection: watch::Receiver<Option<VaultConnection>>,
+        backend: Backend,
         lines: LineSender,
         end: CancellationToken,
         timeout: Duration,
     ) -> Self {
         let permits = Arc::new(Semaphore::new(MAX_IN_FLIGHT));
-        Self { connection, lines, end, timeout, permits, tasks: TaskTracker::new() }
+        Self { backend, lines, end, timeout, permits, tasks: TaskTracker::new() }
     }
 
     /// Serves until the input ends, `stop`, or `end`. Then it finishes running requests, after `stop` for at most `grace`, and
@@ -86,7 +98,9 @@ impl Server {
 
     async fn read(&self, mut input: impl AsyncBufRead + Unpin) -> Result<(), Failure> {
         // The terminal may ask for a passphrase before the vault is open.
-        self.connection().await?;
+        if let Backend::Vault(connection) = &self.backend {
+            connected(connection).await?;
+        }
         loop {
             let next = reader::next(&mut input).await.map_err(|error| {
                 Failure::new(Exit::Other, "input", format!("cannot read standard input: {error}"))
@@ -171,33 +185,60 @@ impl Server {
             let events: Vec<_> = EVENTS.iter().map(|(name, is)| json!({ "type": name, "is": is })).collect();
             return Ok(json!({ "methods": method::all(), "events": events }));
         }
-        let call = method_call(method, params, self.timeout)?;
-        match self.end.run_until_cancelled(self.call(method, call)).await {
-            Some(outcome) => outcome,
-            None => Err(stopped().into()),
+        let outcome = self.end.run_until_cancelled(self.call(method, params)).await;
+        outcome.unwrap_or_else(|| Err(stopped().into()))
+    }
+
+    async fn call(&self, method: &Method, params: Option<Value>) -> Result<Value, Fault> {
+        match (&self.backend, setup::find(&method.name)) {
+            (Backend::Vault(connection), None) => {
+                run(connection, method, method_call(method, params, self.timeout)?).await
+            }
+            (Backend::Vault(_), Some(_)) => {
+                let message = format!("`{}` needs `posthouse rpc --setup`", method.name);
+                Err(Failure::usage("setup-not-served", message).into())
+            }
+            (Backend::Account(account), None) => {
+                let call = method_call(method, params, self.timeout)?;
+                let vault = account.vault()?;
+                // The vault closes only after its commands.
+                let outcome = vault.end.run_until_cancelled(run(&vault.connection, method, call)).await;
+                outcome.unwrap_or_else(|| Err(interrupted().into()))
+            }
+            (Backend::Account(account), Some(step)) => {
+                let params = parameters(method, params)?;
+                Ok(step.call(account.clone(), params.into()).await?)
+            }
         }
     }
+}
 
-    async fn call(&self, method: &Method, call: MethodCall) -> Result<Value, Fault> {
-        let connection = self.connection().await?;
-        let (output, items) = OutputSender::channel();
-        let command = connection.start(call.request, output);
-        let collected = CollectedOutput::collect(items, call.limit).await?;
-        let done = match collected.is_cut() {
-            true => Ok(()),
-            false => command.await.unwrap_or_else(|_| {
-                Err(Failure::new(Exit::Other, "internal", "the command stopped unexpectedly: see the log"))
-            }),
-        };
-        collected.into_result(&method.result, done)
-    }
+/// Runs the command of a method, and collects its result.
+async fn run(
+    connection: &watch::Receiver<Option<VaultConnection>>,
+    method: &Method,
+    call: MethodCall,
+) -> Result<Value, Fault> {
+    let connection = connected(connection).await?;
+    let (output, items) = OutputSender::channel();
+    let command = connection.start(call.request, output);
+    let collected = CollectedOutput::collect(items, call.limit).await?;
+    let done = match collected.is_cut() {
+        true => Ok(()),
+        false => command.await.unwrap_or_else(|_| {
+            Err(Failure::new(Exit::Other, "internal", "the command stopped unexpectedly: see the log"))
+        }),
+    };
+    collected.into_result(&method.result, done)
+}
 
-    /// Waits until the vault is open.
-    async fn connection(&self) -> Result<VaultConnection, Failure> {
-        let mut connection = self.connection.clone();
-        let open = connection.wait_for(Option::is_some).await.map_err(|_| stopped())?;
-        open.clone().ok_or_else(stopped)
-    }
+/// Waits until the vault is open.
+async fn connected(
+    connection: &watch::Receiver<Option<VaultConnection>>,
+) -> Result<VaultConnection, Failure> {
+    let mut connection = connection.clone();
+    let open = connection.wait_for(Option::is_some).await.map_err(|_| stopped())?;
+    open.clone().ok_or_else(stopped)
 }
 
 fn refusal(invalid: Invalid) -> Answer {

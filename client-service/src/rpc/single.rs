@@ -7,7 +7,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::events;
-use super::server::{GRACE, Server};
+use super::server::{Backend, GRACE, Server};
 use super::writer::{self, LineSender};
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
@@ -36,7 +36,7 @@ pub async fn serve(
         }
     });
     let (publish, connection) = watch::channel(None);
-    let server = Server::new(connection, sender.clone(), end.clone(), timeout);
+    let server = Server::new(Backend::Vault(connection), sender.clone(), end.clone(), timeout);
     let (events, received) = OutputSender::channel();
     let keeper = keep_open(VaultChannels { publish, events, end });
     let kept = async {

@@ -8,7 +8,7 @@ use tokio::io::{AsyncWriteExt as _, BufReader, DuplexStream};
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
-use super::server::{MAX_IN_FLIGHT, Server};
+use super::server::{Backend, MAX_IN_FLIGHT, Server};
 use super::writer::LineSender;
 use crate::command::history::HistoryCommand;
 use crate::command::person::PersonCommand;
@@ -58,7 +58,8 @@ impl TestServer {
         let (lines, output) = LineSender::channel();
         let (input, from) = tokio::io::duplex(1024);
         let stop = CancellationToken::new();
-        let server = Server::new(connection, lines, CancellationToken::new(), Duration::from_secs(1));
+        let server =
+            Server::new(Backend::Vault(connection), lines, CancellationToken::new(), Duration::from_secs(1));
         let served = tokio::spawn({
             let stop = stop.clone();
             async move { server.serve(BufReader::new(from), &stop, Duration::ZERO).await }
@@ -148,7 +149,7 @@ async fn a_line_that_is_too_long_is_refused_by_name() {
 }
 
 #[tokio::test]
-async fn the_version_and_the_methods_are_told() {
+async fn the_version_and_the_methods_are_listed() {
     let mut server = TestServer::new();
     server.call(1, "rpc.version", json!({})).await;
     assert_eq!(server.answer().await["result"]["protocol"], 1);
@@ -161,7 +162,7 @@ async fn the_version_and_the_methods_are_told() {
 }
 
 #[tokio::test]
-async fn whoever_asks_it_to_stop_gets_an_answer_to_what_still_runs() {
+async fn running_requests_are_answered_after_a_stop() {
     let mut server = TestServer::new();
     server.call(1, "rooms", json!({})).await;
     server.held.recv().await.unwrap();
@@ -172,7 +173,7 @@ async fn whoever_asks_it_to_stop_gets_an_answer_to_what_still_runs() {
 }
 
 #[tokio::test]
-async fn what_runs_at_the_end_of_the_input_is_finished() {
+async fn running_requests_are_finished_at_the_end_of_the_input() {
     let mut server = TestServer::new();
     for id in 0..9 {
         server.call(id, "whoami", json!({})).await;

@@ -1,4 +1,4 @@
-//! Writes complete lines of JSON to standard output.
+//! Writes complete lines of JSON.
 
 use std::io::{Error, ErrorKind};
 

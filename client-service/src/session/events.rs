@@ -52,7 +52,8 @@ async fn report_events(events: &mut Receiver<Event>, output: &OutputSender) -> R
     }
 }
 
-fn missed_events(missed: u64) -> Notice {
+/// Returns the notice for a reader that was too slow.
+pub(crate) fn missed_events(missed: u64) -> Notice {
     Notice {
         code: "events-missed".to_owned(),
         detail: format!(

@@ -235,13 +235,13 @@ pub(crate) async fn check_unquoted(session: &VaultSession, before: &str, text: &
         None => Ok(()),
         Some(name) => {
             let message =
-                format!("`{name}` is the name of a chat: put it in quotation marks, or the text behind it");
+                format!("`{name}` is the name of a chat: put it in quotation marks, or the text after it");
             Err(Failure::usage("ambiguous-room", message))
         }
     }
 }
 
-/// Returns whether a name begins with an argument, and goes on with the first words of the text behind it.
+/// Returns whether a name begins with an argument, and goes on with the first words of the text after it.
 fn goes_on(name: &str, before: &str, text: &str) -> bool {
     let (name, before) = (folded_name(name), folded_name(before));
     let typed = format!("{before} {}", folded_name(text));
@@ -464,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn what_fits_none_or_several_is_an_error_with_the_candidates() {
+    fn a_name_with_no_or_several_matches_is_an_error_with_the_candidates() {
         let id = called(1, "", RoomState::Active).room.to_string();
         for named in [&id[..7], "", "Orchard"] {
             assert_eq!(first(named), Err("unknown-room".to_owned()), "{named}");
@@ -478,7 +478,7 @@ mod tests {
     }
 
     #[test]
-    fn of_rooms_of_one_name_the_one_that_is_not_over_is_meant() {
+    fn a_shared_name_means_the_room_that_has_not_ended() {
         assert_eq!(first("Old"), Ok(5));
         // A member can break the group for a while. Its messages must not go to another group with that name.
         let broken = vec![called(1, "Garden", RoomState::Broken), called(2, "garden", RoomState::Active)];

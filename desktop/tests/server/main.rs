@@ -1,5 +1,6 @@
 //! The program without a browser: who is let in, what is served, and that its socket is the JSON-RPC of `posthouse rpc`.
 
+mod first_run;
 mod session_bus;
 
 use std::collections::BTreeSet;
@@ -26,7 +27,7 @@ struct Program {
     host: String,
     ticket: String,
     client: Client,
-    _child: Child,
+    child: Child,
 }
 
 /// Returns the command for the program. It finds no desktop, and only the browsers in the folder `bin` of its home.
@@ -58,8 +59,12 @@ impl Program {
             host: host.to_owned(),
             ticket: ticket.to_owned(),
             client: Client::builder().no_proxy().build()?,
-            _child: child,
+            child,
         })
+    }
+
+    async fn kill(mut self) -> Result<()> {
+        Ok(self.child.kill().await?)
     }
 
     fn port(&self) -> &str {
@@ -110,6 +115,12 @@ impl Socket {
             }
         }
         Ok(None)
+    }
+
+    /// Calls a method without parameters, and ignores its answer.
+    async fn tell(&mut self, method: &str) -> Result<()> {
+        let request = json!({ "jsonrpc": "2.0", "method": method });
+        Ok(self.0.send(Message::text(request.to_string())).await?)
     }
 
     async fn call(&mut self, method: &str, params: Value) -> Result<Value> {

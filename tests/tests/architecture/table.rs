@@ -248,7 +248,19 @@ pub(crate) const MODULES: &[Module] = &[
     },
     Module {
         folder: "client-service",
-        modules: &["command", "failure", "output", "platform", "rpc", "session", "unlock", "vault"],
+        modules: &[
+            "account",
+            "command",
+            "enrolment",
+            "failure",
+            "open_vault",
+            "output",
+            "platform",
+            "rpc",
+            "session",
+            "unlock",
+            "vault",
+        ],
         never: &[
             "std::env",
             "std::io::IsTerminal",
@@ -273,7 +285,7 @@ pub(crate) const MODULES: &[Module] = &[
     Module {
         folder: "client-service",
         modules: &["command", "session"],
-        never: &["crate::platform", "crate::rpc", "crate::vault"],
+        never: &["crate::account", "crate::platform", "crate::rpc", "crate::vault"],
         why: "a command runs the same way from the command line, a running `listen` and JSON-RPC",
     },
     Module {

@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn what_somebody_typed_ahead_stays() {
+    fn keys_typed_ahead_are_kept() {
         let (terminal, mut program) = open();
         (&terminal).write_all(b"ls\n").unwrap();
         // The terminal shows what is typed as soon as the program can read it.

@@ -187,7 +187,7 @@ fn a_photo_is_turned_as_its_camera_was_held() {
 }
 
 #[test]
-fn what_is_no_picture_or_too_large_is_refused() {
+fn invalid_and_oversized_pictures_are_refused() {
     let refused = |bytes: &[u8]| Protocol::Blocks(Colours::All).draw(bytes, PLACE).unwrap_err();
     assert_eq!(refused(b""), PictureError::Format);
     assert_eq!(refused(b"BM\x1b]0;title\x07"), PictureError::Format);

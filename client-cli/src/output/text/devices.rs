@@ -1,4 +1,4 @@
-//! Devices, as people read them.
+//! Devices as text.
 
 use posthouse_client::{Device, HistoryProgress, RevokedDevice};
 use posthouse_service::output::line::{AccountDeleted, Enrolled};
@@ -8,12 +8,12 @@ use qrcode::render::unicode::Dense1x2;
 
 use crate::output::style::{Style, clean, time};
 
-/// Digits of an id that stand for a device.
+/// Number of digits of a device id that are shown.
 const DIGITS: usize = 8;
-/// How wide a bar is that fills, characters.
+/// Width of a progress bar, characters.
 const BAR: u64 = 24;
 
-/// The code that a new device shows, to be scanned or typed.
+/// Formats the code that a new device shows, to be scanned or typed.
 pub(super) fn code(alias: &Alias, code: &str, scan: &str, style: Style) -> String {
     // Light on dark, as most terminals are.
     let drawn = QrCode::new(scan).map(|code| {
@@ -58,7 +58,7 @@ pub(super) fn recovered(enrolled: &Enrolled, style: Style) -> String {
     )
 }
 
-/// How far history has come.
+/// Formats the progress of a history transfer.
 pub(super) fn history(news: HistoryProgress, style: Style) -> String {
     let where_to = if news.incoming { "from your other device" } else { "to your new device" };
     if news.percent >= 100 {
@@ -69,7 +69,7 @@ pub(super) fn history(news: HistoryProgress, style: Style) -> String {
     format!("Your history comes {where_to}  {} {:>3} %", style.bold(&bar), news.percent)
 }
 
-/// One device, on one line.
+/// Formats a device, on one line.
 pub(super) fn device(device: &Device, style: Style) -> String {
     let id: String = device.device.to_string().chars().take(DIGITS).collect();
     let name = device.name.as_ref().map_or_else(|| "(no name)".to_owned(), |name| clean(name));

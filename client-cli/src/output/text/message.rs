@@ -12,9 +12,9 @@ use crate::output::style::{Style, clean, day, hanging, indented, now, time};
 
 /// Indentation of a line that belongs to the one above it.
 pub(crate) const BELOW: usize = 4;
-/// What stands in front of a line of a quoted text.
+/// Prefix of each line of a quoted text.
 const QUOTED: &str = "\n    > ";
-/// Column in which the text of a message begins on a terminal, behind the time and the number.
+/// Column in which the text of a message begins on a terminal, after the time and the number.
 pub(crate) const TEXT_COLUMN: usize = 12;
 
 /// A message and everything that is known of it.
@@ -53,7 +53,7 @@ pub(super) fn whole(message: &Message, style: Style) -> String {
     line
 }
 
-/// What somebody did to a message.
+/// Formats a reaction, edit or deletion.
 pub(super) fn marked(marked: &MessageUpdate, style: Style) -> String {
     let by = name(marked.alias.as_ref(), Some(&marked.account));
     let with = marked.reaction.as_deref().map(clean).unwrap_or_default();
@@ -103,7 +103,7 @@ fn who(message: &Message) -> String {
         (Direction::Out, None) => "you".to_owned(),
         (Direction::In, _) => {
             let alias = name(message.sender.as_ref(), message.account.as_ref());
-            // Commands take the address, so it also stands beside a name that the user gave.
+            // Commands take the address, so it also appears beside a name that the user gave.
             match message.shown_sender() {
                 Some(shown) if shown.name != alias => format!("{} ({alias})", shown.name),
                 _ => alias,
@@ -120,7 +120,7 @@ fn name(alias: Option<&Alias>, account: Option<&AccountId>) -> String {
     }
 }
 
-/// Returns the text of a poll with the voters behind each answer. A vote is a reaction with the number of the answer.
+/// Returns the text of a poll with the voters after each answer. A vote is a reaction with the number of the answer.
 pub(crate) fn with_votes(message: &Message) -> Option<String> {
     let mut lines = message.text.as_deref()?.lines();
     let mut text = lines.next()?.to_owned();
@@ -142,7 +142,7 @@ pub(crate) fn with_votes(message: &Message) -> Option<String> {
     (answers >= 2).then_some(text)
 }
 
-/// Returns whether a reaction is a vote in a poll, which stands behind its answer.
+/// Returns whether a reaction is a vote in a poll, which appears after its answer.
 pub(crate) fn is_vote(reaction: &str) -> bool {
     reaction.parse::<u8>().is_ok()
 }

@@ -36,7 +36,7 @@ pub(crate) fn revoke_question(device: &str, added: &[Device]) -> String {
     devices::revoke_question(device, added, Style::new(false))
 }
 
-/// Returns whether an event tells only what the program does by itself. Failures are told.
+/// Returns whether an event only reports background work. Failures do not count as that.
 pub(crate) fn is_housekeeping(line: &Line) -> bool {
     match line {
         Line::Delivery(delivery) => delivery.reason.is_none(),

@@ -1,4 +1,4 @@
-//! People, what is kept of them, and reports about them.
+//! Contacts, profiles and abuse reports as text.
 
 use std::fmt::Write as _;
 
@@ -8,7 +8,7 @@ use posthouse_service::output::line::ProfileLine;
 use super::room::name;
 use crate::output::style::{Style, clean, indented};
 
-/// Somebody, with what is kept of them.
+/// Formats a person with their contact details.
 pub(super) fn person(person: &Person, style: Style) -> String {
     let alias = person.alias.as_ref().map_or_else(|| person.account.to_string(), ToString::to_string);
     let mut line = match &person.name {
@@ -59,13 +59,13 @@ pub(super) fn safety_number(safety: &SafetyNumber, style: Style) -> String {
     )
 }
 
-/// Groups of digits, four on a line, as they are read aloud.
+/// Formats groups of digits, four on a line, for reading aloud.
 fn digits(number: &str) -> String {
     let groups: Vec<&str> = number.split_whitespace().collect();
     groups.chunks(4).map(|groups| format!("    {}", groups.join(" "))).collect::<Vec<_>>().join("\n")
 }
 
-/// What somebody says of themselves.
+/// Formats a profile.
 pub(super) fn profile(line: &ProfileLine, style: Style) -> String {
     let profile = &line.profile;
     if profile.name.is_empty() && profile.status.is_empty() && profile.picture.is_none() {
@@ -81,7 +81,7 @@ pub(super) fn profile(line: &ProfileLine, style: Style) -> String {
     text
 }
 
-/// A report, as a letter. Its times are UTC: its reader's clock may show another zone.
+/// Formats a report as a letter. Its times are UTC: its reader's clock may show another zone.
 pub(super) fn report(report: &AbuseReport) -> String {
     let mut text = format!(
         "Report of {}\nby     {} (account {})\nabout  {} (account {})\n",

@@ -14,7 +14,7 @@ fn who(alias: Option<&Alias>, account: &AccountId) -> String {
     alias.map_or_else(|| account.to_string(), ToString::to_string)
 }
 
-/// How far an own message has come.
+/// Formats the receipts of a sent message.
 pub(crate) fn tally(tally: &ReceiptCounts) -> String {
     let ReceiptCounts { people, delivered, read } = *tally;
     match (people, delivered, read) {
@@ -79,7 +79,7 @@ pub(super) fn presence(presence: &Presence, style: Style) -> String {
     }
 }
 
-/// How this device is woken.
+/// Formats the wake-up settings of this device.
 pub(super) fn wake(wake: &WakeLine) -> String {
     let Some(endpoint) = &wake.endpoint else {
         return "Nothing wakes this device: see `posthouse wake set --help`".to_owned();
@@ -96,7 +96,7 @@ pub(super) fn wake(wake: &WakeLine) -> String {
     format!("{} wakes this device {every}{quiet}{muted}.", clean(endpoint))
 }
 
-/// How far a wake-up came.
+/// Formats the hops of a test wake-up.
 pub(super) fn wake_test(hops: &[WakeHop]) -> String {
     let line = |hop: &WakeHop| {
         format!("{:7}{}: {}", if hop.ok { "ok" } else { "FAILED" }, clean(&hop.name), clean(&hop.detail))

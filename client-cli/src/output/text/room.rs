@@ -1,4 +1,4 @@
-//! Rooms of many, their members and their changes, as people read them.
+//! Rooms, their members and their changes as text.
 
 use std::fmt::Write as _;
 
@@ -9,7 +9,7 @@ use unicode_width::UnicodeWidthStr as _;
 
 use crate::output::style::{Style, clean, indented, moment, now};
 
-/// How somebody is called.
+/// Returns the name of a person.
 pub(crate) fn name(peer: &PeerRef) -> String {
     peer.alias.as_ref().map_or_else(|| peer.account.to_string(), ToString::to_string)
 }
@@ -17,7 +17,7 @@ pub(crate) fn name(peer: &PeerRef) -> String {
 /// Width of the name of a room in a list, columns.
 const NAME_WIDTH: usize = 28;
 
-/// A room in a list, on one line. `room show` has its id and the rest.
+/// Formats a room for a list, on one line. `room show` has its id and the rest.
 pub(crate) fn room(room: &RoomSummary, style: Style) -> String {
     let title = title(room);
     let gap = " ".repeat(NAME_WIDTH.saturating_sub(title.width()).max(2));
@@ -37,7 +37,7 @@ fn title(room: &RoomSummary) -> String {
     }
 }
 
-/// Returns what there is to say of a room, besides its name.
+/// Returns the remarks after the name of a room.
 fn about(room: &RoomSummary, style: Style) -> String {
     let mut notes = Vec::new();
     if room.unread > 0 {
@@ -77,7 +77,7 @@ fn foot(room: &RoomSummary, style: Style) -> String {
     style.dim(&format!("{} epoch {} suite {} hub {}", room.room, room.epoch, room.suite, room.hub))
 }
 
-/// All of one room.
+/// Formats the details of a room.
 pub(crate) fn details(details: &RoomDetails, style: Style) -> String {
     let mut lines = vec![format!("{}  {}", style.bold(&title(&details.room)), about(&details.room, style))];
     if !details.description.is_empty() {
@@ -121,7 +121,7 @@ fn member(member: &RoomMember, style: Style) -> String {
     line
 }
 
-/// A wanted change.
+/// Formats a requested change.
 pub(crate) fn change(change: &ChangeStatus, style: Style) -> String {
     let what = clean(&change.change.to_string());
     let mut line = match change.state {
@@ -135,7 +135,7 @@ pub(crate) fn change(change: &ChangeStatus, style: Style) -> String {
     line
 }
 
-/// A room that was made.
+/// Formats a new room.
 pub(crate) fn created(created: &RoomCreated, style: Style) -> String {
     let what = if created.announcement { "room for announcements" } else { "group" };
     let mut lines = vec![format!("{}  a new {what}", style.bold(&clean(&created.name)))];
@@ -144,7 +144,7 @@ pub(crate) fn created(created: &RoomCreated, style: Style) -> String {
     lines.join("\n")
 }
 
-/// What a room says of itself now.
+/// Formats the profile of a room.
 pub(crate) fn profile(line: &RoomProfileLine, style: Style) -> String {
     let profile = &line.profile;
     let mut text = format!("The room is now called {}", style.bold(&clean(&profile.name)));

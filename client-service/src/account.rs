@@ -1,0 +1,353 @@
+//! The account of a profile, from the first run to an open vault.
+//!
+//! ```text
+//! new ── register ──▶ words ── words_noted ──┐
+//!  ├──── link ──────▶ link ─── link_finish ──┼──▶ open ── lock ──▶ locked
+//!  └──── recover ────────────────────────────┘     ▲────── unlock ───┘
+//! ```
+//!
+//! Programs take these steps with the methods `setup.*`.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use posthouse_client::{Client, NewPerson, OldDevices, Profile, Report, Unlock};
+use posthouse_spec::Alias;
+use serde::Serialize;
+use tokio::sync::{Mutex, watch};
+use tokio_util::sync::CancellationToken;
+use utoipa::ToSchema;
+use zeroize::Zeroizing;
+
+use crate::enrolment::{Enrolment, LinkOffer, Linking, NewAccount};
+use crate::failure::{Exit, Failure};
+use crate::open_vault::{Events, OpenVault};
+use crate::platform::Platform;
+
+/// A passphrase that a person has typed. Without one, or with an empty one, the default unlocks the vault.
+pub(crate) type Passphrase = Option<Zeroizing<String>>;
+
+/// How far a profile is on its way to an open vault.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum Phase {
+    /// The profile has no vault.
+    New,
+    /// The account is registered, and the person has to note its 24 words.
+    Words,
+    /// This device is being linked.
+    Link,
+    /// The vault is closed.
+    Locked,
+    /// The vault is open.
+    Open,
+}
+
+/// The state of a profile.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+pub struct AccountStatus {
+    /// How far the profile is.
+    pub phase: Phase,
+    /// Why the vault did not open the last time, or has closed by itself.
+    pub why: Option<ClosedReason>,
+}
+
+/// Why a vault is closed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+pub struct ClosedReason {
+    /// The stable name of the error.
+    pub code: String,
+    /// What has failed, and what to do.
+    pub message: String,
+}
+
+impl From<Failure> for ClosedReason {
+    fn from(failure: Failure) -> Self {
+        Self { code: failure.code, message: failure.message }
+    }
+}
+
+/// A step that waits for the person, with what will open the vault after it.
+enum Pending {
+    Words(NewAccount, Unlock),
+    Link(SharedLinking, Unlock),
+}
+
+/// A linking that one call waits for while another may cancel it.
+#[derive(Clone)]
+struct SharedLinking {
+    linking: Arc<Mutex<Option<Linking>>>,
+    cancelled: CancellationToken,
+}
+
+/// The account of a profile. Clones share it.
+#[derive(Clone)]
+pub struct Account(Arc<Shared>);
+
+struct Shared {
+    platform: Box<dyn Platform>,
+    profile: Profile,
+    default_unlock: Unlock,
+    /// Locked during each step, so that two clients do not create or open the vault at once.
+    pending: Mutex<Option<Pending>>,
+    vault: watch::Sender<Option<OpenVault>>,
+    events: Events,
+    closed_reason: parking_lot::Mutex<Option<ClosedReason>>,
+    /// What has opened the vault, kept to show words that were never noted.
+    opened_with: parking_lot::Mutex<Option<Unlock>>,
+}
+
+impl Account {
+    /// Creates the account with its vault closed. A step without a passphrase uses `unlock`, or else the keyring.
+    pub fn new(platform: impl Platform + 'static, profile: Profile, unlock: Option<Unlock>) -> Self {
+        Self(Arc::new(Shared {
+            platform: Box::new(platform),
+            profile,
+            default_unlock: unlock.unwrap_or(Unlock::Keyring),
+            pending: Mutex::default(),
+            vault: watch::Sender::new(None),
+            events: Events::new(),
+            closed_reason: parking_lot::Mutex::default(),
+            opened_with: parking_lot::Mutex::default(),
+        }))
+    }
+
+    /// Returns the phase, after the step that is running.
+    pub async fn status(&self) -> AccountStatus {
+        let pending = self.0.pending.lock().await;
+        let phase = match &*pending {
+            _ if self.is_open() => Phase::Open,
+            Some(Pending::Words(..)) => Phase::Words,
+            Some(Pending::Link(..)) => Phase::Link,
+            None if Client::exists(&self.0.profile) => Phase::Locked,
+            None => Phase::New,
+        };
+        AccountStatus { phase, why: self.0.closed_reason.lock().clone() }
+    }
+
+    /// Returns whether the vault is open.
+    pub fn is_open(&self) -> bool {
+        self.0.vault.borrow().is_some()
+    }
+
+    /// Opens the vault if there is one that needs no passphrase. Otherwise [`Self::status`] says why it is closed.
+    pub async fn try_unlock(&self) {
+        if Client::exists(&self.0.profile) {
+            let _ = self.unlock(None).await;
+        }
+    }
+
+    /// Opens the vault, unless it is open.
+    ///
+    /// # Errors
+    /// There is no vault, or the passphrase is wrong or missing.
+    pub async fn unlock(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
+        let _pending = self.0.pending.lock().await;
+        if self.is_open() { Ok(()) } else { self.open(self.unlock_with(passphrase)).await }
+    }
+
+    /// Interrupts the running commands, and closes the vault.
+    pub async fn lock(&self) {
+        *self.0.opened_with.lock() = None;
+        if let Some(vault) = self.take_vault(|_| true) {
+            vault.end.cancel();
+            // The task that watches the vault keeps the reason.
+            let _ = vault.ended().await;
+        }
+    }
+
+    /// Returns the open vault.
+    pub(crate) fn vault(&self) -> Result<OpenVault, Failure> {
+        let closed = || Failure::new(Exit::Vault, "vault-closed", "the vault is closed");
+        self.0.vault.borrow().clone().ok_or_else(closed)
+    }
+
+    /// Reports when the vault is opened or closed.
+    pub(crate) fn watch(&self) -> watch::Receiver<Option<OpenVault>> {
+        self.0.vault.subscribe()
+    }
+
+    pub(crate) fn events(&self) -> &Events {
+        &self.0.events
+    }
+
+    /// Creates an account. Its vault is opened when the person has noted the words.
+    pub(crate) async fn register(
+        &self,
+        alias: &Alias,
+        relay_url: Option<&str>,
+        invite: Option<&str>,
+        passphrase: Passphrase,
+    ) -> Result<(), Failure> {
+        let mut pending = self.0.pending.lock().await;
+        let (unlock, name) = (self.unlock_with(passphrase), self.0.platform.device_name());
+        let account = self.enrolment(alias, relay_url, &name).register(unlock.clone(), invite).await?;
+        *pending = Some(Pending::Words(account, unlock));
+        Ok(())
+    }
+
+    /// Returns the registration that waits for a one-time code or a sign-in.
+    pub(crate) async fn new_person(&self, passphrase: Passphrase) -> Result<NewPerson, Failure> {
+        Ok(Box::pin(Client::new_person(&self.0.profile, self.unlock_with(passphrase))).await?)
+    }
+
+    /// Returns the 24 words of the new account.
+    pub(crate) async fn words(&self) -> Result<Zeroizing<String>, Failure> {
+        match &*self.0.pending.lock().await {
+            Some(Pending::Words(account, _)) => Ok(account.words()),
+            _ => Err(Failure::usage("no-words", "the words are shown only once, after the registration")),
+        }
+    }
+
+    /// Erases the words, and opens the vault.
+    pub(crate) async fn words_noted(&self) -> Result<(), Failure> {
+        let mut pending = self.0.pending.lock().await;
+        let words = pending.take_if(|pending| matches!(pending, Pending::Words(..)));
+        let Some(Pending::Words(account, unlock)) = words else { return Ok(()) };
+        account.words_noted().await?;
+        self.open(unlock).await
+    }
+
+    /// Closes the vault, and returns to the words that were never noted.
+    pub(crate) async fn show_words_again(&self, alias: &Alias) -> Result<(), Failure> {
+        let unlock = self.0.opened_with.lock().clone().unwrap_or(Unlock::Keyring);
+        self.lock().await;
+        let mut pending = self.0.pending.lock().await;
+        let account = NewAccount::resume(&self.0.profile, unlock.clone(), alias).await?;
+        *pending = Some(Pending::Words(account, unlock));
+        Ok(())
+    }
+
+    /// Begins to link this device, in place of a linking in progress.
+    pub(crate) async fn link(
+        &self,
+        alias: &Alias,
+        relay_url: Option<&str>,
+        passphrase: Passphrase,
+    ) -> Result<LinkOffer, Failure> {
+        self.link_cancel().await?;
+        let mut pending = self.0.pending.lock().await;
+        let (unlock, name) = (self.unlock_with(passphrase), self.0.platform.device_name());
+        let linking = self.enrolment(alias, relay_url, &name).link(unlock.clone()).await?;
+        let offer = linking.offer();
+        let shared = SharedLinking {
+            linking: Arc::new(Mutex::new(Some(linking))),
+            cancelled: CancellationToken::new(),
+        };
+        *pending = Some(Pending::Link(shared, unlock));
+        Ok(offer)
+    }
+
+    /// Waits for the other device. Returns the number that both show. A failure ends the linking.
+    pub(crate) async fn link_number(&self) -> Result<String, Failure> {
+        let SharedLinking { linking, cancelled } = match &*self.0.pending.lock().await {
+            Some(Pending::Link(shared, _)) => shared.clone(),
+            _ => return Err(no_link()),
+        };
+        let mut linking = linking.try_lock().map_err(|_| no_link())?;
+        let number = cancelled.run_until_cancelled(linking.as_mut().ok_or_else(no_link)?.number()).await;
+        drop(linking);
+        let number = number.ok_or_else(no_link)?;
+        if number.is_err() {
+            self.link_cancel().await?;
+        }
+        Ok(number?)
+    }
+
+    /// Ends the linking. If the numbers are the same, this device joins the account and opens its vault.
+    pub(crate) async fn link_finish(&self, is_same_number: bool) -> Result<(), Failure> {
+        let mut pending = self.0.pending.lock().await;
+        let Some(Pending::Link(shared, unlock)) = &*pending else { return Err(no_link()) };
+        // It is locked while `link_number` waits: then there was no number to compare.
+        let linking = shared.linking.try_lock().ok().and_then(|mut linking| linking.take());
+        let (linking, unlock) = (linking.ok_or_else(no_link)?, unlock.clone());
+        *pending = None;
+        if !is_same_number {
+            return Ok(linking.cancel().await?);
+        }
+        linking.finish().await?.client.close().await?;
+        self.open(unlock).await
+    }
+
+    /// Gives up a linking in progress.
+    ///
+    /// # Errors
+    /// The vault fails.
+    pub async fn link_cancel(&self) -> Result<(), Failure> {
+        let mut pending = self.0.pending.lock().await;
+        let link = pending.take_if(|pending| matches!(pending, Pending::Link(..)));
+        let Some(Pending::Link(shared, _)) = link else { return Ok(()) };
+        shared.cancelled.cancel();
+        let linking = shared.linking.lock().await.take();
+        match linking {
+            Some(linking) => Ok(linking.cancel().await?),
+            None => Ok(()),
+        }
+    }
+
+    /// Recovers an account with its 24 words, and opens its vault. Returns what `backup` has restored.
+    pub(crate) async fn recover(
+        &self,
+        alias: &Alias,
+        relay_url: Option<&str>,
+        words: &str,
+        backup: Option<&Path>,
+        old: OldDevices,
+        passphrase: Passphrase,
+    ) -> Result<Option<Report>, Failure> {
+        let _pending = self.0.pending.lock().await;
+        let (unlock, name) = (self.unlock_with(passphrase), self.0.platform.device_name());
+        let joined =
+            self.enrolment(alias, relay_url, &name).recover(unlock.clone(), words, backup, old).await?;
+        joined.client.close().await?;
+        self.open(unlock).await?;
+        Ok(joined.restored)
+    }
+
+    fn enrolment<'a>(
+        &'a self,
+        alias: &'a Alias,
+        relay_url: Option<&'a str>,
+        device_name: &'a str,
+    ) -> Enrolment<'a> {
+        Enrolment { profile: &self.0.profile, alias, relay_url, device_name }
+    }
+
+    fn unlock_with(&self, passphrase: Passphrase) -> Unlock {
+        let passphrase = passphrase.filter(|passphrase| !passphrase.is_empty());
+        passphrase.map_or_else(|| self.0.default_unlock.clone(), Unlock::Passphrase)
+    }
+
+    async fn open(&self, unlock: Unlock) -> Result<(), Failure> {
+        // The platform tries the keyring by itself, and then reports that a passphrase is needed.
+        let given = Some(unlock.clone()).filter(|unlock| !matches!(unlock, Unlock::Keyring));
+        let opened = OpenVault::start(&*self.0.platform, &self.0.profile, given, self.0.events.clone()).await;
+        *self.0.closed_reason.lock() = opened.as_ref().err().cloned().map(ClosedReason::from);
+        let vault = opened?;
+        *self.0.opened_with.lock() = Some(unlock);
+        self.0.vault.send_replace(Some(vault.clone()));
+        let account = self.clone();
+        // Ends with the vault.
+        tokio::spawn(async move {
+            if let Some(failure) = vault.ended().await {
+                *account.0.closed_reason.lock() = Some(failure.into());
+            }
+            account.take_vault(|current| current.connection.same_channel(&vault.connection));
+        });
+        Ok(())
+    }
+
+    /// Removes the open vault if `is_meant`. Watchers are woken only then.
+    fn take_vault(&self, is_meant: impl FnOnce(&mut OpenVault) -> bool) -> Option<OpenVault> {
+        let mut taken = None;
+        self.0.vault.send_if_modified(|vault| {
+            taken = vault.take_if(is_meant);
+            taken.is_some()
+        });
+        taken
+    }
+}
+
+fn no_link() -> Failure {
+    Failure::usage("no-link", "no linking is in progress: begin again")
+}

@@ -1,0 +1,182 @@
+//! The three ways in which a device gets into an account: it registers a new one, is linked by another device, or recovers one
+//! with the 24 words.
+//!
+//! Each way is a few steps, between which a person has to read or decide something. The terminal takes them in one command and
+//! asks in between. [`Account`](crate::account::Account) keeps the state between them for programs.
+
+use std::path::Path;
+
+use posthouse_client::{
+    Client, ClientError, HistoryError, NewDevice, OldDevices, Profile, Recovery, Report, Unlock,
+};
+use posthouse_spec::client::linking::SCHEME;
+use posthouse_spec::{Alias, DeviceId};
+use serde::Serialize;
+use utoipa::ToSchema;
+use zeroize::Zeroizing;
+
+use crate::output::line::{Enrolled, Registered};
+
+/// A new device, and the account that it is for.
+#[derive(Debug, Clone, Copy)]
+pub struct Enrolment<'a> {
+    /// The profile that gets the vault.
+    pub profile: &'a Profile,
+    /// The alias of the account.
+    pub alias: &'a Alias,
+    /// The URL of the relay, if it is not `https://` and the domain of the alias.
+    pub relay_url: Option<&'a str>,
+    /// The name of this device.
+    pub device_name: &'a str,
+}
+
+impl Enrolment<'_> {
+    /// Creates the account. After a failure, another call continues with the same keys.
+    ///
+    /// # Errors
+    /// The vault or the relay fails. The code is `proof-required` if the relay first wants a one-time code or a sign-in.
+    pub async fn register(self, unlock: Unlock, invite: Option<&str>) -> Result<NewAccount, ClientError> {
+        let created =
+            Box::pin(Client::register(self.profile, unlock, self.alias, self.relay_url, invite)).await?;
+        let device = created.client.whoami().await?.device.to_string();
+        created.client.name_device(&device, self.device_name).await?;
+        Ok(NewAccount(created))
+    }
+
+    /// Begins to link this device to the account.
+    ///
+    /// # Errors
+    /// The vault or the relay fails.
+    pub async fn link(self, unlock: Unlock) -> Result<Linking, ClientError> {
+        let link = Client::link(self.profile, unlock, self.alias, self.relay_url, self.device_name);
+        Box::pin(link).await.map(Linking)
+    }
+
+    /// Recovers the account with its 24 words, after restoring the history from `backup`.
+    ///
+    /// # Errors
+    /// The words are wrong, or the backup, the vault or the relay fails.
+    pub async fn recover(
+        self,
+        unlock: Unlock,
+        words: &str,
+        backup: Option<&Path>,
+        old: OldDevices,
+    ) -> Result<Joined, ClientError> {
+        let mut restored = None;
+        if let Some(file) = backup {
+            match Box::pin(Client::restore_backup(self.profile, unlock.clone(), file, words)).await {
+                // An interrupted attempt has restored it.
+                Err(ClientError::History(HistoryError::HasVault)) => {}
+                report => restored = Some(report?),
+            }
+        }
+        let how =
+            Recovery { alias: self.alias, relay_url: self.relay_url, words, name: self.device_name, old };
+        let recovered = Box::pin(Client::recover(self.profile, unlock, how)).await?;
+        Ok(Joined { client: recovered.client, revoked: recovered.revoked, restored })
+    }
+}
+
+/// An account whose 24 words the person has not noted yet.
+pub struct NewAccount(posthouse_client::Registered);
+
+impl NewAccount {
+    /// Opens the vault of an account whose words were never shown completely.
+    pub(crate) async fn resume(
+        profile: &Profile,
+        unlock: Unlock,
+        alias: &Alias,
+    ) -> Result<Self, ClientError> {
+        Box::pin(Client::register(profile, unlock, alias, None, None)).await.map(Self)
+    }
+
+    /// Returns the 24 words.
+    pub fn words(&self) -> Zeroizing<String> {
+        self.0.recovery_code.clone()
+    }
+
+    /// Returns the account and its words as a line of output.
+    ///
+    /// # Errors
+    /// The vault fails.
+    pub async fn line(&self) -> Result<Registered, ClientError> {
+        let who = self.0.client.whoami().await?;
+        let (alias, account, device, relay_url) = (who.alias, who.account, who.device, who.relay_url);
+        Ok(Registered { alias, account, device, relay_url, recovery_code: self.0.recovery_code.to_string() })
+    }
+
+    /// Erases the words from the vault, and closes it.
+    ///
+    /// # Errors
+    /// The vault fails.
+    pub async fn words_noted(self) -> Result<(), ClientError> {
+        self.0.client.recovery_code_shown().await?;
+        self.0.client.close().await
+    }
+}
+
+/// What a device of the account needs to link a new one.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct LinkOffer {
+    /// The code to type.
+    pub code: String,
+    /// The content of its QR code.
+    pub scan: String,
+}
+
+/// A linking in progress. End it with [`Self::finish`] or [`Self::cancel`], or the other device waits.
+pub struct Linking(NewDevice);
+
+impl Linking {
+    /// Returns the code for the other device.
+    pub fn offer(&self) -> LinkOffer {
+        let code = self.0.code();
+        LinkOffer { code: code.to_string(), scan: format!("{SCHEME}{code}") }
+    }
+
+    /// Waits for the other device. Returns the number that both show.
+    ///
+    /// # Errors
+    /// Nobody answers in time, or the relay fails.
+    pub async fn number(&mut self) -> Result<String, ClientError> {
+        self.0.wait_for_existing_device().await
+    }
+
+    /// Joins the account, after the person has confirmed that both numbers are the same.
+    ///
+    /// # Errors
+    /// The other device declines, or the vault or the relay fails.
+    pub async fn finish(self) -> Result<Joined, ClientError> {
+        Ok(Joined { client: Box::pin(self.0.finish()).await?, revoked: Vec::new(), restored: None })
+    }
+
+    /// Gives up, and tells the other device.
+    ///
+    /// # Errors
+    /// The vault fails.
+    pub async fn cancel(self) -> Result<(), ClientError> {
+        self.0.cancel().await
+    }
+}
+
+/// A device that has joined an existing account.
+pub struct Joined {
+    /// The open vault. The caller closes it.
+    pub client: Client,
+    /// What a backup has restored.
+    pub restored: Option<Report>,
+    revoked: Vec<DeviceId>,
+}
+
+impl Joined {
+    /// Returns the account and this device as a line of output.
+    ///
+    /// # Errors
+    /// The vault fails.
+    pub async fn line(&self) -> Result<Enrolled, ClientError> {
+        let who = self.client.whoami().await?;
+        let (alias, account, device, relay_url) = (who.alias, who.account, who.device, who.relay_url);
+        Ok(Enrolled { alias, account, device, relay_url, revoked: self.revoked.clone() })
+    }
+}

@@ -1,0 +1,101 @@
+//! The first run, as a program takes it through `posthouse rpc --setup` and as a page takes it through the desktop program.
+
+use anyhow::{Context as _, Result, ensure};
+use posthouse_tests::{CliUser, Network};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use crate::{Program, Socket};
+
+const ALICE: &str = "alice@a.localhost";
+
+/// Starts the desktop program on an empty profile, and connects as its page.
+async fn new_desktop() -> Result<(Socket, Program, TempDir)> {
+    let home = TempDir::new()?;
+    let program = Program::start(home.path(), Some(&home.path().join("key"))).await?;
+    let mut socket = program.socket(&json!({ "ticket": program.ticket })).await?;
+    ensure!(socket.call("desktop.status", json!({})).await?["phase"] == "new");
+    Ok((socket, program, home))
+}
+
+fn fails_with(answer: Result<Value>, code: &str) -> Result<()> {
+    let error = answer.err().with_context(|| format!("no error, but `{code}` was expected"))?.to_string();
+    ensure!(error.contains(&format!("\"code\":\"{code}\"")), "`{code}` was expected: {error}");
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_program_registers_and_a_window_is_linked_to_it() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let alice = CliUser::new(&network, ALICE)?;
+    let account = json!({ "alias": ALICE, "relay": alice.relay_url() });
+
+    // Without the option, a profile without an account is an error.
+    ensure!(alice.rpc()?.event("stopped").await?["code"] == "no-vault");
+    let mut rpc = alice.rpc_with(&["--setup"])?;
+    ensure!(rpc.call("setup.status", json!({})).await? == json!({ "phase": "new", "why": null }));
+    fails_with(rpc.call("whoami", json!({})).await, "vault-closed")?;
+    fails_with(rpc.call("setup.register", json!({ "name": ALICE })).await, "bad-parameters")?;
+    rpc.call("setup.register", account.clone()).await?;
+    ensure!(rpc.call("setup.status", json!({})).await?["phase"] == "words");
+    ensure!(rpc.call("setup.words", json!({})).await?["words"].as_array().map(Vec::len) == Some(24));
+    rpc.call("setup.words_noted", json!({})).await?;
+    fails_with(rpc.call("setup.words", json!({})).await, "no-words")?;
+    rpc.event("vault-opened").await?;
+    rpc.event("caught-up").await?;
+
+    // A linking is given up while the page waits for the other device.
+    let (mut page, _program, _home) = new_desktop().await?;
+    page.call("desktop.link", account.clone()).await?;
+    page.tell("desktop.link_number").await?;
+    page.call("desktop.link_cancel", json!({})).await?;
+    fails_with(page.call("desktop.link_finish", json!({ "yes": true })).await, "no-link")?;
+
+    let offer = page.call("setup.link", account).await?;
+    let (here, there) = tokio::try_join!(
+        page.call("desktop.link_number", json!({})),
+        rpc.call("device_link", json!({ "code": offer["code"] })),
+    )?;
+    ensure!(here["number"].is_string() && here["number"] == there["number"], "{here} and {there}");
+    tokio::try_join!(
+        page.call("desktop.link_finish", json!({ "yes": true })),
+        rpc.call("device_confirm", json!({ "same": true })),
+    )?;
+    ensure!(page.call("whoami", json!({})).await?["alias"] == ALICE);
+
+    rpc.call("setup.lock", json!({})).await?;
+    rpc.event("vault-closed").await?;
+    fails_with(rpc.call("whoami", json!({})).await, "vault-closed")?;
+    rpc.call("setup.unlock", json!({})).await?;
+    ensure!(rpc.call("whoami", json!({})).await?["alias"] == ALICE);
+    ensure!(rpc.close().await?.1 == Some(0));
+    fails_with(alice.rpc()?.call("setup.lock", json!({})).await, "setup-not-served")
+}
+
+#[tokio::test]
+async fn a_window_shows_unnoted_words_again_and_another_recovers_with_them() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let relay = network.relay("a.localhost").http_url();
+    let (mut page, program, home) = new_desktop().await?;
+    let form = json!({ "alias": ALICE, "relay": relay, "invite": "", "passphrase": "" });
+    page.call("desktop.register", form).await?;
+    let words = page.call("desktop.words", json!({})).await?;
+
+    // The program ends before the words were noted.
+    program.kill().await?;
+    let program = Program::start(home.path(), Some(&home.path().join("key"))).await?;
+    let mut page = program.socket(&json!({ "ticket": program.ticket })).await?;
+    page.call("desktop.show_words_again", json!({})).await?;
+    ensure!(page.call("desktop.words", json!({})).await? == words);
+    page.call("desktop.words_noted", json!({})).await?;
+    ensure!(page.call("desktop.status", json!({})).await?["phase"] == "open");
+
+    let words: Vec<String> = serde_json::from_value(words["words"].clone())?;
+    let (mut other, _program, _home) = new_desktop().await?;
+    let form = json!({ "alias": ALICE, "relay": relay, "words": words.join(" "), "backup": null });
+    ensure!(other.call("desktop.recover", form).await? == json!({ "missing_files": 0, "damaged": false }));
+    ensure!(other.call("whoami", json!({})).await?["alias"] == ALICE);
+    Ok(())
+}
