@@ -3,6 +3,7 @@
 pub(crate) mod generated;
 pub(crate) mod names;
 pub(crate) mod parse;
+mod topics;
 
 use std::path::PathBuf;
 

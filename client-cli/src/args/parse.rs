@@ -11,7 +11,7 @@ use clap::{CommandFactory as _, Parser as _};
 use posthouse_service::command::Request;
 use posthouse_service::command::message::MessageCommand;
 
-use super::{Cli, Command};
+use super::{Cli, Command, topics};
 use crate::output::layout;
 
 /// The argument after which no argument is an option.
@@ -91,7 +91,8 @@ pub(crate) fn parse(
             Err(error) => error,
         };
         match error.kind() {
-            ErrorKind::DisplayHelp => return Err(no_text(&words).unwrap_or(error)),
+            ErrorKind::DisplayHelp => return Err(no_text(&words).or_else(|| help(&words)).unwrap_or(error)),
+            ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => return Err(help(&words).unwrap_or(error)),
             ErrorKind::UnknownArgument => {
                 let (joined, text) = joined(&words).ok_or(error)?;
                 let [before, text] =
@@ -115,6 +116,11 @@ pub(crate) fn parse(
         *is_literal = words.windows(2).any(|pair| pair[0] == TEXTS_FOLLOW && pair[1] == "-");
     }
     Ok(CommandLine { cli, words, names })
+}
+
+/// Returns the help that a command line asks for. Only then are the commands grouped by topic, which takes time.
+fn help(words: &[OsString]) -> Option<clap::Error> {
+    topics::grouped(Cli::command()).try_get_matches_from(words).err()
 }
 
 /// Returns the command line of the start page, if no command is typed.
