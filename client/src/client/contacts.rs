@@ -4,7 +4,7 @@ use posthouse_spec::cbor::{Octets, Text};
 use posthouse_spec::client::http::Base64;
 use posthouse_spec::content::Profile;
 use posthouse_spec::limits::{MAX_PERSON_NAME, MAX_STATUS};
-use posthouse_spec::{AccountId, Alias};
+use posthouse_spec::{AccountId, Alias, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
@@ -12,10 +12,13 @@ use crate::context::clock;
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::large_picture::NewPicture;
+use crate::model::message::Message;
 use crate::model::person::{Label, Person, PersonProfile};
 use crate::model::room::{PictureChange, ProfileChange};
 use crate::vault::account::own_profile;
+use crate::vault::messages::message;
 use crate::vault::people::{contacts, person, profiles};
+use crate::vault::rooms::room;
 
 impl Client {
     /// Returns all contacts, and all other people with a name or note.
@@ -24,6 +27,31 @@ impl Client {
     /// The vault cannot be read.
     pub async fn contacts(&self) -> Result<Vec<Person>, ClientError> {
         Ok(person::list(self.0.vault.read().await?.db()?).await?)
+    }
+
+    /// Returns the person with this alias, if [`Client::contacts`] lists them.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn contact(&self, alias: &Alias) -> Result<Option<Person>, ClientError> {
+        Ok(person::listed(self.0.vault.read().await?.db()?, alias).await?)
+    }
+
+    /// Returns the ids of all direct rooms with a person, in any state.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn direct_rooms(&self, alias: &Alias) -> Result<Vec<RoomId>, ClientError> {
+        Ok(room::all_direct(self.0.vault.read().await?.db()?, alias).await?)
+    }
+
+    /// Returns the last queued message to each person. A direct message gets its room when it is encrypted, so
+    /// [`Client::rooms`] does not show these.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn last_queued(&self) -> Result<Vec<Message>, ClientError> {
+        Ok(message::last_queued(self.0.vault.read().await?.db()?).await?)
     }
 
     /// Sets a private name or note for a person. An empty text removes it.

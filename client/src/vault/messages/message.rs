@@ -305,6 +305,17 @@ pub(crate) async fn by_local(db: &mut SqliteConnection, local: u64) -> Result<Op
         .transpose()
 }
 
+/// Returns the last own message to each person that is queued, and has no room yet.
+pub(crate) async fn last_queued(db: &mut SqliteConnection) -> Result<Vec<Message>, VaultError> {
+    let rows = sqlx::query(select!(
+        "WHERE m.local IN (SELECT max(q.local) FROM intents t CROSS JOIN messages q ON q.local = t.local
+             WHERE q.room IS NULL AND q.kind = 'text' GROUP BY q.to_alias)"
+    ))
+    .fetch_all(db)
+    .await?;
+    rows.iter().map(read).collect()
+}
+
 /// Returns the messages with these numbers.
 pub(crate) async fn by_locals(db: &mut SqliteConnection, locals: &[u64]) -> Result<Vec<Message>, VaultError> {
     let locals = serde_json::to_string(locals).map_err(|error| VaultError::Content(error.to_string()))?;

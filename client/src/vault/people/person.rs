@@ -1,7 +1,7 @@
 //! Combines all stored data about a person: status, own name and note for them, their profile, and
 //! how their identity was verified.
 
-use posthouse_spec::AccountId;
+use posthouse_spec::{AccountId, Alias};
 use sqlx::Row as _;
 use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
@@ -62,6 +62,17 @@ pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<Person>, Vault
     .fetch_all(db)
     .await?;
     rows.iter().map(read).collect()
+}
+
+/// Returns the person with this alias, if [`list`] contains them.
+pub(crate) async fn listed(db: &mut SqliteConnection, alias: &Alias) -> Result<Option<Person>, VaultError> {
+    let row = sqlx::query(select!(
+        "WHERE c.alias = ? AND (c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL)"
+    ))
+    .bind(alias.to_string())
+    .fetch_optional(db)
+    .await?;
+    row.as_ref().map(read).transpose()
 }
 
 /// Returns one person.

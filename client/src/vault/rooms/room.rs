@@ -138,6 +138,17 @@ pub(crate) async fn direct(
     .transpose()
 }
 
+/// Returns all direct rooms with the account that has this alias, the newest first.
+pub(crate) async fn all_direct(db: &mut SqliteConnection, alias: &Alias) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sqlx::query(
+        "SELECT room FROM rooms WHERE peer = (SELECT account FROM contacts WHERE alias = ?) ORDER BY created DESC",
+    )
+    .bind(alias.to_string())
+    .fetch_all(db)
+    .await?;
+    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
 /// Returns the device room, the room of the account's own devices. If there are several, it is the
 /// one with the lowest id.
 pub(crate) async fn device_room(db: &mut SqliteConnection) -> Result<Option<RoomId>, VaultError> {
