@@ -8,3 +8,4 @@ pub mod rpc;
 pub mod session;
 pub mod unlock;
 pub mod vault;
+pub mod view;

@@ -90,7 +90,7 @@ A dishonest program may keep the message."
         after_help = "Examples:\n  posthouse mute Garden 8h\n  posthouse mute Garden\n  posthouse mute Garden off\n\n\
 `listen` does not show its messages then, except those that mention you. Nothing is lost: they are in the `inbox`."
     )]
-    #[schema(title = "room")]
+    #[schema(title = "room | nothing")]
     Mute {
         /// The conversation: a person, or a room (name, id, or the beginning of the id).
         #[arg(value_name = "ALIAS|ROOM")]
@@ -101,7 +101,7 @@ A dishonest program may keep the message."
     },
     /// Archives a conversation: it is listed after the others.
     #[command(after_help = "Examples:\n  posthouse archive Garden\n  posthouse archive Garden --off")]
-    #[schema(title = "room")]
+    #[schema(title = "room | nothing")]
     Archive {
         /// The conversation: a person, or a room (name, id, or the beginning of the id).
         #[arg(value_name = "ALIAS|ROOM")]
@@ -113,7 +113,7 @@ A dishonest program may keep the message."
     },
     /// Marks a conversation as unread.
     #[command(after_help = "Examples:\n  posthouse unread Garden\n\n`history` removes the mark.")]
-    #[schema(title = "room")]
+    #[schema(title = "room | nothing")]
     Unread {
         /// The conversation: a person, or a room (name, id, or the beginning of the id).
         #[arg(value_name = "ALIAS|ROOM")]

@@ -1,4 +1,4 @@
-//! Commands that read messages: `listen`, `inbox`, `rooms`, `history`, `search`, `receipts`, `export`, `import`.
+//! Commands that read messages: `listen`, `inbox`, `rooms`, `chats`, `history`, `search`, `receipts`, `export`, `import`.
 
 use std::path::PathBuf;
 
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::values::{ExportFormat, PictureChoice, absolute, message_number, moment};
-use super::{export, receipts};
+use super::{chats, export, receipts};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, PreviewLine};
@@ -66,11 +66,25 @@ pub enum HistoryCommand {
         #[serde(default)]
         offline: bool,
     },
+    /// Lists the chats as a client shows them: groups, and one chat for all direct rooms with a person.
+    #[command(skip)]
+    #[schema(title = "chats: [chat]")]
+    Chats {
+        /// Only these chats, each named by its `key` or by the id of one of its rooms.
+        #[serde(default)]
+        only: Vec<String>,
+        /// Leaves out this many chats, which an earlier page had.
+        #[serde(default)]
+        skip: usize,
+        /// Shows what the vault holds without asking the relay first.
+        #[serde(default)]
+        offline: bool,
+    },
     /// Shows the last messages of a conversation, oldest first.
     #[command(
         after_help = "Examples:\n  posthouse history bob@b.example --limit 20\n  posthouse history Garden --pinned\n  posthouse history Garden --pictures\n  posthouse --json history bob@b.example --before 120 --limit 20\n  posthouse --json history bob@b.example --after 120 --limit 20"
     )]
-    #[schema(title = "messages: [message]")]
+    #[schema(title = "messages: [message | preview]")]
     History {
         /// The conversation: a person, or a room (name, id, or the beginning of the id).
         #[arg(value_name = "ALIAS|ROOM")]
@@ -234,6 +248,13 @@ impl HistoryCommand {
                 }
                 show_requests(session, options, output).await
             }
+            Self::Chats { only, skip, offline } => {
+                session.refresh(options.offline(offline), output).await?;
+                for chat in chats::read(session.client(), &only).await?.into_iter().skip(skip) {
+                    output.line(Line::Chat(Box::new(chat))).await?;
+                }
+                Ok(())
+            }
             Self::History {
                 with,
                 limit,
@@ -315,7 +336,7 @@ async fn inbox(
     for conversation in session.client().inbox().await? {
         let locals: Vec<u64> = conversation.messages.iter().map(|message| message.local).collect();
         for message in conversation.messages {
-            output.line(Line::Message(Box::new(message))).await?;
+            output.line(message.into()).await?;
         }
         if !mark_read {
             continue;
@@ -371,7 +392,7 @@ async fn history(
         let with_preview = message.files.iter().filter(|file| file.preview && previews);
         let with_preview: Vec<u64> = with_preview.map(|file| file.number).collect();
         let local = message.local;
-        output.line(Line::Message(Box::new(message))).await?;
+        output.line(message.into()).await?;
         for file in with_preview {
             if let Some(preview) = session.client().preview(local, file).await? {
                 let picture = Base64(preview);
@@ -395,7 +416,7 @@ async fn history(
 async fn search(session: &VaultSession, search: &Search, output: &OutputSender) -> Result<(), Failure> {
     let found = session.client().search(search).await?;
     for message in found.messages {
-        output.line(Line::Message(Box::new(message))).await?;
+        output.line(message.into()).await?;
     }
     match found.more {
         Some(place) if search.after.is_some() => {

@@ -176,7 +176,7 @@ pub enum MessageCommand {
     /// Deletes a message for everybody, or only here.
     #[command(after_help = "Examples:\n  posthouse delete 120\n  posthouse delete 120 --here\n\n\
 Everybody sees that a message was deleted. People who have read it know it, and a dishonest program may keep it.")]
-    #[schema(title = "sent: [sent]")]
+    #[schema(title = "sent: [sent | deleted]")]
     Delete {
         /// The message: its number in `history`, which is `local` in JSON.
         #[arg(value_parser = message_number)]
@@ -359,7 +359,7 @@ impl MessageCommand {
             }
             Self::Star { message, off } => {
                 client.star(*message, !off).await?;
-                return output.line(Line::Message(Box::new(client.message(*message).await?))).await;
+                return output.line(client.message(*message).await?.into()).await;
             }
             Self::Delete { message, here: true } => {
                 let shown = describe(session, *message).await?;

@@ -4,11 +4,12 @@
 //! - Doc comments are the help text, and the reference of commands and methods.
 //! - A field with `#[serde(skip)]` exists only on the command line, one with `#[arg(skip)]` only in requests.
 //! - `#[schema(title)]` makes a command a method and names its result: `type` of one output line, `field: [type]` for a
-//!   list, or `nothing`.
+//!   list, or `nothing`. `type | other` admits further types.
 
 pub mod account;
 pub mod backup;
 pub mod broadcast_list;
+mod chats;
 pub mod contact;
 pub mod conversation;
 pub mod device;

@@ -1,7 +1,7 @@
-//! What the program prints: one value a line, the same through the socket of a running `listen`.
+//! The output of commands: one value a line, in this process and through the socket of a running `listen`.
 //!
-//! As JSON a line is an object whose `type` names it; `docs/integrate/json-output.md` lists types and fields,
-//! which are stable.
+//! In JSON a line is an object whose `type` names it. Types and fields are stable. The doc comments here, and those of the
+//! types in the lines, are the text of `docs/integrate/json-output.md` and of the page's TypeScript types.
 
 use posthouse_client::{
     AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, HistoryProgress, Join, Message,
@@ -13,230 +13,247 @@ use posthouse_spec::client::http::{Base64, QuietTime, WakeHop};
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
-/// One line.
+use crate::view::{Chat, MessageView};
+
+/// A line of output.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "kebab-case")]
 pub enum Line {
-    /// `register`: the account stands.
+    /// A new account. Printed by `register`.
     Registered(Registered),
-    /// `link`: what is typed on a device of the account.
+    /// The code to enter on a device of the account. Printed first by `link`.
     LinkCode {
         /// The account.
         alias: Alias,
-        /// The code.
+        /// The code: 16 letters and digits in groups of 4.
         code: String,
-        /// What its QR code holds.
+        /// The content of its QR code.
         scan: String,
     },
-    /// `link`, `device link`: the number that both devices show.
+    /// The number that both devices show, to be compared. Printed by `link` and `device link`.
     LinkNumber {
-        /// Six digits.
+        /// Six digits in groups of 3.
         number: String,
     },
-    /// `link`: this device is in the account.
+    /// This device was added to the account. Printed by `link`.
     Linked(Enrolled),
-    /// `recover`: this device is in the account.
+    /// This device was added to the account with the recovery code. Printed by `recover`.
     Recovered(Enrolled),
-    /// `device`: a device of the account.
+    /// A device of the account. Printed by `device list`, `device link` and `device name`.
     Device(Device),
-    /// `device revoke`.
+    /// A device that was revoked. Printed by `device revoke`.
     DeviceRevoked(RevokedDevice),
-    /// `account delete`.
+    /// The account was deleted. Printed by `account delete`.
     AccountDeleted(AccountDeleted),
-    /// `send`: what became of a message.
+    /// The outcome of sending: one for each message, in order. Printed by `send`, `reply`, `react`, `edit`, `delete`,
+    /// `forward`, `retry`, `pin`, `poll`, `vote` and `disappear`.
     Sent(SentLine),
-    /// `history`, `inbox`, `listen`: a message.
-    Message(Box<Message>),
-    /// `listen`: somebody reacted to a message, edited it, or deleted it for all.
+    /// A message. Printed by `history`, `inbox`, `search`, `star` and `listen`. One that could not be decrypted is
+    /// printed again with the same `local` when it arrives again.
+    Message(Box<MessageView>),
+    /// A reaction to a message, an edit, or a deletion for everybody. Printed by `listen`.
     Marked(Box<MessageUpdate>),
-    /// `listen`: the time of messages is over, and they are gone.
+    /// Messages were deleted because their timer ended. Printed by `listen`.
     Disappeared {
-        /// Their places in the vault.
+        /// The `local` of each message.
         messages: Vec<u64>,
     },
-    /// `history --pictures`: a small picture of a file of the message before.
+    /// A small picture of a file of the preceding message. Printed by `history --pictures`.
     Preview(PreviewLine),
-    /// `picture`: the picture of a person or a room.
+    /// The picture of a person or a room. Printed by `picture`.
     Picture(PictureLine),
-    /// `read_file` of `rpc`: a part of a file.
+    /// A part of a file. Returned by the method `read_file`.
     FilePart(FilePartLine),
-    /// `save`: a file was saved.
+    /// A file was saved. Printed by `save`, once for each file.
     Saved(SavedLine),
-    /// `send`, `save`, `listen`: progress of an upload or a download.
+    /// Progress of an upload or a download, which count encrypted bytes: `total` is a little more than the size of
+    /// the file. Printed by `send`, `save` and `listen`.
     Transfer(Transfer),
-    /// `delete`: a message is gone from this vault, and nobody has to be told.
+    /// A message was deleted from this vault, and nobody is notified. Printed by `delete --here`, and by `delete` for
+    /// a message that was never sent.
     Deleted {
-        /// Its place in the vault.
+        /// The `local` of the message.
         message: u64,
     },
-    /// `disappear`: how long messages stay.
+    /// The timer for disappearing messages. Printed by `disappear`.
     Disappear {
-        /// In which conversation, as it was named.
+        /// The conversation, as the command named it.
         with: String,
-        /// Seconds once they are read; for good where absent.
+        /// Seconds until a message disappears after it was read; `null` if messages stay.
         seconds: Option<u64>,
     },
-    /// `draft`: what was begun to be written.
+    /// The unfinished text of a conversation. Printed by `draft`.
     Draft {
-        /// In which conversation, as it was named.
+        /// The conversation, as the command named it.
         with: String,
         /// The text, if there is one.
         text: Option<String>,
     },
-    /// `contact`: somebody, with what is kept of them.
+    /// A person, with the name and note that this account gave them. Printed by `contact`.
     Person(Box<Person>),
-    /// `profile`: what somebody says of themselves.
+    /// The profile of a person. Printed by `profile`.
     Profile(Box<ProfileLine>),
-    /// `report`: a report to hand over.
+    /// An abuse report. Printed by `report`.
     Report(Box<AbuseReport>),
-    /// `rooms`: a room.
+    /// A room. Printed by `rooms`, `mute`, `archive` and `unread`.
     Room(Box<RoomSummary>),
-    /// `room create`: the room, and what became of those who are to come into it.
+    /// An entry of the list of chats. Returned by the method `chats`.
+    Chat(Box<Chat>),
+    /// A new room. Printed by `room create`.
     RoomCreated(RoomCreated),
-    /// `room show`.
+    /// A room with its rules and members. Printed by `room show`.
     RoomDetails(Box<RoomDetails>),
-    /// `room rename`, `room describe`, `room picture`: what the room says of itself now.
+    /// Name, description and picture of a room. Printed by `room rename`, `room describe` and `room picture`.
     RoomProfile(RoomProfileLine),
-    /// `room leave`.
+    /// This account has left a room. Printed by `room leave`.
     RoomLeft {
         /// The room.
         room: RoomId,
-        /// Whether it is only stored on this device so far.
+        /// Whether the change is only stored on this device so far.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         queued: bool,
     },
-    /// `room link`, `room links`, `room unlink`: an invite link.
+    /// An invite link. Printed by `room link`, `room links` and `room unlink`.
     RoomLink(RoomLink),
-    /// `room applicants`, `listen`: somebody asks to be let into a room.
+    /// A person who asks to join a room through an invite link. Printed by `room applicants` and `listen`.
     Applicant(Applicant),
-    /// `room refuse`: somebody is not let in.
+    /// An applicant was refused. Printed by `room refuse`.
     ApplicantRefused {
-        /// Who has asked.
+        /// The applicant.
         #[serde(flatten)]
         applicant: Applicant,
-        /// Whether it is only stored on this device so far.
+        /// Whether the change is only stored on this device so far.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         queued: bool,
     },
-    /// `room join`, `listen`: what becomes of following a link.
+    /// The state of following an invite link. Printed by `room join` and `listen`.
     Join(Join),
-    /// `list`: a broadcast list.
+    /// A broadcast list. Printed by `list create`, `show`, `add`, `remove` and `rename`.
     List(BroadcastList),
-    /// `list delete`.
+    /// A broadcast list was deleted. Printed by `list delete`.
     ListDeleted {
-        /// What it was called.
+        /// Its name.
         list: String,
     },
-    /// `whoami`.
+    /// The account and the device of this vault. Printed by `whoami`.
     Identity(Whoami),
-    /// `verify`.
+    /// The number that two people compare to verify their keys. Printed by `verify`.
     SafetyNumber(SafetyNumber),
-    /// `requests`, `listen`: somebody asks to talk.
+    /// A request to talk, or an invitation to a group, from a person who is not a contact. Printed by `requests` and
+    /// `listen`.
     Request(Request),
-    /// `accept`, `block`: how somebody stands now.
+    /// The new status of a person. Printed by `accept`, `block` and `reject`.
     Contact(ContactLine),
-    /// `export` to a file.
+    /// An export was written. Printed by `export FILE`.
     Exported {
         /// The file.
         file: String,
-        /// How many messages.
+        /// Number of messages.
         messages: u64,
     },
-    /// `search`: there may be more.
+    /// There may be more messages. Printed last by `search` and `history`.
     More {
-        /// Look on before this place.
+        /// The `before` of the next page.
         before: Option<u64>,
-        /// Look on behind this place.
+        /// The `after` of the next page.
         after: Option<u64>,
     },
-    /// `retention`: how long a conversation is kept.
+    /// How long this vault keeps the messages of a conversation. Printed by `retention`.
     Retention {
-        /// Which one, as it was named.
+        /// The conversation, as the command named it.
         with: String,
-        /// For how many days; for ever where absent.
+        /// Days until messages are deleted; `null` if they stay.
         days: Option<u64>,
-        /// How many messages were deleted, where it was set.
+        /// Number of messages that the new setting has deleted.
         deleted: Option<u64>,
     },
-    /// `import`.
+    /// A file was imported. Printed by `import`.
     Imported {
         /// The file.
         file: String,
-        /// Messages that are new here.
+        /// Number of new messages.
         added: u64,
-        /// Messages that were here already.
+        /// Number of messages that the vault already had.
         known: u64,
-        /// Bad lines that were left out.
+        /// Number of invalid lines that were skipped.
         skipped: u64,
     },
-    /// `backup`.
+    /// A backup and its content. Printed by `backup`.
     Backup(BackupLine),
-    /// `listen` has begun.
+    /// The first line of `listen`.
     Listening {
-        /// Whether this process owns the vault; else it follows one that does.
+        /// Whether this process has the vault open. If not, it follows the one that has.
         owner: bool,
     },
-    /// `listen`: the relay took us in.
+    /// The relay has accepted the connection. Printed by `listen`.
     Connected {
-        /// Where it is.
+        /// URL of the relay.
         relay_url: String,
     },
-    /// `listen`: the connection is gone.
+    /// The connection is lost. Printed by `listen`.
     Disconnected {
-        /// Why.
+        /// The reason.
         reason: String,
-        /// When the next attempt is made, milliseconds from now.
+        /// Delay before the next attempt, milliseconds.
         retry_in_ms: u64,
     },
-    /// `listen`: everything that waited at the relay is in the vault.
+    /// Everything that waited at the relay is in the vault. Printed by `listen`.
     CaughtUp,
-    /// `listen`: an own message is a step further.
+    /// An own message has a new state. Printed by `listen`.
     Delivery(DeliveryLine),
-    /// `receipts`: who has an own message.
+    /// Who has received and read an own message. Printed by `receipts`.
     Receipts(MessageReceipts),
-    /// `listen`: somebody has got, or read, own messages.
+    /// A person has received or read own messages. Printed by `listen`.
     Receipt(ReceiptUpdate),
-    /// `listen`: somebody types.
+    /// A person started or stopped typing. Printed by `listen`.
     Typing(TypingUpdate),
-    /// `presence`, `listen`: when somebody was there last.
+    /// When a person was connected last. Printed by `presence` and `listen`.
     Presence(Presence),
-    /// `privacy`: what others may know.
+    /// What this account shares with others. Printed by `privacy`.
     Privacy(PrivacyLine),
-    /// `wake`: how this device is woken.
+    /// How this device is woken. Printed by `wake show`, `wake set` and `wake off`.
     Wake(WakeLine),
-    /// `wake test`: how far the wake-up came.
+    /// How far a wake-up came. Printed by `wake test`.
     WakeTest {
         /// Each hop, up to the one that fails.
         hops: Vec<WakeHop>,
     },
-    /// `listen`: a room was founded or joined, or its members changed.
+    /// A room was created or joined, or its members changed. Printed by `listen`.
     RoomChanged {
         /// The room.
         room: RoomId,
-        /// The other one of a direct room.
+        /// The other person of a direct room.
         peer: Option<Alias>,
-        /// What the room is called, where it has a name.
+        /// Name of the room, if it has one.
         name: Option<String>,
     },
-    /// `room add` and the like, `listen`: a wanted change of a room was done or refused, or waits.
+    /// A requested change of a room, and its state. Printed by `room add`, `remove`, `promote`, `demote`, `ban`,
+    /// `unban`, `policy`, `transfer` and `admit`, and by `listen`.
     Change(ChangeStatus),
-    /// `link`, `device link`, `listen`: history goes from one device of the account to another.
+    /// Progress of a history transfer between two devices of the account. Printed by `link`, `device link` and
+    /// `listen`.
     HistoryNews(HistoryProgress),
-    /// Something that a person should know of.
+    /// Something that the user should know. Printed by `listen`.
     Notice(Notice),
-    /// Something did not work, and the command went on without it; printed to standard error.
+    /// A problem that did not stop the command.
     Warning {
-        /// The stable name.
+        /// Stable code.
         code: String,
-        /// What was tried, why it failed, what to do.
+        /// Explanation, and what to do.
         message: String,
     },
+}
+
+impl From<Message> for Line {
+    fn from(message: Message) -> Self {
+        Self::Message(Box::new(message.into()))
+    }
 }
 
 /// How this device is woken.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WakeLine {
-    /// The URL at the push service, or of the gateway. `None` if the device is not woken.
+    /// URL at the push service, or of the gateway; `null` if the device is not woken.
     pub endpoint: Option<String>,
     /// Minutes between two wake-ups.
     pub every: u32,
@@ -248,12 +265,12 @@ pub struct WakeLine {
     pub relay_key: Base64,
 }
 
-/// What others may know.
+/// What this account shares with others.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PrivacyLine {
-    /// In which conversation, as it was named; in all others where absent.
+    /// The conversation, as the command named it; `null` for the general settings.
     pub with: Option<String>,
-    /// What holds there.
+    /// The settings that apply.
     #[serde(flatten)]
     pub privacy: Privacy,
 }
@@ -265,7 +282,7 @@ pub struct BackupLine {
     pub done: BackupAction,
     /// The file.
     pub file: String,
-    /// What it holds.
+    /// Its content.
     #[serde(flatten)]
     pub report: Report,
 }
@@ -276,13 +293,13 @@ pub struct BackupLine {
 pub enum BackupAction {
     /// It was written.
     Written,
-    /// It was found to restore.
+    /// It was checked, and can be restored.
     Verified,
-    /// It was brought back.
+    /// It was restored.
     Restored,
 }
 
-/// An account that stands.
+/// A new account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Registered {
     /// The alias.
@@ -291,13 +308,13 @@ pub struct Registered {
     pub account: AccountId,
     /// This device.
     pub device: DeviceId,
-    /// Where the relay is.
+    /// URL of the relay.
     pub relay_url: String,
-    /// The 24 words.
+    /// The 24 words, which are shown only here. Empty if the relay had lost the account, and has it again.
     pub recovery_code: String,
 }
 
-/// A device that came into an account that exists.
+/// A device that was added to an existing account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Enrolled {
     /// The alias.
@@ -306,7 +323,7 @@ pub struct Enrolled {
     pub account: AccountId,
     /// This device.
     pub device: DeviceId,
-    /// Where the relay is.
+    /// URL of the relay.
     pub relay_url: String,
     /// Devices that were revoked.
     pub revoked: Vec<DeviceId>,
@@ -315,17 +332,17 @@ pub struct Enrolled {
 /// An account that was deleted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountDeleted {
-    /// The alias, which is given to no account again.
+    /// The alias. No account gets it again.
     pub alias: Alias,
     /// The account.
     pub account: AccountId,
     /// When it was deleted.
     pub deleted: Millis,
-    /// The folder with the vault; absent where it was deleted, too, and through `rpc`.
+    /// The folder that still has the history; `null` if it was deleted, and in JSON-RPC.
     pub vault: Option<String>,
 }
 
-/// A room that was made.
+/// A new room.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomCreated {
     /// The room.
@@ -334,40 +351,40 @@ pub struct RoomCreated {
     pub name: String,
     /// Whether only admins and owners write in it.
     pub announcement: bool,
-    /// Whether it is only stored on this device so far.
+    /// Whether the change is only stored on this device so far.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub queued: bool,
-    /// What became of those who are to come into it.
+    /// The changes that add the invited people.
     pub changes: Vec<ChangeStatus>,
 }
 
-/// All of one room.
+/// A room with its rules and members.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomDetails {
-    /// What `rooms` tells of it.
+    /// The room as `rooms` lists it.
     #[serde(flatten)]
     pub room: RoomSummary,
-    /// What it is about.
+    /// Its description.
     pub description: String,
     /// Whether it has a picture.
     pub has_picture: bool,
     /// The picture, an image file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<Base64>,
-    /// Who may do what, and who is not taken in.
+    /// Its permissions, and the banned people.
     pub rules: Option<RoomRules>,
-    /// Who is in it, owners first.
+    /// The members, owners first.
     pub people: Vec<RoomMember>,
     /// Changes that wait, oldest first.
     pub changes: Vec<ChangeStatus>,
 }
 
-/// What a room says of itself.
+/// The profile of a room.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomProfileLine {
     /// The room.
     pub room: RoomId,
-    /// Whether it is only stored on this device so far.
+    /// Whether the change is only stored on this device so far.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub queued: bool,
     /// Its name, description and picture.
@@ -378,7 +395,7 @@ pub struct RoomProfileLine {
 /// A small picture of a file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PreviewLine {
-    /// The message.
+    /// The `local` of the message.
     pub message: u64,
     /// Number of the file in the message.
     pub file: u64,
@@ -396,7 +413,7 @@ pub struct PictureLine {
     pub media_type: String,
     /// Whether it is the small version, because the large one cannot be downloaded now.
     pub reduced: bool,
-    /// Where it was saved.
+    /// Path of the saved file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
 }
@@ -404,7 +421,7 @@ pub struct PictureLine {
 /// A part of a file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FilePartLine {
-    /// The message.
+    /// The `local` of the message.
     pub message: u64,
     /// Number of the file in the message.
     pub file: u64,
@@ -416,50 +433,50 @@ pub struct FilePartLine {
     pub size: u64,
     /// Position in the file, bytes.
     pub offset: u64,
-    /// The content from there on. It is empty at the end of the file.
+    /// The content from `offset` on. Empty at the end of the file.
     pub bytes: Base64,
 }
 
 /// A file that was saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedLine {
-    /// The message.
+    /// The `local` of the message.
     pub message: u64,
     /// Number of the file in the message.
     pub file: u64,
-    /// Where it is.
+    /// Path of the saved file.
     pub path: String,
 }
 
-/// What became of a message that `send` stored.
+/// The outcome of sending a message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SentLine {
-    /// Its place in the vault.
+    /// The `local` of the message.
     pub local: u64,
-    /// For whom it is: an alias, or the id of a room of many.
+    /// The recipient: an alias, or the id of a group.
     pub to: String,
-    /// The broadcast list by which it went.
+    /// The broadcast list to which it was sent.
     #[serde(default)]
     pub list: Option<String>,
-    /// Its room, where there is one.
+    /// Its room, if it has one.
     pub room: Option<RoomId>,
-    /// `queued`: kept for the next command that connects; `accepted`: the relay has it; `failed`.
+    /// Its state.
     pub state: SentState,
-    /// Its id, once it is sealed.
+    /// Its id, once it is encrypted.
     pub id: Option<MessageId>,
-    /// Why it waits or failed, by its stable name.
+    /// Stable code of the reason.
     pub code: Option<String>,
     /// Why it waits or failed.
     pub reason: Option<String>,
 }
 
-/// What became of a message, as `send` tells it.
+/// State of a message when the command that sends it ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum SentState {
-    /// Stored; it goes out with the next command that connects.
+    /// Stored in the vault. The next connection sends it.
     Queued,
-    /// Durable at the relay.
+    /// Stored by the relay.
     Accepted,
     /// Not delivered.
     Failed,
@@ -475,27 +492,27 @@ impl From<MessageState> for SentState {
     }
 }
 
-/// What somebody says of themselves.
+/// The profile of a person.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProfileLine {
-    /// Who; absent for this account.
+    /// The person; `null` for this account.
     pub alias: Option<Alias>,
     /// Name, status and picture.
     #[serde(flatten)]
     pub profile: PersonProfile,
 }
 
-/// How somebody stands.
+/// Status of a person.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ContactLine {
-    /// `accepted`, `blocked` or `rejected`.
+    /// The new status.
     pub state: ContactState,
-    /// Who.
+    /// The person.
     #[serde(flatten)]
     pub peer: PeerRef,
 }
 
-/// How somebody stands.
+/// Status of a person.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ContactState {
@@ -503,20 +520,20 @@ pub enum ContactState {
     Accepted,
     /// Blocked.
     Blocked,
-    /// Their requests were turned away.
+    /// Their requests were rejected.
     Rejected,
 }
 
-/// A step of an own message.
+/// A new state of an own message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeliveryLine {
-    /// Its place in the vault.
+    /// The `local` of the message.
     pub local: u64,
     /// `sealed`, `accepted` or `failed`.
     pub state: MessageState,
-    /// Its room, where there is one.
+    /// Its room, if it has one.
     pub room: Option<RoomId>,
-    /// Why it failed, by its stable name.
+    /// Stable code of the reason.
     pub code: Option<String>,
     /// Why it failed.
     pub reason: Option<String>,

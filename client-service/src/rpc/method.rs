@@ -7,8 +7,9 @@ use posthouse_spec::Alias;
 use posthouse_spec::client::http::Base64;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
+use super::events::EVENTS;
 use crate::command::Request;
 use crate::command::values::{Retention, RoleName, SuiteName};
 
@@ -95,6 +96,9 @@ pub enum ResultShape {
         /// The `type` of the line.
         #[serde(rename = "type")]
         line: String,
+        /// Other types that may take its place.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        or: Vec<String>,
     },
     /// Output lines of one type in `field`.
     List {
@@ -103,12 +107,40 @@ pub enum ResultShape {
         /// The `type` of the line.
         #[serde(rename = "type")]
         line: String,
+        /// Other types that may take its place.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        or: Vec<String>,
     },
     /// Fields of `rpc` itself.
     Own {
         /// Their names.
         fields: Vec<String>,
     },
+}
+
+/// The versions of the protocol and of the program.
+#[derive(Debug, Serialize)]
+pub(super) struct Version {
+    /// Version of the protocol.
+    pub(super) protocol: u32,
+    /// Name and version of the program.
+    pub(super) program: &'static str,
+}
+
+/// The methods and events of the protocol.
+#[derive(Debug, Serialize)]
+struct Listing {
+    methods: &'static [Method],
+    events: Vec<ListedEvent>,
+}
+
+/// An event of the protocol.
+#[derive(Debug, Serialize)]
+struct ListedEvent {
+    #[serde(rename = "type")]
+    name: &'static str,
+    #[serde(rename = "is")]
+    description: &'static str,
 }
 
 static ALL: LazyLock<Vec<Method>> = LazyLock::new(|| {
@@ -134,23 +166,39 @@ pub fn all() -> &'static [Method] {
     &ALL
 }
 
+/// Returns the result of `rpc.methods`.
+#[must_use]
+pub fn listing() -> Value {
+    let events = EVENTS.iter().map(|&(name, description)| ListedEvent { name, description }).collect();
+    json!(Listing { methods: all(), events })
+}
+
 /// Returns the method with this name.
 pub fn find(name: &str) -> Option<&'static Method> {
     ALL.iter().find(|method| method.name == name)
 }
 
+impl ResultShape {
+    /// Reads `nothing`, `type` or `field: [type]`, where `type` may be `type | other`.
+    fn from_title(title: &str) -> Self {
+        let (field, types) = match title.split_once(": [") {
+            Some((field, types)) => (Some(field.to_owned()), types.trim_end_matches(']')),
+            None => (None, title),
+        };
+        let mut types = types.split(" | ").map(str::to_owned);
+        let (line, or) = (types.next().unwrap_or_default(), types.collect());
+        match field {
+            Some(field) => Self::List { field, line, or },
+            None if line == "nothing" => Self::Nothing,
+            None => Self::One { line, or },
+        }
+    }
+}
+
 impl Method {
     /// Reads a command. Returns `None` if it is not a method.
     fn from_schema(schema: &Value) -> Option<Self> {
-        let result = match schema["title"].as_str()? {
-            "nothing" => ResultShape::Nothing,
-            title => match title.split_once(": [") {
-                Some((field, line)) => {
-                    ResultShape::List { field: field.to_owned(), line: line.trim_end_matches(']').to_owned() }
-                }
-                None => ResultShape::One { line: title.to_owned() },
-            },
-        };
+        let result = ResultShape::from_title(schema["title"].as_str()?);
         let properties = schema["properties"].as_object()?;
         let name = properties["command"]["enum"][0].as_str()?.replace('-', "_");
         let required: Vec<&str> =

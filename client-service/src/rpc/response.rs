@@ -87,7 +87,7 @@ impl CollectedOutput {
                 }
             }
             // Other lines report steps on the way, such as a message that was sent.
-            ResultShape::One { line } => {
+            ResultShape::One { line, .. } => {
                 let found = self.lines.into_iter().find(|found| found["type"] == **line);
                 if let Some(Value::Object(found)) = found {
                     result = found;
@@ -108,7 +108,7 @@ mod tests {
     use crate::output::channel::OutputSender;
 
     fn list() -> ResultShape {
-        ResultShape::List { field: "messages".to_owned(), line: "message".to_owned() }
+        ResultShape::List { field: "messages".to_owned(), line: "message".to_owned(), or: Vec::new() }
     }
 
     async fn told(items: Vec<OutputItem>, limit: usize) -> CollectedOutput {
@@ -162,7 +162,7 @@ mod tests {
         let warning = Line::Warning { code: "late".to_owned(), message: "too late".to_owned() };
         let sent = OutputItem::Export(json!({ "type": "sent", "local": 3 }).to_string());
         let timer = OutputItem::Export(json!({ "type": "disappear", "seconds": 60 }).to_string());
-        let shape = ResultShape::One { line: "disappear".to_owned() };
+        let shape = ResultShape::One { line: "disappear".to_owned(), or: Vec::new() };
         let told = told(vec![sent, OutputItem::Line(warning), timer], usize::MAX).await;
         let result = told.into_result(&shape, Ok(())).unwrap();
         assert_eq!((&result["type"], &result["seconds"]), (&json!("disappear"), &json!(60)));

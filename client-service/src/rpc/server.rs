@@ -9,9 +9,8 @@ use tokio::sync::{Semaphore, watch};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-use super::events::EVENTS;
 use super::frame::{Answer, Call, Fault, Input, Invalid, MAX_BATCH};
-use super::method::{self, METHODS, Method, PROTOCOL, VERSION};
+use super::method::{self, METHODS, Method, PROTOCOL, VERSION, Version};
 use super::reader::{self, MAX_LINE, Next};
 use super::request::{MethodCall, method_call, parameters};
 use super::response::CollectedOutput;
@@ -164,12 +163,11 @@ impl Server {
         if name == VERSION {
             parameters(method, params)?;
             let program = concat!("posthouse ", env!("CARGO_PKG_VERSION"));
-            return Ok(json!({ "protocol": PROTOCOL, "program": program }));
+            return Ok(json!(Version { protocol: PROTOCOL, program }));
         }
         if name == METHODS {
             parameters(method, params)?;
-            let events: Vec<_> = EVENTS.iter().map(|(name, is)| json!({ "type": name, "is": is })).collect();
-            return Ok(json!({ "methods": method::all(), "events": events }));
+            return Ok(method::listing());
         }
         let call = method_call(method, params, self.timeout)?;
         match self.end.run_until_cancelled(self.call(method, call)).await {

@@ -21,6 +21,7 @@ use crate::failure::{Exit, Failure};
 use crate::output::channel::{OutputItem, OutputSender};
 use crate::output::line::Line;
 use crate::platform::{Platform, VaultChannels};
+use crate::session::events::missed_events;
 use crate::vault::VaultConnection;
 
 /// Maximum number of events that wait for a slow client.
@@ -151,8 +152,8 @@ impl RpcService {
             loop {
                 match events.recv().await {
                     Ok(event) => lines.send(&Notification::event(&*event)?).await?,
-                    Err(broadcast::error::RecvError::Lagged(_)) => {
-                        let missed = serde_json::json!({ "type": "notice", "code": "events-missed" });
+                    Err(broadcast::error::RecvError::Lagged(missed)) => {
+                        let missed = Line::Notice(missed_events(missed));
                         lines.send(&Notification::event(&missed)?).await?;
                     }
                     Err(broadcast::error::RecvError::Closed) => return Ok::<(), Failure>(()),

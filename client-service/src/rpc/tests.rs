@@ -157,7 +157,8 @@ async fn the_version_and_the_methods_are_told() {
     let methods = listed["result"]["methods"].as_array().unwrap();
     let history = methods.iter().find(|method| method["name"] == "history").unwrap();
     assert_eq!(history["params"][0]["name"], "with");
-    assert_eq!(history["result"], json!({ "kind": "list", "field": "messages", "type": "message" }));
+    let result = json!({ "kind": "list", "field": "messages", "type": "message", "or": ["preview"] });
+    assert_eq!(history["result"], result);
 }
 
 #[tokio::test]

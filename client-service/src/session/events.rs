@@ -52,7 +52,8 @@ async fn report_events(events: &mut Receiver<Event>, output: &OutputSender) -> R
     }
 }
 
-fn missed_events(missed: u64) -> Notice {
+/// Returns the notice for a reader that was too slow.
+pub(crate) fn missed_events(missed: u64) -> Notice {
     Notice {
         code: "events-missed".to_owned(),
         detail: format!(
@@ -70,7 +71,7 @@ fn to_line(event: Event) -> Line {
         Event::Connected { relay_url } => Line::Connected { relay_url },
         Event::Disconnected { reason, retry_in_ms } => Line::Disconnected { reason, retry_in_ms },
         Event::CaughtUp => Line::CaughtUp,
-        Event::Message(message) => Line::Message(message),
+        Event::Message(message) => Line::from(*message),
         Event::Disappeared { locals } => Line::Disappeared { messages: locals },
         Event::Marked(marked) => Line::Marked(marked),
         Event::Request(request) => Line::Request(request),

@@ -1,0 +1,231 @@
+//! A message in a timeline.
+
+use std::ops::Deref;
+
+use posthouse_client::{Conversation, Direction, Message, MessageKind, MessageState, PeerRef};
+use posthouse_spec::Millis;
+use serde::{Deserialize, Serialize};
+
+use super::poll::{Poll, author};
+use super::serde_names;
+
+/// A message, with what a timeline shows of it.
+// Reading it computes the view again. So it is complete even if an earlier version has the vault open.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "Message")]
+pub struct MessageView {
+    /// The message.
+    #[serde(flatten)]
+    pub message: Message,
+    /// The `key` of its chat.
+    #[serde(serialize_with = "serde_names::optional_conversation")]
+    pub chat: Option<Conversation>,
+    /// Sort key: a timeline is in ascending order of these strings. Only compare it.
+    pub order: String,
+    /// The time to show.
+    pub time: Millis,
+    /// What it shows.
+    pub content: MessageContent,
+    /// Question, answers and votes, if `content` is `poll`.
+    pub poll: Option<Poll>,
+    /// The reactions by kind, without the votes of a poll.
+    pub reaction_groups: Vec<ReactionGroup>,
+    /// How far an own message has come.
+    pub progress: Option<Progress>,
+    /// What can be done with it, unless its chat lists the action in `disabled`.
+    pub actions: Vec<MessageAction>,
+}
+
+/// What a message shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MessageContent {
+    /// Its `text`, and its `files` if it has any.
+    Text,
+    /// Its `files`, which have no caption.
+    Files,
+    /// Its `poll`.
+    Poll,
+    /// An event in the room: `news`, or in words `text`.
+    Event,
+    /// A note that it was deleted for everybody.
+    Deleted,
+    /// A note that it could not be decrypted, with the `reason`.
+    Undecryptable,
+    /// A note that this version cannot show it.
+    Unsupported,
+}
+
+/// The people who reacted in the same way.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ReactionGroup {
+    /// An emoji or a short word.
+    pub reaction: String,
+    /// The people.
+    pub people: Vec<PeerRef>,
+}
+
+/// How far an own message has come.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Progress {
+    /// The relay does not have it yet.
+    Waiting,
+    /// It was not delivered, or not to everybody.
+    Failed,
+    /// The relay has stored it.
+    Sent,
+    /// Every recipient has received it.
+    Delivered,
+    /// Every recipient has read it.
+    Read,
+}
+
+/// An action on a message. The rules of a group may still refuse it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MessageAction {
+    /// The method `reply`.
+    Reply,
+    /// The method `react`.
+    React,
+    /// The method `vote`.
+    Vote,
+    /// The method `edit`.
+    Edit,
+    /// The method `forward`.
+    Forward,
+    /// The method `pin`.
+    Pin,
+    /// The method `star`.
+    Star,
+    /// The method `save`.
+    Save,
+    /// The method `retry`.
+    Retry,
+    /// The method `receipts`.
+    Receipts,
+    /// The method `delete`, for an own message.
+    Delete,
+    /// The method `delete`, for another member's message in a group. It needs the role of an admin.
+    Moderate,
+    /// The method `delete` with `here`.
+    DeleteHere,
+}
+
+impl MessageAction {
+    /// The actions that send something to the message's own chat.
+    pub(super) const WRITING: [Self; 8] = [
+        Self::Reply,
+        Self::React,
+        Self::Vote,
+        Self::Edit,
+        Self::Pin,
+        Self::Retry,
+        Self::Delete,
+        Self::Moderate,
+    ];
+}
+
+impl From<Message> for MessageView {
+    fn from(message: Message) -> Self {
+        let poll = Poll::of(&message).filter(|_| message.kind == MessageKind::Text);
+        let content = content(&message, poll.is_some());
+        Self {
+            chat: message.peer.clone().map(Conversation::With).or(message.room.map(Conversation::Room)),
+            order: order(&message),
+            time: message.time(),
+            content,
+            reaction_groups: reaction_groups(&message, poll.is_some()),
+            poll,
+            progress: progress(&message),
+            actions: actions(&message, content),
+            message,
+        }
+    }
+}
+
+impl Deref for MessageView {
+    type Target = Message;
+
+    fn deref(&self) -> &Message {
+        &self.message
+    }
+}
+
+/// Returns the key of the vault's order: imported messages first, then by the time of writing.
+fn order(message: &Message) -> String {
+    let (is_live, written) = (u8::from(!message.imported), message.written.unwrap_or(message.sent));
+    format!("{is_live}{:016x}{:08x}{:016x}", written.0, message.tie_break, message.local)
+}
+
+fn content(message: &Message, is_poll: bool) -> MessageContent {
+    match message.text.as_deref() {
+        _ if message.kind == MessageKind::Room => MessageContent::Event,
+        _ if message.deleted.is_some() => MessageContent::Deleted,
+        _ if message.state == MessageState::Undecryptable => MessageContent::Undecryptable,
+        None | Some("") if !message.files.is_empty() => MessageContent::Files,
+        None => MessageContent::Unsupported,
+        Some(_) if is_poll => MessageContent::Poll,
+        Some(_) => MessageContent::Text,
+    }
+}
+
+fn reaction_groups(message: &Message, is_poll: bool) -> Vec<ReactionGroup> {
+    let mut groups: Vec<ReactionGroup> = Vec::new();
+    for reaction in message.reactions.iter().filter(|reaction| !(is_poll && Poll::is_vote(reaction))) {
+        match groups.iter_mut().find(|group| group.reaction == reaction.reaction) {
+            Some(group) => group.people.push(author(reaction)),
+            None => {
+                groups.push(ReactionGroup {
+                    reaction: reaction.reaction.clone(),
+                    people: vec![author(reaction)],
+                });
+            }
+        }
+    }
+    groups
+}
+
+fn progress(message: &Message) -> Option<Progress> {
+    if message.direction == Direction::In || message.kind == MessageKind::Room {
+        return None;
+    }
+    Some(match (message.state, message.receipts.filter(|counts| counts.people > 0)) {
+        (MessageState::Failed, _) => Progress::Failed,
+        (MessageState::Queued | MessageState::Sealed, _) => Progress::Waiting,
+        (_, Some(counts)) if counts.read >= counts.people => Progress::Read,
+        (_, Some(counts)) if counts.delivered >= counts.people => Progress::Delivered,
+        _ => Progress::Sent,
+    })
+}
+
+/// Returns the actions that the SDK does not refuse for this message.
+fn actions(message: &Message, content: MessageContent) -> Vec<MessageAction> {
+    let is_own = message.direction == Direction::Out;
+    let is_readable = matches!(content, MessageContent::Text | MessageContent::Files | MessageContent::Poll);
+    let is_deletable = is_readable || content == MessageContent::Unsupported;
+    let has_failed = message.state == MessageState::Failed;
+    // Others can refer only to a message that has an id.
+    let has_id = message.id.is_some();
+    let is_in_group = message.room.is_some() && message.peer_account.is_none() && message.peer.is_none();
+    let possible = [
+        (MessageAction::Reply, is_readable && has_id),
+        (MessageAction::React, is_readable && has_id),
+        (MessageAction::Vote, content == MessageContent::Poll && has_id),
+        (MessageAction::Edit, is_readable && is_own && (has_id || !has_failed)),
+        (MessageAction::Forward, is_readable && !message.files.iter().any(|file| file.once)),
+        (MessageAction::Pin, is_readable && has_id),
+        (MessageAction::Star, has_id),
+        (MessageAction::Save, is_readable && !message.files.is_empty()),
+        (MessageAction::Retry, is_readable && is_own && has_failed),
+        (
+            MessageAction::Receipts,
+            is_own && content != MessageContent::Event && message.state == MessageState::Accepted,
+        ),
+        (MessageAction::Delete, is_deletable && is_own),
+        (MessageAction::Moderate, is_deletable && !is_own && has_id && is_in_group),
+        (MessageAction::DeleteHere, true),
+    ];
+    possible.into_iter().filter_map(|(action, is_possible)| is_possible.then_some(action)).collect()
+}

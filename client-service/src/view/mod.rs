@@ -1,0 +1,16 @@
+//! What a list of chats and a timeline show. It is decided here, so that every client shows the same.
+//!
+//! Both views are pure functions of what the vault returns. They contain no text for people: a client words them in its
+//! own language.
+
+mod chat;
+mod message;
+mod poll;
+mod serde_names;
+#[cfg(test)]
+mod tests;
+
+pub use chat::Chat;
+pub use message::{MessageAction, MessageContent, MessageView, Progress, ReactionGroup};
+pub use poll::{Poll, PollAnswer};
+pub use serde_names::chat_key;
