@@ -187,7 +187,7 @@ async fn read_messages(
             first.get_or_insert(message.local);
             last = Some(message.local);
             if is_history && !output.is_json() {
-                message.room_name = None;
+                message.message.room_name = None;
             }
         }
         output.item(item)

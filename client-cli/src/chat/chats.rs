@@ -1,112 +1,26 @@
-//! The list of chats: what the vault lists, kept up to date by events.
+//! The list of chats: contact requests, and the chats that the service lists.
 
-use posthouse_client::{Conversation, Message, Request, RoomState, RoomSummary, address, folded_name};
-use posthouse_spec::room::RoomKind;
-use posthouse_spec::{Alias, Millis, RoomId};
+use posthouse_client::{Conversation, Request, RoomState, address, folded_name};
+use posthouse_service::view::Chat;
+use posthouse_spec::{Alias, RoomId};
 
 use crate::output::style::clean;
-use crate::output::text::room::name;
 
-/// One chat.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Chat {
-    pub(crate) with: Conversation,
-    /// The name, on one line.
-    pub(crate) title: String,
-    pub(crate) kind: RoomKind,
-    /// The rooms of the conversation: several only for direct chats.
-    pub(crate) rooms: Vec<RoomId>,
-    pub(crate) members: u64,
-    pub(crate) unread: u64,
-    /// Whether this person marked it as unread.
-    pub(crate) is_marked: bool,
-    /// Time of the last message.
-    pub(crate) last: Option<Millis>,
-    /// When the other person of a direct chat was connected last.
-    pub(crate) last_seen: Option<Millis>,
-    pub(crate) muted_until: Option<Millis>,
-    pub(crate) is_archived: bool,
-    pub(crate) draft: String,
-    /// Why nothing can be written there now.
-    pub(crate) trouble: Option<String>,
+/// Returns what a chat is called. A narrow column could cut the address off a name that the person chose, so the address
+/// takes its place.
+pub(crate) fn title(chat: &Chat) -> &str {
+    chat.name.as_ref().map_or("A group without a name", |shown| shown.address.as_ref().unwrap_or(&shown.name))
 }
 
-impl Chat {
-    /// Returns an empty chat with a person.
-    pub(crate) fn with(alias: Alias) -> Self {
-        Self {
-            title: alias.to_string(),
-            with: Conversation::With(alias),
-            kind: RoomKind::Direct,
-            rooms: Vec::new(),
-            members: 2,
-            unread: 0,
-            is_marked: false,
-            last: None,
-            last_seen: None,
-            muted_until: None,
-            is_archived: false,
-            draft: String::new(),
-            trouble: None,
-        }
-    }
-
-    /// Returns the conversation as commands take it.
-    fn address(&self) -> String {
-        address_of(&self.with)
-    }
-
-    /// Returns whether a message belongs to the chat.
-    pub(crate) fn has(&self, message: &Message) -> bool {
-        match &self.with {
-            Conversation::With(alias) => message.peer.as_ref() == Some(alias),
-            Conversation::Room(room) => message.room == Some(*room),
-        }
-    }
-}
-
-/// Returns a conversation as commands take it.
-pub(crate) fn address_of(conversation: &Conversation) -> String {
-    match conversation {
-        Conversation::With(alias) => alias.to_string(),
-        Conversation::Room(room) => room.to_string(),
-    }
-}
-
-impl From<RoomSummary> for Chat {
-    fn from(room: RoomSummary) -> Self {
-        let alias = room.peer.as_ref().and_then(|peer| peer.alias.clone());
-        let named = room.name.as_ref().map(|name| clean(name)).filter(|name| !name.trim().is_empty());
-        let title = named.or_else(|| room.peer.as_ref().map(name));
-        let trouble =
-            match room.state {
-                RoomState::Active | RoomState::Founding => None,
-                RoomState::Left => Some("you have left this group".to_owned()),
-                RoomState::Removed => Some("you were removed from this group".to_owned()),
-                RoomState::Waiting => {
-                    Some("a member has to let this device in, which happens by itself".to_owned())
-                }
-                RoomState::Broken => Some(room.reason.as_ref().map_or_else(
-                    || "this device cannot read the group now".to_owned(),
-                    |reason| clean(reason),
-                )),
-            };
-        Self {
-            with: alias.map_or(Conversation::Room(room.room), Conversation::With),
-            title: title.unwrap_or_else(|| "A group without a name".to_owned()),
-            kind: room.kind,
-            rooms: vec![room.room],
-            members: room.members,
-            unread: room.unread,
-            is_marked: room.marked_unread,
-            last: room.last.as_ref().map(Message::time),
-            last_seen: room.last_seen,
-            muted_until: room.muted_until,
-            is_archived: room.archived,
-            draft: room.draft.unwrap_or_default(),
-            trouble,
-        }
-    }
+/// Returns why nothing can be written in a chat now.
+pub(crate) fn trouble(chat: &Chat) -> Option<String> {
+    Some(match chat.state {
+        RoomState::Active | RoomState::Founding => return None,
+        RoomState::Left => "you have left this group".to_owned(),
+        RoomState::Removed => "you were removed from this group".to_owned(),
+        RoomState::Waiting => "a member has to let this device in, which happens by itself".to_owned(),
+        RoomState::Broken => clean(chat.reason.as_deref().unwrap_or("this device cannot read the group now")),
+    })
 }
 
 /// An entry of the list.
@@ -142,63 +56,25 @@ pub(crate) struct Chats {
 }
 
 impl Chats {
-    /// Replaces the chats. All direct rooms with a person are one chat.
-    pub(crate) fn set(&mut self, rooms: Vec<RoomSummary>) {
-        let mut at = std::collections::HashMap::new();
-        self.chats.clear();
-        for chat in rooms.into_iter().map(Chat::from) {
-            match at.get(&chat.address()) {
-                Some(&known) => merge(&mut self.chats[known], chat),
-                None => {
-                    at.insert(chat.address(), self.chats.len());
-                    self.chats.push(chat);
-                }
+    /// Replaces the chats that were asked for by those that the service has returned.
+    pub(crate) fn update(&mut self, asked: &[Conversation], chats: Vec<Chat>) {
+        for chat in &chats {
+            // A direct chat changes its key when the alias becomes known.
+            match self.chats.iter().position(|known| known.with == chat.with || shares_a_room(known, chat)) {
+                Some(position) => self.chats[position] = chat.clone(),
+                None => self.chats.insert(0, chat.clone()),
             }
         }
+        let is_gone = |known: &Chat| asked.iter().any(|with| known.is(with)) && !chats.contains(known);
+        self.chats.retain(|known| !is_gone(known));
+        self.chats.sort_by(|one, other| one.order.cmp(&other.order));
     }
 
-    /// Updates one room, or adds it in front.
-    pub(crate) fn update(&mut self, room: RoomSummary) {
-        let updated = room.room;
-        let mut chat = Chat::from(room);
-        match self.chats.iter_mut().find(|known| known.with == chat.with) {
-            Some(known) => {
-                let before = std::mem::take(&mut known.rooms);
-                chat.rooms.extend(before.into_iter().filter(|room| *room != updated));
-                *known = chat;
-            }
-            None => self.chats.insert(0, chat),
-        }
-    }
-
-    /// Adds a chat that the vault does not list before the first message.
+    /// Adds a chat that the service does not list before the first message.
     pub(crate) fn add(&mut self, with: &Conversation) {
         if let (None, Conversation::With(alias)) = (self.find(with), with) {
-            self.chats.insert(0, Chat::with(alias.clone()));
+            self.chats.insert(0, Chat::empty(alias.clone(), None));
         }
-    }
-
-    /// Moves a chat to the front, after a message of this person.
-    pub(crate) fn touch(&mut self, with: &Conversation, now: Millis) {
-        if let Some(at) = self.chats.iter().position(|chat| chat.with == *with) {
-            let chat = self.chats.remove(at);
-            self.chats.insert(0, Chat { last: Some(now), ..chat });
-        }
-    }
-
-    pub(crate) fn has_room(&self, room: RoomId) -> bool {
-        self.chats.iter().any(|chat| chat.rooms.contains(&room))
-    }
-
-    /// Counts a new message, and moves its chat to the front. Returns false if there is no such chat.
-    pub(crate) fn receive(&mut self, message: &Message) -> bool {
-        let Some(at) = self.chats.iter().position(|chat| chat.has(message)) else { return false };
-        let mut chat = self.chats.remove(at);
-        chat.last = chat.last.max(Some(message.time()));
-        chat.unread += u64::from(message.unread);
-        let front = if chat.is_archived { at } else { 0 };
-        self.chats.insert(front, chat);
-        true
     }
 
     /// Returns the chat of a conversation.
@@ -223,20 +99,13 @@ impl Chats {
         };
         let fits_request = fits.clone();
         let requests = self.requests.iter().filter(move |request| fits_request("", Some(&request.alias)));
-        let chats = self.chats.iter().filter(move |chat| match &chat.with {
-            Conversation::With(alias) => fits(&chat.title, Some(alias)),
-            Conversation::Room(_) => fits(&chat.title, None),
-        });
+        let chats = self.chats.iter().filter(move |chat| fits(title(chat), chat.alias.as_ref()));
         requests.map(Entry::Request).chain(chats.map(Entry::Chat))
     }
 }
 
-fn merge(known: &mut Chat, other: Chat) {
-    known.unread += other.unread;
-    known.rooms.extend(other.rooms);
-    if known.trouble.is_some() && other.trouble.is_none() {
-        known.trouble = None;
-    }
+fn shares_a_room(one: &Chat, other: &Chat) -> bool {
+    one.rooms.iter().any(|room| other.rooms.contains(room))
 }
 
 /// Returns the address that a person may have typed to start a new chat.

@@ -8,9 +8,9 @@ use posthouse_service::command::Request;
 use posthouse_service::command::message::MessageCommand;
 use posthouse_service::failure::{Failure, MAY_TELL_PLACE};
 use posthouse_service::output::line::Line;
+use posthouse_service::view::chat_key;
 use posthouse_spec::Millis;
 
-use super::chats::address_of;
 use super::editor::Editor;
 use super::paths;
 use super::state::{Mode, Sending, State};
@@ -24,12 +24,12 @@ impl State {
     /// Returns the files that Enter sends. A reply and a change have none.
     pub(super) fn attached(&self) -> &[PathBuf] {
         let chat = self.chat().filter(|chat| chat.about.is_none());
-        let files = chat.and_then(|chat| self.files.attached.get(&address_of(&chat.with)));
+        let files = chat.and_then(|chat| self.files.attached.get(&chat_key(&chat.with)));
         files.map(Vec::as_slice).unwrap_or_default()
     }
 
     fn attached_mut(&mut self) -> Option<&mut Vec<PathBuf>> {
-        let address = address_of(&self.chat()?.with);
+        let address = chat_key(&self.chat()?.with);
         Some(self.files.attached.entry(address).or_default())
     }
 
@@ -113,7 +113,7 @@ impl State {
         self.files.with_place = None;
         let paths = self.attached_mut().map(std::mem::take).unwrap_or_default();
         let caption = caption.trim().to_owned();
-        let mut command = MessageCommand::send(address_of(&with), vec![caption.clone()]);
+        let mut command = MessageCommand::send(chat_key(&with), vec![caption.clone()]);
         if let MessageCommand::Send { files, original, .. } = &mut command {
             *original = treatment == Treatment::Original;
             files.clone_from(&paths);
@@ -169,9 +169,9 @@ impl State {
                 }
                 // A message that has failed is in the chat, and can be sent again from there.
                 if done.is_ok() || lines.iter().any(|line| matches!(line, Line::Sent(_))) {
-                    self.list.touch(&with, now);
+                    self.reload_chat(with.clone());
                 } else {
-                    self.files.attached.entry(address_of(&with)).or_default().extend(paths.clone());
+                    self.files.attached.entry(chat_key(&with)).or_default().extend(paths.clone());
                     if !caption.is_empty() {
                         self.text_stored(&with, &caption, done.clone(), now);
                     }

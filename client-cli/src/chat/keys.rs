@@ -1,17 +1,18 @@
 //! What keys, the mouse and pasted text do.
 
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
-use posthouse_client::{Conversation, Direction, MessageState, Treatment, legible};
+use posthouse_client::{Conversation, Direction, Treatment, legible};
 use posthouse_service::command::Request;
 use posthouse_service::command::emoji;
 use posthouse_service::command::history::HistoryCommand;
 use posthouse_service::command::message::MessageCommand;
 use posthouse_service::command::person::PersonCommand;
 use posthouse_service::output::line::Line;
+use posthouse_service::view::{MessageAction, MessageView, chat_key};
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
 
-use super::chats::{EntryKey, address_of, new_address};
+use super::chats::{EntryKey, new_address, trouble};
 use super::editor::{Editor, Step};
 use super::messages::Load;
 use super::state::{About, Mode, Open, OpenChat, Search, State};
@@ -219,8 +220,14 @@ impl State {
     }
 
     fn act_key(&mut self, key: KeyEvent, now: Millis) {
+        let selected = self.chat().and_then(|chat| chat.messages.selection());
+        let Some(message) = selected.cloned() else { return self.back() };
+        if let Some(action) = action_of(key.code).filter(|action| !self.allows(*action, &message)) {
+            return self.refuse(action, &message, now);
+        }
+        let for_everybody = [MessageAction::Delete, MessageAction::Moderate];
+        let here = !for_everybody.iter().any(|action| self.allows(*action, &message));
         let Some(chat) = self.chat_mut() else { return };
-        let Some(message) = chat.messages.selection().cloned() else { return self.back() };
         let local = message.local;
         let is_own = message.direction == Direction::Out;
         let act = |command| Task { purpose: Purpose::Action, request: Request::Message(command) };
@@ -230,19 +237,21 @@ impl State {
                 chat.about = Some(About::Reply(local));
                 self.leave_selection();
             }
-            KeyCode::Char('e') if is_own => {
+            KeyCode::Char('e') => {
                 end_edit(chat);
                 let before = chat.input.take();
-                chat.input = Editor::new(message.text.unwrap_or_default());
+                chat.input = Editor::new(message.message.text.unwrap_or_default());
                 chat.about = Some(About::Edit { message: local, before });
                 self.leave_selection();
             }
-            KeyCode::Char('e') => self.say("only its author can edit a message", now),
             KeyCode::Char('d') => {
-                let whose = if is_own { "your message" } else { "this message, which is not yours," };
-                let question = format!("Delete {whose} for everybody?");
-                let task = Box::new(act(MessageCommand::Delete { message: local, here: false }));
-                self.mode = Mode::Confirm { question, task };
+                let question = match (here, is_own) {
+                    (true, _) => "Delete this message here?",
+                    (false, true) => "Delete your message for everybody?",
+                    (false, false) => "Delete this message, which is not yours, for everybody?",
+                };
+                let task = Box::new(act(MessageCommand::Delete { message: local, here }));
+                self.mode = Mode::Confirm { question: question.to_owned(), task };
             }
             KeyCode::Char('+') => {
                 self.mode = Mode::React { message: local, reaction: Editor::default() };
@@ -280,7 +289,7 @@ impl State {
                 self.save_files(&message, now);
                 self.mode = Mode::Select;
             }
-            KeyCode::Char('t') if is_own && message.state == MessageState::Failed => {
+            KeyCode::Char('t') => {
                 self.run_task(act(MessageCommand::Retry { message: local }));
                 self.leave_selection();
             }
@@ -291,6 +300,16 @@ impl State {
             }
             _ => self.mode = Mode::Select,
         }
+    }
+
+    /// Says why an action on a message is not possible.
+    fn refuse(&mut self, action: MessageAction, message: &MessageView, now: Millis) {
+        let trouble = self.chat().and_then(|open| self.list.find(&open.with)).and_then(trouble);
+        let why = match action {
+            MessageAction::Edit if message.direction == Direction::In => "only its author can edit a message",
+            _ => "that is not possible with this message",
+        };
+        self.say(trouble.unwrap_or_else(|| why.to_owned()), now);
     }
 
     pub(super) fn leave_selection(&mut self) {
@@ -379,7 +398,7 @@ impl State {
     }
 
     fn searching_key(&mut self, key: KeyEvent) {
-        let with = self.chat().map(|chat| address_of(&chat.with));
+        let with = self.chat().map(|chat| chat_key(&chat.with));
         let Mode::Search(search) = &mut self.mode else { return };
         let found = search.found.as_ref().map_or(0, Vec::len);
         match key.code {
@@ -388,9 +407,8 @@ impl State {
             KeyCode::Down if found > 0 => search.selected = (search.selected + 1).min(found - 1),
             KeyCode::Enter => match search.found.as_ref().and_then(|found| found.get(search.selected)) {
                 Some(message) => {
-                    let (local, chat) =
-                        (message.local, self.list.chats.iter().find(|chat| chat.has(message)));
-                    if let Some(with) = chat.map(|chat| chat.with.clone()) {
+                    let (local, with) = (message.local, message.chat.clone());
+                    if let Some(with) = with.filter(|with| self.list.find(with).is_some()) {
                         self.jump(&with, local);
                     }
                 }
@@ -493,7 +511,7 @@ impl State {
             .list
             .chats
             .iter()
-            .find(|chat| (chat.unread > 0 || chat.is_marked) && Some(&chat.with) != open.as_ref());
+            .find(|chat| (chat.unread > 0 || chat.marked_unread) && Some(&chat.with) != open.as_ref());
         match unread.map(|chat| chat.with.clone()) {
             Some(with) => self.open_chat(with),
             None => self.say("no chat has new messages", now),
@@ -530,6 +548,20 @@ impl State {
             None => {}
         }
     }
+}
+
+/// Returns the action of a key, if the selected message may not allow it.
+fn action_of(key: KeyCode) -> Option<MessageAction> {
+    Some(match key.as_char()? {
+        'r' => MessageAction::Reply,
+        '+' => MessageAction::React,
+        'e' => MessageAction::Edit,
+        's' => MessageAction::Star,
+        'p' => MessageAction::Pin,
+        't' => MessageAction::Retry,
+        '1'..='9' => MessageAction::Vote,
+        _ => return None,
+    })
 }
 
 /// Gives up the change of a message. The text from before returns.

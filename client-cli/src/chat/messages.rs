@@ -2,8 +2,9 @@
 
 use std::collections::HashSet;
 
-use posthouse_client::{Direction, Message};
+use posthouse_client::Direction;
 use posthouse_service::command::history::HistoryCommand;
+use posthouse_service::view::MessageView;
 
 /// Number of messages that are loaded at once.
 const PAGE: u64 = 100;
@@ -38,7 +39,7 @@ pub(crate) struct Anchor {
 #[derive(Debug, Default)]
 pub(crate) struct Messages {
     /// Oldest first.
-    pub(crate) list: Vec<Message>,
+    pub(crate) list: Vec<MessageView>,
     /// Whether there may be messages before the first one.
     pub(crate) has_earlier: bool,
     /// Whether there may be messages after the last one.
@@ -98,7 +99,7 @@ impl Messages {
     }
 
     /// Takes loaded messages.
-    pub(crate) fn take(&mut self, load: Load, loaded: Vec<Message>) {
+    pub(crate) fn take(&mut self, load: Load, loaded: Vec<MessageView>) {
         let is_full = loaded.len() as u64 >= PAGE;
         match load {
             Load::Latest => {
@@ -147,13 +148,10 @@ impl Messages {
         }
     }
 
-    fn merge(&mut self, more: Vec<Message>) {
+    fn merge(&mut self, more: Vec<MessageView>) {
         let known: HashSet<u64> = self.list.iter().map(|message| message.local).collect();
         self.list.extend(more.into_iter().filter(|message| !known.contains(&message.local)));
-        // The order of the vault.
-        self.list.sort_by_key(|message| {
-            (!message.imported, message.written.unwrap_or(message.sent), message.tie_break, message.local)
-        });
+        self.list.sort_by(|one, other| one.order.cmp(&other.order));
     }
 
     /// Returns the position of a message.
@@ -162,7 +160,7 @@ impl Messages {
     }
 
     /// Returns the selected message.
-    pub(crate) fn selection(&self) -> Option<&Message> {
+    pub(crate) fn selection(&self) -> Option<&MessageView> {
         self.selected.and_then(|selected| self.index(selected)).map(|index| &self.list[index])
     }
 
@@ -184,9 +182,9 @@ impl Messages {
         let unread =
             self.list.iter_mut().filter(|message| message.unread && message.direction == Direction::In);
         unread
-            .map(|message| {
-                message.unread = false;
-                message.local
+            .map(|view| {
+                view.message.unread = false;
+                view.local
             })
             .collect()
     }

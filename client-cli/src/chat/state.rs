@@ -3,20 +3,19 @@
 use std::collections::HashMap;
 
 use posthouse_client::{
-    Conversation, Message, MessageKind, Request as ContactRequest, RoomSummary, Treatment, TypingUpdate,
-    Whoami, folded_name,
+    Conversation, MessageKind, Request as ContactRequest, Treatment, TypingUpdate, Whoami, folded_name,
 };
 use posthouse_service::command::Request;
 use posthouse_service::command::conversation::ConversationCommand;
 use posthouse_service::command::history::HistoryCommand;
 use posthouse_service::command::message::MessageCommand;
 use posthouse_service::command::person::PersonCommand;
-use posthouse_service::command::room::{GroupCommand, RoomCommand};
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::line::Line;
+use posthouse_service::view::{Chat, MessageAction, MessageView, chat_key};
 use posthouse_spec::{Millis, RoomId};
 
-use super::chats::{Chat, Chats, EntryKey, address_of, new_address};
+use super::chats::{Chats, EntryKey, new_address, title};
 use super::editor::Editor;
 use super::file_state::Files;
 use super::messages::{Load, Messages};
@@ -70,7 +69,7 @@ pub(crate) struct Search {
     /// Whether all chats are searched.
     pub(crate) everywhere: bool,
     /// Found messages, newest first. Absent before the search.
-    pub(crate) found: Option<Vec<Message>>,
+    pub(crate) found: Option<Vec<MessageView>>,
     pub(crate) selected: usize,
 }
 
@@ -157,8 +156,10 @@ pub(crate) struct State {
     unsaved: HashMap<String, String>,
     /// Unfinished replies and changes of chats that are not open.
     parked: HashMap<String, (String, About)>,
-    /// Rooms that are being read, and whether they have changed since.
-    reading: HashMap<RoomId, bool>,
+    /// Chats that have changed, and are read next.
+    changed: Vec<Conversation>,
+    /// Whether changed chats are being read.
+    is_reading_chats: bool,
     tasks: Vec<Task>,
     /// Who has written, for a notification.
     news: Option<String>,
@@ -185,7 +186,8 @@ impl State {
             wanted,
             unsaved: HashMap::new(),
             parked: HashMap::new(),
-            reading: HashMap::new(),
+            changed: Vec::new(),
+            is_reading_chats: false,
             tasks: Vec::new(),
             news: None,
         };
@@ -236,26 +238,49 @@ impl State {
     }
 
     fn reload_list(&mut self) {
-        self.run(Purpose::Chats, Request::History(HistoryCommand::Rooms { skip: 0, offline: true }));
+        self.run(Purpose::Chats, chats_request(&[]));
         self.run(Purpose::Requests, Request::Person(PersonCommand::Requests { offline: true }));
     }
 
-    /// Reads a room. While it is being read, a further change is only noted.
-    fn reload_room(&mut self, room: RoomId) {
-        if let Some(has_changed) = self.reading.get_mut(&room) {
-            *has_changed = true;
-            return;
+    /// Reads one entry of the list again. Changes during a read are collected for the next one.
+    pub(super) fn reload_chat(&mut self, with: Conversation) {
+        if !self.changed.contains(&with) {
+            self.changed.push(with);
         }
-        self.reading.insert(room, false);
-        let show = GroupCommand::Show { room: room.to_string(), offline: true };
-        self.run(Purpose::Chat(room), Request::Room(RoomCommand::Group(show)));
+        self.read_changed_chats();
+    }
+
+    fn read_changed_chats(&mut self) {
+        if !self.is_reading_chats && !self.changed.is_empty() {
+            self.is_reading_chats = true;
+            let changed = std::mem::take(&mut self.changed);
+            let request = chats_request(&changed);
+            self.run(Purpose::Changed(changed), request);
+        }
+    }
+
+    fn show_changed_chats(&mut self, asked: &[Conversation], chats: Vec<Chat>) {
+        let open_rooms = |state: &Self| Some(state.list.find(&state.chat()?.with)?.rooms.len());
+        let before = open_rooms(self);
+        self.list.update(asked, chats);
+        // Events of a new room came before it was known to belong to the open chat.
+        if open_rooms(self) != before {
+            self.reload_messages();
+        }
+    }
+
+    /// Returns whether an action on a message of the open chat is possible.
+    pub(super) fn allows(&self, action: MessageAction, message: &MessageView) -> bool {
+        self.chat()
+            .and_then(|open| self.list.find(&open.with))
+            .is_some_and(|chat| chat.allows(action, message))
     }
 
     /// Opens a chat, and stores the text that was begun in the one before.
     pub(crate) fn open_chat(&mut self, with: Conversation) {
         self.close_chat();
         self.list.add(&with);
-        let address = address_of(&with);
+        let address = chat_key(&with);
         let draft = self.list.find(&with).map(|chat| chat.draft.clone()).unwrap_or_default();
         let draft = self.unsaved.get(&address).cloned().unwrap_or(draft);
         let (text, about) = match self.parked.remove(&address) {
@@ -301,7 +326,7 @@ impl State {
     /// Stores the unfinished text of the open chat.
     pub(crate) fn close_chat(&mut self) {
         let Some(chat) = self.chat_mut() else { return };
-        let (address, text) = (address_of(&chat.with), chat.input.text().to_owned());
+        let (address, text) = (chat_key(&chat.with), chat.input.text().to_owned());
         let about = chat.about.take();
         if let Some(About::Edit { before, .. }) = &about {
             chat.input = Editor::new(before.clone());
@@ -330,7 +355,7 @@ impl State {
             return;
         }
         chat.stored.clone_from(&text);
-        let (with, address) = (chat.with.clone(), address_of(&chat.with));
+        let (with, address) = (chat.with.clone(), chat_key(&chat.with));
         if let Some(listed) = self.list.find_mut(&with) {
             listed.draft.clone_from(&text);
         }
@@ -351,7 +376,7 @@ impl State {
         // An answer that is on its way does not count any more.
         chat.messages.request += 1;
         let (with, number) = (chat.with.clone(), chat.messages.request);
-        let request = chat.messages.command(address_of(&chat.with), load);
+        let request = chat.messages.command(chat_key(&chat.with), load);
         self.run(Purpose::Messages { with, load, number }, Request::History(request));
     }
 
@@ -373,7 +398,7 @@ impl State {
             return;
         }
         chat.told_typing = (!is_empty).then_some(now);
-        let typing = ConversationCommand::Typing { with: address_of(&chat.with), stop: is_empty };
+        let typing = ConversationCommand::Typing { with: chat_key(&chat.with), stop: is_empty };
         self.run(Purpose::Quiet, Request::Conversation(typing));
     }
 
@@ -393,7 +418,7 @@ impl State {
             return;
         }
         let text = chat.input.take();
-        let to = address_of(&chat.with);
+        let to = chat_key(&chat.with);
         let about = chat.about.take();
         let command = match &about {
             None => MessageCommand::send(to, vec![text.clone()]),
@@ -446,12 +471,12 @@ impl State {
         let has_earlier = chat.messages.has_earlier;
         let Some(listed) = self.list.find_mut(&with) else { return };
         listed.unread = if has_earlier { listed.unread.saturating_sub(locals.len() as u64) } else { 0 };
-        if std::mem::take(&mut listed.is_marked) {
-            let unread = ConversationCommand::Unread { with: address_of(&with), off: true };
+        if std::mem::take(&mut listed.marked_unread) {
+            let unread = ConversationCommand::Unread { with: chat_key(&with), off: true };
             self.run(Purpose::Quiet, Request::Conversation(unread));
         }
         if !locals.is_empty() {
-            self.run(Purpose::Quiet, Request::History(HistoryCommand::MarkRead { locals }));
+            self.run(Purpose::Read(with), Request::History(HistoryCommand::MarkRead { locals }));
         }
     }
 
@@ -471,20 +496,20 @@ impl State {
                 self.connection = Connection::Disconnected;
             }
             Line::Message(message) => self.receive(&message, now),
-            Line::Marked(marked) => self.reload_if_open(Some(&marked.message), None),
+            Line::Marked(marked) => self.reload_if_open(marked.message.room),
             Line::Disappeared { .. } => self.reload_messages(),
             Line::Delivery(delivery) => {
                 // The first message of a chat comes before its room.
                 let is_shown = self.chat().is_some_and(|chat| chat.messages.index(delivery.local).is_some());
-                if is_shown || self.is_open(None, delivery.room) {
+                if is_shown || self.is_open(delivery.room) {
                     self.reload_messages();
                 }
                 if let Some(room) = delivery.room {
-                    self.reload_room(room);
+                    self.reload_chat(Conversation::Room(room));
                 }
             }
             Line::Transfer(transfer) => self.files.report(transfer, now),
-            Line::Receipt(receipt) => self.reload_if_open(None, Some(receipt.room)),
+            Line::Receipt(receipt) => self.reload_if_open(Some(receipt.room)),
             Line::Typing(typing) => self.receive_typing(&typing, now),
             Line::Presence(presence) => {
                 let with = presence.alias.map(Conversation::With);
@@ -493,8 +518,8 @@ impl State {
                 }
             }
             Line::RoomChanged { room, .. } => {
-                self.reload_room(room);
-                self.reload_if_open(None, Some(room));
+                self.reload_chat(Conversation::Room(room));
+                self.reload_if_open(Some(room));
             }
             Line::Request(request) => {
                 self.news = Some(format!("{} asks to talk", request.alias));
@@ -509,12 +534,10 @@ impl State {
         }
     }
 
-    fn receive(&mut self, message: &Message, now: Millis) {
-        let is_open = self.is_open(Some(message), message.room);
-        if !self.list.receive(message)
-            && let Some(room) = message.room
-        {
-            self.reload_room(room);
+    fn receive(&mut self, message: &MessageView, now: Millis) {
+        let is_open = self.chat().is_some_and(|open| message.chat.as_ref() == Some(&open.with));
+        if let Some(with) = &message.chat {
+            self.reload_chat(with.clone());
         }
         if is_open {
             if let Some(chat) = self.chat_mut() {
@@ -531,7 +554,7 @@ impl State {
     }
 
     fn receive_typing(&mut self, typing: &TypingUpdate, now: Millis) {
-        if !self.is_open(None, Some(typing.room)) {
+        if !self.is_open(Some(typing.room)) {
             return;
         }
         let who = typing.alias.as_ref().map_or_else(|| typing.account.to_string(), ToString::to_string);
@@ -543,16 +566,14 @@ impl State {
         }
     }
 
-    /// Returns whether a message or a room belongs to the open chat.
-    fn is_open(&self, message: Option<&Message>, room: Option<RoomId>) -> bool {
-        let Some(open) = self.chat() else { return false };
-        let listed = self.list.find(&open.with);
-        let has_message = message.is_some_and(|message| listed.is_some_and(|chat| chat.has(message)));
-        has_message || room.is_some_and(|room| listed.is_some_and(|chat| chat.rooms.contains(&room)))
+    /// Returns whether a room belongs to the open chat.
+    fn is_open(&self, room: Option<RoomId>) -> bool {
+        let listed = self.chat().and_then(|open| self.list.find(&open.with));
+        listed.zip(room).is_some_and(|(chat, room)| chat.rooms.contains(&room))
     }
 
-    fn reload_if_open(&mut self, message: Option<&Message>, room: Option<RoomId>) {
-        if self.is_open(message, room) {
+    fn reload_if_open(&mut self, room: Option<RoomId>) {
+        if self.is_open(room) {
             self.reload_messages();
         }
     }
@@ -573,8 +594,7 @@ impl State {
             }
             // The list stays as it was if it cannot be read.
             Purpose::Chats if done.is_ok() => {
-                let rooms: Vec<RoomSummary> = lines.into_iter().filter_map(room).collect();
-                self.list.set(rooms);
+                self.list.chats = lines.into_iter().filter_map(chat).collect();
                 if let Some(with) = self.chat().map(|chat| chat.with.clone()) {
                     self.list.add(&with);
                 }
@@ -586,24 +606,20 @@ impl State {
                 self.list.requests = lines.into_iter().filter_map(request).collect();
                 self.keep_selection();
             }
-            Purpose::Chats | Purpose::Requests | Purpose::Quiet => {}
-            Purpose::Chat(room) => {
-                let has_changed = self.reading.remove(&room).unwrap_or_default();
-                let details = lines.into_iter().find_map(|line| match line {
-                    Line::RoomDetails(details) => Some(details.room),
-                    _ => None,
-                });
-                if let Some(details) = details {
-                    let is_new = !self.list.has_room(room);
-                    self.list.update(details);
-                    if is_new {
-                        self.reload_if_open(None, Some(room));
-                    }
-                }
-                if has_changed {
-                    self.reload_room(room);
+            Purpose::Chats => {
+                if let Err(failure) = done {
+                    self.say(failure.message, now);
                 }
             }
+            Purpose::Requests | Purpose::Quiet => {}
+            Purpose::Changed(asked) => {
+                if done.is_ok() {
+                    self.show_changed_chats(&asked, lines.into_iter().filter_map(chat).collect());
+                }
+                self.is_reading_chats = false;
+                self.read_changed_chats();
+            }
+            Purpose::Read(with) => self.reload_chat(with),
             Purpose::Messages { with, load, number } => {
                 self.show_messages(&with, load, number, lines, done, now);
             }
@@ -628,14 +644,14 @@ impl State {
             }
             Purpose::ReadDraft(with) => {
                 let stored = lines.into_iter().find_map(draft);
-                let unsaved = self.unsaved.contains_key(&address_of(&with));
+                let unsaved = self.unsaved.contains_key(&chat_key(&with));
                 let open = self.chat_mut().filter(|chat| chat.with == with && !chat.is_typed && !unsaved);
                 if let (Some(chat), Some(stored)) = (open, stored) {
                     chat.input = Editor::new(stored);
                 }
             }
             Purpose::Draft(with) => {
-                let address = address_of(&with);
+                let address = chat_key(&with);
                 let stored = lines.into_iter().find_map(draft);
                 if done.is_ok() && self.unsaved.get(&address) == stored.as_ref() {
                     self.unsaved.remove(&address);
@@ -654,7 +670,7 @@ impl State {
         let place = self.sending.iter().position(|sending| sending.with == *with && sending.text == text);
         let about = place.map(|place| self.sending.remove(place)).and_then(|sending| sending.about);
         let Err(failure) = done else {
-            self.list.touch(with, now);
+            self.reload_chat(with.clone());
             return self.reload_messages();
         };
         let is_over = self.is_over;
@@ -676,7 +692,7 @@ impl State {
                 (chat.changed, chat.is_typed) = (Some(now), true);
             }
             None => {
-                let unsaved = self.unsaved.entry(address_of(with)).or_default();
+                let unsaved = self.unsaved.entry(chat_key(with)).or_default();
                 let gap = if unsaved.is_empty() { "" } else { "\n" };
                 *unsaved = format!("{text}{gap}{unsaved}");
             }
@@ -759,7 +775,7 @@ impl State {
 
     /// Returns the texts that the vault does not have, with their chats.
     pub(crate) fn into_unsaved(self) -> Vec<(String, String)> {
-        let sending = self.sending.into_iter().map(|sending| (address_of(&sending.with), sending.text));
+        let sending = self.sending.into_iter().map(|sending| (chat_key(&sending.with), sending.text));
         let parked = self.parked.into_iter().map(|(with, (text, _))| (with, text));
         let unsaved = self.unsaved.into_iter().filter(|(_, text)| !text.trim().is_empty());
         unsaved.chain(sending).chain(parked).collect()
@@ -800,22 +816,31 @@ fn is_called(chat: &Chat, name: &str) -> bool {
     let is_addressed =
         matches!(&chat.with, Conversation::With(alias) if folded_name(alias.name.as_str()) == folded);
     let has_id = name.len() >= 8 && chat.rooms.iter().any(|room| room.to_string().starts_with(name));
-    folded_name(&chat.title) == folded || is_addressed || has_id
+    folded_name(title(chat)) == folded || is_addressed || has_id
 }
 
 fn identity(line: Line) -> Option<Whoami> {
     if let Line::Identity(who) = line { Some(who) } else { None }
 }
 
-fn room(line: Line) -> Option<RoomSummary> {
-    if let Line::Room(room) = line { Some(*room) } else { None }
+/// Returns the command that reads the chats of these conversations, or all chats.
+fn chats_request(only: &[Conversation]) -> Request {
+    Request::History(HistoryCommand::Chats {
+        only: only.iter().map(chat_key).collect(),
+        skip: 0,
+        offline: true,
+    })
+}
+
+fn chat(line: Line) -> Option<Chat> {
+    if let Line::Chat(chat) = line { Some(*chat) } else { None }
 }
 
 fn request(line: Line) -> Option<ContactRequest> {
     if let Line::Request(request) = line { Some(request) } else { None }
 }
 
-fn message(line: Line) -> Option<Message> {
+fn message(line: Line) -> Option<MessageView> {
     if let Line::Message(message) = line { Some(*message) } else { None }
 }
 

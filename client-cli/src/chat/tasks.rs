@@ -11,7 +11,6 @@ use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::channel::{OutputItem, OutputSender};
 use posthouse_service::output::line::Line;
 use posthouse_service::vault::VaultConnection;
-use posthouse_spec::RoomId;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -45,8 +44,10 @@ pub(crate) enum Purpose {
     Identity,
     /// Shows the list of chats.
     Chats,
-    /// Shows one chat.
-    Chat(RoomId),
+    /// Shows the chats of these conversations.
+    Changed(Vec<Conversation>),
+    /// Marks messages of a chat as read.
+    Read(Conversation),
     /// Shows contact requests.
     Requests,
     /// Shows messages of a chat. The number tells a request from later ones.
@@ -83,7 +84,7 @@ pub(crate) enum FileJob {
 impl Purpose {
     /// Returns whether the command changes something. Such commands run one after the other.
     fn changes_vault(&self) -> bool {
-        matches!(self, Self::Text(..) | Self::Action | Self::Quiet | Self::Draft(_))
+        matches!(self, Self::Text(..) | Self::Action | Self::Quiet | Self::Read(_) | Self::Draft(_))
     }
 }
 

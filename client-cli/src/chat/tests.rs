@@ -6,11 +6,13 @@ use posthouse_service::command::Request;
 use posthouse_service::command::message::MessageCommand;
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::line::Line;
+use posthouse_service::view::Chat;
 use posthouse_spec::Millis;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use serde_json::{Value, json};
 
+use super::chats::title;
 use super::messages::Load;
 use super::state::{Open, State};
 use super::tasks::{Answer, Purpose, Task};
@@ -20,12 +22,31 @@ const NOW: Millis = Millis(1_795_174_500_000);
 const MONO: Theme = Theme { has_colours: false, is_unicode: true };
 
 fn room(number: u32, name: &str) -> Line {
+    room_with(number, name, None)
+}
+
+/// Returns the chat of a group with an unread last message, or without messages.
+fn room_with(number: u32, name: &str, last: Option<&Message>) -> Line {
     let id = format!("{number:064x}");
     let room = json!({
-        "type": "room", "room": id, "kind": "group", "state": "active", "peer": null, "name": name, "members": 3, "epoch": 1,
-        "suite": "0x004e", "hub": "a.example", "unread": 0, "last": null, "reason": null
+        "room": id, "kind": "group", "state": "active", "peer": null, "name": name, "members": 3, "epoch": 1,
+        "suite": "0x004e", "hub": "a.example", "unread": u8::from(last.is_some()), "last": last, "reason": null
     });
-    serde_json::from_value(room).unwrap()
+    Line::Chat(Box::new(Chat::list(vec![serde_json::from_value(room).unwrap()], Vec::new(), &[]).remove(0)))
+}
+
+/// Returns the requests for entries of the list.
+fn chat_reads(state: &mut State) -> Vec<Purpose> {
+    let purposes = state.take_tasks().into_iter().map(|task| task.purpose);
+    purposes.filter(|purpose| matches!(purpose, Purpose::Chats | Purpose::Changed(_))).collect()
+}
+
+/// Receives a message in a group, and answers the request for its chat.
+fn receive_in(state: &mut State, number: u32, name: &str) {
+    let message = message(9, &json!({ "room": format!("{number:064x}"), "room_name": name, "unread": true }));
+    state.on_line(message.clone().into(), NOW);
+    let (purpose, lines) = (chat_reads(state).remove(0), vec![room_with(number, name, Some(&message))]);
+    state.on_answer(Answer { purpose, lines, done: Ok(()) }, NOW);
 }
 
 fn message(local: u64, fields: &Value) -> Message {
@@ -45,7 +66,7 @@ fn opened(size: (u16, u16), messages: Vec<Message>) -> State {
     state.on_answer(Answer { purpose: Purpose::Chats, lines, done: Ok(()) }, NOW);
     let Open::Chat(chat) = &state.open else { panic!("no chat is open") };
     let purpose = Purpose::Messages { with: chat.with.clone(), load: Load::Latest, number: 1 };
-    let lines = messages.into_iter().map(|message| Line::Message(Box::new(message))).collect();
+    let lines = messages.into_iter().map(Line::from).collect();
     state.on_answer(Answer { purpose, lines, done: Ok(()) }, NOW);
     state.take_tasks();
     state
@@ -226,14 +247,13 @@ fn the_last_row_shows_a_transfer_until_it_is_done() {
 #[test]
 fn another_chat_is_counted_and_announced() {
     let mut state = opened((80, 12), Vec::new());
-    let elsewhere = json!({ "room": format!("{:064x}", 2), "room_name": "Choir", "unread": true });
-    state.on_line(Line::Message(Box::new(message(9, &elsewhere))), NOW);
+    receive_in(&mut state, 2, "Choir");
     assert_eq!(state.take_news().as_deref(), Some("bob@b.example in Choir"));
     assert!(screen(&state, MONO).contains("  Choir          1 "), "{}", screen(&state, MONO));
     // Neither a muted chat nor the open one makes a noise.
     let muted = json!({ "room": format!("{:064x}", 2), "unread": true, "muted_until": NOW.0 + 1000 });
-    state.on_line(Line::Message(Box::new(message(10, &muted))), NOW);
-    state.on_line(Line::Message(Box::new(message(11, &json!({ "unread": true })))), NOW);
+    state.on_line(message(10, &muted).into(), NOW);
+    state.on_line(message(11, &json!({ "unread": true })).into(), NOW);
     assert_eq!(state.take_news(), None);
 }
 
@@ -244,7 +264,7 @@ fn a_name_that_the_sender_chose_has_the_address_beside_it() {
     assert!(screen(&state, MONO).contains("The boss bob@b.example"), "{}", screen(&state, MONO));
     for (name, told) in [("The boss", "The boss (bob@b.example)"), ("boss@a.example", "bob@b.example")] {
         let fields = json!({ "room": format!("{:064x}", 2), "room_name": "Choir", "unread": true, "sender_name": name });
-        state.on_line(Line::Message(Box::new(message(9, &fields))), NOW);
+        state.on_line(message(9, &fields).into(), NOW);
         assert_eq!(state.take_news(), Some(format!("{told} in Choir")));
     }
 }
@@ -260,7 +280,7 @@ fn whoever_reads_earlier_messages_stays_there_when_others_arrive() {
     assert!(!before.contains("number 199"), "{before}");
     let Open::Chat(chat) = &state.open else { panic!() };
     let purpose = Purpose::Messages { with: chat.with.clone(), load: Load::Latest, number: 1 };
-    let lines = messages(101..201).into_iter().map(|message| Line::Message(Box::new(message))).collect();
+    let lines = messages(101..201).into_iter().map(Line::from).collect();
     state.on_answer(Answer { purpose, lines, done: Ok(()) }, NOW);
     assert_eq!(screen(&state, MONO), before);
     (0..100).for_each(|_| press(&mut state, KeyCode::PageUp));
@@ -336,8 +356,8 @@ fn enter_opens_what_was_selected_although_the_order_changes() {
     let mut state = opened((80, 12), Vec::new());
     press(&mut state, KeyCode::Tab);
     press(&mut state, KeyCode::Down);
-    let other = json!({ "room": format!("{:064x}", 3), "room_name": "Tea & cake", "unread": true });
-    state.on_line(Line::Message(Box::new(message(9, &other))), NOW);
+    receive_in(&mut state, 3, "Tea & cake");
+    assert_eq!(title(&state.list.chats[0]), "Tea & cake");
     press(&mut state, KeyCode::Enter);
     assert!(screen(&state, MONO).contains("│ Choir"), "{}", screen(&state, MONO));
 }
@@ -386,7 +406,7 @@ fn the_question_for_the_passphrase_takes_no_text_of_a_message() {
 fn a_found_message_is_on_the_screen_with_what_was_said_before() {
     let many = |range: std::ops::Range<u64>| {
         let lines = range.map(|local| message(local, &json!({ "text": format!("number {local}.") })));
-        lines.map(|message| Line::Message(Box::new(message))).collect::<Vec<_>>()
+        lines.map(Line::from).collect::<Vec<_>>()
     };
     let mut state = opened((80, 12), vec![message(500, &json!({}))]);
     state.on_event(Event::Key(KeyEvent::new(KeyCode::Char('f'), KeyModifiers::CONTROL)), NOW);
@@ -403,4 +423,33 @@ fn a_found_message_is_on_the_screen_with_what_was_said_before() {
     }
     press(&mut state, KeyCode::Up);
     assert!(screen(&state, MONO).contains("▌ number 199."), "{}", screen(&state, MONO));
+}
+
+#[test]
+fn many_messages_read_only_their_chats_and_each_once() {
+    let mut state = opened((80, 12), Vec::new());
+    for local in 0..100 {
+        state.on_line(message(local, &json!({ "room": format!("{:064x}", 2 + local % 2) })).into(), NOW);
+    }
+    for (asked, lines) in [(1, vec![room(2, "Choir")]), (2, vec![room(2, "Choir")])] {
+        let [purpose] = <[Purpose; 1]>::try_from(chat_reads(&mut state)).unwrap();
+        assert!(matches!(&purpose, Purpose::Changed(chats) if chats.len() == asked), "{purpose:?}");
+        state.on_answer(Answer { purpose, lines, done: Ok(()) }, NOW);
+    }
+    assert_eq!(chat_reads(&mut state), []);
+    // A chat that the service does not return is gone.
+    assert_eq!(state.list.chats.iter().map(title).collect::<Vec<_>>(), ["Garden", "Choir"]);
+}
+
+#[test]
+fn only_possible_actions_are_offered_and_done() {
+    let mut state = opened((80, 12), vec![message(1, &json!({ "text": null, "deleted": NOW }))]);
+    press(&mut state, KeyCode::Up);
+    press(&mut state, KeyCode::Enter);
+    assert!(screen(&state, MONO).ends_with("\n d delete  i info  Esc back"), "{}", screen(&state, MONO));
+    press(&mut state, KeyCode::Char('r'));
+    assert!(screen(&state, MONO).ends_with("not possible with this message"), "{}", screen(&state, MONO));
+    write(&mut state, "dy");
+    let here = Request::Message(MessageCommand::Delete { message: 1, here: true });
+    assert!(state.take_tasks().iter().any(|task| task.request == here));
 }

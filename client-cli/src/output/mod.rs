@@ -199,7 +199,7 @@ impl Output {
     /// mention them.
     pub(crate) fn live(&mut self, item: OutputItem) -> Result<(), Failure> {
         let message = match &item {
-            OutputItem::Line(Line::Message(message)) => Some(message.as_ref()),
+            OutputItem::Line(Line::Message(message)) => Some(&message.message),
             OutputItem::Line(Line::Marked(marked)) => Some(&marked.message),
             _ => None,
         };

@@ -11,7 +11,7 @@ use ratatui::widgets::Paragraph;
 use unicode_width::UnicodeWidthStr as _;
 
 use super::theme::{Theme, fit};
-use crate::chat::chats::{Entry, EntryKey, new_address};
+use crate::chat::chats::{Entry, EntryKey, new_address, title};
 use crate::chat::state::{Connection, Mode, Open, State};
 use crate::output::style::short_day;
 
@@ -83,19 +83,19 @@ fn line(entry: Entry<'_>, is_marked: bool, theme: Theme, now: Millis, width: u16
             (request.alias.to_string(), wish.to_owned(), theme.colour(Color::Yellow))
         }
         Entry::Chat(chat) => {
-            let time = chat.last.map(|at| short_time(at, now)).unwrap_or_default();
-            let right = match (chat.unread, chat.is_marked, chat.draft.is_empty()) {
+            let time = chat.last.as_ref().map(|last| short_time(last.time, now)).unwrap_or_default();
+            let right = match (chat.unread, chat.marked_unread, chat.draft.is_empty()) {
                 (0, true, _) => format!("unread {time}"),
                 (0, false, false) => format!("draft {time}"),
                 (0, false, true) => time,
                 (unread, ..) => format!("{unread} {time}"),
             };
-            let style = match (chat.unread > 0 || chat.is_marked, chat.is_archived) {
+            let style = match (chat.unread > 0 || chat.marked_unread, chat.archived) {
                 (true, _) => Style::new().add_modifier(Modifier::BOLD),
                 (false, true) => theme.dim(),
                 (false, false) => Style::new(),
             };
-            (chat.title.clone(), right, style)
+            (title(chat).to_owned(), right, style)
         }
     };
     let room = width.saturating_sub(2 + u16::try_from(right.width()).unwrap_or_default() + 1);

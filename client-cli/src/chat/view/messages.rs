@@ -1,6 +1,7 @@
 //! Draws the messages of a chat, as rows that know their message.
 
-use posthouse_client::{Direction, Message, MessageKind, MessageState, Moment, legible};
+use posthouse_client::{Direction, Moment, legible};
+use posthouse_service::view::{MessageContent, MessageView, Progress};
 use posthouse_spec::{Alias, Millis};
 use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::{Line, Span};
@@ -11,7 +12,7 @@ use crate::chat::editor;
 use crate::chat::state::{OpenChat, Search, Sending};
 use crate::output::style::{clean, day, moment};
 use crate::output::text::files::attachment;
-use crate::output::text::message::{is_vote, one_line, with_votes};
+use crate::output::text::message::{one_line, with_votes};
 use crate::output::text::presence::tally;
 
 /// Time after which a message of the same person gets a new heading, milliseconds.
@@ -47,20 +48,20 @@ pub(super) struct Context<'a> {
 pub(super) fn rows(chat: &OpenChat, context: Context<'_>) -> Vec<Row> {
     let Context { theme, now, width, .. } = context;
     let mut rows = Vec::new();
-    let mut before: Option<&Message> = None;
+    let mut before: Option<&MessageView> = None;
     for message in &chat.messages.list {
-        let is_new_day = before
-            .is_none_or(|before| Moment::here(before.time()).date() != Moment::here(message.time()).date());
+        let is_new_day =
+            before.is_none_or(|before| Moment::here(before.time).date() != Moment::here(message.time).date());
         let mut lines = Vec::new();
         if is_new_day {
             lines.push(Line::default());
-            lines.push(centred(&day(message.time(), now), theme, width));
+            lines.push(centred(&day(message.time, now), theme, width));
         }
         if chat.messages.first_unread == Some(message.local) {
             lines.push(centred("— new —", theme, width));
         }
         let is_selected = chat.messages.selected == Some(message.local);
-        if message.kind == MessageKind::Room {
+        if message.content == MessageContent::Event {
             let text = format!("· {}", clean(message.text.as_deref().unwrap_or_default()));
             push_text(&mut lines, &text, theme.dim(), is_selected, width);
         } else {
@@ -69,7 +70,7 @@ pub(super) fn rows(chat: &OpenChat, context: Context<'_>) -> Vec<Row> {
                     before.kind == message.kind
                         && before.account == message.account
                         && before.direction == message.direction
-                        && message.time().0.saturating_sub(before.time().0) < PAUSE
+                        && message.time.0.saturating_sub(before.time.0) < PAUSE
                 });
             if !goes_on {
                 lines.push(heading(message, theme));
@@ -96,8 +97,8 @@ fn centred(text: &str, theme: Theme, width: usize) -> Line<'static> {
 }
 
 /// Returns the author and the time.
-fn heading(message: &Message, theme: Theme) -> Line<'static> {
-    let time = Moment::here(message.time()).time();
+fn heading(message: &MessageView, theme: Theme) -> Line<'static> {
+    let time = Moment::here(message.time).time();
     let bold = |style: Style| style.add_modifier(Modifier::BOLD);
     if message.direction == Direction::Out {
         return Line::from(vec![
@@ -119,7 +120,7 @@ fn heading(message: &Message, theme: Theme) -> Line<'static> {
 
 fn push_message(
     lines: &mut Vec<Line<'static>>,
-    message: &Message,
+    message: &MessageView,
     context: Context<'_>,
     is_selected: bool,
     is_whole: bool,
@@ -136,11 +137,11 @@ fn push_message(
         let text = fit(&text, u16::try_from(width.saturating_sub(2)).unwrap_or(u16::MAX));
         lines.push(row(&text, theme.dim(), is_selected));
     }
-    let (text, style) = match (&message.text, message.state) {
-        (Some(text), _) => (text.as_str(), Style::new()),
-        (None, _) if message.deleted.is_some() => ("(deleted)", theme.dim()),
-        (None, MessageState::Undecryptable) => ("(cannot be opened here)", theme.colour(Color::Yellow)),
-        (None, _) => ("(this version cannot show it)", theme.dim()),
+    let (text, style) = match message.content {
+        MessageContent::Deleted => ("(deleted)", theme.dim()),
+        MessageContent::Undecryptable => ("(cannot be opened here)", theme.colour(Color::Yellow)),
+        MessageContent::Unsupported => ("(this version cannot show it)", theme.dim()),
+        _ => (message.text.as_deref().unwrap_or_default(), Style::new()),
     };
     let shown = |text: &str| legible(text).replace('\t', "    ").trim_end().to_owned();
     // Only what is shown is looked at: a message may have 48 KiB.
@@ -152,9 +153,9 @@ fn push_message(
             lines.push(row(&format!("… {rest} KiB more: Up, Enter, o"), theme.dim(), is_selected));
         }
         Some(_) => push_text(lines, &shown(text), style, is_selected, width),
-        None if text.is_empty() && !message.files.is_empty() => {}
+        None if message.content == MessageContent::Files => {}
         None => {
-            let text = with_votes(message).map_or_else(|| shown(text), |votes| shown(&votes));
+            let text = message.poll.as_ref().map_or_else(|| shown(text), |poll| shown(&with_votes(poll)));
             push_text(lines, &text, style, is_selected, width);
         }
     }
@@ -163,7 +164,7 @@ fn push_message(
     }
     let notes = notes(message);
     if !notes.is_empty() {
-        let is_failed = message.state == MessageState::Failed;
+        let is_failed = message.progress == Some(Progress::Failed);
         let style = if is_failed { theme.colour(Color::Red) } else { theme.dim() };
         let notes = notes.join("  ");
         // Behind the text where there is room, so that a short message takes one row.
@@ -189,7 +190,7 @@ fn row(text: &str, style: Style, is_selected: bool) -> Line<'static> {
     Line::from(vec![Span::raw(bar), Span::styled(text.to_owned(), style)])
 }
 
-fn notes(message: &Message) -> Vec<String> {
+fn notes(message: &MessageView) -> Vec<String> {
     let told = [
         (message.mentioned, "mentions you"),
         (message.forwarded, "forwarded"),
@@ -202,29 +203,20 @@ fn notes(message: &Message) -> Vec<String> {
     let mut notes: Vec<String> =
         told.into_iter().filter(|(is, _)| *is).map(|(_, note)| note.to_owned()).collect();
     let reason = message.reason.as_deref().map(|reason| format!(": {}", clean(reason))).unwrap_or_default();
-    match (message.direction, message.state) {
-        (Direction::Out, MessageState::Failed) => notes.push(format!("not sent{reason}")),
-        (Direction::Out, MessageState::Queued | MessageState::Sealed) => notes.push(format!("waits{reason}")),
-        (Direction::Out, _) => notes.extend(message.receipts.as_ref().map(tally)),
-        (Direction::In, _) => {}
+    match message.progress {
+        Some(Progress::Failed) => notes.push(format!("not sent{reason}")),
+        Some(Progress::Waiting) => notes.push(format!("waits{reason}")),
+        Some(_) => notes.extend(message.receipts.as_ref().map(tally)),
+        None => {}
     }
     notes
 }
 
 /// Returns the reactions, each with the number of people if there are several.
-fn reactions(message: &Message) -> String {
-    let mut counts: Vec<(&str, usize)> = Vec::new();
-    let is_poll =
-        message.reactions.iter().any(|reaction| is_vote(&reaction.reaction)) && with_votes(message).is_some();
-    for reaction in message.reactions.iter().filter(|reaction| !is_poll || !is_vote(&reaction.reaction)) {
-        match counts.iter_mut().find(|(known, _)| *known == reaction.reaction) {
-            Some((_, count)) => *count += 1,
-            None => counts.push((&reaction.reaction, 1)),
-        }
-    }
-    let shown = counts.iter().map(|(reaction, count)| match count {
-        1 => clean(reaction),
-        _ => format!("{} {count}", clean(reaction)),
+fn reactions(message: &MessageView) -> String {
+    let shown = message.reaction_groups.iter().map(|group| match group.people.len() {
+        1 => clean(&group.reaction),
+        count => format!("{} {count}", clean(&group.reaction)),
     });
     shown.collect::<Vec<_>>().join("  ")
 }
@@ -253,7 +245,7 @@ pub(super) fn found(
         let room = message.room_name.as_deref().map(clean).filter(|name| !name.is_empty());
         let place = room.or_else(|| message.peer.as_ref().map(ToString::to_string)).unwrap_or_default();
         let fit = |text: &str| fit(text, u16::try_from(width.saturating_sub(2)).unwrap_or(u16::MAX));
-        let head = format!("{}  {place}  {who}", moment(message.time(), now));
+        let head = format!("{}  {place}  {who}", moment(message.time, now));
         lines.push(row(&fit(&head), theme.dim(), is_selected));
         lines.push(row(&fit(&one_line(message)), Style::new(), is_selected));
     }

@@ -4,7 +4,8 @@ mod chats;
 mod messages;
 mod theme;
 
-use posthouse_client::{Conversation, Direction, MessageState};
+use posthouse_client::Conversation;
+use posthouse_service::view::{Chat, MessageAction};
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
 use ratatui::Frame;
@@ -18,7 +19,7 @@ use self::messages::{Context, Row};
 
 pub(crate) use self::theme::Theme;
 use self::theme::fit;
-use super::chats::{Chat, EntryKey};
+use super::chats::{self as list, EntryKey};
 use super::editor::{self, Editor};
 use super::files::names;
 use super::messages::{Anchor, Load};
@@ -206,7 +207,7 @@ fn info(state: &State) -> Option<String> {
     let Open::Chat(chat) = &state.open else { return None };
     let text_of = |message: u64| {
         let message = chat.messages.index(message).map(|index| &chat.messages.list[index]);
-        message.map(one_line).unwrap_or_default()
+        message.map(|view| one_line(view)).unwrap_or_default()
     };
     match &chat.about {
         Some(About::Reply(message)) => return Some(format!("Reply to: {}", text_of(*message))),
@@ -229,7 +230,7 @@ fn title(state: &State, theme: Theme, now: Millis, width: u16) -> Line<'static> 
     let Some(chat) = state.list.find(&open.with) else { return Line::default() };
     let about = about(chat, now);
     let room = usize::from(width).saturating_sub(about.width() + 2);
-    let name = fit(&chat.title, u16::try_from(room).unwrap_or_default());
+    let name = fit(list::title(chat), u16::try_from(room).unwrap_or_default());
     let gap = usize::from(width).saturating_sub(name.width() + about.width());
     Line::from(vec![
         Span::styled(name, Style::new().add_modifier(Modifier::BOLD)),
@@ -239,14 +240,14 @@ fn title(state: &State, theme: Theme, now: Millis, width: u16) -> Line<'static> 
 }
 
 fn about(chat: &Chat, now: Millis) -> String {
-    if let Some(trouble) = &chat.trouble {
-        return trouble.clone();
+    if let Some(trouble) = list::trouble(chat) {
+        return trouble;
     }
     match (&chat.with, chat.last_seen) {
         (Conversation::Room(_), _) if chat.members == 1 => "only you".to_owned(),
         (Conversation::Room(_), _) => format!("{} people", chat.members),
         (Conversation::With(_), Some(at)) => format!("last seen {}", moment(at, now)),
-        (Conversation::With(alias), None) if chat.title != alias.to_string() => alias.to_string(),
+        (Conversation::With(alias), None) if list::title(chat) != alias.to_string() => alias.to_string(),
         _ => String::new(),
     }
 }
@@ -288,7 +289,7 @@ fn footer(state: &State, theme: Theme) -> Line<'static> {
         }
         Mode::Write => "Enter send  Up message  Tab chats  Ctrl+O file  Ctrl+F search  F1 keys  Ctrl+Q leave",
         Mode::Select => "Enter: reply, react, edit and more  Up, Down: another message  Esc back",
-        Mode::Act => action_keys(state),
+        Mode::Act => &action_keys(state),
         Mode::Attach(_) => "Enter attach  Tab complete  Esc back",
         Mode::Choose { .. } => "Enter open  type a name, or a new address  F1 keys  Ctrl+Q leave",
         Mode::Search(_) => "Enter search or open  Up, Down choose  Esc back",
@@ -305,16 +306,24 @@ pub(super) fn is_cut(message: &posthouse_client::Message) -> bool {
 }
 
 /// Returns the keys that act on the selected message.
-fn action_keys(state: &State) -> &'static str {
-    let message = state.chat().and_then(|chat| chat.messages.selection());
-    let has_failed = message
-        .is_some_and(|message| message.direction == Direction::Out && message.state == MessageState::Failed);
-    match (has_failed, message.is_some_and(|message| !message.files.is_empty())) {
-        (true, true) => "t try again  o open  w save  d delete  i info  Esc back",
-        (true, false) => "t try again  d delete  i info  Esc back",
-        (false, true) => "o open  w save  r reply  + react  e edit  d delete  s star  p pin  i info",
-        (false, false) => "r reply  + react  e edit  d delete  s star  p pin  i info  o open  Esc back",
-    }
+fn action_keys(state: &State) -> String {
+    let Some(message) = state.chat().and_then(|chat| chat.messages.selection()) else { return String::new() };
+    let allows = |action| state.allows(action, message);
+    let keys = [
+        (allows(MessageAction::Retry), "t try again"),
+        (allows(MessageAction::Save) || is_cut(message), "o open"),
+        (allows(MessageAction::Save), "w save"),
+        (allows(MessageAction::Reply), "r reply"),
+        (allows(MessageAction::React), "+ react"),
+        (allows(MessageAction::Edit), "e edit"),
+        (true, "d delete"),
+        (allows(MessageAction::Star), "s star"),
+        (allows(MessageAction::Pin), "p pin"),
+        (true, "i info"),
+        // With the keys for files, the row would be too long.
+        (message.files.is_empty(), "Esc back"),
+    ];
+    keys.iter().filter(|(works, _)| *works).map(|(_, key)| *key).collect::<Vec<_>>().join("  ")
 }
 
 fn page(title: &str, text: &str, width: u16) -> Vec<Line<'static>> {

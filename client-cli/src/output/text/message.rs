@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use posthouse_client::{
     Direction, Message, MessageKind, MessageState, MessageUpdate, MessageUpdateKind, Moment, Quote, RoomEvent,
 };
+use posthouse_service::view::Poll;
 use posthouse_spec::{AccountId, Alias};
 
 use super::{files, presence};
@@ -120,36 +121,26 @@ fn name(alias: Option<&Alias>, account: Option<&AccountId>) -> String {
     }
 }
 
-/// Returns the text of a poll with the voters behind each answer. A vote is a reaction with the number of the answer.
-pub(crate) fn with_votes(message: &Message) -> Option<String> {
-    let mut lines = message.text.as_deref()?.lines();
-    let mut text = lines.next()?.to_owned();
-    let mut answers = 0;
-    for line in lines {
-        answers += 1;
-        if !line.starts_with(&format!("{answers}. ")) {
-            return None;
-        }
-        let number = answers.to_string();
-        let votes = message.reactions.iter().filter(|vote| vote.reaction == number);
-        let voters: Vec<String> = votes.map(|vote| name(vote.alias.as_ref(), Some(&vote.account))).collect();
+/// Returns the text of a poll with the voters behind each answer.
+pub(crate) fn with_votes(poll: &Poll) -> String {
+    let mut text = poll.question.clone();
+    for answer in &poll.answers {
         // Writing to a string cannot fail.
-        let _ = write!(text, "\n{line}");
+        let _ = write!(text, "\n{}. {}", answer.number, answer.text);
+        let voters: Vec<String> =
+            answer.voters.iter().map(|by| name(by.alias.as_ref(), Some(&by.account))).collect();
         if !voters.is_empty() {
             let _ = write!(text, "   {}: {}", voters.len(), voters.join(", "));
         }
     }
-    (answers >= 2).then_some(text)
-}
-
-/// Returns whether a reaction is a vote in a poll, which stands behind its answer.
-pub(crate) fn is_vote(reaction: &str) -> bool {
-    reaction.parse::<u8>().is_ok()
+    text
 }
 
 fn said(message: &Message, style: Style) -> String {
     match (&message.text, message.state) {
-        (Some(text), _) => indented(&with_votes(message).unwrap_or_else(|| text.clone())),
+        (Some(text), _) => {
+            indented(&Poll::of(message).map_or_else(|| text.clone(), |poll| with_votes(&poll)))
+        }
         (None, _) if message.deleted.is_some() => style.dim("(deleted)"),
         (None, MessageState::Undecryptable) => style.yellow("(could not be opened)"),
         (None, _) => style.dim("(of a kind that this version does not show)"),
@@ -199,8 +190,8 @@ fn quoted(quote: &Quote) -> String {
 /// Reactions in their order, each with those who reacted so.
 fn reactions(message: &Message) -> String {
     let mut kinds: Vec<(&str, Vec<String>)> = Vec::new();
-    let is_poll = with_votes(message).is_some();
-    for reaction in message.reactions.iter().filter(|reaction| !is_poll || !is_vote(&reaction.reaction)) {
+    let is_poll = Poll::of(message).is_some();
+    for reaction in message.reactions.iter().filter(|reaction| !is_poll || !Poll::is_vote(reaction)) {
         let by = name(reaction.alias.as_ref(), Some(&reaction.account));
         match kinds.last_mut().filter(|(kind, _)| *kind == reaction.reaction) {
             Some((_, people)) => people.push(by),

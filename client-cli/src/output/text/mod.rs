@@ -79,8 +79,10 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             let numbers: Vec<String> = messages.iter().map(|local| local.to_string()).collect();
             style.dim(&format!("gone: {}", numbers.join(", ")))
         }
+        // Only methods return these.
+        Line::Chat(_) | Line::FilePart(_) => String::new(),
         // A terminal gets the picture itself.
-        Line::Preview(_) | Line::FilePart(_) => String::new(),
+        Line::Preview(_) => String::new(),
         Line::Picture(picture) => files::picture(picture, style),
         Line::Saved(saved) => format!("saved {}", clean(&saved.path)),
         Line::Transfer(transfer) => files::progress(transfer, style),
