@@ -1,25 +1,19 @@
-//! Generates the reference pages of commands and JSON-RPC methods. A test fails if a page is outdated.
+//! Generates the references of commands, JSON-RPC methods and JSON output, and the types of the desktop page. A test fails
+//! if one of them is outdated.
 
 use std::fmt::Write as _;
 
 use clap::{Arg, ArgAction, Command, CommandFactory as _};
+use posthouse_schema::{Api, check_generated};
 use posthouse_service::rpc::EVENTS;
 use posthouse_service::rpc::method::{self, ResultShape};
 use serde_json::Value;
 
 use crate::args::Cli;
 
-/// Environment variable that makes the tests write the pages.
-const WRITE: &str = "POSTHOUSE_WRITE_DOCS";
-
 /// Compares a page with its generated content, or writes it.
 fn check_page(name: &str, content: &str) {
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs").join(name);
-    if std::env::var_os(WRITE).is_some() {
-        std::fs::write(&path, content).unwrap();
-    }
-    let page = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(page == content, "docs/{name} is outdated: run `{WRITE}=1 cargo test -p posthouse reference`");
+    check_generated(&format!("docs/{name}"), content).unwrap();
 }
 
 /// Returns text that Markdown shows as it is, on one line.
@@ -131,6 +125,15 @@ fn remarks<'page>(page: &'page str, method: &str) -> &'page str {
     result.and_then(|(_, text)| text.split_once("\n\n")).map_or("", |(_, remarks)| remarks)
 }
 
+/// Returns links to the descriptions of a result's objects.
+fn links(line: &str, others: &[String]) -> String {
+    let link = |line: &str| match line {
+        "nothing" => "only `warnings`".to_owned(),
+        _ => format!("[`{line}`](json-output.md#{line})"),
+    };
+    others.iter().fold(link(line), |links, other| format!("{links}, or {}", link(other)))
+}
+
 #[test]
 fn the_reference_of_methods_is_up_to_date() {
     let written = include_str!("../../docs/integrate/json-rpc-methods.md");
@@ -152,8 +155,10 @@ fn the_reference_of_methods_is_up_to_date() {
         }
         let _ = match &method.result {
             ResultShape::Nothing => writeln!(page, "Result: only `warnings`.\n"),
-            ResultShape::One { line } => writeln!(page, "Result: one `{line}`.\n"),
-            ResultShape::List { field, line } => writeln!(page, "Result: `{field}`, a list of `{line}`.\n"),
+            ResultShape::One { line, or } => writeln!(page, "Result: one {}.\n", links(line, or)),
+            ResultShape::List { field, line, or } => {
+                writeln!(page, "Result: `{field}`, a list of {}.\n", links(line, or))
+            }
             ResultShape::Own { fields } => writeln!(page, "Result: `{}`.\n", fields.join("`, `")),
         };
         let remarks = remarks(written, &method.name);
@@ -162,6 +167,21 @@ fn the_reference_of_methods_is_up_to_date() {
         }
     }
     check_page("integrate/json-rpc-methods.md", &format!("{}\n", page.trim_end()));
+}
+
+#[test]
+fn the_reference_of_json_output_is_up_to_date() {
+    let (start, end) = ("is generated. -->\n\n", "\n<!-- End of the generated part. -->");
+    let written = include_str!("../../docs/integrate/json-output.md");
+    let (head, tail) = (written.split_once(start).unwrap().0, written.split_once(end).unwrap().1);
+    let objects = Api::new(&method::listing()).unwrap().markdown();
+    check_page("integrate/json-output.md", &[head, start, &objects, end, tail].concat());
+}
+
+#[test]
+fn the_types_of_the_desktop_page_are_up_to_date() {
+    let types = Api::new(&method::listing()).unwrap().typescript();
+    check_generated("desktop/ui/api/types.d.ts", &types).unwrap();
 }
 
 /// Commands that are not methods, with the reason.

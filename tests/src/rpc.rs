@@ -108,6 +108,11 @@ impl RpcProcess {
         within(&format!("waiting for the event `{name}`"), wait).await?
     }
 
+    /// Returns the events that arrived during calls, and were not returned yet.
+    pub fn take_events(&mut self) -> impl Iterator<Item = Value> {
+        self.events.drain(..)
+    }
+
     async fn read(&mut self) -> Result<Value> {
         match self.lines.next_line().await? {
             Some(line) => parse(&line),

@@ -1,0 +1,216 @@
+//! Every method of `posthouse rpc` returns what its schema declares, and so does every event on the way.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context as _, Result, ensure};
+use posthouse_schema::Api;
+use posthouse_spec::client::http::Base64;
+use posthouse_tests::{CliUser, Network, RpcProcess, until};
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+
+const ALICE: &str = "alice@a.localhost";
+const BOB: &str = "bob@a.localhost";
+const CAROL: &str = "carol@a.localhost";
+const DAVE: &str = "dave@a.localhost";
+/// A PNG file of one pixel.
+const PICTURE: &str =
+    "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8DwHwAFBQIAX8jx0gAAAABJRU5ErkJggg";
+
+/// An `rpc` whose results and events are checked.
+struct Checked {
+    rpc: RpcProcess,
+    api: Api,
+    called: BTreeSet<String>,
+}
+
+impl Checked {
+    async fn start(user: &CliUser) -> Result<Self> {
+        let mut rpc = user.rpc()?;
+        let api = Api::new(&rpc.call("rpc.methods", json!({})).await?)?;
+        Ok(Self { rpc, api, called: BTreeSet::new() })
+    }
+
+    async fn call(&mut self, method: &str, params: Value) -> Result<Value> {
+        let result = self.rpc.call(method, params).await?;
+        self.api.check_result(method, &result)?;
+        self.rpc.take_events().try_for_each(|event| self.api.check_event(&event))?;
+        self.called.insert(method.to_owned());
+        Ok(result)
+    }
+
+    /// Calls each method with the same parameters.
+    async fn each(&mut self, methods: &[&str], params: Value) -> Result<()> {
+        for method in methods {
+            self.call(method, params.clone()).await?;
+        }
+        Ok(())
+    }
+
+    /// Calls a method until its result has a value at `pointer`, and returns that.
+    async fn until(&mut self, method: &str, params: Value, pointer: &str) -> Result<Value> {
+        let found = async || Ok(self.call(method, params.clone()).await?.pointer(pointer).cloned());
+        until(&format!("`{pointer}` of `{method}`"), found).await
+    }
+}
+
+#[tokio::test]
+async fn every_method_returns_what_its_schema_declares() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let user = CliUser::new(&network, ALICE)?;
+    let registered = user.ok(&["register", user.alias(), "--relay", user.relay_url()]).await?;
+    let words = registered.iter().find_map(|line| line["recovery_code"].as_str()).context("no words")?;
+    let (bob, carol) = (CliUser::register(&network, BOB).await?, CliUser::register(&network, CAROL).await?);
+    let (mut alice, mut bob, mut carol) =
+        (Checked::start(&user).await?, Checked::start(&bob).await?, Checked::start(&carol).await?);
+
+    Box::pin(people(&mut alice, &mut bob)).await?;
+    Box::pin(messages(&mut alice, &network)).await?;
+    let mut dave = Box::pin(failed_message(&mut alice, &network)).await?;
+    Box::pin(chats(&mut alice)).await?;
+    Box::pin(groups(&mut alice, &mut carol, &mut dave)).await?;
+    dave.until("requests", json!({}), "/requests/0").await?;
+    dave.call("reject", json!({ "all": true })).await?;
+    bob.each(&["contact_remove", "block"], json!({ "alias": ALICE })).await?;
+    Box::pin(wake_ups(&mut alice)).await?;
+    let phone = CliUser::with_home(&network, user.alias(), "phone")?;
+    Box::pin(devices(&mut alice, &phone, words)).await?;
+    alice.call("account_delete", json!({ "words": words, "end_groups": true })).await?;
+
+    let called: BTreeSet<&String> =
+        [&alice, &bob, &carol, &dave].iter().flat_map(|user| &user.called).collect();
+    let missing: Vec<&str> = alice.api.methods().filter(|name| !called.iter().any(|it| it == name)).collect();
+    ensure!(missing.is_empty(), "call these methods here: {missing:?}");
+    Ok(())
+}
+
+async fn people(alice: &mut Checked, bob: &mut Checked) -> Result<()> {
+    alice.each(&["rpc.version", "rpc.methods", "whoami", "privacy"], json!({})).await?;
+    bob.call("profile_set", json!({ "name": "Bob", "picture": PICTURE })).await?;
+    bob.each(&["profile_show", "picture"], json!({})).await?;
+    bob.call("send", json!({ "to": ALICE, "texts": ["hello"] })).await?;
+    alice.until("requests", json!({}), "/requests/0").await?;
+    alice.call("accept", json!({ "alias": BOB })).await?;
+    alice.until("inbox", json!({}), "/messages/0").await?;
+    alice.call("contact_note", json!({ "alias": BOB, "note": "has a map" })).await?;
+    alice.each(&["verify", "presence", "report"], json!({ "alias": BOB })).await?;
+    alice.call("contact_list", json!({})).await?;
+    alice.call("list_create", json!({ "list": "Friends" })).await?;
+    alice.each(&["list_add", "list_remove"], json!({ "list": "Friends", "people": [BOB] })).await?;
+    alice.call("list_rename", json!({ "list": "Friends", "name": "Pals" })).await?;
+    alice.each(&["list_show", "list_delete"], json!({ "list": "Pals" })).await
+}
+
+async fn messages(alice: &mut Checked, network: &Network) -> Result<()> {
+    let file = network.folder().join("dot.png");
+    std::fs::write(&file, Base64::try_from(PICTURE.to_owned()).ok().context("no base64")?.0)?;
+    let sent = alice.call("send", json!({ "to": BOB, "texts": ["a dot"], "files": [file] })).await?;
+    let message = &sent["sent"][0]["local"];
+    alice.call("save", json!({ "message": message, "to": network.folder().join("saved.png") })).await?;
+    alice.each(&["reply", "edit"], json!({ "message": message, "text": "a red dot" })).await?;
+    alice.call("react", json!({ "message": message, "reaction": "👍" })).await?;
+    alice.call("forward", json!({ "message": message, "to": BOB })).await?;
+    alice
+        .each(&["read_file", "request_file", "pin", "star", "receipts"], json!({ "message": message }))
+        .await?;
+    let poll =
+        alice.call("poll", json!({ "to": BOB, "question": "When?", "options": ["now", "later"] })).await?;
+    let poll = &poll["sent"][0]["local"];
+    alice.call("vote", json!({ "message": poll, "option": 2 })).await?;
+    alice.call("history", json!({ "with": BOB, "previews": true })).await?;
+    alice.call("search", json!({ "text": "dot", "limit": 1 })).await?;
+    alice.call("export", json!({})).await?;
+    alice.call("delete", json!({ "message": message })).await?;
+    alice.call("delete", json!({ "message": poll, "here": true })).await?;
+    alice.call("disappear", json!({ "with": BOB, "after": "7d" })).await?;
+    alice.each(&["typing", "draft", "retention", "mute", "unread", "archive"], json!({ "with": BOB })).await
+}
+
+/// A message to Dave fails until he has registered.
+async fn failed_message(alice: &mut Checked, network: &Network) -> Result<Checked> {
+    let sent = alice.rpc.call("send", json!({ "to": DAVE, "texts": ["anybody?"] })).await;
+    ensure!(sent.is_err(), "{sent:?}");
+    let failed = alice.until("history", json!({ "with": DAVE }), "/messages/0/local").await?;
+    let dave = CliUser::register(network, DAVE).await?;
+    alice.call("retry", json!({ "message": failed })).await?;
+    Checked::start(&dave).await
+}
+
+/// An entry that is read alone is the same as in the whole list, whatever names it.
+async fn chats(alice: &mut Checked) -> Result<()> {
+    let unread = alice.call("inbox", json!({})).await?;
+    alice.call("mark_read", json!({ "locals": [unread["messages"][0]["local"]] })).await?;
+    alice.call("contact_name", json!({ "alias": BOB, "name": "Bobby" })).await?;
+    alice.call("rooms", json!({})).await?;
+    let all = alice.call("chats", json!({})).await?;
+    let archived = &all["chats"][1];
+    ensure!(all["chats"][0]["key"] == DAVE && archived["key"] == BOB, "{all}");
+    ensure!(archived["name"]["name"] == "Bobby" && archived["unread"] == 0, "{archived}");
+    let only = json!({ "only": [archived["rooms"][0], BOB, "0".repeat(64), "new@a.localhost"] });
+    let some = alice.call("chats", only).await?;
+    let some = some["chats"].as_array().context("no chats")?;
+    ensure!(some.len() == 2 && some[0]["rooms"] == json!([]), "{some:?}");
+    for field in ["key", "order", "name", "rooms", "unread", "archived"] {
+        ensure!(some[1][field] == archived[field], "{} alone, {archived} in the list", some[1]);
+    }
+    Ok(())
+}
+
+async fn groups(alice: &mut Checked, carol: &mut Checked, dave: &mut Checked) -> Result<()> {
+    let room = alice.call("room_create", json!({ "name": "Garden" })).await?["room"].take();
+    alice.call("room_add", json!({ "room": room, "members": [BOB] })).await?;
+    alice.call("room_rename", json!({ "room": room, "name": "Orchard" })).await?;
+    alice.call("room_describe", json!({ "room": room, "description": "apples" })).await?;
+    alice.call("room_picture", json!({ "room": room, "picture": PICTURE })).await?;
+    alice.call("room_policy", json!({ "room": room, "change": "owner" })).await?;
+    alice.each(&["room_promote", "room_demote"], json!({ "room": room, "member": BOB })).await?;
+
+    let link = alice.call("room_link", json!({ "room": room, "approve": true })).await?;
+    for applicant in [carol, dave] {
+        applicant.call("room_join", json!({ "link": link["link"] })).await?;
+    }
+    alice.until("room_applicants", json!({ "room": room }), "/applicants/1").await?;
+    alice.call("room_admit", json!({ "room": room, "members": [CAROL] })).await?;
+    alice.call("room_refuse", json!({ "room": room, "members": [DAVE] })).await?;
+    alice.call("room_links", json!({ "room": room })).await?;
+    alice.call("room_unlink", json!({ "room": room, "link": link["link"] })).await?;
+    alice.call("room_remove", json!({ "room": room, "members": [CAROL] })).await?;
+    alice.call("room_ban", json!({ "room": room, "member": CAROL })).await?;
+    alice.call("room_show", json!({ "room": room })).await?;
+    alice.call("room_unban", json!({ "room": room, "member": CAROL })).await?;
+    alice.call("room_transfer", json!({ "room": room, "member": BOB })).await?;
+    alice.call("history", json!({ "with": room })).await?;
+    alice.call("room_leave", json!({ "room": room })).await.map(drop)
+}
+
+async fn wake_ups(alice: &mut Checked) -> Result<()> {
+    let listener = TcpListener::bind("127.0.0.1:0").await?;
+    let endpoint = format!("http://{}/up", listener.local_addr()?);
+    alice.call("wake_set", json!({ "endpoint": endpoint, "quiet": ["03:00-03:01"] })).await?;
+    // Closes each connection, so that `wake_test` reports a hop that fails.
+    let push_service = async {
+        loop {
+            drop(listener.accept().await?);
+        }
+    };
+    tokio::select! {
+        done = alice.each(&["wake_show", "wake_test", "wake_off"], json!({})) => done,
+        failed = push_service => failed,
+    }
+}
+
+async fn devices(alice: &mut Checked, phone: &CliUser, words: &str) -> Result<()> {
+    let (mut linking, code) = phone.start_linking("Phone").await?;
+    alice.call("device_link", json!({ "code": code })).await?;
+    linking.next_of("link-number").await?;
+    linking.answer("yes").await?;
+    let device = alice.call("device_confirm", json!({ "same": true })).await?["device"].take();
+    linking.next_of("linked").await?;
+    linking.kill().await?;
+    alice.call("device_name", json!({ "device": device, "name": "Old phone" })).await?;
+    let own = alice.call("whoami", json!({})).await?["device"].take();
+    alice.call("device_added", json!({ "device": own })).await?;
+    alice.call("device_list", json!({})).await?;
+    alice.call("device_revoke", json!({ "device": device, "words": words })).await.map(drop)
+}
