@@ -71,7 +71,7 @@ fn to_line(event: Event) -> Line {
         Event::Connected { relay_url } => Line::Connected { relay_url },
         Event::Disconnected { reason, retry_in_ms } => Line::Disconnected { reason, retry_in_ms },
         Event::CaughtUp => Line::CaughtUp,
-        Event::Message(message) => Line::Message(message),
+        Event::Message(message) => Line::from(*message),
         Event::Disappeared { locals } => Line::Disappeared { messages: locals },
         Event::Marked(marked) => Line::Marked(marked),
         Event::Request(request) => Line::Request(request),
