@@ -1,19 +1,22 @@
 //! The command line.
 
 pub(crate) mod generated;
+pub(crate) mod names;
 pub(crate) mod parse;
+mod topics;
 
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
+use posthouse_service::command::Request;
 
 use crate::chat::ChatArgs;
-use crate::command::Request;
 use crate::local::devices::{LinkArgs, RecoverArgs};
 use crate::local::open::OpenArgs;
 use crate::local::register::RegisterArgs;
 use crate::options::GlobalOptions;
+use crate::rpc::RpcArgs;
 
 /// End-to-end-encrypted chat between people of many relays.
 #[derive(Debug, Parser)]
@@ -55,10 +58,7 @@ pub(crate) enum Command {
     #[command(flatten)]
     Vault(Request),
     /// Serves other programs: commands as JSON-RPC 2.0 on standard input and output, and events as notifications.
-    #[command(
-        after_help = "Examples:\n  posthouse rpc < requests.jsonl\n  echo '{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"rpc.methods\"}' | posthouse rpc"
-    )]
-    Rpc,
+    Rpc(RpcArgs),
     /// Prints a file for the shell, so that Tab completes commands and options.
     Completions(CompletionsArgs),
     /// Writes man pages, one for each command.
@@ -88,9 +88,9 @@ mod tests {
     use std::time::Duration;
 
     use clap::CommandFactory as _;
+    use posthouse_service::command::message::MessageCommand;
 
     use super::*;
-    use crate::command::message::MessageCommand;
 
     #[test]
     fn the_help_of_every_command_has_examples() {

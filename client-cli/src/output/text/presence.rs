@@ -4,17 +4,17 @@ use posthouse_client::{
     DeliveryState, MessageReceipts, MessageState, Presence, Privacy, ReceiptCounts, ReceiptUpdate,
     RecipientStatus, TypingUpdate,
 };
+use posthouse_service::output::line::{PrivacyLine, WakeLine};
 use posthouse_spec::client::http::WakeHop;
 use posthouse_spec::{AccountId, Alias};
 
-use crate::output::line::{PrivacyLine, WakeLine};
 use crate::output::style::{Style, clean, time};
 
 fn who(alias: Option<&Alias>, account: &AccountId) -> String {
     alias.map_or_else(|| account.to_string(), ToString::to_string)
 }
 
-/// How far an own message has come.
+/// Formats the receipts of a sent message.
 pub(crate) fn tally(tally: &ReceiptCounts) -> String {
     let ReceiptCounts { people, delivered, read } = *tally;
     match (people, delivered, read) {
@@ -79,7 +79,7 @@ pub(super) fn presence(presence: &Presence, style: Style) -> String {
     }
 }
 
-/// How this device is woken.
+/// Formats the wake-up settings of this device.
 pub(super) fn wake(wake: &WakeLine) -> String {
     let Some(endpoint) = &wake.endpoint else {
         return "Nothing wakes this device: see `posthouse wake set --help`".to_owned();
@@ -96,7 +96,7 @@ pub(super) fn wake(wake: &WakeLine) -> String {
     format!("{} wakes this device {every}{quiet}{muted}.", clean(endpoint))
 }
 
-/// How far a wake-up came.
+/// Formats the hops of a test wake-up.
 pub(super) fn wake_test(hops: &[WakeHop]) -> String {
     let line = |hop: &WakeHop| {
         format!("{:7}{}: {}", if hop.ok { "ok" } else { "FAILED" }, clean(&hop.name), clean(&hop.detail))
