@@ -2,6 +2,7 @@
 //! prove that each rule finds violations.
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
+mod links;
 mod rules;
 mod scan;
 mod table;
