@@ -13,7 +13,7 @@ use crate::output::style::clean;
 /// Longest beginning of a text that names it, characters.
 const MAX_QUOTE: usize = 40;
 
-/// An exit code; `docs/user/options.md` documents them.
+/// An exit code; `docs/user/commands.md` documents them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Exit {
     /// Trouble of another kind.
