@@ -1,4 +1,4 @@
-//! Errors of the room endpoints. `tests/tests/rooms` tests working rooms, because they need MLS
+//! Errors of the room endpoints. `tests/tests/in_process/rooms` tests working rooms, because they need MLS
 //! members.
 
 use posthouse_spec::cbor::Octets;

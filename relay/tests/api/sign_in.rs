@@ -1,6 +1,6 @@
 //! Single sign-on with models of six providers, and the settings that the operator's page gives for them.
 //!
-//! None of them can be installed from a package registry of this project. `tests/tests/interop/sign_in.rs` has a real provider.
+//! None of them can be installed from a package registry of this project. `tests/tests/programs/interop/sign_in.rs` has a real provider.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
