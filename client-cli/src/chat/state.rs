@@ -513,8 +513,8 @@ impl State {
             Line::Typing(typing) => self.receive_typing(&typing, now),
             Line::Presence(presence) => {
                 let with = presence.alias.map(Conversation::With);
-                if let Some(chat) = with.and_then(|with| self.list.find_mut(&with)) {
-                    chat.last_seen = presence.last_seen;
+                if let Some(with) = with.filter(|with| self.list.find(with).is_some()) {
+                    self.reload_chat(with);
                 }
             }
             Line::RoomChanged { room, .. } => {
@@ -655,6 +655,8 @@ impl State {
                 let stored = lines.into_iter().find_map(draft);
                 if done.is_ok() && self.unsaved.get(&address) == stored.as_ref() {
                     self.unsaved.remove(&address);
+                    // A read that began before this may have brought the earlier draft back.
+                    self.reload_chat(with);
                 }
             }
         }
