@@ -1949,11 +1949,11 @@ export interface Device {
   own: boolean;
   /** Time at which the device was added, by the clock of the device that added it. */
   added: Millis;
-  /** True if the device is connected. Absent if the relay was not asked. */
+  /** True if the device is connected. `null` if the relay was not asked. */
   online: boolean | null;
   /**
    * True if the relay has key packages of the device, so that it can be added to rooms. False if its linking was
-   * interrupted; absent if the relay was not asked.
+   * interrupted; `null` if the relay was not asked.
    */
   ready: boolean | null;
 }
@@ -2092,7 +2092,7 @@ export interface Listing {
 export interface Message {
   /** Number in this vault, increasing across all conversations. */
   local: number;
-  /** Id, the same for everybody in the room. Absent before encryption, and if decryption failed. */
+  /** Id, the same for everybody in the room. `null` before encryption, and if decryption failed. */
   id: MessageId | null;
   /** The room, if there is one yet. */
   room: RoomId | null;
@@ -2114,7 +2114,7 @@ export interface Message {
   received: Millis | null;
   /**
    * Time at which it was written, according to its author, within plausible limits. Messages of a conversation are
-   * ordered by it. Absent in exports of earlier versions.
+   * ordered by it. `null` in exports of earlier versions.
    */
   written: Millis | null;
   /**
@@ -2122,7 +2122,7 @@ export interface Message {
    * decides.
    */
   tie_break: number;
-  /** The text. Absent if this version does not support the kind of message, or decryption failed. */
+  /** The text. `null` if this version does not support the kind of message, or decryption failed. */
   text: string | null;
   /** State. */
   state: MessageState;
@@ -2136,7 +2136,7 @@ export interface Message {
   kind: MessageKind;
   /** Event in the room. The text describes it in words. */
   news: RoomEvent | null;
-  /** Delivery of an own message. Absent if the recipients do not send receipts, and in events and exports. */
+  /** Delivery of an own message. `null` if the recipients do not send receipts, and in events and exports. */
   receipts: ReceiptCounts | null;
   /** Name of the author: the one given by this account, or else by themselves. */
   sender_name: string | null;
@@ -2264,7 +2264,7 @@ export type MessageState =
 export interface MessageUpdate {
   /** Kind of the action. */
   deed: MessageUpdateKind;
-  /** The reaction. Absent for edits and deletions. */
+  /** The reaction. `null` for edits and deletions. */
   reaction: string | null;
   /** Alias of the account that acted. */
   alias: Alias | null;
@@ -2420,7 +2420,7 @@ export interface Presence {
   alias: Alias | null;
   /** Account of the person. */
   account: AccountId;
-  /** Time, rounded down to five minutes. Absent if the person or this account does not share it. */
+  /** Time, rounded down to five minutes. `null` if the person or this account does not share it. */
   last_seen: Millis | null;
   /** True if the person is online now. */
   now: boolean;
@@ -2506,7 +2506,7 @@ export interface QuietTime {
 export interface Quote {
   /** Id of the quoted message. */
   id: MessageId;
-  /** Content of the quoted message. Absent if it is not in this vault. */
+  /** Content of the quoted message. `null` if it is not in this vault. */
   message: Quoted | null;
 }
 
@@ -2773,7 +2773,7 @@ export type RoomEvent =
   /** Members were added. */
   | {
       news: 'added';
-      /** Account that made the change. Absent if it is unknown. */
+      /** Account that made the change. `null` if it is unknown. */
       by: AccountId | null;
       /** Accounts concerned. */
       accounts: AccountId[];
@@ -2843,7 +2843,7 @@ export type RoomEvent =
       news: 'timer';
       /** Account that made the change. */
       by: AccountId | null;
-      /** Lifetime of a message after it was read, seconds. Absent if messages do not disappear. */
+      /** Lifetime of a message after it was read, seconds. `null` if messages do not disappear. */
       seconds: number | null;
     }
   /** A message was pinned or unpinned. */
@@ -3001,7 +3001,7 @@ export interface RoomSummary {
   /** Days after which its messages are deleted from this vault, if they are. */
   retention_days: number | null;
   /**
-   * Time at which the other person of a direct room was connected last, rounded. Absent if one of the two does not
+   * Time at which the other person of a direct room was connected last, rounded. `null` if one of the two does not
    * share it.
    */
   last_seen: Millis | null;

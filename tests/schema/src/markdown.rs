@@ -19,7 +19,12 @@ impl Api {
             if self.events.iter().any(|event| event.name == line.name) {
                 page.paragraph("It is also an [event](json-rpc.md#events) of JSON-RPC.");
             }
-            page.content(&line.content);
+            match &line.content {
+                Type::Named(name) if page.home(name) == Some(&line.name) => {
+                    page.content(&self.source.definitions[name].value);
+                }
+                content => page.content(content),
+            }
         }
         page.paragraph("## Types of fields");
         page.types();
@@ -34,7 +39,13 @@ struct Page<'a> {
     linked: BTreeSet<String>,
 }
 
-impl Page<'_> {
+impl<'a> Page<'a> {
+    /// Returns the line whose section describes a type: the first one that consists of it.
+    fn home(&self, name: &str) -> Option<&'a String> {
+        let is_home = |line: &&Variant| matches!(&line.content, Type::Named(content) if content == name);
+        self.api.lines.iter().find(is_home).map(|line| &line.name)
+    }
+
     fn paragraph(&mut self, text: &str) {
         if !text.is_empty() {
             self.text.extend(["\n", text, "\n"]);
@@ -135,10 +146,13 @@ impl Page<'_> {
             Type::List(item) => format!("list of {}", self.words(item)),
             Type::OneOf(types) => types.iter().map(|one| self.words(one)).collect::<Vec<_>>().join(" or "),
             Type::Line(name) => link(name),
-            Type::Named(name) => {
-                self.linked.insert(name.clone());
-                format!("[{name}](#type-{})", name.to_lowercase())
-            }
+            Type::Named(name) => match self.home(name) {
+                Some(line) => link(line),
+                None => {
+                    self.linked.insert(name.clone());
+                    format!("[{name}](#type-{})", name.to_lowercase())
+                }
+            },
         }
     }
 }

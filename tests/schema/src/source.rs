@@ -189,7 +189,9 @@ impl Source {
             let is_never_null = direction == Direction::Written && optional;
             let value = self.value(file, inner.filter(|_| is_never_null).unwrap_or(&field.ty))?;
             let name = attributes.name(&identifier.unraw().to_string(), container)?;
-            own.push(Field { name, doc: attributes.doc, value, optional });
+            let doc =
+                if inner.is_some() && !optional { null_for_absent(&attributes.doc) } else { attributes.doc };
+            own.push(Field { name, doc, value, optional });
         }
         Ok(flattened.and(Type::Object(own)))
     }
@@ -287,6 +289,11 @@ fn derives_serde(attribute: &Attribute) -> bool {
     let Ok(list) = attribute.meta.require_list() else { return false };
     let traits = list.tokens.to_string();
     list.path.is_ident("derive") && (traits.contains("Serialize") || traits.contains("Deserialize"))
+}
+
+/// Rust comments call `None` absent, but JSON has `null` for it.
+fn null_for_absent(doc: &str) -> String {
+    doc.replace("Absent ", "`null` ").replace("; absent ", "; `null` ")
 }
 
 /// Returns `T` if the type is `Generic<T>`.
