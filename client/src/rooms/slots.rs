@@ -130,6 +130,10 @@ async fn apply(tx: &mut ClientTx<'_>, room: &RoomRow, opened: DecryptedSlot) -> 
             let before = last_seen::of(tx.vault.db()?, &writer.account).await?;
             last_seen::note(tx.vault.db()?, &room.room, who, content.version, at).await?;
             let last_seen = last_seen::of(tx.vault.db()?, &writer.account).await?;
+            if allowed.last_seen && before.is_none() && last_seen.is_some() {
+                // They may have joined only now. Until then they could not decrypt our slot, and have dropped it.
+                slot_state::repeat(tx.vault.db()?, &room.room, SlotKind::LastSeen).await?;
+            }
             if allowed.last_seen && last_seen != before {
                 let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, &writer.account).await?;
                 let now = last_seen.is_some_and(|at| is_now(at, tx.now));

@@ -227,6 +227,24 @@ async fn last_seen_is_rounded_and_holds_for_both() {
 }
 
 #[tokio::test]
+async fn last_seen_reaches_a_person_who_accepts_later() {
+    let world = World::new();
+    let (alice, bob) = (world.person("alice").await, world.person("bob").await);
+    let founded = world.found(&alice, &bob).await;
+    alice.client.send(bob.alias(), "hello").await.expect("queued");
+    bob.knows(&alice).await;
+    bob.gets(std::slice::from_ref(&founded.welcome)).await;
+    assert_eq!(exchange(&[&alice, &bob]).await, [SlotKind::LastSeen], "Bob cannot decrypt this one");
+    bob.finds_out(&founded.room).await;
+    bob.client.accept(alice.alias()).await.expect("joined");
+    bob.client.send(alice.alias(), "hello").await.expect("queued");
+    exchange(&[&bob, &alice]).await;
+    assert!(last_seen(&bob, &alice).await.now);
+    exchange(&[&bob, &alice]).await;
+    assert_eq!(exchange(&[&bob, &alice]).await, [], "each repeats the slot only once");
+}
+
+#[tokio::test]
 async fn typing_is_heard_at_once_or_never() {
     let world = World::new();
     let (alice, bob, room) = friends(&world).await;

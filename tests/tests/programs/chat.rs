@@ -99,7 +99,10 @@ async fn two_people_meet_and_chat() -> Result<()> {
     hers.expect("(deleted)").await?;
 
     let is_settled = |screen: &str| {
-        screen.contains("(deleted)") && !screen.contains("typing") && screen.matches("✓✓ read").count() >= 1
+        screen.contains("(deleted)")
+            && screen.contains("last seen")
+            && !screen.contains("typing")
+            && screen.matches("✓✓ read").count() >= 1
     };
     let screen = hers.wait_for("her last screen", is_settled).await?;
     compare(&screen, HERS)?;

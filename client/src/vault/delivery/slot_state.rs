@@ -42,6 +42,20 @@ pub(crate) async fn want(db: &mut SqliteConnection, room: &RoomId, kind: SlotKin
     Ok(())
 }
 
+/// Marks a slot to be written again, even if its content stays the same.
+pub(crate) async fn repeat(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    kind: SlotKind,
+) -> Result<(), VaultError> {
+    sqlx::query("UPDATE own_slots SET wanted = 1, said = NULL WHERE room = ? AND kind = ?")
+        .bind(room.as_bytes().as_slice())
+        .bind(int(kind.code()))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
 /// Marks all slots for an update.
 pub(crate) async fn want_all(db: &mut SqliteConnection) -> Result<(), VaultError> {
     sqlx::query("UPDATE own_slots SET wanted = 1 WHERE wanted = 0").execute(&mut *db).await?;
