@@ -1,5 +1,4 @@
-//! Generates the references of commands, JSON-RPC methods and JSON output, and the types of the desktop page. A test fails
-//! if one of them is outdated.
+//! Generates the references of commands, JSON-RPC methods and JSON output. A test fails if one of them is outdated.
 
 use std::fmt::Write as _;
 
@@ -179,17 +178,11 @@ fn the_reference_of_json_output_is_up_to_date() {
     check_page("integrate/json-output.md", &[head, start, &objects, end, tail].concat());
 }
 
-#[test]
-fn the_types_of_the_desktop_page_are_up_to_date() {
-    let types = Api::new(&method::listing()).unwrap().typescript();
-    check_generated("desktop/ui/api/types.d.ts", &types).unwrap();
-}
-
 /// Commands that are not methods, with the reason.
 const NOT_METHODS: &[(&str, &str)] = &[
-    ("register", "creates a vault"),
-    ("link", "creates a vault"),
-    ("recover", "creates a vault"),
+    ("register", "creates a vault, in steps: `setup.register`"),
+    ("link", "creates a vault, in steps: `setup.link`"),
+    ("recover", "creates a vault: `setup.recover`"),
     ("listen", "its lines are the events"),
     ("import", "imports a whole file, which a person does once"),
     ("backup_create", "may have to ask for the 24 words"),

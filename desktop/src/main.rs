@@ -13,6 +13,8 @@ mod files;
 mod instance;
 mod launcher;
 mod notifications;
+#[cfg(test)]
+mod reference;
 mod requests;
 mod server;
 mod settings;

@@ -50,10 +50,14 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
             "Calls `setup.recover`. Here `backup` is the id of an upload.",
         ),
         TypedMethod::new("desktop.unlock", unlock, "Calls `setup.unlock` with the passphrase in `text`."),
-        TypedMethod::new("desktop.settings", settings, "Changes some settings, and returns all."),
+        TypedMethod::new("desktop.settings", settings, "Changes the given settings, and returns all."),
         TypedMethod::new("desktop.install", install, "Adds the program to the menu of the desktop."),
         TypedMethod::new("desktop.qr", qr, "Returns the QR code of `text`."),
-        TypedMethod::new("desktop.send_files", send_files, "Sends uploads as one message, and deletes them."),
+        TypedMethod::new(
+            "desktop.send_files",
+            send_files,
+            "Sends uploads as one message, and deletes them. The other parameters are those of `send`.",
+        ),
         TypedMethod::new("desktop.forget_upload", forget_upload, "Deletes the upload whose id is `text`."),
         TypedMethod::new(
             "desktop.backup",
@@ -94,13 +98,16 @@ fn failed(error: impl std::fmt::Display) -> Failure {
 
 #[derive(Deserialize)]
 struct Text {
+    /// As the method describes.
     text: Zeroizing<String>,
 }
 
+/// The state of the profile and of the program.
 #[derive(Serialize)]
 struct DesktopStatus {
     #[serde(flatten)]
     account: AccountStatus,
+    /// The settings of the window.
     settings: SettingValues,
     /// The relay's URL for a new account, from `--relay`.
     relay: Option<String>,
@@ -119,11 +126,14 @@ async fn status(app: App, _: Empty) -> Result<DesktopStatus, Failure> {
 
 #[derive(Deserialize)]
 struct ProveParams {
+    /// Which method is called.
     step: ProofStep,
     /// The address for the code, or the code.
     #[serde(default)]
     text: String,
+    /// An invite token, where the relay asks for one.
     invite: Option<String>,
+    /// The passphrase of the vault.
     passphrase: Option<Zeroizing<String>>,
 }
 
@@ -203,6 +213,7 @@ async fn install(app: App, _: Empty) -> Result<Empty, Failure> {
     launcher::install(&app.profile).map(|()| Empty {}).map_err(failed)
 }
 
+/// A QR code.
 #[derive(Serialize)]
 struct QrModules {
     /// Number of modules in a row.
@@ -218,9 +229,9 @@ async fn qr(_: App, Text { text }: Text) -> Result<QrModules, Failure> {
     Ok(QrModules { width: code.width(), modules })
 }
 
-/// Except for `uploads` and `text`, these are parameters of `send`.
 #[derive(Deserialize)]
 struct SendFilesParams {
+    /// The recipient.
     to: String,
     /// The ids of the uploads.
     uploads: Vec<String>,

@@ -105,6 +105,7 @@ impl Default for Texts {
 /// A backup that was written.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastBackup {
+    /// The path of its file.
     pub(crate) file: String,
     /// Milliseconds since 1970.
     pub(crate) written: u64,

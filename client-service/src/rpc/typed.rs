@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 use super::frame::no_json;
 use crate::failure::Failure;
 
-/// No parameters, or a result without fields.
+/// An object without fields.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct Empty {}
 

@@ -1308,6 +1308,345 @@ export interface Methods {
       warnings: Warning[];
     };
   };
+  /** Returns how far the profile is on its way to an open vault. */
+  'setup.status': {
+    params: Record<string, never>;
+    result: AccountStatus;
+  };
+  /** Creates an account and its vault. The phase is then `words`. */
+  'setup.register': {
+    params: {
+      /** The alias, such as alice@a.example. With the link of an invitation, the name is enough. */
+      alias: string;
+      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** An invite token or the link of an invitation, where the relay asks for one. */
+      invite?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: Empty;
+  };
+  /** Returns what the relay wants before it registers the account. */
+  'setup.rules': {
+    params: {
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: RegistrationRules;
+  };
+  /** Lets the relay send a one-time code. */
+  'setup.send_code': {
+    params: {
+      /** An e-mail address, or a phone number with + and the country code. */
+      address: string;
+      /** An invite token or the link of an invitation, where the relay asks for one. */
+      invite?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: CodeResponse;
+  };
+  /** Enters the one-time code that has arrived. */
+  'setup.enter_code': {
+    params: {
+      /** The code. */
+      code: string;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: Empty;
+  };
+  /** Begins a sign-in at the relay's organisation. */
+  'setup.sign_in': {
+    params: {
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: SignInResponse;
+  };
+  /** Returns whether the person has signed in. */
+  'setup.signed_in': {
+    params: {
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: SignInStatus;
+  };
+  /** Returns the 24 words of the new account. */
+  'setup.words': {
+    params: Record<string, never>;
+    result: Words;
+  };
+  /** Erases the 24 words from the vault, and opens it. */
+  'setup.words_noted': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Closes the vault and returns to the phase `words`, if the words were never noted. */
+  'setup.show_words_again': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Begins to link this device to an account. Returns the code for a device of that account. */
+  'setup.link': {
+    params: {
+      /** The alias of the account. */
+      alias: string;
+      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: LinkOffer;
+  };
+  /** Waits for the other device. Returns the number that both show. */
+  'setup.link_number': {
+    params: Record<string, never>;
+    result: NumberToCompare;
+  };
+  /** Ends the linking. If the numbers are the same, this device joins the account and opens its vault. */
+  'setup.link_finish': {
+    params: {
+      /** Whether both devices show the same number. */
+      yes: boolean;
+    };
+    result: Empty;
+  };
+  /** Gives up a linking in progress. */
+  'setup.link_cancel': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Recovers an account with its 24 words, and opens its vault. */
+  'setup.recover': {
+    params: {
+      /** The alias of the account. */
+      alias: string;
+      /** The 24 words of its recovery code. */
+      words: string;
+      /** A backup, from which the history is restored first. */
+      backup?: string | null;
+      /** Revokes all other devices, because they are lost or stolen. */
+      revoke?: boolean;
+      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: RecoveryLosses;
+  };
+  /** Opens the vault. */
+  'setup.unlock': {
+    params: {
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: Empty;
+  };
+  /** Interrupts the running requests, and closes the vault. */
+  'setup.lock': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Returns the result of `setup.status`, and the settings. */
+  'desktop.status': {
+    params: Record<string, never>;
+    result: DesktopStatus;
+  };
+  /** Calls one of the methods `setup.*` for a one-time code or a sign-in. */
+  'desktop.prove': {
+    params: {
+      /** Which method is called. */
+      step: ProofStep;
+      /** The address for the code, or the code. */
+      text?: string;
+      /** An invite token, where the relay asks for one. */
+      invite?: string | null;
+      /** The passphrase of the vault. */
+      passphrase?: string | null;
+    };
+    result: ProofResult;
+  };
+  /** Calls `setup.recover`. Here `backup` is the id of an upload. */
+  'desktop.recover': {
+    params: {
+      /** The alias of the account. */
+      alias: string;
+      /** The 24 words of its recovery code. */
+      words: string;
+      /** A backup, from which the history is restored first. */
+      backup?: string | null;
+      /** Revokes all other devices, because they are lost or stolen. */
+      revoke?: boolean;
+      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: RecoveryLosses;
+  };
+  /** Calls `setup.unlock` with the passphrase in `text`. */
+  'desktop.unlock': {
+    params: {
+      /** As the method describes. */
+      text: string;
+    };
+    result: Empty;
+  };
+  /** Changes the given settings, and returns all. */
+  'desktop.settings': {
+    params: {
+      theme?: string | null;
+      text_size?: number | null;
+      /** `null` selects the language of the browser. */
+      language?: string | null;
+      notifications?: Notifications | null;
+      autostart?: boolean | null;
+      lock_after?: number | null;
+      texts?: Texts | null;
+    };
+    result: SettingValues;
+  };
+  /** Adds the program to the menu of the desktop. */
+  'desktop.install': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Returns the QR code of `text`. */
+  'desktop.qr': {
+    params: {
+      /** As the method describes. */
+      text: string;
+    };
+    result: QrModules;
+  };
+  /** Sends uploads as one message, and deletes them. The other parameters are those of `send`. */
+  'desktop.send_files': {
+    params: {
+      /** The recipient. */
+      to: string;
+      /** The ids of the uploads. */
+      uploads: string[];
+      /** The caption. */
+      text?: string;
+      voice?: boolean;
+      as_file?: boolean;
+      original?: boolean;
+      once?: boolean;
+    };
+    result: {
+      sent: Lines['sent'][];
+      more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /** Deletes the upload whose id is `text`. */
+  'desktop.forget_upload': {
+    params: {
+      /** As the method describes. */
+      text: string;
+    };
+    result: Empty;
+  };
+  /** Writes a backup into the folder for documents, and checks it. */
+  'desktop.backup': {
+    params: Record<string, never>;
+    result: VerifiedBackup;
+  };
+  /** Derives the key for backups from the 24 words in `text`, after `no-backup-key`. */
+  'desktop.learn_words': {
+    params: {
+      /** As the method describes. */
+      text: string;
+    };
+    result: Empty;
+  };
+  /** Opens the link in `text` with the default browser. */
+  'desktop.open_link': {
+    params: {
+      /** As the method describes. */
+      text: string;
+    };
+    result: LinkOpened;
+  };
+  /** Ends the program. */
+  'desktop.quit': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Says whether this window has the focus. It gets no answer. */
+  'desktop.focus': {
+    params: {
+      /** Whether a person looks at this window. */
+      focused: boolean;
+    };
+    result: null;
+  };
+  /** An alias of `setup.register`. */
+  'desktop.register': {
+    params: {
+      /** The alias, such as alice@a.example. With the link of an invitation, the name is enough. */
+      alias: string;
+      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** An invite token or the link of an invitation, where the relay asks for one. */
+      invite?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: Empty;
+  };
+  /** An alias of `setup.words`. */
+  'desktop.words': {
+    params: Record<string, never>;
+    result: Words;
+  };
+  /** An alias of `setup.words_noted`. */
+  'desktop.words_noted': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** An alias of `setup.show_words_again`. */
+  'desktop.show_words_again': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** An alias of `setup.link`. */
+  'desktop.link': {
+    params: {
+      /** The alias of the account. */
+      alias: string;
+      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: LinkOffer;
+  };
+  /** An alias of `setup.link_number`. */
+  'desktop.link_number': {
+    params: Record<string, never>;
+    result: NumberToCompare;
+  };
+  /** An alias of `setup.link_finish`. */
+  'desktop.link_finish': {
+    params: {
+      /** Whether both devices show the same number. */
+      yes: boolean;
+    };
+    result: Empty;
+  };
+  /** An alias of `setup.link_cancel`. */
+  'desktop.link_cancel': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** An alias of `setup.lock`. */
+  'desktop.lock': {
+    params: Record<string, never>;
+    result: Empty;
+  };
 }
 
 /** Parameters of each event, by its `type`. */
@@ -1350,8 +1689,20 @@ export interface Events {
   'history-news': Lines['history-news'];
   /** Something that the user should know. */
   notice: Lines['notice'];
+  /** With `--setup`: the vault is open, and all methods work. */
+  'vault-opened': {
+    type: 'vault-opened';
+  };
+  /** With `--setup`: the vault was closed. */
+  'vault-closed': {
+    type: 'vault-closed';
+  };
   /** The last event, if `rpc` ends because of an error. */
   stopped: Stopped;
+  /** A new window takes the place of this one, which has to close itself. */
+  'close-window': {
+    type: 'close-window';
+  };
 }
 
 /** Objects in results and events, by their `type`. */
@@ -1723,6 +2074,14 @@ export interface AccountDeleted {
 /** Id of an account, in lower-case hexadecimal. */
 export type AccountId = string;
 
+/** The state of a profile. */
+export interface AccountStatus {
+  /** How far the profile is. */
+  phase: Phase;
+  /** Why the vault did not open the last time, or has closed by itself. */
+  why: ClosedReason | null;
+}
+
 /** An address, such as `alice@a.example`. */
 export type Alias = string;
 
@@ -1879,6 +2238,22 @@ export interface Chat {
   draft: string;
 }
 
+/** Why a vault is closed. */
+export interface ClosedReason {
+  /** The stable name of the error. */
+  code: string;
+  /** What has failed, and what to do. */
+  message: string;
+}
+
+/** Response to a code that was sent. */
+export interface CodeResponse {
+  /** Time at which the code expires, milliseconds since 1970. */
+  expires: Millis;
+  /** Time from which another code can be asked for, milliseconds since 1970. */
+  again: Millis;
+}
+
 /** Status of a person. */
 export type ContactLine = PeerRef & {
   /** The new status. */
@@ -1939,6 +2314,16 @@ export type DeliveryState =
   /** The recipient has read it. */
   | 'read';
 
+/** The state of the profile and of the program. */
+export type DesktopStatus = AccountStatus & {
+  /** The settings of the window. */
+  settings: SettingValues;
+  /** The relay's URL for a new account, from `--relay`. */
+  relay: string | null;
+  /** The version of the program. */
+  version: string;
+};
+
 /** A device of the account. */
 export interface Device {
   /** Id of the device. */
@@ -1970,6 +2355,9 @@ export type Direction =
 
 /** Domain of a relay, such as `a.example`. */
 export type Domain = string;
+
+/** An object without fields. */
+export type Empty = Record<string, never>;
 
 /** A device that was added to an existing account. */
 export interface Enrolled {
@@ -2075,6 +2463,27 @@ export type Kind =
   | 'numbers'
   /** A boolean. */
   | 'flag';
+
+/** A backup that was written. */
+export interface LastBackup {
+  /** The path of its file. */
+  file: string;
+  /** Milliseconds since 1970. */
+  written: number;
+}
+
+/** What a device of the account needs to link a new one. */
+export interface LinkOffer {
+  /** The code to type. */
+  code: string;
+  /** The content of its QR code. */
+  scan: string;
+}
+
+export interface LinkOpened {
+  /** Whether a program has opened it. */
+  opened: boolean;
+}
 
 /** An event of the protocol. */
 export interface ListedEvent {
@@ -2332,6 +2741,22 @@ export interface Notice {
   room: RoomId | null;
 }
 
+/** What a notification shows. */
+export type Notifications =
+  /** Sender and text. */
+  | 'text'
+  /** Only the sender. */
+  | 'sender'
+  /** Only that there is a message. */
+  | 'hidden'
+  /** No notifications. */
+  | 'off';
+
+export interface NumberToCompare {
+  /** Six digits, which the other device shows too. */
+  number: string;
+}
+
 /** A parameter. */
 export interface Param {
   /** The name. */
@@ -2383,6 +2808,19 @@ export interface PersonProfile {
   /** Small version of the picture, an image file of at most 32 KiB. */
   picture?: Base64;
 }
+
+/** How far a profile is on its way to an open vault. */
+export type Phase =
+  /** The profile has no vault. */
+  | 'new'
+  /** The account is registered, and the person has to note its 24 words. */
+  | 'words'
+  /** This device is being linked. */
+  | 'link'
+  /** The vault is closed. */
+  | 'locked'
+  /** The vault is open. */
+  | 'open';
 
 /** The picture of a person or a room. */
 export interface PictureLine {
@@ -2494,6 +2932,30 @@ export type Proof =
   /** The user compared the safety number, and it matched. */
   | 'verified';
 
+/** The result of a step. */
+export type ProofResult = RegistrationRules | CodeResponse | Empty | SignInResponse | boolean;
+
+/** A step of what the relay wants from a new person. */
+export type ProofStep =
+  /** `setup.rules`. */
+  | 'rules'
+  /** `setup.send_code`. */
+  | 'send'
+  /** `setup.enter_code`. */
+  | 'enter'
+  /** `setup.sign_in`. */
+  | 'sign-in'
+  /** `setup.signed_in`. */
+  | 'signed-in';
+
+/** A QR code. */
+export interface QrModules {
+  /** Number of modules in a row. */
+  width: number;
+  /** The modules, row by row: `1` is dark, `0` is light. */
+  modules: string;
+}
+
 /** A time of each week without wake-ups. It may go across the end of the week. */
 export interface QuietTime {
   /** Its first minute, counted from Monday 00:00 UTC. */
@@ -2579,6 +3041,14 @@ export interface RecipientStatus {
   state: DeliveryState;
 }
 
+/** What a backup has not restored. */
+export interface RecoveryLosses {
+  /** Number of files that the backup lacks; 0 without a backup. */
+  missing_files: number;
+  /** Whether the backup is damaged among its files. */
+  damaged: boolean;
+}
+
 /** A new account. */
 export interface Registered {
   /** The alias. */
@@ -2591,6 +3061,16 @@ export interface Registered {
   relay_url: string;
   /** The 24 words, which are shown only here. Empty if the relay had lost the account, and has it again. */
   recovery_code: string;
+}
+
+/** `GET /v1/registration`: what a registration needs. */
+export interface RegistrationRules {
+  /** Who may register: `open`, `invite`, `code`, `sign-in` or `closed`. */
+  registration: string;
+  /** Whether an invite token is needed. */
+  invite: boolean;
+  /** Where one-time codes are sent: `email`, `phone`, both or neither. */
+  channels: string[];
 }
 
 /** Content of a backup. */
@@ -2662,7 +3142,7 @@ export type ResultShape =
       /** Other types that may take its place. */
       or?: string[];
     }
-  /** Fields of `rpc` itself. */
+  /** Fields of a method that is not a command. It has no `warnings`. */
   | {
       kind: 'own';
       /** Their names. */
@@ -3068,6 +3548,25 @@ export type SentState =
   /** Not delivered. */
   | 'failed';
 
+/** The settings. */
+export interface SettingValues {
+  /** `system`, `light` or `dark`. */
+  theme: string;
+  /** Size of the text, percent. */
+  text_size: number;
+  /** `en`, `de`, or that of the browser. */
+  language: string | null;
+  notifications: Notifications;
+  /** Whether the program starts with the desktop. */
+  autostart: boolean;
+  /** Minutes without a look at the window after which the vault is closed; 0: never. */
+  lock_after: number;
+  /** Texts of notifications and of the tray, in the language of the page. */
+  texts: Texts;
+  /** The last backup: the file, and when it was written. */
+  backup: LastBackup | null;
+}
+
 /** What a person is called on a screen. */
 export interface ShownName {
   /**
@@ -3077,6 +3576,24 @@ export interface ShownName {
   name: string;
   /** The address, if the person has chosen `name`: the alias, or the account while that is unknown. */
   address: string | null;
+}
+
+/** `PUT /v1/sign-ins/{account}`: begins a sign-in at the organisation. */
+export interface SignInResponse {
+  /** The page on which the person signs in, with any browser. */
+  url: string;
+  /** The code that this page shows or asks for. */
+  code: string;
+  /** Time at which the sign-in expires, milliseconds since 1970. */
+  expires: Millis;
+  /** Time between two questions for the result, milliseconds. */
+  interval_ms: number;
+}
+
+/** `GET /v1/sign-ins/{account}`: the state of a sign-in. */
+export interface SignInStatus {
+  /** Whether the person has signed in. The account can be registered then. */
+  signed_in: boolean;
 }
 
 /** The last event of an `rpc` that ends with an error. */
@@ -3096,6 +3613,14 @@ export type SuiteName =
   | 'post-quantum'
   /** Admits more devices. */
   | 'classic';
+
+/** Texts that are shown outside of the page. */
+export interface Texts {
+  message: string;
+  request: string;
+  open: string;
+  quit: string;
+}
 
 /** Progress of a file that is sent or saved. */
 export interface Transfer {
@@ -3137,6 +3662,11 @@ export interface TypingUpdate {
   /** Validity of this state unless it is repeated, milliseconds. */
   for_ms: number;
 }
+
+/** The object `backup` of `posthouse backup verify`. */
+export type VerifiedBackup = {
+  type: 'backup';
+} & BackupLine;
 
 /** The versions of the protocol and of the program. */
 export interface Version {
@@ -3199,4 +3729,9 @@ export interface Whoami {
   restored: Millis | null;
   /** Time at which this device was revoked. It can only read since. */
   revoked: Millis | null;
+}
+
+export interface Words {
+  /** The 24 words, in their order. */
+  words: string[];
 }

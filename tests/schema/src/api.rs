@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use serde_json::Value;
 
 use crate::model::{Definition, Field, Type, Variant};
-use crate::source::{Direction, Source};
+use crate::source::{Direction, Source, folder_of};
 
 /// Folder of the crate that declares `Line`.
 const SERVICE: &str = "client-service";
@@ -44,6 +44,10 @@ impl Api {
         api.source.definitions.insert("Warning".to_owned(), warning);
         for method in list(&listed["methods"]) {
             let name = text(&method["name"])?;
+            // The list has only the names of their fields: `add_function` takes their Rust types.
+            if name.starts_with("setup.") {
+                continue;
+            }
             let params = list(&method["params"]).map(|param| api.parameter(param)).collect::<Result<_>>()?;
             let result =
                 api.result(name, &method["result"]).with_context(|| format!("result of `{name}`"))?;
@@ -52,6 +56,7 @@ impl Api {
         for event in list(&listed["events"]) {
             let name = text(&event["type"])?;
             let content = match name {
+                "vault-opened" | "vault-closed" => api.event(SERVICE, "VaultEvent", name)?.tagged("type"),
                 "stopped" => api.written(SERVICE, "Stopped")?,
                 _ => api.line_type(name)?,
             };
@@ -82,6 +87,38 @@ impl Api {
         self.methods.push(Method { name: name.to_owned(), doc: doc.to_owned(), params, result });
     }
 
+    /// Adds a method whose parameters and result are Rust types, named by their full paths.
+    ///
+    /// # Errors
+    /// A type cannot be found or translated.
+    pub fn add_function(&mut self, name: &str, doc: &str, params: &str, result: &str) -> Result<()> {
+        let ((params_folder, params), (result_folder, result)) = (locate(params)?, locate(result)?);
+        let (params, result) = (self.read(&params_folder, params)?, self.written(&result_folder, result)?);
+        self.add_method(name, doc, params, result);
+        Ok(())
+    }
+
+    /// Returns the types of the parameters and of the result of a method.
+    ///
+    /// # Errors
+    /// There is no such method.
+    pub fn types_of(&self, name: &str) -> Result<(Type, Type)> {
+        let method = self.methods.iter().find(|method| method.name == name);
+        let method = method.with_context(|| format!("there is no method `{name}`"))?;
+        Ok((method.params.clone(), method.result.clone()))
+    }
+
+    /// Adds each variant of an enum as an event.
+    ///
+    /// # Errors
+    /// The enum cannot be found or translated, or has no tag.
+    pub fn add_events(&mut self, folder: &str, name: &str) -> Result<()> {
+        for event in self.variants(folder, name)? {
+            self.add_event(&event.name, &event.doc, event.tagged("type"));
+        }
+        Ok(())
+    }
+
     /// Adds an event. `params` includes the field `type`.
     pub fn add_event(&mut self, name: &str, doc: &str, params: Type) {
         self.events.push(Variant { name: name.to_owned(), doc: doc.to_owned(), content: params });
@@ -94,6 +131,18 @@ impl Api {
 
     pub(crate) fn line(&self, name: &str) -> Result<&Variant> {
         self.lines.iter().find(|line| line.name == name).with_context(|| format!("there is no line `{name}`"))
+    }
+
+    fn variants(&mut self, folder: &str, name: &str) -> Result<Vec<Variant>> {
+        match self.source.inline(folder, name, Direction::Written)? {
+            Type::Tagged { variants, .. } => Ok(variants),
+            _ => bail!("`{name}` is not a tagged enum"),
+        }
+    }
+
+    fn event(&mut self, folder: &str, name: &str, event: &str) -> Result<Variant> {
+        let found = self.variants(folder, name)?.into_iter().find(|variant| variant.name == event);
+        found.with_context(|| format!("`{name}` has no event `{event}`"))
     }
 
     fn line_type(&self, name: &str) -> Result<Type> {
@@ -167,6 +216,12 @@ impl Api {
         }
         Ok(Type::one_of(types))
     }
+}
+
+/// Returns the folder of a type's crate, and the type's name.
+fn locate(path: &str) -> Result<(String, &str)> {
+    let folder = path.split("::").next().and_then(folder_of);
+    folder.zip(path.rsplit("::").next()).with_context(|| format!("`{path}` is not a type of this workspace"))
 }
 
 fn text(value: &Value) -> Result<&str> {

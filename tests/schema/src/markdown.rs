@@ -11,8 +11,9 @@ impl Api {
     pub fn markdown(&self) -> String {
         // Warnings go to standard error, as text.
         let lines: Vec<&Variant> = self.lines.iter().filter(|line| line.name != "warning").collect();
-        let mut page = Page { api: self, text: "## Objects\n".to_owned(), linked: BTreeSet::new() };
-        page.paragraph(&lines.iter().map(|line| link(&line.name)).collect::<Vec<_>>().join(", "));
+        let mut page =
+            Page { api: self, lines_page: "", text: "## Objects\n".to_owned(), linked: BTreeSet::new() };
+        page.paragraph(&lines.iter().map(|line| link("", &line.name)).collect::<Vec<_>>().join(", "));
         for line in lines {
             page.paragraph(&format!("### `{}`", line.name));
             page.paragraph(&line.doc);
@@ -25,10 +26,34 @@ impl Api {
         page.types();
         page.text
     }
+
+    /// Returns Markdown sections that describe the methods whose names begin with `prefix`, and every type in them.
+    #[must_use]
+    pub fn methods_markdown(&self, prefix: &str) -> String {
+        let mut page =
+            Page { api: self, lines_page: "json-output.md", text: String::new(), linked: BTreeSet::new() };
+        for method in self.methods.iter().filter(|method| method.name.starts_with(prefix)) {
+            page.paragraph(&format!("## `{}`", method.name));
+            page.paragraph(&method.doc);
+            page.content(&method.params);
+            if matches!(method.result, Type::Named(_) | Type::Null) {
+                let result = page.words(&method.result);
+                page.paragraph(&format!("Result: {result}."));
+            } else {
+                page.paragraph("Result:");
+                page.content(&method.result);
+            }
+        }
+        page.paragraph("## Types");
+        page.types();
+        page.text
+    }
 }
 
 struct Page<'a> {
     api: &'a Api,
+    /// The page that describes the output lines; empty if it is this one.
+    lines_page: &'a str,
     text: String,
     /// Names of the types that the page refers to.
     linked: BTreeSet<String>,
@@ -134,7 +159,7 @@ impl Page<'_> {
             Type::Literal(text) => format!("`\"{text}\"`"),
             Type::List(item) => format!("list of {}", self.words(item)),
             Type::OneOf(types) => types.iter().map(|one| self.words(one)).collect::<Vec<_>>().join(" or "),
-            Type::Line(name) => link(name),
+            Type::Line(name) => link(self.lines_page, name),
             Type::Named(name) => {
                 self.linked.insert(name.clone());
                 format!("[{name}](#type-{})", name.to_lowercase())
@@ -164,8 +189,8 @@ fn uses(value: &Type, name: &str) -> usize {
     }
 }
 
-fn link(line: &str) -> String {
-    format!("[`{line}`](#{line})")
+fn link(page: &str, line: &str) -> String {
+    format!("[`{line}`]({page}#{line})")
 }
 
 fn cell(text: &str) -> String {

@@ -82,7 +82,10 @@ impl Type {
     /// Returns this type or `null`.
     #[must_use]
     pub fn nullable(self) -> Self {
-        Self::OneOf(vec![self, Self::Null])
+        match &self {
+            Self::OneOf(types) if types.contains(&Self::Null) => self,
+            _ => Self::OneOf(vec![self, Self::Null]),
+        }
     }
 
     /// Returns an object with the fields of this type and of another one.

@@ -216,9 +216,7 @@ impl Source {
             path.splice(..1, imported.iter().cloned());
         }
         let name = path[path.len() - 1].as_str();
-        // A crate's folder is its name without the prefix.
-        let folder = path[0].strip_prefix("posthouse_").map(|name| name.replace('_', "-"));
-        let folder = folder.unwrap_or_else(|| self.files[file].folder.clone());
+        let folder = folder_of(&path[0]).unwrap_or_else(|| self.files[file].folder.clone());
         Ok(match name {
             "bool" => Type::Boolean,
             "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f32" | "f64" => Type::Number,
@@ -281,6 +279,14 @@ fn bodies(input: ParseStream<'_>) -> syn::Result<Vec<Declaration>> {
         });
     }
     Ok(declarations)
+}
+
+/// Returns the folder of a crate of this workspace.
+pub(crate) fn folder_of(name: &str) -> Option<String> {
+    Some(match name.strip_prefix("posthouse_")? {
+        "service" => "client-service".to_owned(),
+        name => name.replace('_', "-"),
+    })
 }
 
 fn derives_serde(attribute: &Attribute) -> bool {

@@ -260,6 +260,7 @@ pub(crate) const MODULES: &[Module] = &[
             "session",
             "unlock",
             "vault",
+            "view",
         ],
         never: &[
             "std::env",
