@@ -7,6 +7,7 @@
 //!
 //! - A [`command`] is one variant of an enum, which defines its arguments, its JSON-RPC method and its reference. It runs on a
 //!   [`session`], reports lines of [`output`], and may end with a [`failure`].
+//! - [`view`] computes what a list of chats and a timeline show.
 //! - [`vault`] runs commands on a vault that this process has opened. [`unlock`] opens one.
 //! - [`enrolment`] has the steps that register, link or recover an account. [`account`] keeps the state between these steps,
 //!   and opens and closes the vault.
