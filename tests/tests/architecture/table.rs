@@ -275,6 +275,7 @@ pub(crate) const MODULES: &[Module] = &[
             "session",
             "unlock",
             "vault",
+            "view",
         ],
         never: &[
             "std::env",
