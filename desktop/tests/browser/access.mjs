@@ -19,36 +19,49 @@ async function reach(page, name, key = 'Tab') {
 }
 
 /** Returns the texts whose contrast is too low. */
-const faint = (page, least) => page.evaluate((least) => {
-  // Colours count when their transitions are over, and a busy browser starts those late.
-  for (const transition of document.getAnimations()) transition.finish();
-  const context = new OffscreenCanvas(1, 1).getContext('2d', {willReadFrequently: true});
-  const read = (colour) => {
-    context.clearRect(0, 0, 1, 1);
-    context.fillStyle = colour;
-    context.fillRect(0, 0, 1, 1);
-    const [red, green, blue, alpha] = context.getImageData(0, 0, 1, 1).data;
-    return [red, green, blue, alpha / 255];
-  };
-  const over = ([r, g, b, a], [r2, g2, b2]) => [r * a + r2 * (1 - a), g * a + g2 * (1 - a), b * a + b2 * (1 - a), 1];
-  const light = ([red, green, blue]) => [red, green, blue].map((value) => value / 255).map((value) => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4)).reduce((sum, value, at) => sum + value * [0.2126, 0.7152, 0.0722][at], 0);
-  const behind = (element) => {
-    if (!element) return [255, 255, 255, 1];
-    const own = read(getComputedStyle(element).backgroundColor);
-    return own[3] === 1 ? own : over(own, behind(element.parentElement));
-  };
-  const found = [];
-  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  while (walker.nextNode()) {
-    const element = walker.currentNode.parentElement;
-    if (!walker.currentNode.textContent.trim() || !element.checkVisibility({opacityProperty: true, visibilityProperty: true}) || element.closest('#announcer')) continue;
-    const back = behind(element);
-    const [one, other] = [light(over(read(getComputedStyle(element).color), back)), light(back)];
-    const contrast = (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05);
-    if (contrast < least) found.push(`${contrast.toFixed(2)} ${walker.currentNode.textContent.trim().slice(0, 40)} (${element.className || element.tagName})`);
-  }
-  return [...new Set(found)];
-}, least);
+const faint = (page, least) =>
+  page.evaluate((least) => {
+    // Colours count when their transitions are over, and a busy browser starts those late.
+    for (const transition of document.getAnimations()) transition.finish();
+    const context = new OffscreenCanvas(1, 1).getContext('2d', {willReadFrequently: true});
+    const read = (colour) => {
+      context.clearRect(0, 0, 1, 1);
+      context.fillStyle = colour;
+      context.fillRect(0, 0, 1, 1);
+      const [red, green, blue, alpha] = context.getImageData(0, 0, 1, 1).data;
+      return [red, green, blue, alpha / 255];
+    };
+    const over = ([r, g, b, a], [r2, g2, b2]) => [r * a + r2 * (1 - a), g * a + g2 * (1 - a), b * a + b2 * (1 - a), 1];
+    const light = ([red, green, blue]) =>
+      [red, green, blue]
+        .map((value) => value / 255)
+        .map((value) => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4))
+        .reduce((sum, value, at) => sum + value * [0.2126, 0.7152, 0.0722][at], 0);
+    const behind = (element) => {
+      if (!element) return [255, 255, 255, 1];
+      const own = read(getComputedStyle(element).backgroundColor);
+      return own[3] === 1 ? own : over(own, behind(element.parentElement));
+    };
+    const found = [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const element = walker.currentNode.parentElement;
+      if (
+        !walker.currentNode.textContent.trim() ||
+        !element.checkVisibility({opacityProperty: true, visibilityProperty: true}) ||
+        element.closest('#announcer')
+      )
+        continue;
+      const back = behind(element);
+      const [one, other] = [light(over(read(getComputedStyle(element).color), back)), light(back)];
+      const contrast = (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05);
+      if (contrast < least)
+        found.push(
+          `${contrast.toFixed(2)} ${walker.currentNode.textContent.trim().slice(0, 40)} (${element.className || element.tagName})`,
+        );
+    }
+    return [...new Set(found)];
+  }, least);
 
 await play(async (cast) => {
   const alice = cast(await new Person('alice', 'a.localhost').start());
@@ -108,11 +121,29 @@ await play(async (cast) => {
   // The name of the chat follows a moment after the first message.
   for (const role of ['main', 'option']) await page.getByRole(role, {name: 'Bob Birke'}).waitFor();
   const snapshot = await page.locator('body').ariaSnapshot();
-  for (const part of ['navigation "Chats"', 'button "New chat"', 'listbox "Chats"', 'option /Bob Birke', `main "\u2068Bob Birke\u2069 (\u2066${bob.alias}\u2069)"`, 'list "Messages"', 'textbox "Write a message"']) {
+  for (const part of [
+    'navigation "Chats"',
+    'button "New chat"',
+    'listbox "Chats"',
+    'option /Bob Birke',
+    `main "\u2068Bob Birke\u2069 (\u2066${bob.alias}\u2069)"`,
+    'list "Messages"',
+    'textbox "Write a message"',
+  ]) {
     const [role, name] = part.includes('/') ? part.split(' /') : [part, ''];
     if (!snapshot.includes(role) || !snapshot.includes(name)) throw new Error(`${part} is missing in\n${snapshot}`);
   }
-  const nameless = await page.evaluate(() => [...document.querySelectorAll('button, a, input, textarea, select')].filter((element) => element.checkVisibility() && !element.getAttribute('aria-label') && !element.textContent.trim() && !element.labels?.length).map((element) => element.outerHTML.slice(0, 100)));
+  const nameless = await page.evaluate(() =>
+    [...document.querySelectorAll('button, a, input, textarea, select')]
+      .filter(
+        (element) =>
+          element.checkVisibility() &&
+          !element.getAttribute('aria-label') &&
+          !element.textContent.trim() &&
+          !element.labels?.length,
+      )
+      .map((element) => element.outerHTML.slice(0, 100)),
+  );
   if (nameless.length > 0) throw new Error(`without a name: ${nameless}`);
 
   console.log('contrast');

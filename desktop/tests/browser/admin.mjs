@@ -9,15 +9,33 @@ import {join} from 'node:path';
 import {browser, does, picture, play, setup} from './stage.mjs';
 
 const PAGES = ['Overview', 'People', 'Invitations', 'Messages', 'Relays', 'Log'];
-const env = {...process.env, POSTHOUSE_DOMAIN: 'a.localhost', POSTHOUSE_DATA: join(setup.folder, 'data'), POSTHOUSE_ADMIN_LISTEN: '127.0.0.1:0'};
+const env = {
+  ...process.env,
+  POSTHOUSE_DOMAIN: 'a.localhost',
+  POSTHOUSE_DATA: join(setup.folder, 'data'),
+  POSTHOUSE_ADMIN_LISTEN: '127.0.0.1:0',
+};
 const command = (...args) => execFileSync(setup.relay, args, {env, encoding: 'utf8'}).trim();
 const listed = (...args) => JSON.parse(command(...args, '--json'));
 
 /** Starts a relay, and returns its addresses. */
 async function startRelay(cast) {
   const file = join(setup.folder, 'ready.json');
-  const args = ['serve', '--listen', '127.0.0.1:0', '--peer-listen', '127.0.0.1:0', '--overrides', setup.overrides, '--ready-file', file];
-  const relay = spawn(setup.relay, args, {env: {...env, POSTHOUSE_LOG_LEVEL: 'error'}, stdio: ['ignore', 'pipe', 'inherit']});
+  const args = [
+    'serve',
+    '--listen',
+    '127.0.0.1:0',
+    '--peer-listen',
+    '127.0.0.1:0',
+    '--overrides',
+    setup.overrides,
+    '--ready-file',
+    file,
+  ];
+  const relay = spawn(setup.relay, args, {
+    env: {...env, POSTHOUSE_LOG_LEVEL: 'error'},
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const ended = once(relay, 'exit');
   cast({name: 'relay', problems: [], end: () => (relay.kill('SIGKILL'), ended)});
   await Promise.race([once(relay.stdout, 'data'), ended]);
@@ -33,7 +51,11 @@ async function startProxy(target) {
       proxy.changes += 1;
       await proxy.held;
     }
-    const passed = request(target + asked.url.slice('/relay'.length), {method: asked.method, headers: asked.headers}, (got) => got.pipe(answer.writeHead(got.statusCode, got.headers)));
+    const passed = request(
+      target + asked.url.slice('/relay'.length),
+      {method: asked.method, headers: asked.headers},
+      (got) => got.pipe(answer.writeHead(got.statusCode, got.headers)),
+    );
     asked.pipe(passed.on('error', () => answer.destroy()));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -41,29 +63,36 @@ async function startProxy(target) {
 }
 
 /** Returns what does not fit: words that are broken, and a page that is wider than the screen. */
-const misfits = (page) => page.evaluate(() => {
-  const found = document.documentElement.scrollWidth > innerWidth ? ['the page'] : [];
-  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  while (walker.nextNode()) {
-    for (const {0: word, index} of walker.currentNode.data.matchAll(/(?<!\S)\w{2,12}(?!\S)/g)) {
-      const range = new Range();
-      range.setStart(walker.currentNode, index);
-      range.setEnd(walker.currentNode, index + word.length);
-      if (range.getClientRects().length > 1) found.push(word);
+const misfits = (page) =>
+  page.evaluate(() => {
+    const found = document.documentElement.scrollWidth > innerWidth ? ['the page'] : [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      for (const {0: word, index} of walker.currentNode.data.matchAll(/(?<!\S)\w{2,12}(?!\S)/g)) {
+        const range = new Range();
+        range.setStart(walker.currentNode, index);
+        range.setEnd(walker.currentNode, index + word.length);
+        if (range.getClientRects().length > 1) found.push(word);
+      }
     }
-  }
-  return found;
-});
+    return found;
+  });
 
 await play(async (cast) => {
   const ready = await startRelay(cast);
-  await Promise.all(['bob', 'carol'].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', ready.http)));
+  await Promise.all(
+    ['bob', 'carol'].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', ready.http)),
+  );
   await does('carol', 'send', 'bob@a.localhost', 'buy my roses');
   await does('bob', 'accept', 'carol@a.localhost');
   await does('bob', 'report', 'carol@a.localhost', '--why', '<b>spam</b>', '--send');
   command('peers', 'deny', 'b.localhost');
   const proxy = await startProxy(ready.admin);
-  const context = await browser.newContext({viewport: {width: 1100, height: 620}, locale: 'en-GB', permissions: ['clipboard-read', 'clipboard-write']});
+  const context = await browser.newContext({
+    viewport: {width: 1100, height: 620},
+    locale: 'en-GB',
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
   const page = await context.newPage();
   const {problems} = cast({name: 'admin', page, problems: [], end: () => context.close()});
   page.on('pageerror', (error) => problems.push(String(error)));
@@ -111,7 +140,10 @@ await play(async (cast) => {
   await page.mouse.up({clickCount: 2});
   await button('Copy').click();
   await button('Copied').waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await page.locator('.made code').textContent());
+  assert.equal(
+    await page.evaluate(() => navigator.clipboard.readText()),
+    await page.locator('.made code').textContent(),
+  );
   assert.deepEqual([proxy.changes, listed('notices', 'list').length, listed('invites', 'list').length], [2, 1, 1]);
   await picture(page, 'admin new link');
 
@@ -126,10 +158,18 @@ await play(async (cast) => {
 
   console.log('the log');
   await open('Log');
-  for (const entry of ['PUT /accounts/bob/quota 1610612736 bytes', 'POST /tokens token anna, scope write', `POST /invites invite ${listed('invites', 'list')[0].id}`]) await row(entry).waitFor();
+  for (const entry of [
+    'PUT /accounts/bob/quota 1610612736 bytes',
+    'POST /tokens token anna, scope write',
+    `POST /invites invite ${listed('invites', 'list')[0].id}`,
+  ])
+    await row(entry).waitFor();
 
   console.log('every page fits');
-  for (const [width, height] of [[1100, 620], [390, 844]]) {
+  for (const [width, height] of [
+    [1100, 620],
+    [390, 844],
+  ]) {
     await page.setViewportSize({width, height});
     for (const name of PAGES) {
       await open(name);

@@ -3,7 +3,18 @@ import globals from 'globals';
 
 export default [
   js.configs.recommended,
-  {files: ['**/ui/app/*.js', '**/admin/*.js'], languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}}},
+  {
+    files: ['**/ui/app/*.js', '**/admin/*.js'],
+    languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}},
+  },
   {files: ['**/*.mjs'], languageOptions: {globals: {...globals.node, ...globals.browser}}},
-  {rules: {eqeqeq: 'error', 'no-var': 'error', 'prefer-const': ['error', {destructuring: 'all'}], 'no-eval': 'error', 'no-implied-eval': 'error'}},
+  {
+    rules: {
+      'eqeqeq': 'error',
+      'no-var': 'error',
+      'prefer-const': ['error', {destructuring: 'all'}],
+      'no-eval': 'error',
+      'no-implied-eval': 'error',
+    },
+  },
 ];

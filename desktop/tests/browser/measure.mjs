@@ -16,7 +16,9 @@ const ROUNDS = 5;
 const SCROLLED = 10_000;
 /** Bounds that hold on a busy machine too: pixels by which what is read may move, and messages in the document. */
 const MOST = {drift: 1, elements: 300};
-const WORDS = 'the roses grow behind the old wall where nobody looks for a key in winter and the letters wait'.split(' ');
+const WORDS = 'the roses grow behind the old wall where nobody looks for a key in winter and the letters wait'.split(
+  ' ',
+);
 
 const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1];
 const since = (began) => performance.now() - began;
@@ -27,7 +29,18 @@ async function fill(name, own, peer, count) {
   for (let at = 0; at < count; at++) {
     const words = Array.from({length: 1 + ((at * 7919) % 60)}, (_, word) => WORDS[(at + word * 3) % WORDS.length]);
     const text = `${at === 50 ? 'zinnia ' : ''}${words.join(' ')} number${at}`;
-    lines.push(JSON.stringify({local: at + 1, sent: 1_700_000_000_000 + at * 60_000, direction: at % 3 ? 'in' : 'out', peer, text, state: at % 3 ? 'received' : 'accepted', unread: false, ...(at % 3 ? {sender: peer} : {sender: own.alias, account: own.account})}));
+    lines.push(
+      JSON.stringify({
+        local: at + 1,
+        sent: 1_700_000_000_000 + at * 60_000,
+        direction: at % 3 ? 'in' : 'out',
+        peer,
+        text,
+        state: at % 3 ? 'received' : 'accepted',
+        unread: false,
+        ...(at % 3 ? {sender: peer} : {sender: own.alias, account: own.account}),
+      }),
+    );
   }
   const file = join(setup.folder, `${name}.jsonl`);
   writeFileSync(file, lines.join('\n'));
@@ -48,16 +61,27 @@ async function startWith(address, selector) {
 }
 
 /** Returns how long it takes until a selector is there after a click. */
-const clicked = (page, row, selector) => page.evaluate(async ([row, selector]) => {
-  const began = performance.now();
-  document.querySelector(row).click();
-  while (!document.querySelector(selector)) await new Promise((next) => requestAnimationFrame(next));
-  return performance.now() - began;
-}, [row, selector]);
+const clicked = (page, row, selector) =>
+  page.evaluate(
+    async ([row, selector]) => {
+      const began = performance.now();
+      document.querySelector(row).click();
+      while (!document.querySelector(selector)) await new Promise((next) => requestAnimationFrame(next));
+      return performance.now() - began;
+    },
+    [row, selector],
+  );
 
 /** Scrolls back. Returns by how much anything moved that should have stayed, and the largest number of messages. */
 async function scroll(page) {
-  const look = () => page.evaluate(() => Object.fromEntries([...document.querySelectorAll('.entry')].map((entry) => [entry.dataset.key, entry.getBoundingClientRect().top]).filter(([, top]) => top > 0 && top < innerHeight)));
+  const look = () =>
+    page.evaluate(() =>
+      Object.fromEntries(
+        [...document.querySelectorAll('.entry')]
+          .map((entry) => [entry.dataset.key, entry.getBoundingClientRect().top])
+          .filter(([, top]) => top > 0 && top < innerHeight),
+      ),
+    );
   let [drift, elements, still] = [0, 0, 0];
   const seen = new Set();
   await page.mouse.move(800, 400);
@@ -65,20 +89,25 @@ async function scroll(page) {
     const top = await page.evaluate(() => document.querySelector('.messages').scrollTop);
     await page.mouse.wheel(0, -6000);
     // The wheel has done its work when the list stands still in several pictures. What moves later was not moved by the person.
-    await page.evaluate(() => new Promise((resolve) => {
-      const list = document.querySelector('.messages');
-      let [last, same] = [NaN, 0];
-      const picture = () => {
-        same = list.scrollTop === last ? same + 1 : 0;
-        last = list.scrollTop;
-        if (same === 8) resolve(); else requestAnimationFrame(picture);
-      };
-      picture();
-    }));
+    await page.evaluate(
+      () =>
+        new Promise((resolve) => {
+          const list = document.querySelector('.messages');
+          let [last, same] = [NaN, 0];
+          const picture = () => {
+            same = list.scrollTop === last ? same + 1 : 0;
+            last = list.scrollTop;
+            if (same === 8) resolve();
+            else requestAnimationFrame(picture);
+          };
+          picture();
+        }),
+    );
     const before = await look();
     await page.waitForTimeout(60);
     const after = await look();
-    for (const [key, place] of Object.entries(before)) if (key in after) drift = Math.max(drift, Math.abs(after[key] - place));
+    for (const [key, place] of Object.entries(before))
+      if (key in after) drift = Math.max(drift, Math.abs(after[key] - place));
     const keys = await page.locator('.entry').evaluateAll((entries) => entries.map((entry) => entry.dataset.key));
     keys.forEach((key) => seen.add(key));
     elements = Math.max(elements, keys.length);
@@ -94,7 +123,10 @@ await play(async (cast) => {
   const peer = cast(await new Person('bob', 'b.localhost').start());
   await peer.register();
   const people = [];
-  for (const [name, count] of [['short', SHORT], ['long', LONG]]) {
+  for (const [name, count] of [
+    ['short', SHORT],
+    ['long', LONG],
+  ]) {
     const key = join(setup.folder, `${name}.key`);
     const person = new Person(name, 'a.localhost');
     const [registered] = await run(name, ['--key-file', key, 'register', person.alias, '--relay', person.relay]);

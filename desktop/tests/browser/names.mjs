@@ -18,11 +18,15 @@ async function texts(elements) {
 await play(async (cast) => {
   const alice = cast(new Person('alice', 'a.localhost'));
   const others = Object.keys(NAMES);
-  await Promise.all(['alice', ...others].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', alice.relay)));
-  await Promise.all(others.map(async (name) => {
-    await does(name, 'profile', 'set', '--name', NAMES[name]);
-    await does(name, 'send', alice.alias, `Hello from ${name}`);
-  }));
+  await Promise.all(
+    ['alice', ...others].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', alice.relay)),
+  );
+  await Promise.all(
+    others.map(async (name) => {
+      await does(name, 'profile', 'set', '--name', NAMES[name]);
+      await does(name, 'send', alice.alias, `Hello from ${name}`);
+    }),
+  );
   for (const name of others) await does('alice', 'accept', `${name}@a.localhost`);
   await does('alice', 'room', 'create', 'Garden', ...others.map((name) => `${name}@a.localhost`));
   await Promise.all(others.map((name) => does(name, 'inbox').then(() => does(name, 'send', 'Garden', `Pay ${name}`))));
@@ -32,7 +36,9 @@ await play(async (cast) => {
   execFileSync(setup.desktop, [], {env: {...alice.env, POSTHOUSE_BROWSER: 'true'}});
   const steps = await alice.page.evaluate(() => history.length);
   await alice.page.close();
-  const page = alice.page = await alice.open(pathToFileURL(join(alice.env.POSTHOUSE_HOME, 'default/desktop/browser/open.html')).href);
+  const page = (alice.page = await alice.open(
+    pathToFileURL(join(alice.env.POSTHOUSE_HOME, 'default/desktop/browser/open.html')).href,
+  ));
 
   console.log('messages, members and chats');
   await alice.choose('Garden');

@@ -34,7 +34,10 @@ await play(async (cast) => {
   const carol = cast(await new Person('carol', 'b.localhost').start());
   await bob.register('Bob Birke');
   await carol.register('Carol Kirsch');
-  for (const [friend, text] of [[carol, 'Hello Alice, here is Carol from the choir.'], [bob, 'Good morning! Are you coming to the garden today?']]) {
+  for (const [friend, text] of [
+    [carol, 'Hello Alice, here is Carol from the choir.'],
+    [bob, 'Good morning! Are you coming to the garden today?'],
+  ]) {
     await friend.write(alice.alias);
     await friend.say(text);
     await alice.choose(friend.alias);

@@ -11,8 +11,18 @@ const relays = new Map(setup.relays);
 const answers = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 
 /** Chromium contacts nobody by itself, and runs as root only without its sandbox. */
-export const ARGS = ['--disable-gpu', '--disable-smooth-scrolling', '--disable-quic', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run',
-  '--use-fake-ui-for-media-stream', '--use-fake-device-for-media-stream', ...(process.getuid() === 0 ? ['--no-sandbox'] : [])];
+export const ARGS = [
+  '--disable-gpu',
+  '--disable-smooth-scrolling',
+  '--disable-quic',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+  '--no-first-run',
+  '--use-fake-ui-for-media-stream',
+  '--use-fake-device-for-media-stream',
+  ...(process.getuid() === 0 ? ['--no-sandbox'] : []),
+];
 
 export const browser = await chromium.launch({executablePath: setup.chromium, args: ARGS});
 
@@ -26,12 +36,22 @@ export async function ask(request) {
 export function environment(name) {
   const home = join(setup.folder, 'homes', name);
   mkdirSync(home, {recursive: true});
-  return {...process.env, HOME: home, POSTHOUSE_HOME: join(home, 'posthouse'), POSTHOUSE_OVERRIDES: setup.overrides, XDG_CONFIG_HOME: join(home, 'config'), XDG_DATA_HOME: join(home, 'data'), DBUS_SESSION_BUS_ADDRESS: '', POSTHOUSE_LOG: 'warn'};
+  return {
+    ...process.env,
+    HOME: home,
+    POSTHOUSE_HOME: join(home, 'posthouse'),
+    POSTHOUSE_OVERRIDES: setup.overrides,
+    XDG_CONFIG_HOME: join(home, 'config'),
+    XDG_DATA_HOME: join(home, 'data'),
+    DBUS_SESSION_BUS_ADDRESS: '',
+    POSTHOUSE_LOG: 'warn',
+  };
 }
 
 /** Takes a picture of a page if `PICTURES` names a folder. */
 export async function picture(page, name) {
-  if (process.env.PICTURES) await page.screenshot({path: join(process.env.PICTURES, `${name}.png`), animations: 'disabled'});
+  if (process.env.PICTURES)
+    await page.screenshot({path: join(process.env.PICTURES, `${name}.png`), animations: 'disabled'});
 }
 
 /** Runs `posthouse` for a person, and returns its JSON lines. */
@@ -68,14 +88,23 @@ export class Person {
   /** Starts the program and opens the page. */
   async start(options = {}, home = this.name) {
     this.env = environment(home);
-    this.program = spawn(setup.desktop, ['--no-window', ...(options.args ?? [])], {env: this.env, stdio: ['ignore', 'pipe', 'inherit']});
+    this.program = spawn(setup.desktop, ['--no-window', ...(options.args ?? [])], {
+      env: this.env,
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     const [address] = await new Promise((resolve, reject) => {
       createInterface({input: this.program.stdout}).once('line', (line) => resolve([line]));
       this.program.once('exit', (code) => reject(new Error(`the program ended with ${code}`)));
     });
     this.address = address;
     if (!options.context && this.context) return this;
-    this.context = await browser.newContext({viewport: {width: 1200, height: 800}, locale: options.locale ?? 'en-GB', colorScheme: options.colors ?? 'light', permissions: ['microphone', 'clipboard-read', 'clipboard-write'], ...options.context});
+    this.context = await browser.newContext({
+      viewport: {width: 1200, height: 800},
+      locale: options.locale ?? 'en-GB',
+      colorScheme: options.colors ?? 'light',
+      permissions: ['microphone', 'clipboard-read', 'clipboard-write'],
+      ...options.context,
+    });
     this.page = await this.open();
     return this;
   }
@@ -94,11 +123,13 @@ export class Person {
     page.on('pageerror', (error) => this.problems.push(String(error.stack ?? error)));
     page.on('console', (message) => {
       // A picture that is not there yet is reported as an error of the network.
-      if (['error', 'warning'].includes(message.type())) this.problems.push(`${message.text()} ${message.location().url}`);
+      if (['error', 'warning'].includes(message.type()))
+        this.problems.push(`${message.text()} ${message.location().url}`);
     });
     page.on('request', (request) => {
       const {hostname, protocol} = new URL(request.url());
-      if (hostname !== 'posthouse.localhost' && !['blob:', 'data:', 'file:'].includes(protocol)) this.problems.push(`the page asks ${request.url()}`);
+      if (hostname !== 'posthouse.localhost' && !['blob:', 'data:', 'file:'].includes(protocol))
+        this.problems.push(`the page asks ${request.url()}`);
     });
     await page.goto(address);
     return page;
@@ -122,7 +153,8 @@ export class Person {
     const words = await page.locator('.words li').allTextContents();
     await show('words');
     await page.getByRole('button', {name: 'I have noted them'}).click();
-    for (const field of await page.locator('[data-word]').all()) await field.fill(words[Number(await field.getAttribute('data-word'))]);
+    for (const field of await page.locator('[data-word]').all())
+      await field.fill(words[Number(await field.getAttribute('data-word'))]);
     await page.getByRole('button', {name: 'Next'}).click();
     await page.getByRole('navigation', {name: 'Chats'}).waitFor();
     this.words = words;
@@ -143,8 +175,12 @@ export class Person {
 
   /** Writes until somebody else sees it. Nobody is told while a message is on its way. */
   async writes(other) {
-    const seen = other.page.locator('.subtitle', {hasText: 'typing…'}).waitFor().then(() => true);
-    while (!(await Promise.race([seen, this.page.waitForTimeout(500)]))) await this.page.getByLabel('Write a message').pressSequentially('a');
+    const seen = other.page
+      .locator('.subtitle', {hasText: 'typing…'})
+      .waitFor()
+      .then(() => true);
+    while (!(await Promise.race([seen, this.page.waitForTimeout(500)])))
+      await this.page.getByLabel('Write a message').pressSequentially('a');
   }
 
   /** Waits for a text in the open chat. */
@@ -182,7 +218,9 @@ export async function play(script) {
     console.log(error);
     for (const [at, {page, problems}] of people.entries()) {
       console.log(people[at].name, problems.slice(0, 5));
-      await page?.screenshot({path: join(process.env.PICTURES ?? setup.folder, `failed-${people[at].name}.png`)}).catch(() => undefined);
+      await page
+        ?.screenshot({path: join(process.env.PICTURES ?? setup.folder, `failed-${people[at].name}.png`)})
+        .catch(() => undefined);
     }
     process.exitCode = 1;
   }

@@ -4,7 +4,10 @@ import {Person, ask, checkProblems, play} from './stage.mjs';
 
 /** Chooses something in the menu of a message. */
 async function act(person, text, action) {
-  await person.page.locator('.message', {hasText: text}).last().click({button: 'right', position: {x: 5, y: 5}});
+  await person.page
+    .locator('.message', {hasText: text})
+    .last()
+    .click({button: 'right', position: {x: 5, y: 5}});
   await person.page.getByRole('menuitem', {name: action}).click();
 }
 
@@ -55,7 +58,9 @@ await play(async (cast) => {
   await alice.page.getByText('Message deleted').first().waitFor();
 
   console.log('file that has expired');
-  await alice.page.locator('input[type=file]').setInputFiles([{name: 'notes <1>.txt', mimeType: 'text/plain', buffer: Buffer.from('Water on Monday')}]);
+  await alice.page
+    .locator('input[type=file]')
+    .setInputFiles([{name: 'notes <1>.txt', mimeType: 'text/plain', buffer: Buffer.from('Water on Monday')}]);
   await alice.page.getByRole('button', {name: 'Send'}).click();
   const card = bob.page.locator('.file-card', {hasText: 'notes <1>.txt'});
   await card.waitFor();
@@ -72,14 +77,22 @@ await play(async (cast) => {
   if (Buffer.concat(chunks).toString() !== 'Water on Monday') throw new Error('the file arrived altered');
 
   console.log('video that may tell its place');
-  await alice.page.locator('input[type=file]').setInputFiles([{name: 'ride.avi', mimeType: 'video/x-msvideo', buffer: Buffer.from('RIFF\0\0\0\0AVI LIST')}]);
+  await alice.page
+    .locator('input[type=file]')
+    .setInputFiles([{name: 'ride.avi', mimeType: 'video/x-msvideo', buffer: Buffer.from('RIFF\0\0\0\0AVI LIST')}]);
   await alice.page.getByRole('button', {name: 'Send'}).click();
-  await alice.page.getByRole('status').filter({hasText: 'may tell where it was made'}).getByRole('button', {name: 'Send unchanged'}).click();
+  await alice.page
+    .getByRole('status')
+    .filter({hasText: 'may tell where it was made'})
+    .getByRole('button', {name: 'Send unchanged'})
+    .click();
   await bob.page.locator('.file-card', {hasText: 'ride.avi'}).waitFor();
 
   console.log('picture');
   const picture = await alice.page.screenshot();
-  await alice.page.locator('input[type=file]').setInputFiles([{name: 'garden.png', mimeType: 'image/png', buffer: picture}]);
+  await alice.page
+    .locator('input[type=file]')
+    .setInputFiles([{name: 'garden.png', mimeType: 'image/png', buffer: picture}]);
   await alice.page.getByLabel('Write a message').fill('My garden');
   await alice.page.keyboard.press('Enter');
   const shown = bob.page.locator('.picture img');
@@ -95,7 +108,11 @@ await play(async (cast) => {
   await alice.page.locator('.recorder').getByRole('button', {name: 'Send'}).click();
   await bob.page.getByRole('button', {name: 'Play'}).click();
   // Meanwhile the message becomes a read one.
-  await bob.page.waitForFunction(() => document.querySelector('.voice audio')?.played.length === 1 && document.querySelector('.voice audio').played.end(0) > 1.5);
+  await bob.page.waitForFunction(
+    () =>
+      document.querySelector('.voice audio')?.played.length === 1 &&
+      document.querySelector('.voice audio').played.end(0) > 1.5,
+  );
 
   console.log('report');
   await bob.page.getByRole('button', {name: 'Details'}).click();
@@ -121,7 +138,10 @@ await play(async (cast) => {
 
   console.log('large picture of the group');
   await alice.page.getByRole('button', {name: 'Details'}).click();
-  const [chooser] = await Promise.all([alice.page.waitForEvent('filechooser'), alice.page.getByRole('button', {name: 'Add a picture'}).click()]);
+  const [chooser] = await Promise.all([
+    alice.page.waitForEvent('filechooser'),
+    alice.page.getByRole('button', {name: 'Add a picture'}).click(),
+  ]);
   await chooser.setFiles(await noise(alice.page, 700));
   // A debug build takes long to encode it.
   await alice.page.getByRole('button', {name: 'Show the picture'}).click({timeout: 120_000});

@@ -7,7 +7,15 @@ import {chooseLanguage, t} from './texts.js';
 /** @typedef {{theme: string, text_size: number, language: string | null, notifications: string, autostart: boolean, lock_after: number, texts?: Record<string, string>, backup: {file: string, written: number} | null}} Settings */
 
 /** @type {Settings} */
-export let settings = {theme: 'system', text_size: 100, language: null, notifications: 'text', autostart: false, lock_after: 0, backup: null};
+export let settings = {
+  theme: 'system',
+  text_size: 100,
+  language: null,
+  notifications: 'text',
+  autostart: false,
+  lock_after: 0,
+  backup: null,
+};
 
 /**
  * Applies settings to the page.
@@ -20,5 +28,6 @@ export async function applySettings(wanted) {
   await chooseLanguage(settings.language);
   // Notifications and the tray are not on this page, but speak its language.
   const texts = {message: t('notification'), request: t('request.short'), open: t('open'), quit: t('quit')};
-  if (JSON.stringify(texts) !== JSON.stringify(settings.texts)) call('desktop.settings', {texts}).catch(() => undefined);
+  if (JSON.stringify(texts) !== JSON.stringify(settings.texts))
+    call('desktop.settings', {texts}).catch(() => undefined);
 }

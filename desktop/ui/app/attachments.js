@@ -28,7 +28,8 @@ const SHOWN_SOUNDS = /^audio\/(ogg|mpeg|mp4|aac|flac|wav|webm)/;
 let playing = null;
 
 /** @param {Attachment} file */
-export const isVisual = (file) => !file.once && (SHOWN_PICTURES.test(file.media_type) || SHOWN_VIDEOS.test(file.media_type));
+export const isVisual = (file) =>
+  !file.once && (SHOWN_PICTURES.test(file.media_type) || SHOWN_VIDEOS.test(file.media_type));
 
 /** @param {Attachment} file */
 function box(file) {
@@ -42,12 +43,27 @@ function picture(message, file, inAlbum) {
   const isVideo = SHOWN_VIDEOS.test(file.media_type);
   const isLarge = isVideo || file.size > MAX_SHOWN;
   const source = fileUrl(message.local, file.number, isLarge ? 'preview' : '');
-  const image = h('img', {src: isLarge && !file.preview ? null : source, alt: file.name, loading: 'lazy', decoding: 'async', draggable: 'false'});
-  const frame = h(`button.picture${inAlbum ? '.in-album' : ''}`, {
-    type: 'button', style: inAlbum ? {} : box(file), 'aria-label': `${isVideo ? t('file.video') : t('file.picture')} ${file.name}`,
-    onclick: () => openViewer(message, file.number),
-  }, image, isVideo && h('span.play', {}, icon('play')), isVideo && file.duration_ms && h('span.length', {}, duration(file.duration_ms / 1000)));
-  if (file.preview && !isLarge) frame.style.backgroundImage = `url("${fileUrl(message.local, file.number, 'preview')}")`;
+  const image = h('img', {
+    src: isLarge && !file.preview ? null : source,
+    alt: file.name,
+    loading: 'lazy',
+    decoding: 'async',
+    draggable: 'false',
+  });
+  const frame = h(
+    `button.picture${inAlbum ? '.in-album' : ''}`,
+    {
+      'type': 'button',
+      'style': inAlbum ? {} : box(file),
+      'aria-label': `${isVideo ? t('file.video') : t('file.picture')} ${file.name}`,
+      'onclick': () => openViewer(message, file.number),
+    },
+    image,
+    isVideo && h('span.play', {}, icon('play')),
+    isVideo && file.duration_ms && h('span.length', {}, duration(file.duration_ms / 1000)),
+  );
+  if (file.preview && !isLarge)
+    frame.style.backgroundImage = `url("${fileUrl(message.local, file.number, 'preview')}")`;
   const trouble = fileTrouble(message, file, () => {
     if (frame.classList.contains('missing')) image.setAttribute('src', source);
   });
@@ -64,7 +80,9 @@ function picture(message, file, inAlbum) {
 
 /** @param {Message} message @param {Attachment} file */
 function voice(message, file) {
-  const audio = /** @type {HTMLAudioElement} */ (h('audio', {src: fileUrl(message.local, file.number), preload: 'none'}));
+  const audio = /** @type {HTMLAudioElement} */ (
+    h('audio', {src: fileUrl(message.local, file.number), preload: 'none'})
+  );
   const total = (file.duration_ms ?? 0) / 1000;
   const length = h('span.length', {}, duration(total));
   const bars = h('span.waveform', {'aria-hidden': 'true'});
@@ -73,8 +91,17 @@ function voice(message, file) {
     const value = loudness[Math.floor((at * loudness.length) / BARS)] ?? 40;
     bars.append(h('i', {style: {'--loudness': Math.max(0.08, value / 255).toFixed(2)}}));
   }
-  const button = h('button.icon-button.main', {type: 'button', 'aria-label': t('voice.play')}, icon('play'));
-  const seek = /** @type {HTMLInputElement} */ (h('input.seek', {type: 'range', min: 0, max: Math.max(total, 0.1), step: 0.1, value: 0, 'aria-label': t('voice.position')}));
+  const button = h('button.icon-button.main', {'type': 'button', 'aria-label': t('voice.play')}, icon('play'));
+  const seek = /** @type {HTMLInputElement} */ (
+    h('input.seek', {
+      'type': 'range',
+      'min': 0,
+      'max': Math.max(total, 0.1),
+      'step': 0.1,
+      'value': 0,
+      'aria-label': t('voice.position'),
+    })
+  );
   const trouble = fileTrouble(message, file, () => audio.load());
   const show = () => {
     const done = audio.currentTime / Math.max(total, 0.1);
@@ -115,14 +142,29 @@ function other(message, file) {
   if (file.once) {
     const isOwn = message.direction === 'out';
     const open = () => void openViewer(message, file.number);
-    return [h('button.file-card', {type: 'button', disabled: isOwn, onclick: open}, [
-      icon('eye'), h('span.file-name', {}, isOwn ? t('file.once.own') : t('file.once')), h('span.file-size', {}, size(file.size)),
-    ]), fileTrouble(message, file, open).element];
+    return [
+      h('button.file-card', {type: 'button', disabled: isOwn, onclick: open}, [
+        icon('eye'),
+        h('span.file-name', {}, isOwn ? t('file.once.own') : t('file.once')),
+        h('span.file-size', {}, size(file.size)),
+      ]),
+      fileTrouble(message, file, open).element,
+    ];
   }
   const trouble = fileTrouble(message, file);
-  return [h('a.file-card', {href: fileUrl(message.local, file.number, 'download'), download: file.name, onclick: trouble.save}, [
-    icon('file'), h('bdi.file-name', {}, file.name), h('span.file-size', {}, `${size(file.size)}`), icon('download'),
-  ]), trouble.element];
+  return [
+    h(
+      'a.file-card',
+      {href: fileUrl(message.local, file.number, 'download'), download: file.name, onclick: trouble.save},
+      [
+        icon('file'),
+        h('bdi.file-name', {}, file.name),
+        h('span.file-size', {}, `${size(file.size)}`),
+        icon('download'),
+      ],
+    ),
+    trouble.element,
+  ];
 }
 
 /**
@@ -135,7 +177,12 @@ export function attachments(message) {
   const pictures = visual.map((file) => picture(message, file, visual.length > 1));
   const rest = files.filter((file) => !isVisual(file));
   return [
-    visual.length > 0 && h(`div.pictures${visual.length > 1 ? '.album' : ''}`, {}, pictures.map(({frame}) => frame)),
+    visual.length > 0 &&
+      h(
+        `div.pictures${visual.length > 1 ? '.album' : ''}`,
+        {},
+        pictures.map(({frame}) => frame),
+      ),
     ...pictures.map(({trouble}) => trouble),
     ...rest.map((file) => {
       if (!file.once && SHOWN_SOUNDS.test(file.media_type)) return voice(message, file);

@@ -21,9 +21,18 @@ function hash(text) {
 
 /** @param {string} name */
 function initials(name) {
-  const words = name.replace(/[^\p{L}\p{N}\s@]/gu, '').split('@')[0].trim().split(/\s+/u);
+  const words = name
+    .replace(/[^\p{L}\p{N}\s@]/gu, '')
+    .split('@')[0]
+    .trim()
+    .split(/\s+/u);
   const letters = words.length > 1 ? [words[0], words[words.length - 1]] : words;
-  return letters.map((word) => [...word][0] ?? '').join('').toLocaleUpperCase() || '·';
+  return (
+    letters
+      .map((word) => [...word][0] ?? '')
+      .join('')
+      .toLocaleUpperCase() || '·'
+  );
 }
 
 /** @param {string | undefined} picture Base64url. */
@@ -41,7 +50,9 @@ async function draw(box, key, letters) {
  * @returns {Promise<string | undefined>}
  */
 export async function loadPicture(key) {
-  const found = await (key.includes('@') ? call('profile_show', {alias: key}) : call('room_show', {room: key, offline: true}));
+  const found = await (key.includes('@')
+    ? call('profile_show', {alias: key})
+    : call('room_show', {room: key, offline: true}));
   return found.picture;
 }
 
@@ -51,7 +62,12 @@ export async function loadPicture(key) {
  * @param {string | undefined} picture Base64url.
  */
 export function setPicture(key, picture) {
-  pictures.set(key, Promise.resolve(pictures.get(key)).then((known) => (known && known.picture === picture ? known : inMemory(picture))));
+  pictures.set(
+    key,
+    Promise.resolve(pictures.get(key)).then((known) =>
+      known && known.picture === picture ? known : inMemory(picture),
+    ),
+  );
   for (const box of document.querySelectorAll('.avatar')) {
     const owner = owners.get(box);
     if (owner?.key === key) void draw(box, key, owner.letters);
@@ -66,9 +82,15 @@ export function setPicture(key, picture) {
  */
 export function avatar(key, name, size = '') {
   const letters = initials(name);
-  const box = h('span.avatar', {class: `colour-${hash(key) % COLOURS} ${size}`, 'aria-hidden': 'true'}, letters);
+  const box = h('span.avatar', {'class': `colour-${hash(key) % COLOURS} ${size}`, 'aria-hidden': 'true'}, letters);
   owners.set(box, {key, letters});
-  if (!pictures.has(key)) pictures.set(key, loadPicture(key).then(inMemory).catch(() => null));
+  if (!pictures.has(key))
+    pictures.set(
+      key,
+      loadPicture(key)
+        .then(inMemory)
+        .catch(() => null),
+    );
   void draw(box, key, letters);
   return box;
 }

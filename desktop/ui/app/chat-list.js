@@ -25,7 +25,15 @@ export function summary(message) {
   if (message.kind === 'room') return eventText(message);
   if (message.deleted) return t('message.deleted');
   const file = message.files?.[0];
-  const kind = file && (file.voice ? t('file.voice') : file.media_type.startsWith('image/') ? t('file.picture') : file.media_type.startsWith('video/') ? t('file.video') : file.name);
+  const kind =
+    file &&
+    (file.voice
+      ? t('file.voice')
+      : file.media_type.startsWith('image/')
+        ? t('file.picture')
+        : file.media_type.startsWith('video/')
+          ? t('file.video')
+          : file.name);
   const text = [kind, message.text?.trim().split('\n')[0]].filter(Boolean).join(' · ');
   if (message.state === 'undecryptable') return t('message.unreadable');
   return text;
@@ -34,11 +42,25 @@ export function summary(message) {
 /** @param {Chat} chat */
 function preview(chat) {
   const writing = typingIn(chat);
-  if (writing.length > 0) return [h('span.typing', {}, chat.kind === 'direct' ? t('chat.typing') : t('chat.typing.who', {n: writing.length, name: writing.join(', ')}))];
+  if (writing.length > 0)
+    return [
+      h(
+        'span.typing',
+        {},
+        chat.kind === 'direct' ? t('chat.typing') : t('chat.typing.who', {n: writing.length, name: writing.join(', ')}),
+      ),
+    ];
   if (chat.draft.trim()) return [h('span.draft', {}, t('chats.draft')), ' ', chat.draft];
   if (!chat.last) return [chat.alias ?? ''];
   const last = chat.last;
-  const who = last.kind === 'room' ? '' : last.direction === 'out' ? t('chats.you') : chat.kind === 'direct' ? '' : `${nameText(senderOf(last))}: `;
+  const who =
+    last.kind === 'room'
+      ? ''
+      : last.direction === 'out'
+        ? t('chats.you')
+        : chat.kind === 'direct'
+          ? ''
+          : `${nameText(senderOf(last))}: `;
   return [who, summary(last)];
 }
 
@@ -48,7 +70,7 @@ function preview(chat) {
  */
 export function chatList({open, openRequest}) {
   const rows = h('div.rows', {});
-  const element = h('div.chat-list', {role: 'listbox', tabindex: '0', 'aria-label': t('chats')}, rows);
+  const element = h('div.chat-list', {'role': 'listbox', 'tabindex': '0', 'aria-label': t('chats')}, rows);
   /** @type {Row[]} */
   let all = [];
   let selected = '';
@@ -69,7 +91,17 @@ export function chatList({open, openRequest}) {
 
   /** @param {Row} row @param {number} index */
   const signature = ({chat, request, archive, key}, index) =>
-    JSON.stringify([selected === key, active === key, index, all.length, request, archive, chat && {...chat, last: chat.last && [chat.last.local, chat.last.text, chat.last.deleted, chat.last.state]}, chat && typingIn(chat), chat && isMuted(chat)]);
+    JSON.stringify([
+      selected === key,
+      active === key,
+      index,
+      all.length,
+      request,
+      archive,
+      chat && {...chat, last: chat.last && [chat.last.local, chat.last.text, chat.last.deleted, chat.last.state]},
+      chat && typingIn(chat),
+      chat && isMuted(chat),
+    ]);
 
   /** @param {Row} row */
   function choose(row) {
@@ -84,11 +116,21 @@ export function chatList({open, openRequest}) {
   /** @param {Row} row @param {number} index */
   function make(row, index) {
     const props = {
-      class: active === row.key ? 'active' : '', role: 'option', id: `chat-${index}`, 'aria-selected': String(selected === row.key), onclick: () => choose(row),
-      'aria-setsize': all.length, 'aria-posinset': index + 1,
+      'class': active === row.key ? 'active' : '',
+      'role': 'option',
+      'id': `chat-${index}`,
+      'aria-selected': String(selected === row.key),
+      'onclick': () => choose(row),
+      'aria-setsize': all.length,
+      'aria-posinset': index + 1,
     };
     if (row.archive !== undefined) {
-      return h('div.chat-row.plain', props, icon(row.archive < 0 ? 'back' : 'archive'), row.archive < 0 ? t('chats.back') : t('chats.archived', {n: row.archive}));
+      return h(
+        'div.chat-row.plain',
+        props,
+        icon(row.archive < 0 ? 'back' : 'archive'),
+        row.archive < 0 ? t('chats.back') : t('chats.archived', {n: row.archive}),
+      );
     }
     if (row.request) {
       return h('div.chat-row.request', props, [
@@ -106,7 +148,12 @@ export function chatList({open, openRequest}) {
       h('span.chat-preview', {dir: 'auto'}, preview(chat)),
       h('span.chat-marks', {}, [
         isMuted(chat) && icon('bell-off'),
-        isUnread && h(`span.badge${isMuted(chat) ? '.quiet' : ''}`, {'aria-label': t('chats.unread', {n: chat.unread})}, chat.unread > 999 ? '999+' : chat.unread || ''),
+        isUnread &&
+          h(
+            `span.badge${isMuted(chat) ? '.quiet' : ''}`,
+            {'aria-label': t('chats.unread', {n: chat.unread})},
+            chat.unread > 999 ? '999+' : chat.unread || '',
+          ),
       ]),
     ]);
   }
@@ -123,7 +170,13 @@ export function chatList({open, openRequest}) {
     rows.style.height = `${all.length * height}px`;
     const first = Math.max(0, Math.floor(element.scrollTop / height) - SPARE);
     const last = Math.min(all.length, Math.ceil((element.scrollTop + element.clientHeight) / height) + SPARE);
-    keep(rows, all.slice(first, last), (row) => row.key, (row, index) => signature(row, first + index), (row, index) => make(row, first + index));
+    keep(
+      rows,
+      all.slice(first, last),
+      (row) => row.key,
+      (row, index) => signature(row, first + index),
+      (row, index) => make(row, first + index),
+    );
     [...rows.children].forEach((row, index) => {
       /** @type {HTMLElement} */ (row).style.transform = `translateY(${(first + index) * height}px)`;
     });
@@ -141,7 +194,8 @@ export function chatList({open, openRequest}) {
     active = row.key;
     const top = all.indexOf(row) * height;
     if (top < element.scrollTop) element.scrollTop = top;
-    else if (top + height > element.scrollTop + element.clientHeight) element.scrollTop = top + height - element.clientHeight;
+    else if (top + height > element.scrollTop + element.clientHeight)
+      element.scrollTop = top + height - element.clientHeight;
     draw();
   }
 

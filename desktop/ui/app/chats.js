@@ -72,7 +72,9 @@ export const keyOf = (message) => message.peer ?? message.room ?? '';
 /** @param {Room} room @returns {Chat} */
 function chatOf(room) {
   const alias = room.peer?.alias ?? null;
-  const shown = names.get(alias ?? '') ?? plainName(room.peer ? alias ?? room.peer.account.slice(0, 8) : room.name?.trim() || t('chats.unnamed'));
+  const shown =
+    names.get(alias ?? '') ??
+    plainName(room.peer ? (alias ?? room.peer.account.slice(0, 8)) : room.name?.trim() || t('chats.unnamed'));
   return {
     key: alias ?? room.room,
     shown,
@@ -107,9 +109,17 @@ async function allRooms() {
 
 /** Reads all chats. Several direct rooms with one person are one chat. */
 export async function loadChats() {
-  const [rooms, asked, known] = await Promise.all([allRooms(), call('requests', {offline: true}), call('contact_list', {})]);
-  names = new Map(known.people.map((/** @type {import('./types.js').Person} */ person) => [person.alias, person.shown]));
-  aliases = new Map(known.people.map((/** @type {import('./types.js').Person} */ person) => [person.account, person.alias]));
+  const [rooms, asked, known] = await Promise.all([
+    allRooms(),
+    call('requests', {offline: true}),
+    call('contact_list', {}),
+  ]);
+  names = new Map(
+    known.people.map((/** @type {import('./types.js').Person} */ person) => [person.alias, person.shown]),
+  );
+  aliases = new Map(
+    known.people.map((/** @type {import('./types.js').Person} */ person) => [person.account, person.alias]),
+  );
   const found = new Map();
   for (const room of rooms) {
     const chat = chatOf(room);
@@ -150,8 +160,20 @@ export function chatWith(alias) {
   const known = byKey.get(alias);
   if (known) return known;
   const chat = chatOf({
-    room: '', kind: 'direct', state: 'active', reason: null, peer: {alias, account: ''}, name: null, members: 2, unread: 0,
-    last: null, last_seen: null, muted_until: null, archived: false, marked_unread: false, draft: null,
+    room: '',
+    kind: 'direct',
+    state: 'active',
+    reason: null,
+    peer: {alias, account: ''},
+    name: null,
+    members: 2,
+    unread: 0,
+    last: null,
+    last_seen: null,
+    muted_until: null,
+    archived: false,
+    marked_unread: false,
+    draft: null,
   });
   chat.rooms = [];
   byKey.set(alias, chat);
@@ -164,7 +186,8 @@ export function chatWith(alias) {
 export const isMuted = (chat) => chat.mutedUntil !== null && chat.mutedUntil > Date.now();
 
 /** Number of unread chats that are not muted. */
-export const unreadChats = () => chats.filter((chat) => (chat.unread > 0 || chat.marked) && !isMuted(chat)).length + requests.length;
+export const unreadChats = () =>
+  chats.filter((chat) => (chat.unread > 0 || chat.marked) && !isMuted(chat)).length + requests.length;
 
 /**
  * Puts a chat first, with its newest message.
@@ -200,7 +223,8 @@ export function read(chat, count) {
  * Returns who is typing in a chat.
  * @param {Chat} chat
  */
-export const typingIn = (chat) => chat.rooms.flatMap((room) => [...(typing.get(room)?.values() ?? [])].map(({name}) => name));
+export const typingIn = (chat) =>
+  chat.rooms.flatMap((room) => [...(typing.get(room)?.values() ?? [])].map(({name}) => name));
 
 /** @param {any} event */
 function noteTyping(event) {
@@ -222,11 +246,14 @@ export async function followChats() {
   const identity = call('whoami');
   on('message', touch);
   on('typing', noteTyping);
-  for (const type of ['request', 'room-changed', 'caught-up', 'join', 'disappeared', 'marked', 'delivery', 'listening']) on(type, () => reload());
+  for (const type of ['request', 'room-changed', 'caught-up', 'join', 'disappeared', 'marked', 'delivery', 'listening'])
+    on(type, () => reload());
   on('presence', notePresence);
   const loaded = loadChats();
   me = await identity;
-  hasUnseenWords = (/** @type {any} */ (me).warnings ?? []).some((/** @type {any} */ warning) => warning.code === 'words-unseen');
+  hasUnseenWords = /** @type {any} */ ((me).warnings ?? []).some(
+    (/** @type {any} */ warning) => warning.code === 'words-unseen',
+  );
   await loaded;
 }
 

@@ -30,17 +30,28 @@ const SUGGESTIONS = 6;
  * @param {{sent: () => void, lastOwn: () => Message | undefined, people: () => Promise<{alias: string, name: string}[]>, poll: () => void}} conversation
  */
 export function composer(chat, conversation) {
-  const input = /** @type {HTMLTextAreaElement} */ (h('textarea', {rows: 1, dir: 'auto', placeholder: t('write'), 'aria-label': t('write'), spellcheck: 'true'}));
+  const input = /** @type {HTMLTextAreaElement} */ (
+    h('textarea', {'rows': 1, 'dir': 'auto', 'placeholder': t('write'), 'aria-label': t('write'), 'spellcheck': 'true'})
+  );
   const pending = h('div', {}, pendingRows(chat.key));
   const strip = h('div.picked', {hidden: true});
   const context = h('div.context', {hidden: true});
   const suggestions = h('div.suggestions', {role: 'listbox', hidden: true, id: 'suggestions'});
   const pick = /** @type {HTMLInputElement} */ (h('input', {type: 'file', multiple: true, hidden: true}));
-  const attach = h('button.icon-button', {type: 'button', 'aria-label': t('attach')}, icon('attach'));
-  const smile = h('button.icon-button', {type: 'button', 'aria-label': t('emoji')}, icon('smile'));
+  const attach = h('button.icon-button', {'type': 'button', 'aria-label': t('attach')}, icon('attach'));
+  const smile = h('button.icon-button', {'type': 'button', 'aria-label': t('emoji')}, icon('smile'));
   const submit = h('button.icon-button.main', {'aria-label': t('send')}, icon('send'));
-  const voice = h('button.icon-button', {type: 'button', 'aria-label': t('voice.record')}, icon('microphone'));
-  const form = h('form.composer', {}, pending, context, strip, suggestions, h('div.write', {}, attach, input, smile, voice, submit), pick);
+  const voice = h('button.icon-button', {'type': 'button', 'aria-label': t('voice.record')}, icon('microphone'));
+  const form = h(
+    'form.composer',
+    {},
+    pending,
+    context,
+    strip,
+    suggestions,
+    h('div.write', {}, attach, input, smile, voice, submit),
+    pick,
+  );
 
   /** @type {Picked[]} */
   let picked = [];
@@ -54,7 +65,7 @@ export function composer(chat, conversation) {
   input.value = chat.draft;
 
   const storeDraft = later(() => {
-    const text = about.edit ? about.before ?? '' : input.value;
+    const text = about.edit ? (about.before ?? '') : input.value;
     if (text === storedDraft) return;
     storedDraft = text;
     chat.draft = text;
@@ -75,8 +86,22 @@ export function composer(chat, conversation) {
     const message = about.reply ?? about.edit;
     context.hidden = !message;
     if (!message) return;
-    const cancel = h('button.icon-button', {type: 'button', 'aria-label': t('cancel'), onclick: () => stop()}, icon('close'));
-    fill(context, icon(about.edit ? 'edit' : 'reply'), h('span', {}, h('strong', {}, about.edit ? t('edit') : t('reply.to', {name: nameText(senderOf(message)) || t('you')})), h('span', {dir: 'auto'}, message.text || t('file'))), cancel);
+    const cancel = h(
+      'button.icon-button',
+      {'type': 'button', 'aria-label': t('cancel'), 'onclick': () => stop()},
+      icon('close'),
+    );
+    fill(
+      context,
+      icon(about.edit ? 'edit' : 'reply'),
+      h(
+        'span',
+        {},
+        h('strong', {}, about.edit ? t('edit') : t('reply.to', {name: nameText(senderOf(message)) || t('you')})),
+        h('span', {dir: 'auto'}, message.text || t('file')),
+      ),
+      cancel,
+    );
   }
 
   /** Ends a reply or a change. */
@@ -90,15 +115,29 @@ export function composer(chat, conversation) {
 
   function showPicked() {
     strip.hidden = picked.length === 0;
-    fill(strip, picked.map((item) => h('span.picked-file', {}, [
-      item.url ? h('img', {src: item.url, alt: ''}) : icon('file'),
-      h('bdi', {title: item.name}, item.name), h('small', {}, size(item.file.size)),
-      h('button.icon-button', {type: 'button', 'aria-label': t('remove.named', {name: item.name}), onclick: () => {
-        if (item.url) URL.revokeObjectURL(item.url);
-        picked = picked.filter((other) => other !== item);
-        showPicked();
-      }}, icon('close')),
-    ])));
+    fill(
+      strip,
+      picked.map((item) =>
+        h('span.picked-file', {}, [
+          item.url ? h('img', {src: item.url, alt: ''}) : icon('file'),
+          h('bdi', {title: item.name}, item.name),
+          h('small', {}, size(item.file.size)),
+          h(
+            'button.icon-button',
+            {
+              'type': 'button',
+              'aria-label': t('remove.named', {name: item.name}),
+              'onclick': () => {
+                if (item.url) URL.revokeObjectURL(item.url);
+                picked = picked.filter((other) => other !== item);
+                showPicked();
+              },
+            },
+            icon('close'),
+          ),
+        ]),
+      ),
+    );
     input.placeholder = picked.length > 0 ? t('caption') : t('write');
     fit();
   }
@@ -132,13 +171,14 @@ export function composer(chat, conversation) {
     const {reply, edit, before} = about;
     if (new TextEncoder().encode(text).length > MAX_TEXT) {
       // It can go as a file, with what is written then.
-      if (edit || !(await ask({title: t('text.long'), text: t('text.long.about'), action: t('text.long.file')}))) return;
+      if (edit || !(await ask({title: t('text.long'), text: t('text.long.about'), action: t('text.long.file')})))
+        return;
       input.value = '';
       add([new File([text], 'text.txt', {type: 'text/plain'})]);
       return;
     }
     // The text comes back if it cannot be stored.
-    [input.value, picked, about] = [edit ? before ?? '' : '', [], {}];
+    [input.value, picked, about] = [edit ? (before ?? '') : '', [], {}];
     showContext();
     showPicked();
     toldTyping = 0;
@@ -146,8 +186,7 @@ export function composer(chat, conversation) {
       if (files.length > 0) {
         await sendFiles(files, reply ? '' : text, how);
         if (reply && text) await call('reply', {message: reply.local, text, timeout_ms: 1});
-      }
-      else if (edit) await call('edit', {message: edit.local, text, timeout_ms: 1});
+      } else if (edit) await call('edit', {message: edit.local, text, timeout_ms: 1});
       else if (reply) await call('reply', {message: reply.local, text, timeout_ms: 1});
       else await call('send', {to: chat.key, texts: [text], timeout_ms: 1});
       storeDraft.now();
@@ -176,9 +215,12 @@ export function composer(chat, conversation) {
       note(t('send.place.album', {name: files.find(({name}) => why.startsWith(`${name} `))?.name ?? t('file')}));
       return;
     }
-    note(t('send.place', {name: files[0].name}), {action: t('send.original'), run: () => {
-      if (picked.length === 1 && picked[0] === files[0]) void send({...how, as_file: false, original: true});
-    }});
+    note(t('send.place', {name: files[0].name}), {
+      action: t('send.original'),
+      run: () => {
+        if (picked.length === 1 && picked[0] === files[0]) void send({...how, as_file: false, original: true});
+      },
+    });
   }
 
   /** Offers emoji behind a colon, and people behind an at sign. */
@@ -190,31 +232,52 @@ export function composer(chat, conversation) {
       return;
     }
     const [, sign, word] = found;
-    const offers = sign === ':'
-      ? (await findEmoji(word, SUGGESTIONS)).map(([emoji, name]) => ({text: emoji, label: `${emoji}  ${name}`}))
-      : (await conversation.people())
-          .filter(({alias, name}) => `${alias} ${name}`.toLowerCase().includes(word.toLowerCase()))
-          .slice(0, SUGGESTIONS).map(({alias, name}) => ({text: `@${alias} `, label: name === alias ? alias : `${name}  ${alias}`}));
+    const offers =
+      sign === ':'
+        ? (await findEmoji(word, SUGGESTIONS)).map(([emoji, name]) => ({text: emoji, label: `${emoji}  ${name}`}))
+        : (await conversation.people())
+            .filter(({alias, name}) => `${alias} ${name}`.toLowerCase().includes(word.toLowerCase()))
+            .slice(0, SUGGESTIONS)
+            .map(({alias, name}) => ({text: `@${alias} `, label: name === alias ? alias : `${name}  ${alias}`}));
     if (input.value !== written) return;
     suggestions.hidden = offers.length === 0;
-    fill(suggestions, offers.map(({text, label}, at) => h('button', {type: 'button', role: 'option', tabindex: -1, 'aria-selected': String(at === 0), onclick: () => {
-      const end = input.selectionStart;
-      input.setRangeText(text, end - word.length - 1, end, 'end');
-      suggestions.hidden = true;
-      input.focus();
-      fit();
-    }}, label)));
+    fill(
+      suggestions,
+      offers.map(({text, label}, at) =>
+        h(
+          'button',
+          {
+            'type': 'button',
+            'role': 'option',
+            'tabindex': -1,
+            'aria-selected': String(at === 0),
+            'onclick': () => {
+              const end = input.selectionStart;
+              input.setRangeText(text, end - word.length - 1, end, 'end');
+              suggestions.hidden = true;
+              input.focus();
+              fit();
+            },
+          },
+          label,
+        ),
+      ),
+    );
   }
 
   async function recordVoice() {
     const time = h('span.length', {role: 'timer'}, duration(0));
     const level = h('span.level', {'aria-hidden': 'true'});
-    const started = await attempt(async () => (await import('./recorder.js')).record((seconds, loudness) => {
-      time.textContent = duration(seconds);
-      level.style.setProperty('--loudness', String(loudness));
-    }).catch((error) => {
-      throw new Error(error.name === 'NotAllowedError' ? t('voice.forbidden') : t('voice.none'));
-    }));
+    const started = await attempt(async () =>
+      (await import('./recorder.js'))
+        .record((seconds, loudness) => {
+          time.textContent = duration(seconds);
+          level.style.setProperty('--loudness', String(loudness));
+        })
+        .catch((error) => {
+          throw new Error(error.name === 'NotAllowedError' ? t('voice.forbidden') : t('voice.none'));
+        }),
+    );
     if (!started) return;
     if (!isOpen) {
       await started.stop();
@@ -237,8 +300,23 @@ export function composer(chat, conversation) {
         if (!isCancelled(error)) note(errorText(error));
       }
     };
-    const finish = h('button.icon-button.main', {type: 'button', 'aria-label': t('send'), onclick: () => void end(true)}, icon('send'));
-    const bar = h('div.write.recorder', {}, h('button.icon-button', {type: 'button', 'aria-label': t('voice.discard'), onclick: () => void end(false)}, icon('trash')), level, time, finish);
+    const finish = h(
+      'button.icon-button.main',
+      {'type': 'button', 'aria-label': t('send'), 'onclick': () => void end(true)},
+      icon('send'),
+    );
+    const bar = h(
+      'div.write.recorder',
+      {},
+      h(
+        'button.icon-button',
+        {'type': 'button', 'aria-label': t('voice.discard'), 'onclick': () => void end(false)},
+        icon('trash'),
+      ),
+      level,
+      time,
+      finish,
+    );
     form.classList.add('recording');
     form.append(bar);
     finish.focus();
@@ -299,22 +377,24 @@ export function composer(chat, conversation) {
       {label: t('send.once'), icon: 'eye', run: () => void send({once: true})},
     ]);
   };
-  attach.onclick = () => menu(attach, [
-    {label: t('attach.files'), icon: 'attach', run: () => pick.click()},
-    picked.length > 0 && {label: t('send.full'), icon: 'file', run: () => void send({as_file: true})},
-    picked.length > 0 && {label: t('send.original'), icon: 'info', run: () => void send({original: true})},
-    picked.length > 0 && {label: t('send.once'), icon: 'eye', run: () => void send({once: true})},
-    {label: t('poll.new'), icon: 'poll', run: conversation.poll},
-  ]);
+  attach.onclick = () =>
+    menu(attach, [
+      {label: t('attach.files'), icon: 'attach', run: () => pick.click()},
+      picked.length > 0 && {label: t('send.full'), icon: 'file', run: () => void send({as_file: true})},
+      picked.length > 0 && {label: t('send.original'), icon: 'info', run: () => void send({original: true})},
+      picked.length > 0 && {label: t('send.once'), icon: 'eye', run: () => void send({once: true})},
+      {label: t('poll.new'), icon: 'poll', run: conversation.poll},
+    ]);
   pick.onchange = () => {
     add(pick.files ?? []);
     pick.value = '';
   };
-  smile.onclick = () => emojiPicker(smile, (emoji) => {
-    input.setRangeText(emoji, input.selectionStart, input.selectionEnd, 'end');
-    fit();
-    storeDraft();
-  });
+  smile.onclick = () =>
+    emojiPicker(smile, (emoji) => {
+      input.setRangeText(emoji, input.selectionStart, input.selectionEnd, 'end');
+      fit();
+      storeDraft();
+    });
   voice.onclick = () => void recordVoice();
 
   /** @param {Message} message */
@@ -328,12 +408,15 @@ export function composer(chat, conversation) {
 
   requestAnimationFrame(fit);
   // Another device may have changed the draft.
-  call('draft', {with: chat.key}).then(({text}) => {
-    if (input.value !== '' || !text) return;
-    storedDraft = text;
-    input.value = text;
-    fit();
-  }, () => undefined);
+  call('draft', {with: chat.key}).then(
+    ({text}) => {
+      if (input.value !== '' || !text) return;
+      storedDraft = text;
+      input.value = text;
+      fit();
+    },
+    () => undefined,
+  );
 
   return {
     element: form,

@@ -111,7 +111,10 @@ export function upload(file, name, {progress, signal} = {}) {
     request.upload.onprogress = ({loaded}) => progress?.(loaded / Math.max(file.size, 1));
     // The program keeps a complete file, so the caller needs the id to delete it.
     request.upload.onload = () => signal?.removeEventListener('abort', abort);
-    request.onload = () => (request.status === 200 ? resolve(JSON.parse(request.responseText)) : reject(new CallError('upload', request.responseText)));
+    request.onload = () =>
+      request.status === 200
+        ? resolve(JSON.parse(request.responseText))
+        : reject(new CallError('upload', request.responseText));
     request.onerror = () => reject(new CallError('upload-failed', ''));
     request.onabort = () => reject(new DOMException('', 'AbortError'));
     signal?.addEventListener('abort', abort);
@@ -126,7 +129,8 @@ export function connect() {
   if (ticket) history.replaceState(null, '', '/');
   return new Promise((resolve) => {
     const opened = new WebSocket(`ws://${location.host}/socket`);
-    opened.onopen = () => opened.send(JSON.stringify(ticket ? {ticket} : {session: sessionStorage.getItem('session') ?? ''}));
+    opened.onopen = () =>
+      opened.send(JSON.stringify(ticket ? {ticket} : {session: sessionStorage.getItem('session') ?? ''}));
     opened.onmessage = ({data}) => {
       const message = JSON.parse(data);
       if (message.session) {

@@ -18,9 +18,13 @@ export default {
   'autostart': 'Mit diesem Computer starten',
   'back': 'Zurück',
   'backup': 'Sicherung',
-  'backup.about': 'Eine Sicherung enthält Personen, Nachrichten, Dateien und Einstellungen in einer verschlüsselten Datei. Ihre 24 Wörter öffnen sie.',
+  'backup.about':
+    'Eine Sicherung enthält Personen, Nachrichten, Dateien und Einstellungen in einer verschlüsselten Datei. Ihre 24 Wörter öffnen sie.',
   'backup.done': 'Die Sicherung ist geschrieben und geprüft.',
-  'backup.lacks': {one: 'Die Sicherung ist geschrieben und geprüft. Es fehlt eine Datei, die dieser Computer nicht hat.', other: 'Die Sicherung ist geschrieben und geprüft. Es fehlen {n} Dateien, die dieser Computer nicht hat.'},
+  'backup.lacks': {
+    one: 'Die Sicherung ist geschrieben und geprüft. Es fehlt eine Datei, die dieser Computer nicht hat.',
+    other: 'Die Sicherung ist geschrieben und geprüft. Es fehlen {n} Dateien, die dieser Computer nicht hat.',
+  },
   'backup.last': 'Letzte Sicherung: {time}, {file}',
   'backup.none': 'Es gibt noch keine Sicherung.',
   'backup.now': 'Sicherung schreiben',
@@ -83,7 +87,8 @@ export default {
   'emoji': 'Emoji',
   'emoji.search': 'Emoji suchen (englisch)',
   'error.alias-taken': 'Diese Adresse gehört schon jemandem. Wählen Sie eine andere.',
-  'error.closed': 'Dieses Relay nimmt neue Personen nur mit Einladung auf. Fragen Sie den Betreiber nach einem Einladungscode.',
+  'error.closed':
+    'Dieses Relay nimmt neue Personen nur mit Einladung auf. Fragen Sie den Betreiber nach einem Einladungscode.',
   'error.file-damaged': 'Diese Datei ist beschädigt angekommen.',
   'error.file-gone': 'Das Relay hat diese Datei nicht mehr.',
   'error.file-incomplete': 'Die Datei konnte nicht vollständig geladen werden.',
@@ -92,9 +97,11 @@ export default {
   'error.nobody': 'Niemand hat diese Adresse. Prüfen Sie die Schreibweise.',
   'error.other-relay': 'Das andere Relay ist nicht erreichbar. Versuchen Sie es später noch einmal.',
   'error.passphrase': 'Die Passphrase ist falsch.',
-  'error.quota': 'Bei Ihrem Relay ist kein Platz mehr für Ihre Dateien. Löschen Sie Nachrichten mit Dateien, die Sie nicht brauchen.',
+  'error.quota':
+    'Bei Ihrem Relay ist kein Platz mehr für Ihre Dateien. Löschen Sie Nachrichten mit Dateien, die Sie nicht brauchen.',
   'error.relay': 'Ihr Relay ist nicht erreichbar. Prüfen Sie seine Adresse und Ihre Verbindung.',
-  'error.upload': 'Die Datei konnte nicht gelesen werden. Prüfen Sie, ob es sie noch gibt und ob Speicherplatz frei ist.',
+  'error.upload':
+    'Die Datei konnte nicht gelesen werden. Prüfen Sie, ob es sie noch gibt und ob Speicherplatz frei ist.',
   'error.used': 'Auf diesem Computer gibt es schon ein Konto.',
   'error.words': 'Das sind nicht die Wörter dieses Kontos. Prüfen Sie Schreibweise und Reihenfolge.',
   'event.added': '{by} hat {who} hinzugefügt',
@@ -133,11 +140,13 @@ export default {
   'file.once.own': 'Zum einmaligen Ansehen',
   'file.picture': 'Bild',
   'file.unanswered': 'Die Datei ist noch nicht angekommen. Ein Gerät, das sie hat, muss online sein.',
-  'file.unusable': 'Diese Datei lässt sich nicht anzeigen oder abspielen. Sie ist vielleicht beschädigt, oder der Browser kennt ihr Format nicht.',
+  'file.unusable':
+    'Diese Datei lässt sich nicht anzeigen oder abspielen. Sie ist vielleicht beschädigt, oder der Browser kennt ihr Format nicht.',
   'file.video': 'Video',
   'file.voice': 'Sprachnachricht',
   'file.waiting': 'Warten, bis die anderen im Chat sie erneut hochladen …',
-  'file.waiting.once': 'Die anderen im Chat wurden gebeten, sie erneut hochzuladen. Versuchen Sie es in einer Minute noch einmal.',
+  'file.waiting.once':
+    'Die anderen im Chat wurden gebeten, sie erneut hochzuladen. Versuchen Sie es in einer Minute noch einmal.',
   'files': 'Bilder und Dateien',
   'files.none': 'Noch nichts hier',
   'forward': 'Weiterleiten',
@@ -159,7 +168,8 @@ export default {
   'install': 'Zum Anwendungsmenü hinzufügen',
   'installed': 'Posthouse ist im Menü und öffnet Einladungslinks.',
   'invite': 'Einladung',
-  'invite.about': 'Der Link oder der Code, den Sie bekommen haben. Ein Link ergänzt die Adresse: Schreiben Sie nur den Teil vor dem @.',
+  'invite.about':
+    'Der Link oder der Code, den Sie bekommen haben. Ein Link ergänzt die Adresse: Schreiben Sie nur den Teil vor dem @.',
   'join': 'Beitreten',
   'join.question': 'Diesem Einladungslink folgen?',
   'join.queued': 'Ihre Anfrage ist noch nicht gesendet. Sie geht hinaus, sobald eine Verbindung besteht.',
@@ -183,7 +193,8 @@ export default {
   'link.new': 'Neuer Link',
   'link.revoke': 'Zurückziehen',
   'link.same': 'Es ist dieselbe',
-  'link.scan': 'Auf einem Gerät, das Sie schon benutzen: Einstellungen, Geräte, Gerät verbinden. Scannen Sie diesen Code, oder geben Sie ihn ein.',
+  'link.scan':
+    'Auf einem Gerät, das Sie schon benutzen: Einstellungen, Geräte, Gerät verbinden. Scannen Sie diesen Code, oder geben Sie ihn ein.',
   'link.this': 'Diesen Computer verbinden',
   'link.this.about': 'Dieser Computer kommt zu dem Konto, das Sie auf einem anderen Gerät benutzen.',
   'link.this.short': 'Sie benutzen Posthouse auf einem anderen Gerät.',
@@ -224,7 +235,8 @@ export default {
   'offline': 'Keine Verbindung zu Ihrem Relay. Nachrichten warten und werden von selbst gesendet.',
   'open': 'Öffnen',
   'passphrase': 'Passphrase',
-  'passphrase.about': 'Dieser Computer hat keinen Schlüsselbund, deshalb schützt eine Passphrase Ihre Nachrichten. Sie geben sie bei jedem Start ein.',
+  'passphrase.about':
+    'Dieser Computer hat keinen Schlüsselbund, deshalb schützt eine Passphrase Ihre Nachrichten. Sie geben sie bei jedem Start ein.',
   'passphrase.again': 'Die Passphrase noch einmal',
   'passphrase.differs': 'Die beiden Passphrasen sind verschieden.',
   'passphrase.new': 'Wählen Sie eine Passphrase',
@@ -266,11 +278,13 @@ export default {
   'receipts': 'Wer sie hat',
   'receipts.off': 'In diesem Chat gibt es keine Lesebestätigungen.',
   'recover': 'Konto wiederherstellen',
-  'recover.about': 'Die 24 Wörter bringen Ihr Konto auf diesen Computer. Ihr Verlauf kommt aus einer Sicherung oder von einem anderen Gerät.',
+  'recover.about':
+    'Die 24 Wörter bringen Ihr Konto auf diesen Computer. Ihr Verlauf kommt aus einer Sicherung oder von einem anderen Gerät.',
   'recover.backup': 'Sicherung',
   'recover.backup.about': 'Falls Sie eine haben.',
   'recover.damaged': 'Die Sicherung ist bei den Dateien beschädigt. Eine andere Kopie enthält vielleicht mehr.',
-  'recover.missing': 'Ihre Nachrichten sind zurück. Dateien, die nicht in der Sicherung sind: {files}. Sie lassen sich laden, solange ein Relay oder eine andere Person sie hat.',
+  'recover.missing':
+    'Ihre Nachrichten sind zurück. Dateien, die nicht in der Sicherung sind: {files}. Sie lassen sich laden, solange ein Relay oder eine andere Person sie hat.',
   'recover.revoke': 'Meine anderen Geräte sind verloren: entfernen',
   'recover.short': 'Sie haben Ihre 24 Wörter.',
   'refuse': 'Ablehnen',
@@ -282,13 +296,15 @@ export default {
   'reply': 'Antworten',
   'reply.to': 'Antwort an {name}',
   'report': 'Melden',
-  'report.about': 'Eine Meldung enthält die letzten 10 Nachrichten der Person an Sie, in lesbarer Form. Senden Sie sie an den Betreiber Ihres Relays, oder kopieren Sie sie für jemand anderen.',
+  'report.about':
+    'Eine Meldung enthält die letzten 10 Nachrichten der Person an Sie, in lesbarer Form. Senden Sie sie an den Betreiber Ihres Relays, oder kopieren Sie sie für jemand anderen.',
   'report.copied': 'Die Meldung ist kopiert: Fügen Sie sie in eine E-Mail an den Betreiber eines Relays ein.',
   'report.copy': 'Meldung kopieren',
   'report.send': 'Meldung senden',
   'report.sent': 'Die Meldung wurde an den Betreiber Ihres Relays gesendet.',
   'report.why': 'Grund',
-  'request.about': 'möchte Ihnen schreiben. Sie sehen die Nachrichten, wenn Sie annehmen. Die Person erfährt nicht, wenn Sie ablehnen.',
+  'request.about':
+    'möchte Ihnen schreiben. Sie sehen die Nachrichten, wenn Sie annehmen. Die Person erfährt nicht, wenn Sie ablehnen.',
   'request.accept': 'Annehmen',
   'request.group': 'möchte Sie zu einer Gruppe hinzufügen.',
   'request.reject': 'Ablehnen',
@@ -300,7 +316,8 @@ export default {
   'role.make.owner': 'Zum Eigentümer machen',
   'role.owner': 'Eigentümer',
   'safety': 'Sicherheitsnummer',
-  'safety.about': 'Vergleichen Sie diese Nummer mit {name}, persönlich oder am Telefon. Ist sie gleich, liest niemand mit.',
+  'safety.about':
+    'Vergleichen Sie diese Nummer mit {name}, persönlich oder am Telefon. Ist sie gleich, liest niemand mit.',
   'safety.changed': 'Diese Adresse gehörte vorher zu einem anderen Konto.',
   'safety.same': 'Die Nummern sind gleich',
   'safety.verified': 'Verglichen',
@@ -320,12 +337,15 @@ export default {
   'send.full': 'Bilder in voller Größe senden',
   'send.once': 'Zum einmaligen Ansehen senden',
   'send.original': 'Unverändert senden, mit Ort und Kamera',
-  'send.place': 'Es wurde nichts gesendet. {name} verrät vielleicht den Ort der Aufnahme, und er lässt sich nicht entfernen.',
-  'send.place.album': 'Es wurde nichts gesendet. {name} verrät vielleicht den Ort der Aufnahme, und er lässt sich nicht entfernen. Nehmen Sie die Datei heraus, oder senden Sie sie einzeln.',
+  'send.place':
+    'Es wurde nichts gesendet. {name} verrät vielleicht den Ort der Aufnahme, und er lässt sich nicht entfernen.',
+  'send.place.album':
+    'Es wurde nichts gesendet. {name} verrät vielleicht den Ort der Aufnahme, und er lässt sich nicht entfernen. Nehmen Sie die Datei heraus, oder senden Sie sie einzeln.',
   'send.reading': '{name} wird gelesen',
   'settings': 'Einstellungen',
   'sign-in': 'Bei Ihrer Organisation anmelden',
-  'sign-in.about': 'Dieses Relay ist für die Leute einer Organisation. Melden Sie sich dort im Browser an, und geben Sie diesen Code ein:',
+  'sign-in.about':
+    'Dieses Relay ist für die Leute einer Organisation. Melden Sie sich dort im Browser an, und geben Sie diesen Code ein:',
   'sign-in.open': 'Anmelden',
   'star': 'Für Sie markieren',
   'starred': 'Von Ihnen markiert',
@@ -368,7 +388,8 @@ export default {
   'welcome': 'Willkommen bei Posthouse',
   'welcome.about': 'Chat, den nur Sie und die anderen lesen können.',
   'words': '24 Wörter',
-  'words.about': 'Diese Wörter bringen Ihr Konto zurück, wenn Sie diesen Computer verlieren. Schreiben Sie sie auf, und bewahren Sie sie sicher auf. Sie werden nur jetzt gezeigt.',
+  'words.about':
+    'Diese Wörter bringen Ihr Konto zurück, wenn Sie diesen Computer verlieren. Schreiben Sie sie auf, und bewahren Sie sie sicher auf. Sie werden nur jetzt gezeigt.',
   'words.again': 'Wörter noch einmal zeigen',
   'words.check': 'Haben Sie sie notiert?',
   'words.check.about': 'Geben Sie diese Wörter aus Ihrer Notiz ein.',

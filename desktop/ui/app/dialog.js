@@ -17,7 +17,11 @@ const NOTE_TIME = 6000;
  */
 export function dialog(title, ...children) {
   const back = /** @type {HTMLElement | null} */ (document.activeElement);
-  const close = h('button.icon-button', {type: 'button', 'aria-label': t('close'), onclick: () => box.close()}, icon('close'));
+  const close = h(
+    'button.icon-button',
+    {'type': 'button', 'aria-label': t('close'), 'onclick': () => box.close()},
+    icon('close'),
+  );
   const box = /** @type {HTMLDialogElement} */ (h('dialog.dialog', {'aria-label': title}));
   append(box, [h('header.dialog-head', {}, h('h2', {}, title), close), h('div.dialog-body', {}, children)]);
   box.addEventListener('mousedown', (event) => {
@@ -66,7 +70,9 @@ export function askText({title, label, value = '', action, text, password}) {
   return new Promise((resolve) => {
     /** @type {string | null} */
     let answer = null;
-    const input = /** @type {HTMLInputElement} */ (h('input', {value, autofocus: true, type: password ? 'password' : 'text', autocomplete: 'off'}));
+    const input = /** @type {HTMLInputElement} */ (
+      h('input', {value, autofocus: true, type: password ? 'password' : 'text', autocomplete: 'off'})
+    );
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
       answer = input.value.trim();
@@ -122,7 +128,8 @@ export async function attempt(run) {
 
 /** Whether a button of the mouse is down, or a finger. */
 let isPressed = false;
-for (const type of ['pointerdown', 'pointerup', 'pointercancel']) addEventListener(type, () => void (isPressed = type === 'pointerdown'), true);
+for (const type of ['pointerdown', 'pointerup', 'pointercancel'])
+  addEventListener(type, () => void (isPressed = type === 'pointerdown'), true);
 
 /**
  * Opens a menu beside an element, or at a place on the screen.
@@ -139,9 +146,13 @@ export function menu(at, items, top) {
       box.hidePopover();
       item.run();
     };
-    box.append(h(`button.menu-item${item.dangerous ? '.danger' : ''}`, {type: 'button', role: 'menuitem', onclick: run}, [
-      icon(item.icon), h('span', {}, item.label), item.keys && h('kbd', {}, item.keys),
-    ]));
+    box.append(
+      h(`button.menu-item${item.dangerous ? '.danger' : ''}`, {type: 'button', role: 'menuitem', onclick: run}, [
+        icon(item.icon),
+        h('span', {}, item.label),
+        item.keys && h('kbd', {}, item.keys),
+      ]),
+    );
   }
   box.addEventListener('keydown', (event) => {
     const all = [...box.querySelectorAll('button')];

@@ -32,7 +32,8 @@ export function set(element, props) {
     if (name.startsWith('on')) {
       if (value) element.addEventListener(name.slice(2), value);
     } else if (name === 'style') {
-      for (const [key, part] of Object.entries(value)) /** @type {HTMLElement} */ (element).style.setProperty(key, String(part));
+      for (const [key, part] of Object.entries(value))
+        /** @type {HTMLElement} */ (element).style.setProperty(key, String(part));
     } else if (name === 'class') {
       element.classList.add(...String(value).split(' ').filter(Boolean));
     } else if (PROPERTIES.has(name)) {
@@ -53,7 +54,8 @@ export function append(parent, children) {
   for (const child of children) {
     if (Array.isArray(child)) append(parent, child);
     else if (child instanceof Node) parent.appendChild(child);
-    else if (child !== null && child !== undefined && typeof child !== 'boolean') parent.appendChild(document.createTextNode(String(child)));
+    else if (child !== null && child !== undefined && typeof child !== 'boolean')
+      parent.appendChild(document.createTextNode(String(child)));
   }
 }
 
@@ -71,7 +73,8 @@ export function fill(parent, ...children) {
 const made = new WeakMap();
 
 /** @param {Element} element */
-const isPlaying = (element) => [...element.querySelectorAll('audio, video')].some((media) => !(/** @type {HTMLMediaElement} */ (media).paused));
+const isPlaying = (element) =>
+  [...element.querySelectorAll('audio, video')].some((media) => !(/** @type {HTMLMediaElement} */ (media).paused));
 
 /**
  * Makes the children of an element correspond to a list. Elements of items that have not changed are kept, and those in which

@@ -24,11 +24,15 @@ function load() {
  * @param {number} limit
  */
 export async function findEmoji(words, limit) {
-  const wanted = words.toLowerCase().split(/[\s_]+/u).filter(Boolean);
+  const wanted = words
+    .toLowerCase()
+    .split(/[\s_]+/u)
+    .filter(Boolean);
   const fits = (/** @type {string} */ name) => wanted.every((word) => name.includes(word));
   const found = (await load()).filter(([, name, short]) => fits(name.toLowerCase()) || short.some(fits));
   // Names that begin with the word come first.
-  const rank = (/** @type {[string, string, string[], number]} */ [, name, short]) => Number(![name, ...short].some((one) => one.toLowerCase().startsWith(wanted[0] ?? '')));
+  const rank = (/** @type {[string, string, string[], number]} */ [, name, short]) =>
+    Number(![name, ...short].some((one) => one.toLowerCase().startsWith(wanted[0] ?? '')));
   return found.sort((one, other) => rank(one) - rank(other)).slice(0, limit);
 }
 
@@ -39,15 +43,31 @@ export async function findEmoji(words, limit) {
  */
 export function emojiPicker(at, choose) {
   const back = /** @type {HTMLElement | null} */ (document.activeElement);
-  const grid = h('div.emoji-grid', {role: 'group', 'aria-label': t('emoji')});
-  const input = /** @type {HTMLInputElement} */ (h('input', {type: 'search', placeholder: t('emoji.search'), 'aria-label': t('emoji.search')}));
-  const box = h('div.menu.emoji-picker', {popover: 'auto', role: 'dialog', 'aria-label': t('emoji')}, input, grid);
+  const grid = h('div.emoji-grid', {'role': 'group', 'aria-label': t('emoji')});
+  const input = /** @type {HTMLInputElement} */ (
+    h('input', {'type': 'search', 'placeholder': t('emoji.search'), 'aria-label': t('emoji.search')})
+  );
+  const box = h('div.menu.emoji-picker', {'popover': 'auto', 'role': 'dialog', 'aria-label': t('emoji')}, input, grid);
   const show = async () => {
     const found = await findEmoji(input.value, FOUND);
-    fill(grid, found.map(([emoji, name]) => h('button', {type: 'button', title: name, 'aria-label': name, onclick: () => {
-      box.hidePopover();
-      choose(emoji);
-    }}, emoji)));
+    fill(
+      grid,
+      found.map(([emoji, name]) =>
+        h(
+          'button',
+          {
+            'type': 'button',
+            'title': name,
+            'aria-label': name,
+            'onclick': () => {
+              box.hidePopover();
+              choose(emoji);
+            },
+          },
+          emoji,
+        ),
+      ),
+    );
   };
   input.oninput = () => void show();
   input.onkeydown = (event) => {

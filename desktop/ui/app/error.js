@@ -6,11 +6,27 @@ import {t} from './texts.js';
 
 /** @type {Record<string, import('./texts.js').Key>} */
 const KNOWN = {
-  'alias-taken': 'error.alias-taken', 'bad-name': 'address.bad', 'invalid-invite': 'error.invite', 'registration-closed': 'error.closed',
-  'relay-not-running': 'error.relay', 'relay-unreachable': 'error.other-relay', 'unknown-account': 'error.nobody', 'unknown-relay': 'error.nobody',
-  'wrong-passphrase': 'error.passphrase', 'wrong-words': 'error.words', 'already-registered': 'error.used', interrupted: 'program.gone',
-  'file-gone': 'error.file-gone', 'link-expired': 'error.link', 'link-revoked': 'error.link', 'link-used-up': 'error.link', 'quota-exceeded': 'error.quota',
-  'no-picture': 'picture.removed', 'file-damaged': 'error.file-damaged', 'file-incomplete': 'error.file-incomplete', 'upload-failed': 'error.upload',
+  'alias-taken': 'error.alias-taken',
+  'bad-name': 'address.bad',
+  'invalid-invite': 'error.invite',
+  'registration-closed': 'error.closed',
+  'relay-not-running': 'error.relay',
+  'relay-unreachable': 'error.other-relay',
+  'unknown-account': 'error.nobody',
+  'unknown-relay': 'error.nobody',
+  'wrong-passphrase': 'error.passphrase',
+  'wrong-words': 'error.words',
+  'already-registered': 'error.used',
+  'interrupted': 'program.gone',
+  'file-gone': 'error.file-gone',
+  'link-expired': 'error.link',
+  'link-revoked': 'error.link',
+  'link-used-up': 'error.link',
+  'quota-exceeded': 'error.quota',
+  'no-picture': 'picture.removed',
+  'file-damaged': 'error.file-damaged',
+  'file-incomplete': 'error.file-incomplete',
+  'upload-failed': 'error.upload',
 };
 
 /** @param {unknown} error */

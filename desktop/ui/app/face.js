@@ -22,7 +22,16 @@ export function face(owner, ...children) {
   const show = (picture) => {
     setPicture(key, picture);
     const shown = avatar(key, name, 'huge');
-    fill(round, picture ? h('button.face-button', {type: 'button', 'aria-label': t('picture.show'), onclick: () => void openPicture({...owner, picture})}, shown) : shown);
+    fill(
+      round,
+      picture
+        ? h(
+            'button.face-button',
+            {'type': 'button', 'aria-label': t('picture.show'), 'onclick': () => void openPicture({...owner, picture})},
+            shown,
+          )
+        : shown,
+    );
     choose.textContent = t(picture ? 'picture.change' : 'picture.add');
     if (!picture && document.activeElement === remove) choose.focus();
     remove.hidden = !picture;
@@ -33,13 +42,26 @@ export function face(owner, ...children) {
     show(await loadPicture(key));
     note(t(picture ? 'saved' : 'picture.removed'));
   };
-  const choose = h('button.button', {type: 'button', onclick: () => void attempt(async () => {
-    const picture = await pictureToUpload();
-    if (picture) await store(picture);
-  })});
-  const remove = h('button.button.danger', {type: 'button', onclick: () => void attempt(async () => {
-    if (await ask({title: t('picture.remove.question'), action: t('picture.remove'), dangerous: true})) await store(undefined);
-  })}, t('picture.remove'));
+  const choose = h('button.button', {
+    type: 'button',
+    onclick: () =>
+      void attempt(async () => {
+        const picture = await pictureToUpload();
+        if (picture) await store(picture);
+      }),
+  });
+  const remove = h(
+    'button.button.danger',
+    {
+      type: 'button',
+      onclick: () =>
+        void attempt(async () => {
+          if (await ask({title: t('picture.remove.question'), action: t('picture.remove'), dangerous: true}))
+            await store(undefined);
+        }),
+    },
+    t('picture.remove'),
+  );
 
   show(owner.picture);
   return h('div.face', {}, round, children, change && h('div.actions', {}, choose, remove));

@@ -44,8 +44,11 @@ const views = new WeakMap();
 export function fileTrouble(message, file, load = () => undefined) {
   const key = `${message.local}/${file.number}`;
   const status = h('span', {role: 'status'});
-  const button = h('button.link', {type: 'button', onclick: () => void (states.get(key)?.remedy === 'ask' ? ask() : retry())});
-  const element = h('p.file-trouble', {'data-file': key, tabindex: -1}, status, button);
+  const button = h('button.link', {
+    type: 'button',
+    onclick: () => void (states.get(key)?.remedy === 'ask' ? ask() : retry()),
+  });
+  const element = h('p.file-trouble', {'data-file': key, 'tabindex': -1}, status, button);
   const all = () => [...document.querySelectorAll(`.file-trouble[data-file="${key}"]`)];
   const isBusy = () => Boolean(states.get(key)?.isBusy);
 

@@ -34,7 +34,11 @@ export async function handOver(files, params, place) {
   const cancelled = new AbortController();
   const label = h('span', {});
   const bar = h('progress.transfer', {max: 1});
-  const cancel = h('button.icon-button', {type: 'button', 'aria-label': t('send.cancel'), onclick: () => cancelled.abort()}, icon('close'));
+  const cancel = h(
+    'button.icon-button',
+    {'type': 'button', 'aria-label': t('send.cancel'), 'onclick': () => cancelled.abort()},
+    icon('close'),
+  );
   const row = h('div.context.pending', {hidden: true}, icon('file'), h('span', {}, label, bar), cancel);
   /** @param {string} text @param {number} [share] What is done, from 0 to 1. */
   const show = (text, share) => {
@@ -63,7 +67,8 @@ export async function handOver(files, params, place) {
     cancel.hidden = true;
     show(t('send.encrypting', {name: files[0].name}));
     end = on('transfer', ({step, name, done, total}) => {
-      if (step === 'encrypting' && files.some((file) => stem(file.name) === stem(name))) show(t('send.encrypting', {name}), done / Math.max(total, 1));
+      if (step === 'encrypting' && files.some((file) => stem(file.name) === stem(name)))
+        show(t('send.encrypting', {name}), done / Math.max(total, 1));
     });
     return await call('desktop.send_files', {...params, uploads});
   } catch (error) {

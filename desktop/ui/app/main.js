@@ -49,7 +49,16 @@ function showNothing() {
   closePanel();
   root.classList.remove('in-chat');
   list?.select('');
-  fill(main, h('div.nothing', {}, h('img', {src: '/icon.svg', alt: ''}), h('p', {}, chats.length > 0 ? t('chat.choose') : t('chat.first')), chats.length === 0 && h('button.button.main', {type: 'button', onclick: begin}, t('chat.new'))));
+  fill(
+    main,
+    h(
+      'div.nothing',
+      {},
+      h('img', {src: '/icon.svg', alt: ''}),
+      h('p', {}, chats.length > 0 ? t('chat.choose') : t('chat.first')),
+      chats.length === 0 && h('button.button.main', {type: 'button', onclick: begin}, t('chat.new')),
+    ),
+  );
 }
 
 /**
@@ -70,7 +79,10 @@ function openChat(key, local) {
   open?.close();
   closePanel();
   open = conversation(chat, {
-    back: showNothing, details: (about) => void showDetails(about), search: (inChat) => openSearch({open: openChat, write: openChat}, inChat), open: openChat,
+    back: showNothing,
+    details: (about) => void showDetails(about),
+    search: (inChat) => openSearch({open: openChat, write: openChat}, inChat),
+    open: openChat,
     join: (link) => void join(link),
   });
   fill(main, open.element);
@@ -87,19 +99,23 @@ function openRequest(request) {
   closePanel();
   root.classList.add('in-chat');
   list?.select(`request ${request.room}`);
-  const answer = (/** @type {string} */ method) => void attempt(async () => {
-    await call(method, {alias, timeout_ms: 8000});
-    await loadChats();
-    // The person may be in another chat by now.
-    if (!view.isConnected) return;
-    if (method === 'accept') openChat(request.kind === 'direct' ? alias : request.room);
-    else showNothing();
-  });
+  const answer = (/** @type {string} */ method) =>
+    void attempt(async () => {
+      await call(method, {alias, timeout_ms: 8000});
+      await loadChats();
+      // The person may be in another chat by now.
+      if (!view.isConnected) return;
+      if (method === 'accept') openChat(request.kind === 'direct' ? alias : request.room);
+      else showNothing();
+    });
   const view = h('main.nothing', {}, [
-    avatar(alias, alias, 'huge'), h('h2', {}, h('bdi', {}, alias)), h('p', {}, request.kind === 'direct' ? t('request.about') : t('request.group')),
+    avatar(alias, alias, 'huge'),
+    h('h2', {}, h('bdi', {}, alias)),
+    h('p', {}, request.kind === 'direct' ? t('request.about') : t('request.group')),
     !request.verified && h('p.trouble', {}, t('request.unverified')),
     h('div.actions', {}, [
-      h('button.button.danger', {type: 'button', onclick: () => answer('block')}, t('block')), h('button.button', {type: 'button', onclick: () => answer('reject')}, t('request.reject')),
+      h('button.button.danger', {type: 'button', onclick: () => answer('block')}, t('block')),
+      h('button.button', {type: 'button', onclick: () => answer('reject')}, t('request.reject')),
       h('button.button.main', {type: 'button', onclick: () => answer('accept')}, t('request.accept')),
     ]),
   ]);
@@ -125,16 +141,42 @@ async function show(show) {
 async function showChats() {
   await followChats();
   list = chatList({open: openChat, openRequest});
-  const button = (/** @type {import('./icons.js').IconName} */ name, /** @type {string} */ label, /** @type {() => void} */ run) => h('button.icon-button', {type: 'button', 'aria-label': label, title: label, onclick: run}, icon(name));
+  const button = (
+    /** @type {import('./icons.js').IconName} */ name,
+    /** @type {string} */ label,
+    /** @type {() => void} */ run,
+  ) => h('button.icon-button', {'type': 'button', 'aria-label': label, 'title': label, 'onclick': run}, icon(name));
   const offline = h('p.offline', {role: 'status', hidden: online}, t('offline'));
   on('online-changed', () => offline.toggleAttribute('hidden', online));
-  fill(root, h('nav.chats', {'aria-label': t('chats')}, [
-    h('header.chats-head', {}, h('button.search-button', {type: 'button', onclick: search}, icon('search'), h('span', {}, t('search')), h('kbd', {}, 'Ctrl K')), button('add', t('chat.new'), begin), button('settings', t('settings'), openSettings)),
-    offline, list.element,
-  ]), main, side);
+  fill(
+    root,
+    h('nav.chats', {'aria-label': t('chats')}, [
+      h(
+        'header.chats-head',
+        {},
+        h(
+          'button.search-button',
+          {type: 'button', onclick: search},
+          icon('search'),
+          h('span', {}, t('search')),
+          h('kbd', {}, 'Ctrl K'),
+        ),
+        button('add', t('chat.new'), begin),
+        button('settings', t('settings'), openSettings),
+      ),
+      offline,
+      list.element,
+    ]),
+    main,
+    side,
+  );
   showNothing();
   showTitle();
-  if (hasUnseenWords) note(t('words.unseen'), {action: t('words.show'), run: () => void attempt(() => call('desktop.show_words_again').then(showPhase))});
+  if (hasUnseenWords)
+    note(t('words.unseen'), {
+      action: t('words.show'),
+      run: () => void attempt(() => call('desktop.show_words_again').then(showPhase)),
+    });
   if (firstRun?.chosenName) await call('profile_set', {name: firstRun.chosenName}).catch(() => undefined);
   await show(wanted);
 }
@@ -163,10 +205,19 @@ document.addEventListener('keydown', (event) => {
   if (!list || document.querySelector('dialog[open], :popover-open')) return;
   if (isCommand && event.key === 'k') search();
   else if (isCommand && event.key === 'f' && open) openSearch({open: openChat, write: openChat}, findChat(open.key));
-  else if (event.altKey && (event.key === 'ArrowDown' || event.key === 'ArrowUp')) list.step(event.key === 'ArrowDown' ? 1 : -1);
+  else if (event.altKey && (event.key === 'ArrowDown' || event.key === 'ArrowUp'))
+    list.step(event.key === 'ArrowDown' ? 1 : -1);
   else if (event.key === 'Escape' && !side.hidden) closePanel();
   else if (event.key === 'Escape' && open && !event.defaultPrevented) showNothing();
-  else if (open && !isCommand && !event.altKey && event.key.length === 1 && event.key !== ' ' && document.activeElement === document.body) open.type(event.key);
+  else if (
+    open &&
+    !isCommand &&
+    !event.altKey &&
+    event.key.length === 1 &&
+    event.key !== ' ' &&
+    document.activeElement === document.body
+  )
+    open.type(event.key);
   else return;
   event.preventDefault();
 });
@@ -185,7 +236,9 @@ root.addEventListener('click', (event) => {
   const link = /** @type {Element} */ (event.target).closest('a[target=_blank]');
   if (!link) return;
   event.preventDefault();
-  void call('desktop.open_link', {text: link.getAttribute('href')}).then(({opened}) => opened || window.open(/** @type {HTMLAnchorElement} */ (link).href, '_blank', 'noopener,noreferrer'));
+  void call('desktop.open_link', {text: link.getAttribute('href')}).then(
+    ({opened}) => opened || window.open(/** @type {HTMLAnchorElement} */ (link).href, '_blank', 'noopener,noreferrer'),
+  );
 });
 // Nothing of the chats stays in a page whose vault is closed.
 on('vault-closed', () => isOpen && location.reload());
@@ -195,10 +248,20 @@ on('close-window', () => {
   setTimeout(() => close(), 100);
 });
 on('notice', ({code, detail}) => ['account-changed', 'relay-contradicted', 'clock-off'].includes(code) && note(detail));
-on('program-ended', () => fill(root, h('main.first-run', {}, h('img.logo', {src: '/icon.svg', alt: ''}), h('h1', {}, t('program.gone')), h('p', {}, t('program.start')))));
+on('program-ended', () =>
+  fill(
+    root,
+    h(
+      'main.first-run',
+      {},
+      h('img.logo', {src: '/icon.svg', alt: ''}),
+      h('h1', {}, t('program.gone')),
+      h('p', {}, t('program.start')),
+    ),
+  ),
+);
 addEventListener('pagehide', () => open?.close());
 
 await Promise.all([chooseLanguage(), connect()]);
 tellFocus();
 await showPhase();
-

@@ -35,8 +35,13 @@ const MAX_UNREAD = 900;
  */
 export function messageList(chat, actions, seen) {
   const entries = h('ol.entries', {'aria-label': t('messages')});
-  const box = h('div.messages', {tabindex: 0, role: 'group', 'aria-label': t('messages')}, entries);
-  const down = h('button.down', {type: 'button', hidden: true, 'aria-label': t('chat.latest'), onclick: () => latest()}, icon('down'), h('span.badge', {hidden: true}));
+  const box = h('div.messages', {'tabindex': 0, 'role': 'group', 'aria-label': t('messages')}, entries);
+  const down = h(
+    'button.down',
+    {'type': 'button', 'hidden': true, 'aria-label': t('chat.latest'), 'onclick': () => latest()},
+    icon('down'),
+    h('span.badge', {hidden: true}),
+  );
   const element = h('div.message-list', {}, box, down);
 
   /** @type {Message[]} */
@@ -88,10 +93,17 @@ export function messageList(chat, actions, seen) {
   function draw() {
     const isGroup = chat.kind !== 'direct';
     const place = (/** @type {Message} */ message, /** @type {number} */ index) => ({
-      ...lead(message, list[index - 1]), isFirstUnread: message.local === firstUnread, isGroup,
+      ...lead(message, list[index - 1]),
+      isFirstUnread: message.local === firstUnread,
+      isGroup,
     });
-    keep(entries, list, (message) => String(message.local), (message, index) => JSON.stringify([place(message, index), {...message, unread: false}]),
-      (message, index) => messageElement(message, place(message, index), actions));
+    keep(
+      entries,
+      list,
+      (message) => String(message.local),
+      (message, index) => JSON.stringify([place(message, index), {...message, unread: false}]),
+      (message, index) => messageElement(message, place(message, index), actions),
+    );
     element.classList.toggle('empty', list.length === 0 && !isLoading);
     element.dataset.empty = t('chat.empty');
   }
@@ -100,7 +112,13 @@ export function messageList(chat, actions, seen) {
   function merge(more) {
     const known = new Map(list.map((message) => [message.local, message]));
     for (const message of more) known.set(message.local, message);
-    list = [...known.values()].sort((one, other) => Number(!one.imported) - Number(!other.imported) || timeOf(one) - timeOf(other) || (one.tie_break ?? 0) - (other.tie_break ?? 0) || one.local - other.local);
+    list = [...known.values()].sort(
+      (one, other) =>
+        Number(!one.imported) - Number(!other.imported) ||
+        timeOf(one) - timeOf(other) ||
+        (one.tie_break ?? 0) - (other.tie_break ?? 0) ||
+        one.local - other.local,
+    );
   }
 
   /** @param {Record<string, any>} params @returns {Promise<Message[]>} */
@@ -121,7 +139,9 @@ export function messageList(chat, actions, seen) {
     const asked = generation;
     try {
       const locals = list.map(({local}) => local);
-      const more = await history(earlier ? {before: list[0].local, limit: PAGE} : {after: Math.max(...locals), limit: PAGE});
+      const more = await history(
+        earlier ? {before: list[0].local, limit: PAGE} : {after: Math.max(...locals), limit: PAGE},
+      );
       if (!isOpen || asked !== generation) return;
       settle(() => {
         merge(more);
@@ -154,7 +174,9 @@ export function messageList(chat, actions, seen) {
       return;
     }
     const locals = list.map(({local}) => local);
-    const range = hasLater ? {after: Math.min(...locals) - 1, before: Math.max(...locals) + 1, limit: MOST} : {limit: Math.min(MOST, Math.max(PAGE, list.length))};
+    const range = hasLater
+      ? {after: Math.min(...locals) - 1, before: Math.max(...locals) + 1, limit: MOST}
+      : {limit: Math.min(MOST, Math.max(PAGE, list.length))};
     const asked = generation;
     const fresh = await history(range);
     if (!isOpen || asked !== generation) return;
@@ -221,7 +243,10 @@ export function messageList(chat, actions, seen) {
   async function jump(local) {
     const find = () => /** @type {HTMLElement | null} */ (entries.querySelector(`[data-key="${local}"]`));
     if (!find()) {
-      const [before, after] = await Promise.all([history({before: local, limit: PAGE / 2}), history({after: local - 1, limit: PAGE})]);
+      const [before, after] = await Promise.all([
+        history({before: local, limit: PAGE / 2}),
+        history({after: local - 1, limit: PAGE}),
+      ]);
       if (!after.some((message) => message.local === local)) return;
       generation += 1;
       list = [];
@@ -264,14 +289,21 @@ export function messageList(chat, actions, seen) {
     next?.scrollIntoView({block: 'nearest'});
   }
 
-  box.addEventListener('scroll', () => {
-    look();
-    down.hidden = isAtEnd;
-    watch();
-    moreIfNeeded();
-  }, {passive: true});
+  box.addEventListener(
+    'scroll',
+    () => {
+      look();
+      down.hidden = isAtEnd;
+      watch();
+      moreIfNeeded();
+    },
+    {passive: true},
+  );
   box.addEventListener('keydown', (event) => {
-    const focused = list.find(({local}) => String(local) === /** @type {HTMLElement | null} */ (document.activeElement?.closest('.entry'))?.dataset.key);
+    const focused = list.find(
+      ({local}) =>
+        String(local) === /** @type {HTMLElement | null} */ (document.activeElement?.closest('.entry'))?.dataset.key,
+    );
     if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
       event.preventDefault();
       move(event.key === 'ArrowUp' ? -1 : 1);
@@ -291,7 +323,8 @@ export function messageList(chat, actions, seen) {
   resized.observe(box);
   resized.observe(entries);
 
-  const isHere = (/** @type {any} */ event) => event.room === undefined || event.room === null || chat.rooms.includes(event.room) || event.room === chat.key;
+  const isHere = (/** @type {any} */ event) =>
+    event.room === undefined || event.room === null || chat.rooms.includes(event.room) || event.room === chat.key;
   const ends = [
     on('message', (message) => {
       if ((message.peer ?? message.room) !== chat.key) return;
@@ -334,7 +367,11 @@ export function messageList(chat, actions, seen) {
     reload,
     move,
     /** @returns {Message | undefined} */
-    lastOwn: () => list.findLast((message) => message.direction === 'out' && message.kind === 'text' && !message.deleted && Boolean(message.text)),
+    lastOwn: () =>
+      list.findLast(
+        (message) =>
+          message.direction === 'out' && message.kind === 'text' && !message.deleted && Boolean(message.text),
+      ),
     close() {
       isOpen = false;
       resized.disconnect();

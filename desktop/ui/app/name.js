@@ -22,4 +22,10 @@ export const senderOf = (message) => message.sender_shown ?? plainName(message.s
 export const nameText = ({name, address}) => (address ? `\u2068${name}\u2069 (\u2066${address}\u2069)` : name);
 
 /** @param {ShownName} shown */
-export const nameElement = ({name, address}) => h('span.shown-name', {}, h('bdi', {}, name), address && [' ', h('bdi.address', {dir: 'ltr', title: address}, address)]);
+export const nameElement = ({name, address}) =>
+  h(
+    'span.shown-name',
+    {},
+    h('bdi', {}, name),
+    address && [' ', h('bdi.address', {dir: 'ltr', title: address}, address)],
+  );

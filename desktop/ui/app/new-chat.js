@@ -19,26 +19,59 @@ const ADDRESS = /^[^\s@]+@[^\s@]+$/;
 export function peoplePicker(without = []) {
   /** @type {Map<string, import('./types.js').ShownName>} */
   const chosen = new Map();
-  const input = /** @type {HTMLInputElement} */ (h('input', {type: 'search', placeholder: t('people.find'), 'aria-label': t('people.find')}));
+  const input = /** @type {HTMLInputElement} */ (
+    h('input', {'type': 'search', 'placeholder': t('people.find'), 'aria-label': t('people.find')})
+  );
   const tags = h('div.tags', {});
   const list = h('div.choices', {});
   const known = chats.flatMap(({alias, shown}) => (alias && !without.includes(alias) ? [{alias, shown}] : []));
 
   const show = () => {
     const word = input.value.trim().toLocaleLowerCase();
-    const found = known.filter(({alias, shown}) => `${alias} ${shown.name}`.toLocaleLowerCase().includes(word) && !chosen.has(alias)).slice(0, 40);
+    const found = known
+      .filter(({alias, shown}) => `${alias} ${shown.name}`.toLocaleLowerCase().includes(word) && !chosen.has(alias))
+      .slice(0, 40);
     const typed = input.value.trim();
-    if (ADDRESS.test(typed) && !found.some(({alias}) => alias === typed)) found.unshift({alias: typed, shown: plainName(typed)});
-    fill(tags, [...chosen].map(([alias, shown]) => h('button.tag', {type: 'button', 'aria-label': t('remove.named', {name: nameText(shown)}), onclick: () => {
-      chosen.delete(alias);
-      show();
-    }}, nameElement(shown), icon('close'))));
-    fill(list, found.map(({alias, shown}) => h('button.choice', {type: 'button', onclick: () => {
-      chosen.set(alias, shown);
-      input.value = '';
-      show();
-      input.focus();
-    }}, avatar(alias, shown.name, 'small'), h('bdi', {}, shown.name), shown.name !== alias && h('small', {}, alias))));
+    if (ADDRESS.test(typed) && !found.some(({alias}) => alias === typed))
+      found.unshift({alias: typed, shown: plainName(typed)});
+    fill(
+      tags,
+      [...chosen].map(([alias, shown]) =>
+        h(
+          'button.tag',
+          {
+            'type': 'button',
+            'aria-label': t('remove.named', {name: nameText(shown)}),
+            'onclick': () => {
+              chosen.delete(alias);
+              show();
+            },
+          },
+          nameElement(shown),
+          icon('close'),
+        ),
+      ),
+    );
+    fill(
+      list,
+      found.map(({alias, shown}) =>
+        h(
+          'button.choice',
+          {
+            type: 'button',
+            onclick: () => {
+              chosen.set(alias, shown);
+              input.value = '';
+              show();
+              input.focus();
+            },
+          },
+          avatar(alias, shown.name, 'small'),
+          h('bdi', {}, shown.name),
+          shown.name !== alias && h('small', {}, alias),
+        ),
+      ),
+    );
   };
   input.oninput = show;
   input.onkeydown = (event) => {
@@ -57,21 +90,55 @@ function newGroup(open, announcement) {
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     void attempt(async () => {
-      const {room} = await call('room_create', {name: name.value.trim(), members: picker.people(), announcement, timeout_ms: 4000});
+      const {room} = await call('room_create', {
+        name: name.value.trim(),
+        members: picker.people(),
+        announcement,
+        timeout_ms: 4000,
+      });
       box.close();
       open(room);
     });
   };
-  const box = dialog(announcement ? t('group.new.announcement') : t('group.new'), h('form', {onsubmit: submit}, h('label.field', {}, h('span', {}, t('group.name')), name), picker.element, h('div.actions', {}, h('button.button.main', {}, t('create')))));
+  const box = dialog(
+    announcement ? t('group.new.announcement') : t('group.new'),
+    h(
+      'form',
+      {onsubmit: submit},
+      h('label.field', {}, h('span', {}, t('group.name')), name),
+      picker.element,
+      h('div.actions', {}, h('button.button.main', {}, t('create'))),
+    ),
+  );
 }
 
 /** Writes to several people, to each alone. */
 async function broadcast() {
   const {lists} = await call('list_show', {});
-  const choices = h('div.choices', {}, lists.map((/** @type {any} */ {list, people}) => h('button.choice', {type: 'button', onclick: async () => {
-    const text = await askText({title: list, label: t('write'), action: t('send'), text: people.join(', ')});
-    if (text) await attempt(() => call('send', {to: list, texts: [text], timeout_ms: 1}).then(() => note(t('list.sent', {n: people.length}))));
-  }}, icon('group'), h('bdi', {}, list), h('small', {}, people.length))));
+  const choices = h(
+    'div.choices',
+    {},
+    lists.map((/** @type {any} */ {list, people}) =>
+      h(
+        'button.choice',
+        {
+          type: 'button',
+          onclick: async () => {
+            const text = await askText({title: list, label: t('write'), action: t('send'), text: people.join(', ')});
+            if (text)
+              await attempt(() =>
+                call('send', {to: list, texts: [text], timeout_ms: 1}).then(() =>
+                  note(t('list.sent', {n: people.length})),
+                ),
+              );
+          },
+        },
+        icon('group'),
+        h('bdi', {}, list),
+        h('small', {}, people.length),
+      ),
+    ),
+  );
   const name = /** @type {HTMLInputElement} */ (h('input', {required: true, dir: 'auto'}));
   const picker = peoplePicker();
   const submit = (/** @type {Event} */ event) => {
@@ -82,7 +149,23 @@ async function broadcast() {
       void broadcast();
     });
   };
-  const box = dialog(t('lists'), h('p.quiet', {}, t('lists.about')), choices, h('details', {open: lists.length === 0}, h('summary', {}, t('list.new')), h('form', {onsubmit: submit}, h('label.field', {}, h('span', {}, t('list.name')), name), picker.element, h('div.actions', {}, h('button.button.main', {}, t('create'))))));
+  const box = dialog(
+    t('lists'),
+    h('p.quiet', {}, t('lists.about')),
+    choices,
+    h(
+      'details',
+      {open: lists.length === 0},
+      h('summary', {}, t('list.new')),
+      h(
+        'form',
+        {onsubmit: submit},
+        h('label.field', {}, h('span', {}, t('list.name')), name),
+        picker.element,
+        h('div.actions', {}, h('button.button.main', {}, t('create'))),
+      ),
+    ),
+  );
 }
 
 /**
@@ -94,7 +177,7 @@ export async function join(link, open) {
   const joined = await attempt(() => call('room_join', {link, timeout_ms: 15000}));
   if (!joined) return;
   if (joined.room) note(t('joined'), {action: t('open'), run: () => open(joined.room)});
-  else note(joined.queued ? t('join.queued') : joined.reason ?? t('join.waits'));
+  else note(joined.queued ? t('join.queued') : (joined.reason ?? t('join.waits')));
 }
 
 /**
@@ -102,7 +185,9 @@ export async function join(link, open) {
  * @param {{write: (alias: string) => void, open: (key: string) => void}} app
  */
 export function newChat({write, open}) {
-  const input = /** @type {HTMLInputElement} */ (h('input', {autofocus: true, placeholder: 'bob@b.example', dir: 'ltr', autocomplete: 'off', spellcheck: 'false'}));
+  const input = /** @type {HTMLInputElement} */ (
+    h('input', {autofocus: true, placeholder: 'bob@b.example', dir: 'ltr', autocomplete: 'off', spellcheck: 'false'})
+  );
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     const typed = input.value.trim();
@@ -114,12 +199,30 @@ export function newChat({write, open}) {
       write(typed);
     } else note(t('address.bad'));
   };
-  const button = (/** @type {import('./icons.js').IconName} */ name, /** @type {string} */ label, /** @type {() => void} */ run) => h('button.choice', {type: 'button', onclick: () => {
-    box.close();
-    run();
-  }}, icon(name), label);
+  const button = (
+    /** @type {import('./icons.js').IconName} */ name,
+    /** @type {string} */ label,
+    /** @type {() => void} */ run,
+  ) =>
+    h(
+      'button.choice',
+      {
+        type: 'button',
+        onclick: () => {
+          box.close();
+          run();
+        },
+      },
+      icon(name),
+      label,
+    );
   const box = dialog(t('chat.new'), [
-    h('form', {onsubmit: submit}, h('label.field', {}, h('span', {}, t('address')), input), h('div.actions', {}, h('button.button.main', {}, t('chat.start')))),
+    h(
+      'form',
+      {onsubmit: submit},
+      h('label.field', {}, h('span', {}, t('address')), input),
+      h('div.actions', {}, h('button.button.main', {}, t('chat.start'))),
+    ),
     h('div.choices', {}, [
       button('group', t('group.new'), () => newGroup(open, false)),
       button('bell', t('group.new.announcement'), () => newGroup(open, true)),

@@ -12,7 +12,8 @@ const HEADER = 44;
 function wav(parts, rate) {
   const samples = parts.reduce((sum, part) => sum + part.length, 0);
   const view = new DataView(new ArrayBuffer(HEADER + samples * 2));
-  const text = (/** @type {number} */ at, /** @type {string} */ letters) => [...letters].forEach((letter, index) => view.setUint8(at + index, letter.charCodeAt(0)));
+  const text = (/** @type {number} */ at, /** @type {string} */ letters) =>
+    [...letters].forEach((letter, index) => view.setUint8(at + index, letter.charCodeAt(0)));
   text(0, 'RIFF');
   view.setUint32(4, HEADER - 8 + samples * 2, true);
   text(8, 'WAVEfmt ');
@@ -40,7 +41,9 @@ function wav(parts, rate) {
  * @param {(seconds: number, loudness: number) => void} report
  */
 export async function record(report) {
-  const stream = await navigator.mediaDevices.getUserMedia({audio: {channelCount: 1, echoCancellation: true, noiseSuppression: true}});
+  const stream = await navigator.mediaDevices.getUserMedia({
+    audio: {channelCount: 1, echoCancellation: true, noiseSuppression: true},
+  });
   const context = new AudioContext();
   await context.audioWorklet.addModule('/app/recorder-worklet.js');
   const tap = new AudioWorkletNode(context, 'recorder', {numberOfOutputs: 0});

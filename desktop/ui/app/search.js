@@ -26,11 +26,16 @@ const ADDRESS = /^[^\s@]+@[^\s@]+$/;
 function excerpt(text, words) {
   const flat = text.replace(/\s+/g, ' ');
   const lower = flat.toLocaleLowerCase();
-  const first = Math.max(0, Math.min(...words.map((word) => lower.indexOf(word)).filter((at) => at >= 0), flat.length) - BEFORE);
+  const first = Math.max(
+    0,
+    Math.min(...words.map((word) => lower.indexOf(word)).filter((at) => at >= 0), flat.length) - BEFORE,
+  );
   const part = (first > 0 ? '…' : '') + flat.slice(first, first + 200);
   const escaped = words.map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   if (escaped.length === 0) return [part];
-  return part.split(new RegExp(`(${escaped.join('|')})`, 'giu')).map((piece, at) => (at % 2 === 1 ? h('mark', {}, piece) : piece));
+  return part
+    .split(new RegExp(`(${escaped.join('|')})`, 'giu'))
+    .map((piece, at) => (at % 2 === 1 ? h('mark', {}, piece) : piece));
 }
 
 /**
@@ -39,8 +44,20 @@ function excerpt(text, words) {
  * @param {import('./chats.js').Chat} [inChat] Searches only in this chat.
  */
 export function openSearch({open, write}, inChat) {
-  const input = /** @type {HTMLInputElement} */ (h('input', {type: 'text', role: 'searchbox', autocomplete: 'off', autofocus: true, placeholder: inChat ? t('search.in', {name: inChat.title}) : t('search.all'), 'aria-label': t('search'), 'aria-controls': 'results'}));
-  const date = /** @type {HTMLInputElement} */ (h('input', {type: 'date', 'aria-label': t('search.date'), title: t('search.date')}));
+  const input = /** @type {HTMLInputElement} */ (
+    h('input', {
+      'type': 'text',
+      'role': 'searchbox',
+      'autocomplete': 'off',
+      'autofocus': true,
+      'placeholder': inChat ? t('search.in', {name: inChat.title}) : t('search.all'),
+      'aria-label': t('search'),
+      'aria-controls': 'results',
+    })
+  );
+  const date = /** @type {HTMLInputElement} */ (
+    h('input', {'type': 'date', 'aria-label': t('search.date'), 'title': t('search.date')})
+  );
   const results = h('div.results', {id: 'results', role: 'listbox'});
   let number = 0;
 
@@ -54,28 +71,79 @@ export function openSearch({open, write}, inChat) {
     const current = ++number;
     const text = input.value.trim();
     const word = text.toLocaleLowerCase();
-    const found = inChat || !text ? [] : chats.filter((chat) => `${chat.title} ${chat.key}`.toLocaleLowerCase().includes(word)).slice(0, CHATS);
-    const people = found.map((chat) => h('button.result', {type: 'button', role: 'option', onclick: choose(() => open(chat.key))}, avatar(chat.key, chat.shown.name, 'small'), h('bdi', {}, chat.shown.name), chat.alias !== chat.shown.name && h('small', {}, chat.alias)));
+    const found =
+      inChat || !text
+        ? []
+        : chats.filter((chat) => `${chat.title} ${chat.key}`.toLocaleLowerCase().includes(word)).slice(0, CHATS);
+    const people = found.map((chat) =>
+      h(
+        'button.result',
+        {type: 'button', role: 'option', onclick: choose(() => open(chat.key))},
+        avatar(chat.key, chat.shown.name, 'small'),
+        h('bdi', {}, chat.shown.name),
+        chat.alias !== chat.shown.name && h('small', {}, chat.alias),
+      ),
+    );
     if (!inChat && ADDRESS.test(text) && !findChat(text)) {
-      people.push(h('button.result', {type: 'button', role: 'option', onclick: choose(() => write(text))}, avatar(text, text, 'small'), t('search.write', {name: text})));
+      people.push(
+        h(
+          'button.result',
+          {type: 'button', role: 'option', onclick: choose(() => write(text))},
+          avatar(text, text, 'small'),
+          t('search.write', {name: text}),
+        ),
+      );
     }
-    const day = date.valueAsDate && new Date(date.valueAsDate.getUTCFullYear(), date.valueAsDate.getUTCMonth(), date.valueAsDate.getUTCDate()).getTime();
+    const day =
+      date.valueAsDate &&
+      new Date(
+        date.valueAsDate.getUTCFullYear(),
+        date.valueAsDate.getUTCMonth(),
+        date.valueAsDate.getUTCDate(),
+      ).getTime();
     let messages = [];
     if (text.length > 1) {
-      const params = {text, limit: MESSAGES, ...(inChat && {with: inChat.key}), ...(day && {since: day, until: day + DAY})};
+      const params = {
+        text,
+        limit: MESSAGES,
+        ...(inChat && {with: inChat.key}),
+        ...(day && {since: day, until: day + DAY}),
+      };
       messages = (await call('search', params).catch(() => ({messages: []}))).messages;
     } else if (inChat && day) {
-      messages = (await call('history', {with: inChat.key, since: day, limit: MESSAGES, offline: true, mark_read: false})).messages;
+      messages = (
+        await call('history', {with: inChat.key, since: day, limit: MESSAGES, offline: true, mark_read: false})
+      ).messages;
     }
     if (current !== number) return;
     const words = text.replaceAll('"', '').toLocaleLowerCase().split(/\s+/).filter(Boolean);
-    fill(results, people.length > 0 && h('h3', {}, t('search.chats')), people, messages.length > 0 && h('h3', {}, t('messages')), messages.map((/** @type {import('./types.js').Message} */ message) => {
-      const chat = findChat(keyOf(message));
-      return h('button.result.message-result', {type: 'button', role: 'option', onclick: choose(() => open(keyOf(message), message.local))}, [
-        h('span.result-head', {}, nameElement(inChat ? senderOf(message) : chat?.shown ?? plainName(message.peer ?? message.room_name ?? keyOf(message))), h('time', {}, short(timeOf(message)))),
-        h('span.result-text', {dir: 'auto'}, excerpt(message.text ?? message.files?.[0]?.name ?? '', words)),
-      ]);
-    }), text !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')));
+    fill(
+      results,
+      people.length > 0 && h('h3', {}, t('search.chats')),
+      people,
+      messages.length > 0 && h('h3', {}, t('messages')),
+      messages.map((/** @type {import('./types.js').Message} */ message) => {
+        const chat = findChat(keyOf(message));
+        return h(
+          'button.result.message-result',
+          {type: 'button', role: 'option', onclick: choose(() => open(keyOf(message), message.local))},
+          [
+            h(
+              'span.result-head',
+              {},
+              nameElement(
+                inChat
+                  ? senderOf(message)
+                  : (chat?.shown ?? plainName(message.peer ?? message.room_name ?? keyOf(message))),
+              ),
+              h('time', {}, short(timeOf(message))),
+            ),
+            h('span.result-text', {dir: 'auto'}, excerpt(message.text ?? message.files?.[0]?.name ?? '', words)),
+          ],
+        );
+      }),
+      text !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')),
+    );
   };
   const soon = later(() => void show(), 120);
   input.oninput = soon;
@@ -88,7 +156,8 @@ export function openSearch({open, write}, inChat) {
     if (event.key === 'ArrowDown') all[at + 1]?.focus();
     else if (event.key === 'ArrowUp') (all[at - 1] ?? input).focus();
     // The results may be those of an earlier text.
-    else if (event.key === 'Enter' && document.activeElement === input) void show().then(() => results.querySelector('button')?.click());
+    else if (event.key === 'Enter' && document.activeElement === input)
+      void show().then(() => results.querySelector('button')?.click());
     else return;
     event.preventDefault();
   });

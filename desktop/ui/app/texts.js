@@ -26,7 +26,9 @@ export let language = 'en';
  * @param {string | null} [wanted]
  */
 export async function chooseLanguage(wanted) {
-  const known = [wanted, ...navigator.languages].find((tag) => tag && ['en', ...Object.keys(OTHERS)].includes(tag.split('-')[0])) ?? 'en';
+  const known =
+    [wanted, ...navigator.languages].find((tag) => tag && ['en', ...Object.keys(OTHERS)].includes(tag.split('-')[0])) ??
+    'en';
   const short = known.split('-')[0];
   texts = short in OTHERS ? (await OTHERS[short]()).default : en;
   language = known;

@@ -17,8 +17,13 @@ const ENDINGS = {'image/jpeg': '.jpg', 'image/png': '.png', 'image/gif': '.gif',
  * @param {number} number
  */
 export async function openViewer(message, number) {
-  const files = (message.files ?? []).filter((file) => file.once === (message.files ?? []).find((other) => other.number === number)?.once);
-  let at = Math.max(0, files.findIndex((file) => file.number === number));
+  const files = (message.files ?? []).filter(
+    (file) => file.once === (message.files ?? []).find((other) => other.number === number)?.once,
+  );
+  let at = Math.max(
+    0,
+    files.findIndex((file) => file.number === number),
+  );
   const {box, title, save, stage, addressOf} = viewer();
   /** Files that were read once, by their number. @type {Map<number, string>} */
   const read = new Map();
@@ -59,9 +64,19 @@ export async function openViewer(message, number) {
       shown.hidden = true;
       void trouble.explain();
     };
-    const shown = kind === 'video' || kind === 'audio' ? h(kind, {src: source, controls: true, autoplay: true, 'aria-label': file.name, onerror, onloadeddata: trouble.clear})
-      : kind === 'image' ? h('img', {src: source, alt: file.name, onerror, onload: trouble.clear})
-      : h('a.button.main', {href: source, download: file.name, onclick: !file.once && trouble.save}, t('save'));
+    const shown =
+      kind === 'video' || kind === 'audio'
+        ? h(kind, {
+            'src': source,
+            'controls': true,
+            'autoplay': true,
+            'aria-label': file.name,
+            onerror,
+            'onloadeddata': trouble.clear,
+          })
+        : kind === 'image'
+          ? h('img', {src: source, alt: file.name, onerror, onload: trouble.clear})
+          : h('a.button.main', {href: source, download: file.name, onclick: !file.once && trouble.save}, t('save'));
     stage.replaceChildren(shown);
   }
 
@@ -116,9 +131,15 @@ function viewer() {
   };
   const title = h('bdi.viewer-title', {});
   const save = h('a.icon-button', {'aria-label': t('save')}, icon('download'));
-  const close = h('button.icon-button', {type: 'button', 'aria-label': t('close'), onclick: () => box.close()}, icon('close'));
+  const close = h(
+    'button.icon-button',
+    {'type': 'button', 'aria-label': t('close'), 'onclick': () => box.close()},
+    icon('close'),
+  );
   const stage = h('div.stage', {});
-  const box = /** @type {HTMLDialogElement} */ (h('dialog.viewer', {'aria-label': t('viewer')}, h('header', {}, title, save, close), stage));
+  const box = /** @type {HTMLDialogElement} */ (
+    h('dialog.viewer', {'aria-label': t('viewer')}, h('header', {}, title, save, close), stage)
+  );
   box.addEventListener('click', ({target}) => {
     if (target === stage) box.close();
   });
