@@ -4,7 +4,7 @@ import globals from 'globals';
 export default [
   js.configs.recommended,
   {
-    files: ['**/ui/app/*.js', '**/admin/*.js'],
+    files: ['**/ui/**/*.js', '**/admin/*.js'],
     languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}},
   },
   {files: ['**/*.mjs'], languageOptions: {globals: {...globals.node, ...globals.browser}}},

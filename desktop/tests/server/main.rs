@@ -143,7 +143,7 @@ async fn strangers_are_refused() -> Result<()> {
         (get.clone(), "/", vec![(HOST, "evil.example")], StatusCode::FORBIDDEN),
         (get.clone(), "/", vec![(HOST, by_number.as_str())], StatusCode::FORBIDDEN),
         (get.clone(), "/", vec![(site.clone(), "cross-site")], StatusCode::FORBIDDEN),
-        (get.clone(), "/app/main.js", vec![(ORIGIN, other.as_str())], StatusCode::FORBIDDEN),
+        (get.clone(), "/main.js", vec![(ORIGIN, other.as_str())], StatusCode::FORBIDDEN),
         (get.clone(), "/files/guess/1/1", vec![], StatusCode::NOT_FOUND),
         (get, "/files//1/1", vec![], StatusCode::NOT_FOUND),
         (Method::POST, "/upload", vec![], StatusCode::FORBIDDEN),
@@ -287,18 +287,24 @@ async fn every_file_that_the_page_names_is_served() -> Result<()> {
         let answer = program.ask(Method::GET, &path, &[]).await?;
         ensure!(answer.status() == StatusCode::OK, "{path} is missing");
         let text = answer.text().await?;
-        let folder = path.rsplit_once('/').map(|(folder, _)| folder).unwrap_or_default();
-        let names = text.split(['"', '\'']).filter(|name| name.starts_with("./") || name.starts_with('/'));
+        let address = reqwest::Url::parse("http://posthouse.localhost")?.join(&path)?;
+        let is_path = |name: &&str| ["/", "./", "../"].iter().any(|start| name.starts_with(start));
+        let names = text.split(['"', '\'']).filter(is_path);
         for name in names.filter(|name| [".js", ".css", ".svg"].iter().any(|end| name.ends_with(end))) {
-            waiting.push(
-                name.strip_prefix('.').map_or_else(|| name.to_owned(), |name| format!("{folder}{name}")),
-            );
+            waiting.push(address.join(name)?.path().to_owned());
         }
     }
-    for folder in ["app", "style"] {
-        for file in std::fs::read_dir(ui().join(folder))? {
-            let path = format!("/{folder}/{}", file?.file_name().to_string_lossy());
-            ensure!(known.contains(&path) || path == "/app/types.js", "nothing uses {path}");
+    // The whole folder is embedded and served, so tests and types must be elsewhere.
+    let mut folders = vec![ui()];
+    while let Some(folder) = folders.pop() {
+        for entry in std::fs::read_dir(folder)? {
+            let file = entry?.path();
+            if file.is_dir() {
+                folders.push(file);
+            } else {
+                let path = format!("/{}", file.strip_prefix(ui())?.display());
+                ensure!(known.contains(&path), "nothing uses {path}");
+            }
         }
     }
     Ok(())
