@@ -6,6 +6,7 @@ import {once} from 'node:events';
 import {readFileSync} from 'node:fs';
 import {createServer, request} from 'node:http';
 import {join} from 'node:path';
+import {checkRouteTypes} from './admin-routes.mjs';
 import {browser, does, picture, play, setup} from './stage.mjs';
 
 const PAGES = ['Overview', 'People', 'Invitations', 'Messages', 'Relays', 'Log'];
@@ -80,6 +81,7 @@ const misfits = (page) =>
 
 await play(async (cast) => {
   const ready = await startRelay(cast);
+  await checkRouteTypes(await (await fetch(`${ready.admin}/openapi.json`)).json());
   await Promise.all(
     ['bob', 'carol'].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', ready.http)),
   );

@@ -37,10 +37,23 @@ const HEADERS: &[(&str, &str)] = &[
     ("cross-origin-resource-policy", "same-origin"),
 ];
 
+/// Media type of the page's modules.
+const SCRIPT: &str = "text/javascript; charset=utf-8";
 /// Files of the page: path, media type and content.
 const PAGE: &[(&str, &str, &str)] = &[
     ("/", "text/html; charset=utf-8", include_str!("../../../admin/index.html")),
-    ("/admin.js", "text/javascript; charset=utf-8", include_str!("../../../admin/admin.js")),
+    ("/admin.js", SCRIPT, include_str!("../../../admin/admin.js")),
+    ("/api.js", SCRIPT, include_str!("../../../admin/api.js")),
+    ("/controls.js", SCRIPT, include_str!("../../../admin/controls.js")),
+    ("/dom.js", SCRIPT, include_str!("../../../admin/dom.js")),
+    ("/format.js", SCRIPT, include_str!("../../../admin/format.js")),
+    ("/view.js", SCRIPT, include_str!("../../../admin/view.js")),
+    ("/pages/invites.js", SCRIPT, include_str!("../../../admin/pages/invites.js")),
+    ("/pages/log.js", SCRIPT, include_str!("../../../admin/pages/log.js")),
+    ("/pages/messages.js", SCRIPT, include_str!("../../../admin/pages/messages.js")),
+    ("/pages/overview.js", SCRIPT, include_str!("../../../admin/pages/overview.js")),
+    ("/pages/people.js", SCRIPT, include_str!("../../../admin/pages/people.js")),
+    ("/pages/relays.js", SCRIPT, include_str!("../../../admin/pages/relays.js")),
     ("/admin.css", "text/css; charset=utf-8", include_str!("../../../admin/admin.css")),
     ("/icon.svg", "image/svg+xml", include_str!("../../../admin/icon.svg")),
 ];

@@ -1,0 +1,30 @@
+/** The alerts and the figures of the relay. */
+
+import {call} from '../api.js';
+import {byId, h, withCode} from '../dom.js';
+import {formatSize, formatTime} from '../format.js';
+
+export async function overviewPage() {
+  const [statistics, alarms] = await Promise.all([call('GET /statistics'), call('GET /alarms')]);
+  byId('title').textContent = statistics.domain;
+  document.title = `${statistics.domain} · Posthouse relay`;
+  const figures = Object.entries({
+    'people': statistics.accounts,
+    'active since yesterday': statistics.active_day,
+    'active in 7 days': statistics.active_week,
+    'active in 30 days': statistics.active_month,
+    'devices': statistics.devices,
+    'connected now': statistics.connected,
+    'rooms': statistics.rooms,
+    'waiting messages': statistics.waiting,
+    'files': formatSize(statistics.files_bytes),
+    'free on the disk': formatSize(statistics.free_bytes),
+    'last backup': formatTime(statistics.last_backup),
+    'version': statistics.version,
+  }).map(([name, value]) => h('div', {}, h('dt', {}, name), h('dd', {}, value)));
+  return [
+    alarms.length === 0 && h('p', {class: 'fine'}, 'Everything is in order.'),
+    alarms.map(({what, fix}) => h('p', {class: 'alarm'}, h('b', {}, withCode(what)), h('br'), withCode(fix))),
+    h('dl', {class: 'numbers'}, figures),
+  ];
+}
