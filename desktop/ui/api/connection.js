@@ -1,173 +1,144 @@
-// @ts-check
-/** The socket to the program: JSON-RPC requests and events. */
+/** The WebSocket to the program: JSON-RPC calls and events, typed by the definitions that the Rust code generates. */
 
-/** An answer that is an error. `code` is stable, `message` says what to do. */
-export class CallError extends Error {
-  /**
-   * @param {string} code
-   * @param {string} message
-   */
-  constructor(code, message) {
-    super(message);
-    this.code = code;
-  }
-}
+/** @import {Events, Methods} from '#api' */
+
+import {Signal} from '../lib/signal.js';
+import {CallError} from './call-error.js';
+
+/**
+ * @template {keyof Methods} Method
+ * @typedef {Methods[Method]['params']} Params
+ */
+
+/**
+ * @template {keyof Methods} Method
+ * @typedef {Methods[Method]['result']} Result
+ */
+
+/**
+ * The parameters of a call. They may be left out if none is required.
+ * @template {keyof Methods} Method
+ * @typedef {{} extends Params<Method> ? [params?: Params<Method>] : [params: Params<Method>]} Arguments
+ */
+
+/**
+ * The program's answer to the first message of the page.
+ * @typedef {object} Session
+ * @property {string} session Authorises uploads, and the socket after a reload.
+ * @property {string} files The secret part of the URLs of files.
+ * @property {string | null} show The chat or invite link that the program was started with.
+ */
+
+/** @typedef {{id: number, result?: unknown, error?: {message: string, data?: {code: string}}}} Response */
+/** @typedef {{method: 'event', params: {type: string}}} Notification */
+
+/** The `timeout_ms` of a call that returns as soon as its work is stored, without waiting for the relay. */
+export const NO_WAIT = 1;
+
+/** Fires when the socket closes, which happens only when the program ends. */
+export const connectionClosed = new Signal();
+
+/** @type {Session} */
+export let session = {session: '', files: '', show: null};
 
 /** @type {WebSocket | null} */
 let socket = null;
-let next = 1;
-/** @type {Map<number, {resolve: (result: any) => void, reject: (error: CallError) => void}>} */
-const waiting = new Map();
-/** @type {Map<string, Set<(event: any) => void>>} */
-const listeners = new Map();
-let files = '';
-let session = '';
-
-/** What the address asked to show: an invite link, or a chat. */
-export let wanted = '';
+let nextId = 1;
+/** @type {Map<number, {resolve(result: unknown): void, reject(error: CallError): void}>} */
+const pending = new Map();
+/** @type {Signal<{type: string}>} */
+const events = new Signal();
 
 /**
- * Listens to events of a type; `*` stands for all. Returns a function that ends it.
- * @param {string} type
- * @param {(event: any) => void} listener
+ * Connects. Resolves when the program has accepted this page.
+ * @returns {Promise<void>}
  */
-export function on(type, listener) {
-  const known = listeners.get(type) ?? new Set();
-  known.add(listener);
-  listeners.set(type, known);
-  return () => known.delete(listener);
-}
-
-/** @param {any} event */
-export function emit(event) {
-  for (const listener of [...(listeners.get(event.type) ?? []), ...(listeners.get('*') ?? [])]) listener(event);
-}
-
-/**
- * Calls a method.
- * @param {string} method
- * @param {Record<string, any>} [params]
- * @returns {Promise<any>}
- */
-export function call(method, params = {}) {
-  return new Promise((resolve, reject) => {
-    if (socket?.readyState !== WebSocket.OPEN) {
-      reject(new CallError('interrupted', ''));
-      return;
-    }
-    const id = next++;
-    waiting.set(id, {resolve, reject});
-    socket.send(JSON.stringify({jsonrpc: '2.0', id, method, params}));
-  });
-}
-
-/**
- * Tells the program something that needs no answer.
- * @param {string} method
- * @param {Record<string, any>} params
- */
-export function tell(method, params) {
-  if (socket?.readyState === WebSocket.OPEN) socket.send(JSON.stringify({jsonrpc: '2.0', method, params}));
-}
-
-/**
- * Returns the address of a file of a message.
- * @param {number} message
- * @param {number} file
- * @param {'' | 'preview' | 'download'} [what]
- */
-export function fileUrl(message, file, what = '') {
-  return `/files/${files}/${message}/${file}${what ? `?${what}=true` : ''}`;
-}
-
-/**
- * Returns the content of a file of a message, or rejects with the reason.
- * @param {number} message
- * @param {number} file
- * @param {Record<string, string>} [headers]
- */
-export async function fetchFile(message, file, headers = {}) {
-  const fail = (/** @type {string} */ code) => Promise.reject(new CallError(code, ''));
-  const answer = await fetch(fileUrl(message, file), {headers}).catch(() => fail('interrupted'));
-  if (!answer.ok) throw new CallError(answer.headers.get('X-Error-Code') ?? 'file-incomplete', await answer.text());
-  return answer.blob().catch(() => fail('file-incomplete'));
-}
-
-/**
- * Hands a file over to the program. Returns its id.
- * @param {Blob} file
- * @param {string} name
- * @param {{progress?: (share: number) => void, signal?: AbortSignal}} [options]
- * @returns {Promise<string>}
- */
-export function upload(file, name, {progress, signal} = {}) {
-  return new Promise((resolve, reject) => {
-    // `fetch` reports no progress.
-    const request = new XMLHttpRequest();
-    const abort = () => request.abort();
-    request.open('POST', '/upload');
-    request.setRequestHeader('Authorization', `Bearer ${session}`);
-    request.setRequestHeader('X-File-Name', encodeURIComponent(name));
-    request.upload.onprogress = ({loaded}) => progress?.(loaded / Math.max(file.size, 1));
-    // The program keeps a complete file, so the caller needs the id to delete it.
-    request.upload.onload = () => signal?.removeEventListener('abort', abort);
-    request.onload = () =>
-      request.status === 200
-        ? resolve(JSON.parse(request.responseText))
-        : reject(new CallError('upload', request.responseText));
-    request.onerror = () => reject(new CallError('upload-failed', ''));
-    request.onabort = () => reject(new DOMException('', 'AbortError'));
-    signal?.addEventListener('abort', abort);
-    request.send(file);
-  });
-}
-
-/** Connects. Resolves when the program has accepted this page. */
 export function connect() {
   const ticket = location.hash.slice(1);
-  // The ticket is used up, and is nobody's business.
+  // The ticket is a secret and valid once, so it leaves the address bar.
   if (ticket) history.replaceState(null, '', '/');
+  const proof = ticket ? {ticket} : {session: sessionStorage.getItem('session') ?? ''};
   return new Promise((resolve) => {
     const opened = new WebSocket(`ws://${location.host}/socket`);
-    opened.onopen = () =>
-      opened.send(JSON.stringify(ticket ? {ticket} : {session: sessionStorage.getItem('session') ?? ''}));
+    opened.onopen = () => opened.send(JSON.stringify(proof));
     opened.onmessage = ({data}) => {
+      /** @type {Session | Notification | Response} */
       const message = JSON.parse(data);
-      if (message.session) {
-        ({session, files} = message);
-        wanted = message.show ?? '';
-        sessionStorage.setItem('session', session);
+      if ('session' in message) {
+        session = message;
+        sessionStorage.setItem('session', message.session);
         socket = opened;
-        resolve(undefined);
-      } else if (message.method === 'event') {
-        emit(message.params);
-      } else {
-        answer(message);
-      }
+        resolve();
+      } else if ('method' in message) events.emit(message.params);
+      else settle(message);
     };
-    // Only the end of the program closes it. Another program may get the port, so the page does not try again.
+    // The page does not reconnect, because another program may get the port.
     opened.onclose = () => {
       socket = null;
-      for (const {reject} of waiting.values()) reject(new CallError('interrupted', ''));
-      waiting.clear();
-      emit({type: 'program-ended'});
+      for (const {reject} of pending.values()) reject(new CallError('interrupted'));
+      pending.clear();
+      connectionClosed.emit();
     };
   });
 }
 
-/** @param {any} message */
-function answer(message) {
-  const asked = waiting.get(message.id);
-  waiting.delete(message.id);
-  if (message.error) asked?.reject(new CallError(message.error.data?.code ?? '', message.error.message));
-  else asked?.resolve(message.result);
+/**
+ * Calls a method. Rejects with a `CallError`.
+ * @template {keyof Methods} Method
+ * @param {Method} method
+ * @param {Arguments<Method>} rest
+ * @returns {Promise<Result<Method>>}
+ */
+export function call(method, ...rest) {
+  return new Promise((resolve, reject) => {
+    const id = nextId++;
+    if (send({id, method, params: rest[0] ?? {}})) pending.set(id, {resolve, reject});
+    else reject(new CallError('interrupted'));
+  });
 }
 
 /**
- * Decodes base64url.
- * @param {string} text
+ * Calls a method whose result does not matter, and whose failure the user need not know.
+ * @template {keyof Methods} Method
+ * @param {Method} method
+ * @param {Arguments<Method>} rest
  */
-export function bytes(text) {
-  const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-  return Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
+export function callQuietly(method, ...rest) {
+  call(method, ...rest).catch(() => undefined);
+}
+
+/**
+ * Tells the program whether the user looks at this page. It is a notification and has no answer.
+ * @param {boolean} focused
+ */
+export function reportFocus(focused) {
+  send({method: 'desktop.focus', params: {focused}});
+}
+
+/**
+ * Listens to the events of a type. Returns a function that removes the listener.
+ * @template {keyof Events} Type
+ * @param {Type} type
+ * @param {(event: Events[Type]) => unknown} listener
+ */
+export function on(type, listener) {
+  return events.subscribe((event) => event.type === type && listener(/** @type {Events[Type]} */ (event)));
+}
+
+/**
+ * Returns whether the socket was open.
+ * @param {{id?: number, method: string, params: unknown}} request
+ */
+function send(request) {
+  if (socket?.readyState !== WebSocket.OPEN) return false;
+  socket.send(JSON.stringify({jsonrpc: '2.0', ...request}));
+  return true;
+}
+
+/** @param {Response} response */
+function settle({id, result, error}) {
+  const caller = pending.get(id);
+  pending.delete(id);
+  if (error) caller?.reject(new CallError(error.data?.code ?? '', error.message));
+  else caller?.resolve(result);
 }

@@ -1,21 +1,18 @@
-// @ts-nocheck: this runs in the audio thread, whose globals are not those of a page.
-/** Passes recorded samples to the page, about twenty times a second. */
+/** Runs in the audio thread, and passes recorded samples to the page about twenty times a second. */
 
-const SAMPLES = 2400;
+const BLOCK_SIZE = 2400;
 
 class Recorder extends AudioWorkletProcessor {
-  constructor() {
-    super();
-    this.samples = new Float32Array(SAMPLES);
-    this.filled = 0;
-  }
+  #block = new Float32Array(BLOCK_SIZE);
+  #length = 0;
 
+  /** @param {Float32Array[][]} inputs */
   process([[channel]]) {
     for (const sample of channel ?? []) {
-      this.samples[this.filled++] = sample;
-      if (this.filled === SAMPLES) {
-        this.port.postMessage(this.samples.slice());
-        this.filled = 0;
+      this.#block[this.#length++] = sample;
+      if (this.#length === BLOCK_SIZE) {
+        this.port.postMessage(this.#block.slice());
+        this.#length = 0;
       }
     }
     return true;

@@ -1,83 +1,113 @@
-// @ts-check
-/** Files on their way into a message: the page hands them over to the program, which encrypts them. */
+/** Sends files: the page uploads them to the program, which encrypts them and stores the message. */
 
-import {call, on, upload} from '../api/connection.js';
-import {announce, h} from '../lib/dom.js';
-import {icon} from '../widgets/icons.js';
+/** @import {Params} from '../api/connection.js' */
+
+import {call, callQuietly, on} from '../api/connection.js';
+import {upload} from '../api/files.js';
 import {t} from '../i18n/texts.js';
+import {announce, focused, h} from '../lib/dom.js';
+import {iconButton} from '../widgets/controls.js';
+import {icon} from '../widgets/icons.js';
 
-/** Time after which the row of a message appears, milliseconds. Small files are done before. */
-const DELAY = 300;
+/** Time after which the progress is shown, milliseconds. Small files are done before. */
+const PROGRESS_DELAY = 300;
 
-/** Rows of the messages that do not exist yet, with the keys of their chats. @type {Map<HTMLElement, string>} */
+/**
+ * Rows of the uploads in progress, with the keys of their chats.
+ * @type {Map<HTMLElement, string>}
+ */
 const rows = new Map();
 
 /**
- * Returns the rows of a chat. They continue while another chat is open.
+ * Returns the rows of a chat. An upload continues while another chat is open.
  * @param {string} chat
  */
-export const pendingRows = (chat) => [...rows].filter(([, key]) => key === chat).map(([row]) => row);
-
-/** @param {unknown} error */
-export const isCancelled = (error) => error instanceof DOMException && error.name === 'AbortError';
-
-/** A picture that is converted gets another ending. @param {string} name */
-const stem = (name) => name.replace(/\.[^.]*$/, '');
+export const uploadRows = (chat) => [...rows].filter(([, key]) => key === chat).map(([row]) => row);
 
 /**
- * Sends files as one message, and shows the progress until it exists. It can be cancelled until the encryption begins.
- * @param {{file: Blob, name: string}[]} files
- * @param {{to: string, text: string}} params Of `desktop.send_files`.
- * @param {HTMLElement} place Gets the row.
+ * Sends files as one message, and shows the progress until it is stored. The user can cancel until encryption begins.
+ * @param {{content: Blob, name: string}[]} files
+ * @param {Omit<Params<'desktop.send_files'>, 'uploads'>} params
+ * @param {HTMLElement} container Gets the row with the progress.
  */
-export async function handOver(files, params, place) {
-  const cancelled = new AbortController();
-  const label = h('span', {});
-  const bar = h('progress.transfer', {max: 1});
-  const cancel = h(
-    'button.icon-button',
-    {'type': 'button', 'aria-label': t('send.cancel'), 'onclick': () => cancelled.abort()},
-    icon('close'),
-  );
-  const row = h('div.context.pending', {hidden: true}, icon('file'), h('span', {}, label, bar), cancel);
-  /** @param {string} text @param {number} [share] What is done, from 0 to 1. */
-  const show = (text, share) => {
-    label.textContent = text;
-    bar.setAttribute('aria-label', text);
-    if (share === undefined) bar.removeAttribute('value');
-    else bar.setAttribute('value', String(share));
-  };
-  const timer = setTimeout(() => {
-    row.hidden = false;
-    announce(label.textContent ?? '');
-  }, DELAY);
-  rows.set(row, params.to);
-  place.append(row);
+export async function sendFiles(files, params, container) {
+  const row = new ProgressRow(params.to, container);
   /** @type {string[]} */
   const uploads = [];
-  let end;
+  let unsubscribe;
   try {
-    for (const {file, name} of files) {
-      const progress = (/** @type {number} */ share) => show(t('send.reading', {name}), share);
-      progress(0);
-      uploads.push(await upload(file, name, {progress, signal: cancelled.signal}));
-      cancelled.signal.throwIfAborted();
+    for (const {content, name} of files) {
+      const onProgress = (/** @type {number} */ fraction) => row.show(t('send.reading', {name}), fraction);
+      onProgress(0);
+      uploads.push(await upload(content, name, {onProgress, signal: row.signal}));
+      row.signal.throwIfAborted();
     }
-    if (document.activeElement === cancel) row.closest('form')?.querySelector('textarea')?.focus();
-    cancel.hidden = true;
-    show(t('send.encrypting', {name: files[0].name}));
-    end = on('transfer', ({step, name, done, total}) => {
-      if (step === 'encrypting' && files.some((file) => stem(file.name) === stem(name)))
-        show(t('send.encrypting', {name}), done / Math.max(total, 1));
+    row.hideCancel();
+    row.show(t('send.encrypting', {name: files[0].name}));
+    unsubscribe = on('transfer', ({step, name, done, total}) => {
+      // A converted picture has another extension.
+      const isOurs = step === 'encrypting' && files.some((file) => stem(file.name) === stem(name));
+      if (isOurs) row.show(t('send.encrypting', {name}), done / Math.max(total, 1));
     });
     return await call('desktop.send_files', {...params, uploads});
   } catch (error) {
-    for (const text of uploads) call('desktop.forget_upload', {text}).catch(() => undefined);
+    for (const id of uploads) callQuietly('desktop.forget_upload', {text: id});
     throw error;
   } finally {
-    end?.();
-    clearTimeout(timer);
-    rows.delete(row);
+    unsubscribe?.();
     row.remove();
+  }
+}
+
+/** @param {string} name */
+const stem = (name) => name.replace(/\.[^.]*$/, '');
+
+class ProgressRow {
+  #controller = new AbortController();
+  #label = h('span');
+  #bar = h('progress.transfer', {max: 1});
+  #cancel = iconButton('close', t('send.cancel'), () => this.#controller.abort());
+  #element = h(
+    'div.context.pending',
+    {hidden: true},
+    icon('file'),
+    h('span', {}, this.#label, this.#bar),
+    this.#cancel,
+  );
+  #timer = setTimeout(() => {
+    this.#element.hidden = false;
+    announce(this.#label.textContent);
+  }, PROGRESS_DELAY);
+  signal = this.#controller.signal;
+
+  /**
+   * @param {string} chat
+   * @param {HTMLElement} container
+   */
+  constructor(chat, container) {
+    rows.set(this.#element, chat);
+    container.append(this.#element);
+  }
+
+  /**
+   * @param {string} text
+   * @param {number} [fraction] From 0 to 1. Without it the bar is indeterminate.
+   */
+  show(text, fraction) {
+    this.#label.textContent = text;
+    this.#bar.setAttribute('aria-label', text);
+    if (fraction === undefined) this.#bar.removeAttribute('value');
+    else this.#bar.value = fraction;
+  }
+
+  hideCancel() {
+    if (focused() === this.#cancel) this.#element.closest('form')?.querySelector('textarea')?.focus();
+    this.#cancel.hidden = true;
+  }
+
+  remove() {
+    clearTimeout(this.#timer);
+    rows.delete(this.#element);
+    this.#element.remove();
   }
 }

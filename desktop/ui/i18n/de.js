@@ -1,4 +1,3 @@
-// @ts-check
 /** The texts in German. */
 
 /** @type {Record<keyof typeof import('./en.js').default, string | {one: string, other: string}>} */

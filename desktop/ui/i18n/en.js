@@ -1,5 +1,4 @@
-// @ts-check
-/** The texts in English. A text with two forms is for one and for several. */
+/** The texts in English. A text with two forms has a singular and a plural. */
 
 export default {
   'about': 'Encrypted chat, from organisation to organisation. Free software under Apache-2.0 or MIT.',

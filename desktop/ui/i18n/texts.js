@@ -1,5 +1,4 @@
-// @ts-check
-/** The texts of the page in the person's language. */
+/** The texts of the page in the user's language. */
 
 import en from './en.js';
 
@@ -7,48 +6,47 @@ import en from './en.js';
 /** @typedef {Record<Key, string | {one: string, other: string}>} Texts */
 
 /**
- * Languages other than English, which are loaded when somebody speaks them.
+ * The texts of each language. Only English is part of the first load.
  * @type {Record<string, () => Promise<{default: Texts}>>}
  */
-const OTHERS = {de: () => import('./de.js')};
-/** Languages that are written from right to left. */
+const LANGUAGES = {en: async () => ({default: en}), de: () => import('./de.js')};
 const RIGHT_TO_LEFT = new Set(['ar', 'fa', 'he', 'ur']);
 
 /** @type {Texts} */
 let texts = en;
 let plurals = new Intl.PluralRules('en');
 
-/** The language of texts and dates, as a language tag. */
-export let language = 'en';
+/** The language tag for texts, numbers and dates, such as `en-GB`. */
+export let locale = 'en';
+
+/** @param {string} tag */
+const languageOf = (tag) => tag.split('-')[0];
 
 /**
- * Chooses the language: that of the settings, else that of the browser, else English.
- * @param {string | null} [wanted]
+ * Loads the first of some languages that has texts, or else English. Returns the attributes for the root element.
+ * @param {(string | null | undefined)[]} preferred Language tags.
  */
-export async function chooseLanguage(wanted) {
-  const known =
-    [wanted, ...navigator.languages].find((tag) => tag && ['en', ...Object.keys(OTHERS)].includes(tag.split('-')[0])) ??
-    'en';
-  const short = known.split('-')[0];
-  texts = short in OTHERS ? (await OTHERS[short]()).default : en;
-  language = known;
-  plurals = new Intl.PluralRules(short);
-  document.documentElement.lang = short;
-  document.documentElement.dir = RIGHT_TO_LEFT.has(short) ? 'rtl' : 'ltr';
+export async function loadLanguage(preferred) {
+  const tag = preferred.find((tag) => tag && Object.hasOwn(LANGUAGES, languageOf(tag))) ?? 'en';
+  const lang = languageOf(tag);
+  texts = (await LANGUAGES[lang]()).default;
+  locale = tag;
+  plurals = new Intl.PluralRules(lang);
+  return {lang, dir: RIGHT_TO_LEFT.has(lang) ? 'rtl' : 'ltr'};
 }
 
 /**
- * Returns a text. `{name}` in it is replaced by the value of this name; `n` chooses between one and several.
+ * Returns a text. Each `{name}` in it is replaced by that value; the value `n` selects singular or plural.
  * @param {Key} key
- * @param {Record<string, string | number>} [values]
+ * @param {Record<string, string | number | null | undefined>} [values]
  * @returns {string}
  */
 export function t(key, values = {}) {
   const text = texts[key];
   const form = typeof text === 'string' ? text : text[plurals.select(Number(values.n)) === 'one' ? 'one' : 'other'];
-  // Isolated, so that a name in another direction does not turn the text around it.
   return form.replace(/\{(\w+)\}/g, (_, name) => {
     const value = values[name] ?? '';
-    return typeof value === 'number' ? value.toLocaleString(language) : `\u2068${value}\u2069`;
+    // Isolated, so that a name in another writing direction does not reorder the text around it.
+    return typeof value === 'number' ? value.toLocaleString(locale) : `\u2068${value}\u2069`;
   });
 }

@@ -1,66 +1,84 @@
-// @ts-check
-/** Builds elements. Text always becomes a text node, so that nothing anybody writes is ever read as HTML. */
+/** Builds elements. A string always becomes a text node, so user content is never parsed as HTML. */
 
-/** What an element can contain; lists are flattened. @typedef {Node | string | number | boolean | null | undefined | any[]} Child */
+/**
+ * Content of an element. Lists are flattened; booleans, `null` and `undefined` are skipped.
+ * @typedef {Node | string | number | boolean | null | undefined | {readonly [index: number]: Child}} Child
+ */
 
-/** Values that are properties of an element, not attributes. */
-const PROPERTIES = new Set(['value', 'checked', 'selected', 'muted', 'srcObject', 'indeterminate']);
+/**
+ * @typedef {{
+ *   [Type in keyof HTMLElementEventMap as `on${Type}`]?: ((event: HTMLElementEventMap[Type]) => unknown) | false
+ * }} Listeners
+ */
+
+/**
+ * Attributes and listeners of an element. `style` holds custom properties.
+ * @typedef {Listeners & {style?: Record<string, string>, [attribute: string]: unknown}} Props
+ */
+
+/** @typedef {keyof HTMLElementTagNameMap} Tag */
+
+/**
+ * @template {string} Selector
+ * @typedef {HTMLElementTagNameMap[(Selector extends `${infer Name}.${string}` ? Name : Selector) & Tag]} ElementOf
+ */
+
+/** Names that are set as properties, because the attribute is only their initial value. */
+const PROPERTIES = new Set(['value', 'checked', 'selected']);
 
 /**
  * Creates an element.
- * @param {string} spec A tag with classes, such as `div.message.own`.
- * @param {Record<string, any>} [props] Attributes; `onclick` and the like are listeners, `style` holds custom properties.
+ * @template {Tag | `${Tag}.${string}`} Selector
+ * @param {Selector} selector A tag with classes, such as `div.message.own`.
+ * @param {Props} [props]
  * @param {...Child} children
- * @returns {HTMLElement}
  */
-export function h(spec, props = {}, ...children) {
-  const [tag, ...classes] = spec.split('.');
-  const element = document.createElement(tag || 'div');
+export function h(selector, props = {}, ...children) {
+  const [tag, ...classes] = selector.split('.');
+  const element = document.createElement(tag);
   if (classes.length > 0) element.classList.add(...classes);
-  set(element, props);
+  for (const [name, value] of Object.entries(props)) setProp(element, name, value);
   append(element, children);
-  return element;
+  return /** @type {ElementOf<Selector>} */ (element);
 }
 
 /**
- * Sets attributes, properties and listeners.
- * @param {Element} element
- * @param {Record<string, any>} props
+ * @param {HTMLElement} element
+ * @param {string} name
+ * @param {unknown} value
  */
-export function set(element, props) {
-  for (const [name, value] of Object.entries(props)) {
-    if (name.startsWith('on')) {
-      if (value) element.addEventListener(name.slice(2), value);
-    } else if (name === 'style') {
-      for (const [key, part] of Object.entries(value))
-        /** @type {HTMLElement} */ (element).style.setProperty(key, String(part));
-    } else if (name === 'class') {
-      element.classList.add(...String(value).split(' ').filter(Boolean));
-    } else if (PROPERTIES.has(name)) {
-      /** @type {any} */ (element)[name] = value;
-    } else if (value === null || value === undefined || value === false) {
-      element.removeAttribute(name);
-    } else {
-      element.setAttribute(name, value === true ? '' : String(value));
-    }
-  }
+function setProp(element, name, value) {
+  if (value === null || value === undefined || value === false) return;
+  if (name.startsWith('on')) element.addEventListener(name.slice(2), /** @type {EventListener} */ (value));
+  else if (name === 'style') for (const [key, text] of Object.entries(value)) element.style.setProperty(key, text);
+  else if (name === 'class') element.classList.add(...String(value).split(' ').filter(Boolean));
+  else if (PROPERTIES.has(name)) Reflect.set(element, name, value);
+  else element.setAttribute(name, value === true ? '' : String(value));
 }
 
 /**
- * @param {Node} parent
+ * Returns the value of a `class` attribute with the names whose condition holds.
+ * @param {Record<string, unknown>} conditions
+ */
+export const classes = (conditions) =>
+  Object.keys(conditions)
+    .filter((name) => conditions[name])
+    .join(' ');
+
+/**
+ * @param {Element} parent
  * @param {Child[]} children
  */
 export function append(parent, children) {
   for (const child of children) {
     if (Array.isArray(child)) append(parent, child);
-    else if (child instanceof Node) parent.appendChild(child);
-    else if (child !== null && child !== undefined && typeof child !== 'boolean')
-      parent.appendChild(document.createTextNode(String(child)));
+    else if (child instanceof Node) parent.append(child);
+    else if (typeof child === 'string' || typeof child === 'number') parent.append(String(child));
   }
 }
 
 /**
- * Replaces everything in an element.
+ * Replaces the content of an element.
  * @param {Element} parent
  * @param {...Child} children
  */
@@ -69,76 +87,30 @@ export function fill(parent, ...children) {
   append(parent, children);
 }
 
-/** What an element was made from. @type {WeakMap<Element, {key: string, is: string}>} */
-const made = new WeakMap();
+/** @param {Element} parent */
+export const childrenOf = (parent) => /** @type {HTMLElement[]} */ ([...parent.children]);
 
-/** @param {Element} element */
-const isPlaying = (element) =>
-  [...element.querySelectorAll('audio, video')].some((media) => !(/** @type {HTMLMediaElement} */ (media).paused));
+/** Returns the element that has the focus. */
+export const focused = () => /** @type {HTMLElement | null} */ (document.activeElement);
 
 /**
- * Makes the children of an element correspond to a list. Elements of items that have not changed are kept, and those in which
- * something plays.
- * @template T
- * @param {Element} parent
- * @param {T[]} items
- * @param {(item: T, index: number) => string} key
- * @param {(item: T, index: number) => string} signature Equal as long as the element needs no change.
- * @param {(item: T, index: number) => HTMLElement} make
+ * Returns the target of an event, or its nearest ancestor, that matches a selector.
+ * @param {Event} event
+ * @param {string} selector
  */
-export function keep(parent, items, key, signature, make) {
-  /** @type {Map<string, Element>} */
-  const known = new Map([...parent.children].map((child) => [made.get(child)?.key ?? '', child]));
-  let at = parent.firstElementChild;
-  items.forEach((item, index) => {
-    const name = key(item, index);
-    const is = signature(item, index);
-    const before = known.get(name);
-    known.delete(name);
-    let element = before;
-    if (!before || (made.get(before)?.is !== is && !isPlaying(before))) {
-      const fresh = make(item, index);
-      fresh.dataset.key = name;
-      made.set(fresh, {key: name, is});
-      if (before) {
-        const hadFocus = before.contains(document.activeElement);
-        if (at === before) at = fresh;
-        before.replaceWith(fresh);
-        if (hadFocus) fresh.focus({preventScroll: true});
-      }
-      element = fresh;
-    }
-    if (element === at) at = at?.nextElementSibling ?? null;
-    else if (element) parent.insertBefore(element, at);
-  });
-  for (const gone of known.values()) gone.remove();
-}
+export const closestTo = ({target}, selector) => (target instanceof Element ? target.closest(selector) : null);
 
 /**
- * Tells a screen reader what happened.
+ * Returns 1 for the down arrow, -1 for the up arrow, and 0 for other keys.
+ * @param {KeyboardEvent} event
+ */
+export const arrowStep = ({key}) => Number(key === 'ArrowDown') - Number(key === 'ArrowUp');
+
+/**
+ * Makes a screen reader say a text.
  * @param {string} text
  */
 export function announce(text) {
   const announcer = document.getElementById('announcer');
   if (announcer) announcer.textContent = text;
-}
-
-/**
- * Returns a function that runs once after a series of calls.
- * @param {() => void} run
- * @param {number} delay Milliseconds.
- */
-export function later(run, delay) {
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let timer;
-  const start = () => {
-    clearTimeout(timer);
-    timer = setTimeout(run, delay);
-  };
-  start.now = () => {
-    clearTimeout(timer);
-    run();
-  };
-  start.stop = () => clearTimeout(timer);
-  return start;
 }

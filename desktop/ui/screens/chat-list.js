@@ -1,242 +1,211 @@
-// @ts-check
-/** The list of chats. Only the rows on the screen are in the document, so that ten thousand chats are no burden. */
+/** The list of chats. Only the visible rows are in the document, so it stays fast with ten thousand chats. */
 
-import {avatar} from '../widgets/avatar.js';
-import {chats, findChat, isMuted, me, requests, typingIn, timeOf} from '../state/chats.js';
-import {on} from '../api/connection.js';
-import {h, keep} from '../lib/dom.js';
-import {eventText} from '../state/event-text.js';
-import {icon} from '../widgets/icons.js';
-import {nameElement, nameText, senderOf} from '../widgets/name.js';
+/** @import {Request} from '#api' */
+/** @import {Row} from '../state/chat-rows.js' */
+/** @import {Chat} from '../state/chats.js' */
+
+import {formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
-import {short} from '../i18n/format.js';
+import {childrenOf, classes, h} from '../lib/dom.js';
+import {reconcile} from '../lib/reconcile.js';
+import {chats} from '../state/account.js';
+import {ChatRows} from '../state/chat-rows.js';
+import {lastMessageText, typingText} from '../state/chat-texts.js';
+import {isMuted, isUnread} from '../state/chats.js';
+import {avatar} from '../widgets/avatar.js';
+import {icon} from '../widgets/icons.js';
+import {nameElement} from '../widgets/name.js';
 
-/** Rows that are kept above and below the visible ones. */
-const SPARE = 4;
+/** Maximum number that a badge shows. */
+const MAX_BADGE = 999;
+/**
+ * By how many rows a key moves the cursor.
+ * @type {Record<string, number | undefined>}
+ */
+const STEPS = {ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, Home: -Infinity, End: Infinity};
 
-/** @typedef {import('../state/chats.js').Chat} Chat */
-/** @typedef {{key: string, chat?: Chat, request?: import('../api/types.js').ContactRequest, archive?: number}} Row */
+/** @typedef {{openChat: (key: string) => void, openRequest: (request: Request) => void}} Host */
+
+export class ChatList {
+  #container = h('div.rows');
+  element = h('div.chat-list', {
+    'role': 'listbox',
+    'tabindex': 0,
+    'aria-label': t('chats'),
+    'data-empty': t('chats.none'),
+  });
+  #state = new ChatRows(chats);
+  /** Pixels. It depends on the size of the text, and is 0 until it is measured. */
+  #rowHeight = 0;
+  #host;
+
+  /** @param {Host} host */
+  constructor(host) {
+    this.#host = host;
+    this.element.append(this.#container);
+    this.element.addEventListener('scroll', () => this.#render(), {passive: true});
+    this.element.addEventListener('keydown', (event) => this.#onKey(event));
+    new ResizeObserver(() => this.#remeasure()).observe(this.element);
+    this.#state.update();
+    chats.changed.subscribe(() => {
+      this.#state.update();
+      this.#render();
+    });
+  }
+
+  /** @param {string} key Of a chat or a request. An empty one selects nothing. */
+  select(key) {
+    this.#state.select(key);
+    this.#render();
+  }
+
+  /**
+   * Opens the chat above or below the open one.
+   * @param {number} step
+   */
+  openNeighbour(step) {
+    this.#state.active = this.#state.selected;
+    this.#moveCursor(step);
+    this.#openActive();
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const step = STEPS[event.key];
+    if (event.key === 'Enter' || event.key === ' ') this.#openActive();
+    else if (step && !event.altKey) this.#moveCursor(step);
+    else return;
+    event.preventDefault();
+  }
+
+  /** @param {number} step */
+  #moveCursor(step) {
+    this.#state.move(step);
+    const top = this.#state.activeIndex * this.#rowHeight;
+    const {scrollTop, clientHeight} = this.element;
+    this.element.scrollTop = Math.min(top, Math.max(scrollTop, top + this.#rowHeight - clientHeight));
+    this.#render();
+  }
+
+  #openActive() {
+    const row = this.#state.rows[this.#state.activeIndex];
+    if (row) this.#open(row);
+  }
+
+  /** @param {Row} row */
+  #open(row) {
+    if (row.kind === 'chat') return this.#host.openChat(row.key);
+    if (row.kind === 'request') return this.#host.openRequest(row.request);
+    this.#state.toggleArchive();
+    this.element.scrollTop = 0;
+    this.#render();
+  }
+
+  #remeasure() {
+    this.#rowHeight = 0;
+    this.#container.replaceChildren();
+    this.#render();
+  }
+
+  #measureRow() {
+    const probe = this.#container.appendChild(h('div.chat-row', {}, ' '));
+    const {height} = probe.getBoundingClientRect();
+    probe.remove();
+    return height;
+  }
+
+  #render() {
+    const height = (this.#rowHeight ||= this.#measureRow());
+    // The list is hidden.
+    if (!height) return;
+    const {rows, activeIndex} = this.#state;
+    this.#container.style.height = `${rows.length * height}px`;
+    const {start, end} = this.#state.visibleRange(this.element, height);
+    reconcile(this.#container, rows.slice(start, end), {
+      key: (row) => row.key,
+      signature: (row, index) => JSON.stringify([this.#rowProps(row, start + index), signature(row)]),
+      render: (row, index) => h('div.chat-row', this.#rowProps(row, start + index), rowContent(row)),
+    });
+    childrenOf(this.#container).forEach((row, index) => {
+      row.style.transform = `translateY(${(start + index) * height}px)`;
+    });
+    this.element.classList.toggle('empty', rows.length === 0);
+    this.element.setAttribute('aria-activedescendant', activeIndex < 0 ? '' : `chat-${activeIndex}`);
+  }
+
+  /**
+   * @param {Row} row
+   * @param {number} index
+   */
+  #rowProps(row, index) {
+    const {selected, active, rows} = this.#state;
+    return {
+      'id': `chat-${index}`,
+      'class': classes({
+        plain: row.key === 'archive',
+        request: row.kind === 'request',
+        unread: row.kind === 'chat' && isUnread(row.chat),
+        selected: row.kind === 'chat' && row.key === selected,
+        active: row.key === active,
+      }),
+      'role': 'option',
+      'aria-selected': String(row.key === selected),
+      'aria-setsize': rows.length,
+      'aria-posinset': index + 1,
+      'onclick': () => this.#open(row),
+    };
+  }
+}
 
 /**
- * Describes a message in one line.
- * @param {import('../api/types.js').Message} message
+ * Returns what the content of a row depends on.
+ * @param {Row} row
  */
-export function summary(message) {
-  if (message.kind === 'room') return eventText(message);
-  if (message.deleted) return t('message.deleted');
-  const file = message.files?.[0];
-  const kind =
-    file &&
-    (file.voice
-      ? t('file.voice')
-      : file.media_type.startsWith('image/')
-        ? t('file.picture')
-        : file.media_type.startsWith('video/')
-          ? t('file.video')
-          : file.name);
-  const text = [kind, message.text?.trim().split('\n')[0]].filter(Boolean).join(' · ');
-  if (message.state === 'undecryptable') return t('message.unreadable');
-  return text;
+function signature(row) {
+  if (row.kind !== 'chat') return row;
+  const {last, ...chat} = row.chat;
+  return [chat, last?.local, last?.text, last?.deleted, last?.state, chats.typingIn(row.chat), isMuted(row.chat)];
+}
+
+/** @param {Row} row */
+function rowContent(row) {
+  switch (row.kind) {
+    case 'chat':
+      return chatContent(row.chat);
+    case 'request':
+      return [
+        avatar(row.request.alias, row.request.alias),
+        h('span.chat-name', {}, h('bdi', {}, row.request.alias)),
+        h('span.chat-preview', {}, t('request.short')),
+      ];
+    case 'open-archive':
+      return [icon('archive'), t('chats.archived', {n: row.count})];
+    case 'close-archive':
+      return [icon('back'), t('chats.back')];
+  }
+}
+
+/** @param {Chat} chat */
+function chatContent(chat) {
+  return [
+    avatar(chat.key, chat.shown.name),
+    h('span.chat-name', {}, nameElement(chat.shown)),
+    chat.last && h('time.chat-time', {}, formatShort(chat.last.time)),
+    h('span.chat-preview', {dir: 'auto'}, preview(chat)),
+    h('span.chat-marks', {}, isMuted(chat) && icon('bell-off'), isUnread(chat) && badge(chat)),
+  ];
 }
 
 /** @param {Chat} chat */
 function preview(chat) {
-  const writing = typingIn(chat);
-  if (writing.length > 0)
-    return [
-      h(
-        'span.typing',
-        {},
-        chat.kind === 'direct' ? t('chat.typing') : t('chat.typing.who', {n: writing.length, name: writing.join(', ')}),
-      ),
-    ];
+  const typing = typingText(chat, chats.typingIn(chat));
+  if (typing) return h('span.typing', {}, typing);
   if (chat.draft.trim()) return [h('span.draft', {}, t('chats.draft')), ' ', chat.draft];
-  if (!chat.last) return [chat.alias ?? ''];
-  const last = chat.last;
-  const who =
-    last.kind === 'room'
-      ? ''
-      : last.direction === 'out'
-        ? t('chats.you')
-        : chat.kind === 'direct'
-          ? ''
-          : `${nameText(senderOf(last))}: `;
-  return [who, summary(last)];
+  return lastMessageText(chat, chats);
 }
 
-/**
- * Creates the list.
- * @param {{open: (key: string) => void, openRequest: (request: import('../api/types.js').ContactRequest) => void}} actions
- */
-export function chatList({open, openRequest}) {
-  const rows = h('div.rows', {});
-  const element = h('div.chat-list', {'role': 'listbox', 'tabindex': '0', 'aria-label': t('chats')}, rows);
-  /** @type {Row[]} */
-  let all = [];
-  let selected = '';
-  /** The row that the keys are on. */
-  let active = '';
-  let showsArchive = false;
-  let height = 0;
-
-  function collect() {
-    const archived = chats.filter((chat) => chat.archived);
-    const shown = showsArchive ? archived : chats.filter((chat) => !chat.archived);
-    all = showsArchive
-      ? [{key: 'archive', archive: -1}]
-      : requests.map((request) => ({key: `request ${request.room}`, request}));
-    all.push(...shown.map((chat) => ({key: chat.key, chat})));
-    if (!showsArchive && archived.length > 0) all.push({key: 'archive', archive: archived.length});
-  }
-
-  /** @param {Row} row @param {number} index */
-  const signature = ({chat, request, archive, key}, index) =>
-    JSON.stringify([
-      selected === key,
-      active === key,
-      index,
-      all.length,
-      request,
-      archive,
-      chat && {...chat, last: chat.last && [chat.last.local, chat.last.text, chat.last.deleted, chat.last.state]},
-      chat && typingIn(chat),
-      chat && isMuted(chat),
-    ]);
-
-  /** @param {Row} row */
-  function choose(row) {
-    if (row.archive !== undefined) {
-      showsArchive = !showsArchive;
-      element.scrollTop = 0;
-      draw();
-    } else if (row.request) openRequest(row.request);
-    else open(row.key);
-  }
-
-  /** @param {Row} row @param {number} index */
-  function make(row, index) {
-    const props = {
-      'class': active === row.key ? 'active' : '',
-      'role': 'option',
-      'id': `chat-${index}`,
-      'aria-selected': String(selected === row.key),
-      'onclick': () => choose(row),
-      'aria-setsize': all.length,
-      'aria-posinset': index + 1,
-    };
-    if (row.archive !== undefined) {
-      return h(
-        'div.chat-row.plain',
-        props,
-        icon(row.archive < 0 ? 'back' : 'archive'),
-        row.archive < 0 ? t('chats.back') : t('chats.archived', {n: row.archive}),
-      );
-    }
-    if (row.request) {
-      return h('div.chat-row.request', props, [
-        avatar(row.request.alias, row.request.alias),
-        h('span.chat-name', {}, h('bdi', {}, row.request.alias)),
-        h('span.chat-preview', {}, t('request.short')),
-      ]);
-    }
-    const chat = /** @type {Chat} */ (row.chat);
-    const isUnread = chat.unread > 0 || chat.marked;
-    return h(`div.chat-row${isUnread ? '.unread' : ''}${selected === row.key ? '.selected' : ''}`, props, [
-      avatar(chat.key, chat.shown.name),
-      h('span.chat-name', {}, nameElement(chat.shown)),
-      chat.last && h('time.chat-time', {}, short(timeOf(chat.last))),
-      h('span.chat-preview', {dir: 'auto'}, preview(chat)),
-      h('span.chat-marks', {}, [
-        isMuted(chat) && icon('bell-off'),
-        isUnread &&
-          h(
-            `span.badge${isMuted(chat) ? '.quiet' : ''}`,
-            {'aria-label': t('chats.unread', {n: chat.unread})},
-            chat.unread > 999 ? '999+' : chat.unread || '',
-          ),
-      ]),
-    ]);
-  }
-
-  function draw() {
-    collect();
-    if (!height) {
-      const probe = h('div.chat-row', {}, ' ');
-      rows.append(probe);
-      height = probe.getBoundingClientRect().height;
-      probe.remove();
-      if (!height) return;
-    }
-    rows.style.height = `${all.length * height}px`;
-    const first = Math.max(0, Math.floor(element.scrollTop / height) - SPARE);
-    const last = Math.min(all.length, Math.ceil((element.scrollTop + element.clientHeight) / height) + SPARE);
-    keep(
-      rows,
-      all.slice(first, last),
-      (row) => row.key,
-      (row, index) => signature(row, first + index),
-      (row, index) => make(row, first + index),
-    );
-    [...rows.children].forEach((row, index) => {
-      /** @type {HTMLElement} */ (row).style.transform = `translateY(${(first + index) * height}px)`;
-    });
-    element.classList.toggle('empty', all.length === 0);
-    element.dataset.empty = me ? t('chats.none') : '';
-    const at = all.findIndex((row) => row.key === active);
-    element.setAttribute('aria-activedescendant', at < 0 ? '' : `chat-${at}`);
-  }
-
-  /** Moves to the row before or after the active one. @param {number} step */
-  function move(step) {
-    const now = all.findIndex((row) => row.key === (active || selected));
-    const row = all[Math.max(0, Math.min(all.length - 1, now + step))];
-    if (!row) return;
-    active = row.key;
-    const top = all.indexOf(row) * height;
-    if (top < element.scrollTop) element.scrollTop = top;
-    else if (top + height > element.scrollTop + element.clientHeight)
-      element.scrollTop = top + height - element.clientHeight;
-    draw();
-  }
-
-  function chooseActive() {
-    const row = all.find((row) => row.key === active);
-    if (row) choose(row);
-  }
-
-  element.addEventListener('scroll', draw, {passive: true});
-  element.addEventListener('keydown', (event) => {
-    if (event.key === 'Enter' || event.key === ' ') {
-      event.preventDefault();
-      chooseActive();
-      return;
-    }
-    const step = {ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, Home: -all.length, End: all.length}[event.key];
-    if (!step || event.altKey) return;
-    event.preventDefault();
-    move(step);
-  });
-  new ResizeObserver(() => {
-    height = 0;
-    rows.replaceChildren();
-    draw();
-  }).observe(element);
-  on('chats-changed', draw);
-
-  return {
-    element,
-    /** Opens the chat before or after the open one. @param {number} step */
-    step(step) {
-      active = selected;
-      move(step);
-      chooseActive();
-    },
-    /** @param {string} key */
-    select(key) {
-      selected = key;
-      active = key;
-      if (findChat(key)?.archived) showsArchive = true;
-      draw();
-    },
-  };
+/** @param {Chat} chat */
+function badge(chat) {
+  const props = {'class': classes({quiet: isMuted(chat)}), 'aria-label': t('chats.unread', {n: chat.unread})};
+  return h('span.badge', props, chat.unread > MAX_BADGE ? `${MAX_BADGE}+` : chat.unread || '');
 }

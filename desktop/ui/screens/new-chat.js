@@ -1,232 +1,128 @@
-// @ts-check
-/** Begins a chat, a group or a broadcast list, and follows invite links. */
+/** Dialogs that begin a chat, a group or a broadcast list, and the way into a group by an invite link. */
 
-import {avatar} from '../widgets/avatar.js';
-import {chats} from '../state/chats.js';
-import {call} from '../api/connection.js';
-import {askText, attempt, dialog, note} from '../widgets/dialog.js';
-import {fill, h} from '../lib/dom.js';
-import {icon} from '../widgets/icons.js';
-import {nameElement, nameText, plainName} from '../widgets/name.js';
+/** @import {IconName} from '../widgets/icons.js' */
+
+import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
+import {h} from '../lib/dom.js';
+import {isAddress} from '../state/names.js';
+import {buttonRow, choice, field, form, submitButton} from '../widgets/controls.js';
+import {openDialog, promptDialog} from '../widgets/dialog.js';
+import {icon} from '../widgets/icons.js';
+import {PeoplePicker} from '../widgets/people-picker.js';
+import {attempt, toast} from '../widgets/toast.js';
 
-const ADDRESS = /^[^\s@]+@[^\s@]+$/;
+/** @typedef {{openChat: (key: string) => void}} Host */
 
-/**
- * Lets a person choose people, from the contacts or by address.
- * @param {string[]} [without]
- */
-export function peoplePicker(without = []) {
-  /** @type {Map<string, import('../api/types.js').ShownName>} */
-  const chosen = new Map();
-  const input = /** @type {HTMLInputElement} */ (
-    h('input', {'type': 'search', 'placeholder': t('people.find'), 'aria-label': t('people.find')})
-  );
-  const tags = h('div.tags', {});
-  const list = h('div.choices', {});
-  const known = chats.flatMap(({alias, shown}) => (alias && !without.includes(alias) ? [{alias, shown}] : []));
+/** @param {Host} host */
+export function openNewChat(host) {
+  const input = h('input', {
+    autofocus: true,
+    placeholder: 'bob@b.example',
+    dir: 'ltr',
+    autocomplete: 'off',
+    spellcheck: 'false',
+  });
 
-  const show = () => {
-    const word = input.value.trim().toLocaleLowerCase();
-    const found = known
-      .filter(({alias, shown}) => `${alias} ${shown.name}`.toLocaleLowerCase().includes(word) && !chosen.has(alias))
-      .slice(0, 40);
-    const typed = input.value.trim();
-    if (ADDRESS.test(typed) && !found.some(({alias}) => alias === typed))
-      found.unshift({alias: typed, shown: plainName(typed)});
-    fill(
-      tags,
-      [...chosen].map(([alias, shown]) =>
-        h(
-          'button.tag',
-          {
-            'type': 'button',
-            'aria-label': t('remove.named', {name: nameText(shown)}),
-            'onclick': () => {
-              chosen.delete(alias);
-              show();
-            },
-          },
-          nameElement(shown),
-          icon('close'),
-        ),
-      ),
-    );
-    fill(
-      list,
-      found.map(({alias, shown}) =>
-        h(
-          'button.choice',
-          {
-            type: 'button',
-            onclick: () => {
-              chosen.set(alias, shown);
-              input.value = '';
-              show();
-              input.focus();
-            },
-          },
-          avatar(alias, shown.name, 'small'),
-          h('bdi', {}, shown.name),
-          shown.name !== alias && h('small', {}, alias),
-        ),
-      ),
-    );
+  function start() {
+    const text = input.value.trim();
+    const isLink = text.startsWith('posthouse:');
+    if (!isLink && !isAddress(text)) return toast(t('address.bad'));
+    dialog.close();
+    if (isLink) void joinByLink(text, host);
+    else host.openChat(text);
+  }
+
+  /** @type {(name: IconName, label: string, next: () => unknown) => HTMLElement} */
+  const alternative = (name, label, next) => {
+    const choose = () => {
+      dialog.close();
+      next();
+    };
+    return choice(choose, icon(name), label);
   };
-  input.oninput = show;
-  input.onkeydown = (event) => {
-    if (event.key !== 'Enter') return;
-    event.preventDefault();
-    list.querySelector('button')?.click();
-  };
-  show();
-  return {element: h('div.people-picker', {}, tags, input, list), people: () => [...chosen.keys()]};
-}
 
-/** @param {(key: string) => void} open @param {boolean} announcement */
-function newGroup(open, announcement) {
-  const name = /** @type {HTMLInputElement} */ (h('input', {required: true, autofocus: true, dir: 'auto'}));
-  const picker = peoplePicker();
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    void attempt(async () => {
-      const {room} = await call('room_create', {
-        name: name.value.trim(),
-        members: picker.people(),
-        announcement,
-        timeout_ms: 4000,
-      });
-      box.close();
-      open(room);
-    });
-  };
-  const box = dialog(
-    announcement ? t('group.new.announcement') : t('group.new'),
-    h(
-      'form',
-      {onsubmit: submit},
-      h('label.field', {}, h('span', {}, t('group.name')), name),
-      picker.element,
-      h('div.actions', {}, h('button.button.main', {}, t('create'))),
-    ),
-  );
-}
-
-/** Writes to several people, to each alone. */
-async function broadcast() {
-  const {lists} = await call('list_show', {});
-  const choices = h(
-    'div.choices',
-    {},
-    lists.map((/** @type {any} */ {list, people}) =>
-      h(
-        'button.choice',
-        {
-          type: 'button',
-          onclick: async () => {
-            const text = await askText({title: list, label: t('write'), action: t('send'), text: people.join(', ')});
-            if (text)
-              await attempt(() =>
-                call('send', {to: list, texts: [text], timeout_ms: 1}).then(() =>
-                  note(t('list.sent', {n: people.length})),
-                ),
-              );
-          },
-        },
-        icon('group'),
-        h('bdi', {}, list),
-        h('small', {}, people.length),
-      ),
-    ),
-  );
-  const name = /** @type {HTMLInputElement} */ (h('input', {required: true, dir: 'auto'}));
-  const picker = peoplePicker();
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    void attempt(async () => {
-      await call('list_create', {list: name.value.trim(), people: picker.people()});
-      box.close();
-      void broadcast();
-    });
-  };
-  const box = dialog(
-    t('lists'),
-    h('p.quiet', {}, t('lists.about')),
-    choices,
-    h(
-      'details',
-      {open: lists.length === 0},
-      h('summary', {}, t('list.new')),
-      h(
-        'form',
-        {onsubmit: submit},
-        h('label.field', {}, h('span', {}, t('list.name')), name),
-        picker.element,
-        h('div.actions', {}, h('button.button.main', {}, t('create'))),
-      ),
-    ),
-  );
-}
-
-/**
- * Follows an invite link.
- * @param {string} link
- * @param {(key: string) => void} open
- */
-export async function join(link, open) {
-  const joined = await attempt(() => call('room_join', {link, timeout_ms: 15000}));
-  if (!joined) return;
-  if (joined.room) note(t('joined'), {action: t('open'), run: () => open(joined.room)});
-  else note(joined.queued ? t('join.queued') : (joined.reason ?? t('join.waits')));
-}
-
-/**
- * Opens the dialog for a new chat.
- * @param {{write: (alias: string) => void, open: (key: string) => void}} app
- */
-export function newChat({write, open}) {
-  const input = /** @type {HTMLInputElement} */ (
-    h('input', {autofocus: true, placeholder: 'bob@b.example', dir: 'ltr', autocomplete: 'off', spellcheck: 'false'})
-  );
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    const typed = input.value.trim();
-    if (typed.startsWith('posthouse:')) {
-      box.close();
-      void join(typed, open);
-    } else if (ADDRESS.test(typed)) {
-      box.close();
-      write(typed);
-    } else note(t('address.bad'));
-  };
-  const button = (
-    /** @type {import('../widgets/icons.js').IconName} */ name,
-    /** @type {string} */ label,
-    /** @type {() => void} */ run,
-  ) =>
-    h(
-      'button.choice',
-      {
-        type: 'button',
-        onclick: () => {
-          box.close();
-          run();
-        },
-      },
-      icon(name),
-      label,
-    );
-  const box = dialog(t('chat.new'), [
-    h(
-      'form',
-      {onsubmit: submit},
-      h('label.field', {}, h('span', {}, t('address')), input),
-      h('div.actions', {}, h('button.button.main', {}, t('chat.start'))),
-    ),
+  const dialog = openDialog(t('chat.new'), [
+    form(start, field(t('address'), input), buttonRow(submitButton(t('chat.start')))),
     h('div.choices', {}, [
-      button('group', t('group.new'), () => newGroup(open, false)),
-      button('bell', t('group.new.announcement'), () => newGroup(open, true)),
-      button('forward', t('lists'), () => void attempt(broadcast)),
+      alternative('group', t('group.new'), () => openNewGroup(host, {announcement: false})),
+      alternative('bell', t('group.new.announcement'), () => openNewGroup(host, {announcement: true})),
+      alternative('forward', t('lists'), () => attempt(openBroadcastLists)),
     ]),
   ]);
+}
+
+/**
+ * @param {string} link
+ * @param {Host} host
+ */
+export async function joinByLink(link, host) {
+  const result = await attempt(() => call('room_join', {link, timeout_ms: 15_000}));
+  if (!result) return;
+  const {room, queued, reason} = result;
+  if (room) toast(t('joined'), {label: t('open'), run: () => host.openChat(room)});
+  else toast(queued ? t('join.queued') : (reason ?? t('join.waits')));
+}
+
+/**
+ * @param {Host} host
+ * @param {{announcement: boolean}} kind
+ */
+function openNewGroup(host, {announcement}) {
+  const name = h('input', {required: true, autofocus: true, dir: 'auto'});
+  const create = async (/** @type {string[]} */ members) => {
+    const {room} = await call('room_create', {name: name.value.trim(), members, announcement, timeout_ms: 4000});
+    dialog.close();
+    host.openChat(room);
+  };
+  const title = t(announcement ? 'group.new.announcement' : 'group.new');
+  const dialog = openDialog(title, membersForm(field(t('group.name'), name), create));
+}
+
+async function openBroadcastLists() {
+  const {lists} = await call('list_show');
+  const name = h('input', {required: true, dir: 'auto'});
+  const create = async (/** @type {string[]} */ people) => {
+    await call('list_create', {list: name.value.trim(), people});
+    dialog.close();
+    await openBroadcastLists();
+  };
+  const choices = lists.map(({list, people}) =>
+    choice(
+      () => attempt(() => broadcast(list, people)),
+      icon('group'),
+      h('bdi', {}, list),
+      h('small', {}, people.length),
+    ),
+  );
+  const dialog = openDialog(t('lists'), [
+    h('p.quiet', {}, t('lists.about')),
+    h('div.choices', {}, choices),
+    h('details', {open: lists.length === 0}, [
+      h('summary', {}, t('list.new')),
+      membersForm(field(t('list.name'), name), create),
+    ]),
+  ]);
+}
+
+/**
+ * @param {string} list
+ * @param {string[]} people
+ */
+async function broadcast(list, people) {
+  const text = await promptDialog({title: list, text: people.join(', '), label: t('write'), action: t('send')});
+  if (!text) return;
+  await call('send', {to: list, texts: [text], timeout_ms: NO_WAIT});
+  toast(t('list.sent', {n: people.length}));
+}
+
+/**
+ * Returns a form for something that has a name and members.
+ * @param {HTMLElement} nameField
+ * @param {(aliases: string[]) => Promise<void>} create
+ */
+function membersForm(nameField, create) {
+  const picker = new PeoplePicker();
+  const submit = () => attempt(() => create(picker.aliases));
+  return form(submit, nameField, picker.element, buttonRow(submitButton(t('create'))));
 }

@@ -1,165 +1,141 @@
-// @ts-check
-/** Finds people, groups and messages, everywhere or in one chat. */
+/** The search for chats and messages, everywhere or in one chat. */
 
-import {avatar} from '../widgets/avatar.js';
-import {chats, findChat, keyOf, timeOf} from '../state/chats.js';
+/** @import {MessageView} from '#api' */
+/** @import {Child} from '../lib/dom.js' */
+/** @import {Chat} from '../state/chats.js' */
+
 import {call} from '../api/connection.js';
-import {dialog} from '../widgets/dialog.js';
-import {fill, h, later} from '../lib/dom.js';
-import {nameElement, plainName, senderOf} from '../widgets/name.js';
+import {DAY, formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
-import {short} from '../i18n/format.js';
+import {fill, focused, h} from '../lib/dom.js';
+import {debounce} from '../lib/timing.js';
+import {chats} from '../state/account.js';
+import {excerpt} from '../state/excerpt.js';
+import {isAddress, plainName, senderOf} from '../state/names.js';
+import {avatar} from '../widgets/avatar.js';
+import {plainButton} from '../widgets/controls.js';
+import {openDialog} from '../widgets/dialog.js';
+import {nameElement} from '../widgets/name.js';
 
-/** Number of chats and messages that are shown. */
-const CHATS = 8;
-const MESSAGES = 50;
-/** Letters of a text before the found word. */
-const BEFORE = 40;
-const DAY = 24 * 60 * 60 * 1000;
-const ADDRESS = /^[^\s@]+@[^\s@]+$/;
+const MAX_CHATS = 8;
+const MAX_MESSAGES = 50;
+/** Time after the last key until the search begins, milliseconds. */
+const DELAY = 120;
 
-/**
- * Returns the part of a text around the found words, with the words marked.
- * @param {string} text
- * @param {string[]} words
- */
-function excerpt(text, words) {
-  const flat = text.replace(/\s+/g, ' ');
-  const lower = flat.toLocaleLowerCase();
-  const first = Math.max(
-    0,
-    Math.min(...words.map((word) => lower.indexOf(word)).filter((at) => at >= 0), flat.length) - BEFORE,
-  );
-  const part = (first > 0 ? '…' : '') + flat.slice(first, first + 200);
-  const escaped = words.map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
-  if (escaped.length === 0) return [part];
-  return part
-    .split(new RegExp(`(${escaped.join('|')})`, 'giu'))
-    .map((piece, at) => (at % 2 === 1 ? h('mark', {}, piece) : piece));
-}
+/** @typedef {{key: string, local?: number, content: Child}} Result */
 
 /**
- * Opens the search.
- * @param {{open: (key: string, local?: number) => void, write: (alias: string) => void}} app
- * @param {import('../state/chats.js').Chat} [inChat] Searches only in this chat.
+ * @param {{openChat: (key: string, local?: number) => void}} host
+ * @param {Chat} [scope] Limits the search to this chat.
  */
-export function openSearch({open, write}, inChat) {
-  const input = /** @type {HTMLInputElement} */ (
-    h('input', {
-      'type': 'text',
-      'role': 'searchbox',
-      'autocomplete': 'off',
-      'autofocus': true,
-      'placeholder': inChat ? t('search.in', {name: inChat.title}) : t('search.all'),
-      'aria-label': t('search'),
-      'aria-controls': 'results',
-    })
-  );
-  const date = /** @type {HTMLInputElement} */ (
-    h('input', {'type': 'date', 'aria-label': t('search.date'), 'title': t('search.date')})
-  );
-  const results = h('div.results', {id: 'results', role: 'listbox'});
-  let number = 0;
+export function openSearch(host, scope) {
+  const input = h('input', {
+    'type': 'text',
+    'role': 'searchbox',
+    'autocomplete': 'off',
+    'autofocus': true,
+    'placeholder': scope ? t('search.in', {name: scope.title}) : t('search.all'),
+    'aria-label': t('search'),
+    'aria-controls': 'results',
+    'oninput': debounce(search, DELAY),
+  });
+  const date = h('input', {
+    'type': 'date',
+    'aria-label': t('search.date'),
+    'title': t('search.date'),
+    'onchange': search,
+  });
+  const list = h('div.results', {id: 'results', role: 'listbox'});
+  let latestSearch = 0;
 
-  /** @param {() => void} run */
-  const choose = (run) => () => {
-    box.close();
-    run();
-  };
+  async function search() {
+    const current = ++latestSearch;
+    const query = input.value.trim();
+    // A date with a time, but without an offset, is parsed as local time.
+    const day = date.value ? new Date(`${date.value}T00:00`).getTime() : undefined;
+    const people = scope ? [] : findChats(query);
+    const messages = (await findMessages(query, day, scope)).map((message) => messageResult(message, query, scope));
+    if (current !== latestSearch) return;
+    fill(list, [
+      people.length > 0 && [h('h3', {}, t('search.chats')), people.map(option)],
+      messages.length > 0 && [h('h3', {}, t('messages')), messages.map(option)],
+      query !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')),
+    ]);
+  }
 
-  const show = async () => {
-    const current = ++number;
-    const text = input.value.trim();
-    const word = text.toLocaleLowerCase();
-    const found =
-      inChat || !text
-        ? []
-        : chats.filter((chat) => `${chat.title} ${chat.key}`.toLocaleLowerCase().includes(word)).slice(0, CHATS);
-    const people = found.map((chat) =>
-      h(
-        'button.result',
-        {type: 'button', role: 'option', onclick: choose(() => open(chat.key))},
-        avatar(chat.key, chat.shown.name, 'small'),
-        h('bdi', {}, chat.shown.name),
-        chat.alias !== chat.shown.name && h('small', {}, chat.alias),
-      ),
-    );
-    if (!inChat && ADDRESS.test(text) && !findChat(text)) {
-      people.push(
-        h(
-          'button.result',
-          {type: 'button', role: 'option', onclick: choose(() => write(text))},
-          avatar(text, text, 'small'),
-          t('search.write', {name: text}),
-        ),
-      );
-    }
-    const day =
-      date.valueAsDate &&
-      new Date(
-        date.valueAsDate.getUTCFullYear(),
-        date.valueAsDate.getUTCMonth(),
-        date.valueAsDate.getUTCDate(),
-      ).getTime();
-    let messages = [];
-    if (text.length > 1) {
-      const params = {
-        text,
-        limit: MESSAGES,
-        ...(inChat && {with: inChat.key}),
-        ...(day && {since: day, until: day + DAY}),
-      };
-      messages = (await call('search', params).catch(() => ({messages: []}))).messages;
-    } else if (inChat && day) {
-      messages = (
-        await call('history', {with: inChat.key, since: day, limit: MESSAGES, offline: true, mark_read: false})
-      ).messages;
-    }
-    if (current !== number) return;
-    const words = text.replaceAll('"', '').toLocaleLowerCase().split(/\s+/).filter(Boolean);
-    fill(
-      results,
-      people.length > 0 && h('h3', {}, t('search.chats')),
-      people,
-      messages.length > 0 && h('h3', {}, t('messages')),
-      messages.map((/** @type {import('../api/types.js').Message} */ message) => {
-        const chat = findChat(keyOf(message));
-        return h(
-          'button.result.message-result',
-          {type: 'button', role: 'option', onclick: choose(() => open(keyOf(message), message.local))},
-          [
-            h(
-              'span.result-head',
-              {},
-              nameElement(
-                inChat
-                  ? senderOf(message)
-                  : (chat?.shown ?? plainName(message.peer ?? message.room_name ?? keyOf(message))),
-              ),
-              h('time', {}, short(timeOf(message))),
-            ),
-            h('span.result-text', {dir: 'auto'}, excerpt(message.text ?? message.files?.[0]?.name ?? '', words)),
-          ],
-        );
-      }),
-      text !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')),
-    );
-  };
-  const soon = later(() => void show(), 120);
-  input.oninput = soon;
-  date.onchange = () => void show();
-  const box = dialog(t('search'), h('div.search-fields', {}, input, date), results);
-  box.classList.add('search');
-  box.addEventListener('keydown', (event) => {
-    const all = [...results.querySelectorAll('button')];
-    const at = all.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement));
-    if (event.key === 'ArrowDown') all[at + 1]?.focus();
-    else if (event.key === 'ArrowUp') (all[at - 1] ?? input).focus();
-    // The results may be those of an earlier text.
-    else if (event.key === 'Enter' && document.activeElement === input)
-      void show().then(() => results.querySelector('button')?.click());
+  /** @param {Result} result */
+  function option({key, local, content}) {
+    const open = () => {
+      dialog.close();
+      host.openChat(key, local);
+    };
+    return plainButton(local ? 'result message-result' : 'result', open, {role: 'option'}, content);
+  }
+
+  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, date), list);
+  dialog.classList.add('search');
+  dialog.addEventListener('keydown', (event) => {
+    const options = [...list.querySelectorAll('button')];
+    const index = options.findIndex((option) => option === focused());
+    if (event.key === 'ArrowDown') options[index + 1]?.focus();
+    else if (event.key === 'ArrowUp') (options[index - 1] ?? input).focus();
+    // The shown results may belong to an earlier query.
+    else if (event.key === 'Enter' && focused() === input)
+      void search().then(() => list.querySelector('button')?.click());
     else return;
     event.preventDefault();
   });
-  void show();
+}
+
+/**
+ * Returns the matching chats, and an offer to begin one if the query is a new address.
+ * @param {string} query
+ * @returns {Result[]}
+ */
+function findChats(query) {
+  if (!query) return [];
+  const found = chats.search(query).slice(0, MAX_CHATS);
+  const results = found.map(({key, alias, shown: {name}}) => ({
+    key,
+    content: [avatar(key, name, 'small'), h('bdi', {}, name), alias !== name && h('small', {}, alias)],
+  }));
+  if (!isAddress(query) || chats.find(query)) return results;
+  return [...results, {key: query, content: [avatar(query, query, 'small'), t('search.write', {name: query})]}];
+}
+
+/**
+ * @param {string} text
+ * @param {number | undefined} since The beginning of the day to search in.
+ * @param {Chat | undefined} scope
+ */
+async function findMessages(text, since, scope) {
+  const limit = MAX_MESSAGES;
+  if (text.length > 1) {
+    const request = call('search', {text, limit, with: scope?.key, since, until: since && since + DAY});
+    return (await request.catch(() => undefined))?.messages ?? [];
+  }
+  if (!scope || !since) return [];
+  return (await call('history', {with: scope.key, since, limit, offline: true, mark_read: false})).messages;
+}
+
+/**
+ * @param {MessageView} message
+ * @param {string} query
+ * @param {Chat | undefined} scope
+ * @returns {Result}
+ */
+function messageResult(message, query, scope) {
+  const key = message.chat ?? '';
+  const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? key);
+  const parts = excerpt(message.text ?? message.files?.[0]?.name ?? '', query);
+  const time = h('time', {}, formatShort(message.time));
+  const content = [
+    h('span.result-head', {}, nameElement(scope ? senderOf(message) : chatName), time),
+    h(
+      'span.result-text',
+      {dir: 'auto'},
+      parts.map(({text, isMatch}) => (isMatch ? h('mark', {}, text) : text)),
+    ),
+  ];
+  return {key, local: message.local, content};
 }

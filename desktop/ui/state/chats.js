@@ -1,286 +1,246 @@
-// @ts-check
-/** The chats of the account, kept up to date by events. */
+/** The chats of the account. The service merges, names and orders them; this file keeps the page's copy current. */
 
-import {call, emit, on} from '../api/connection.js';
-import {later} from '../lib/dom.js';
-import {nameText, plainName, senderOf} from '../widgets/name.js';
+/** @import {Chat as ChatView, Events, MessageAction, MessageView, Person, Request, ShownName} from '#api' */
+
 import {t} from '../i18n/texts.js';
+import {Signal} from '../lib/signal.js';
+import {byOrder} from './messages.js';
+import {nameText, plainName, senderOf} from './names.js';
+import {Typists} from './typing.js';
 
-/** @typedef {import('../api/types.js').Message} Message */
-/** @typedef {import('../api/types.js').Room} Room */
-/** @typedef {import('../api/types.js').ShownName} ShownName */
-
-/**
- * @typedef {object} Chat
- * @property {string} key The conversation as methods take it: an alias, or the id of a room.
- * @property {ShownName} shown What the person or the group is called.
- * @property {string} title The same, for a sentence.
- * @property {string | null} alias
- * @property {string | null} account
- * @property {Room['kind']} kind
- * @property {string[]} rooms
- * @property {Room['state']} state
- * @property {string | null} reason
- * @property {number} members
- * @property {number} unread
- * @property {boolean} marked
- * @property {Message | null} last
- * @property {number | null} lastSeen
- * @property {boolean} isHere Whether the person is connected now.
- * @property {number | null} mutedUntil
- * @property {boolean} archived
- * @property {string} draft
- */
-
-/** All chats, the last used first. @type {Chat[]} */
-export let chats = [];
-/** @type {Map<string, Chat>} */
-let byKey = new Map();
-/** Who asks to talk. @type {import('../api/types.js').ContactRequest[]} */
-export let requests = [];
-/** @type {import('../api/types.js').Identity | null} */
-export let me = null;
-/** What people are called, by alias. @type {Map<string, ShownName | null | undefined>} */
-let names = new Map();
-/** Aliases by account. @type {Map<string, string>} */
-let aliases = new Map();
-/** Who is typing, by room. @type {Map<string, Map<string, {name: string, timer: ReturnType<typeof setTimeout>}>>} */
-const typing = new Map();
-/** Whether the 24 words were never noted. */
-export let hasUnseenWords = false;
-/** Whether the relay is reached. */
-export let online = false;
+/** Time for which changes are collected before the chats are read again, milliseconds. */
+const BATCH_DELAY = 60;
 
 /**
- * Returns what a person is called: by this account, by themselves with the address, or by address.
- * @param {string | null | undefined} alias
+ * A chat. The object stays the same while the chat exists, and is updated in place.
+ * `shown` is its name or a placeholder, `title` the same for a sentence, and `isHere` whether the person is online.
+ * @typedef {ChatView & {shown: ShownName, title: string, isHere?: boolean}} Chat
  */
-export const nameOf = (alias) => nameText(names.get(alias ?? '') ?? plainName(alias ?? ''));
-
-/** @param {string} account */
-export const nameOfAccount = (account) => nameOf(aliases.get(account)) || account.slice(0, 8);
-
-/** @param {Message} message */
-export const timeOf = (message) => message.written ?? message.sent;
-
-/**
- * Returns the key of the chat that a message belongs to.
- * @param {{peer?: string | null, room?: string | null}} message
- */
-export const keyOf = (message) => message.peer ?? message.room ?? '';
-
-/** @param {Room} room @returns {Chat} */
-function chatOf(room) {
-  const alias = room.peer?.alias ?? null;
-  const shown =
-    names.get(alias ?? '') ??
-    plainName(room.peer ? (alias ?? room.peer.account.slice(0, 8)) : room.name?.trim() || t('chats.unnamed'));
-  return {
-    key: alias ?? room.room,
-    shown,
-    title: nameText(shown),
-    alias,
-    account: room.peer?.account ?? null,
-    kind: room.kind,
-    rooms: [room.room],
-    state: room.state,
-    reason: room.reason,
-    members: room.members,
-    unread: room.unread,
-    marked: room.marked_unread,
-    last: room.last,
-    lastSeen: room.last_seen,
-    isHere: byKey.get(alias ?? '')?.isHere ?? false,
-    mutedUntil: room.muted_until,
-    archived: room.archived,
-    draft: room.draft ?? '',
-  };
-}
-
-/** Reads all rooms. An answer holds several thousand. @returns {Promise<Room[]>} */
-async function allRooms() {
-  const all = [];
-  for (;;) {
-    const {rooms, more} = await call('rooms', {offline: true, skip: all.length});
-    all.push(...rooms);
-    if (!more || rooms.length === 0) return all;
-  }
-}
-
-/** Reads all chats. Several direct rooms with one person are one chat. */
-export async function loadChats() {
-  const [rooms, asked, known] = await Promise.all([
-    allRooms(),
-    call('requests', {offline: true}),
-    call('contact_list', {}),
-  ]);
-  names = new Map(
-    known.people.map((/** @type {import('../api/types.js').Person} */ person) => [person.alias, person.shown]),
-  );
-  aliases = new Map(
-    known.people.map((/** @type {import('../api/types.js').Person} */ person) => [person.account, person.alias]),
-  );
-  const found = new Map();
-  for (const room of rooms) {
-    const chat = chatOf(room);
-    const known = found.get(chat.key);
-    if (!known) {
-      found.set(chat.key, chat);
-    } else {
-      known.unread += chat.unread;
-      known.rooms.push(...chat.rooms);
-      if (known.state !== 'active') [known.state, known.reason] = [chat.state, chat.reason];
-    }
-  }
-  // A chat that was begun here has no room before its first message.
-  for (const chat of chats) if (chat.rooms.length === 0 && !found.has(chat.key)) found.set(chat.key, chat);
-  // An open chat keeps its object.
-  for (const [key, chat] of found) {
-    const known = byKey.get(key);
-    if (known) found.set(key, Object.assign(known, chat));
-  }
-  [byKey, chats, requests] = [found, [...found.values()], asked.requests];
-  changed();
-}
-
-const reload = later(() => loadChats().catch(() => undefined), 150);
-
-function changed() {
-  emit({type: 'chats-changed'});
-}
-
-/** @param {string} key */
-export const findChat = (key) => byKey.get(key);
-
-/**
- * Returns the chat with a person, who may not have written yet.
- * @param {string} alias
- */
-export function chatWith(alias) {
-  const known = byKey.get(alias);
-  if (known) return known;
-  const chat = chatOf({
-    room: '',
-    kind: 'direct',
-    state: 'active',
-    reason: null,
-    peer: {alias, account: ''},
-    name: null,
-    members: 2,
-    unread: 0,
-    last: null,
-    last_seen: null,
-    muted_until: null,
-    archived: false,
-    marked_unread: false,
-    draft: null,
-  });
-  chat.rooms = [];
-  byKey.set(alias, chat);
-  chats.unshift(chat);
-  changed();
-  return chat;
-}
 
 /** @param {Chat} chat */
-export const isMuted = (chat) => chat.mutedUntil !== null && chat.mutedUntil > Date.now();
+export const isMuted = (chat) => (chat.muted_until ?? 0) > Date.now();
 
-/** Number of unread chats that are not muted. */
-export const unreadChats = () =>
-  chats.filter((chat) => (chat.unread > 0 || chat.marked) && !isMuted(chat)).length + requests.length;
+/** @param {Chat} chat */
+export const isUnread = (chat) => chat.unread > 0 || chat.marked_unread;
 
 /**
- * Puts a chat first, with its newest message.
- * @param {Message} message
+ * Returns whether an action on a message is possible in a chat.
+ * @param {Chat} chat
+ * @param {MessageView} message
+ * @param {MessageAction} action
  */
-export function touch(message) {
-  const chat = byKey.get(keyOf(message));
-  if (!chat) {
-    reload();
-    return;
+export const allows = (chat, message, action) => message.actions.includes(action) && !chat.disabled.includes(action);
+
+export class ChatStore {
+  /**
+   * In the order of the list.
+   * @type {Chat[]}
+   */
+  all = [];
+  /** @type {Request[]} */
+  requests = [];
+  ownAccount = '';
+  changed = new Signal();
+  /** @type {Map<string, Chat>} */
+  #byKey = new Map();
+  /**
+   * By account.
+   * @type {Map<string, Person>}
+   */
+  #people = new Map();
+  #typists = new Typists(() => this.changed.emit());
+  /**
+   * What the next batch reads: everything, or some chats. It is `null` while no batch is scheduled.
+   * @type {{all: boolean, keys: Set<string>} | null}
+   */
+  #stale = null;
+  /**
+   * Reads run one after the other, so that an older answer never replaces a newer one.
+   * @type {Promise<unknown>}
+   */
+  #lastRead = Promise.resolve();
+  #call;
+
+  /** @param {typeof import('../api/connection.js').call} call */
+  constructor(call) {
+    this.#call = call;
   }
-  if (!chat.last || timeOf(message) >= timeOf(chat.last)) chat.last = message;
-  if (message.unread && message.direction === 'in') chat.unread += 1;
-  if (message.room && typing.get(message.room)?.has(message.account ?? '')) noteTyping({...message, typing: false});
-  // Somebody has changed their name.
-  if (names.has(message.sender ?? '') && nameText(senderOf(message)) !== nameOf(message.sender)) reload();
-  if (!chat.archived) chats = [chat, ...chats.filter((other) => other !== chat)];
-  changed();
-}
 
-/**
- * Notes that messages of a chat were read.
- * @param {Chat} chat
- * @param {number} count
- */
-export function read(chat, count) {
-  chat.unread = Math.max(0, chat.unread - count);
-  chat.marked = false;
-  changed();
-}
-
-/**
- * Returns who is typing in a chat.
- * @param {Chat} chat
- */
-export const typingIn = (chat) =>
-  chat.rooms.flatMap((room) => [...(typing.get(room)?.values() ?? [])].map(({name}) => name));
-
-/** @param {any} event */
-function noteTyping(event) {
-  const people = typing.get(event.room) ?? new Map();
-  clearTimeout(people.get(event.account)?.timer);
-  people.delete(event.account);
-  if (event.typing) {
-    const name = nameOf(event.alias);
-    const timer = setTimeout(() => noteTyping({...event, typing: false}), event.for_ms);
-    people.set(event.account, {name, timer});
+  /** Number of requests, and of unread chats that are not muted. */
+  get unreadCount() {
+    return this.requests.length + this.all.filter((chat) => isUnread(chat) && !isMuted(chat)).length;
   }
-  typing.set(event.room, people);
-  emit({type: 'typing-changed', room: event.room});
-  changed();
-}
 
-/** Begins to follow the account. */
-export async function followChats() {
-  const identity = call('whoami');
-  on('message', touch);
-  on('typing', noteTyping);
-  for (const type of ['request', 'room-changed', 'caught-up', 'join', 'disappeared', 'marked', 'delivery', 'listening'])
-    on(type, () => reload());
-  on('presence', notePresence);
-  const loaded = loadChats();
-  me = await identity;
-  hasUnseenWords = /** @type {any} */ ((me).warnings ?? []).some(
-    (/** @type {any} */ warning) => warning.code === 'words-unseen',
-  );
-  await loaded;
-}
+  /** @param {string} key */
+  find(key) {
+    return this.#byKey.get(key);
+  }
 
-/** @param {any} event */
-function notePresence({alias, last_seen, now}) {
-  const chat = byKey.get(alias);
-  if (!chat) return;
-  [chat.lastSeen, chat.isHere] = [last_seen, now];
-  changed();
-}
+  /**
+   * Returns the chats whose name or key contains a text.
+   * @param {string} query
+   */
+  search(query) {
+    const lower = query.toLocaleLowerCase();
+    return this.all.filter(({title, key}) => `${title} ${key}`.toLocaleLowerCase().includes(lower));
+  }
 
-/**
- * Asks when the person of a chat was here.
- * @param {Chat} chat
- */
-export async function askPresence(chat) {
-  if (!chat.alias || chat.rooms.length === 0) return;
-  const {people} = await call('presence', {alias: chat.alias, timeout_ms: 5000});
-  people.forEach(notePresence);
-}
+  /**
+   * Returns what a person is called, for a sentence.
+   * @param {string} account
+   */
+  nameOfAccount(account) {
+    const person = this.#people.get(account);
+    return person?.alias ? nameText(person.shown ?? plainName(person.alias)) : account.slice(0, 8);
+  }
 
-/** @param {boolean} is */
-function setOnline(is) {
-  online = is;
-  emit({type: 'online-changed'});
-}
+  /** @param {Chat} chat */
+  typingIn(chat) {
+    return this.#typists.namesIn(chat.rooms);
+  }
 
-// The program tells this as soon as the page is connected.
-on('connected', () => setOnline(true));
-on('disconnected', () => setOnline(false));
+  /** Reads all chats, the requests, and the names of people. */
+  load() {
+    return this.#enqueue(async () => {
+      const [views, {requests}, {people}] = await Promise.all([
+        this.#readAll(),
+        this.#call('requests', {offline: true}),
+        this.#call('contact_list'),
+      ]);
+      this.requests = requests;
+      this.#people = new Map(people.map((person) => [person.account, person]));
+      // The service does not list a new chat before its first message.
+      this.#merge(views, (chat) => chat.rooms.length === 0);
+    });
+  }
+
+  /**
+   * Reads one chat, and adds it to the list. For an alias without a chat, it is a new, empty one.
+   * @param {string} key An alias, or the id of a room.
+   */
+  fetch(key) {
+    return this.#enqueue(async () => {
+      const {chats} = await this.#call('chats', {only: [key], offline: true});
+      this.#merge(chats, () => true);
+      return this.find(chats[0]?.key);
+    });
+  }
+
+  /**
+   * Reads a chat again soon. Without a key, or for an unknown one, it reads everything.
+   * @param {string | null} [key] The key of a chat, or the id of one of its rooms.
+   */
+  invalidate(key) {
+    if (!this.#stale) setTimeout(() => this.#readStale().catch(() => undefined), BATCH_DELAY);
+    this.#stale ??= {all: false, keys: new Set()};
+    const chat = key ? (this.find(key) ?? this.all.find(({rooms}) => rooms.includes(key))) : undefined;
+    if (chat) this.#stale.keys.add(chat.key);
+    else this.#stale.all = true;
+  }
+
+  /** @param {MessageView} message */
+  onMessage(message) {
+    const {room, account} = message;
+    if (room && account) this.#typists.stop(room, account);
+    const isKnown = account !== null && this.#people.has(account);
+    const isRenamed = isKnown && nameText(senderOf(message)) !== this.nameOfAccount(account);
+    this.invalidate(isRenamed ? null : message.chat);
+  }
+
+  /** @param {Events['typing']} event */
+  onTyping({room, account, alias, typing, for_ms}) {
+    const name = this.#people.has(account) ? this.nameOfAccount(account) : (alias ?? '');
+    if (typing) this.#typists.start(room, account, name, for_ms);
+    else this.#typists.stop(room, account);
+  }
+
+  /** @param {{alias: string | null, last_seen: number | null, now: boolean}} presence */
+  onPresence({alias, last_seen, now}) {
+    const chat = this.find(alias ?? '');
+    if (!chat) return;
+    chat.last_seen = last_seen;
+    chat.isHere = now;
+    this.changed.emit();
+  }
+
+  /**
+   * Asks when the person of a direct chat was last online.
+   * @param {Chat} chat
+   */
+  async loadPresence({alias, rooms}) {
+    if (!alias || rooms.length === 0) return;
+    const {people} = await this.#call('presence', {alias, timeout_ms: 5000});
+    for (const presence of people) this.onPresence(presence);
+  }
+
+  /**
+   * Marks messages of a chat as read. The list shows it at once.
+   * @param {Chat} chat
+   * @param {number[]} locals
+   */
+  async markRead(chat, locals) {
+    chat.unread = Math.max(0, chat.unread - locals.length);
+    this.changed.emit();
+    await this.#call('mark_read', {locals}).catch(() => undefined);
+    this.invalidate(chat.key);
+  }
+
+  /**
+   * Removes the user's own mark "unread" from a chat.
+   * @param {Chat} chat
+   */
+  async clearUnreadMark(chat) {
+    if (!chat.marked_unread) return;
+    await this.#call('unread', {with: chat.key, off: true}).catch(() => undefined);
+    this.invalidate(chat.key);
+  }
+
+  /**
+   * @template T
+   * @param {() => Promise<T>} read
+   */
+  #enqueue(read) {
+    const result = this.#lastRead.then(read);
+    this.#lastRead = result.catch(() => undefined);
+    return result;
+  }
+
+  async #readAll() {
+    /** @type {ChatView[]} */
+    const views = [];
+    for (;;) {
+      const {chats, more} = await this.#call('chats', {offline: true, skip: views.length});
+      views.push(...chats);
+      if (!more || chats.length === 0) return views;
+    }
+  }
+
+  async #readStale() {
+    // Changes that arrive during a slow read join this batch.
+    await this.#lastRead;
+    const stale = this.#stale;
+    this.#stale = null;
+    if (!stale || stale.all) return this.load();
+    await this.#enqueue(async () => {
+      const {chats} = await this.#call('chats', {only: [...stale.keys], offline: true});
+      // For a person whose rooms are gone, the service returns an empty chat.
+      const existing = chats.filter((view) => view.rooms.length > 0 || this.find(view.key)?.rooms.length === 0);
+      this.#merge(existing, (chat) => !stale.keys.has(chat.key));
+    });
+  }
+
+  /**
+   * @param {ChatView[]} views
+   * @param {(chat: Chat) => boolean} stays Decides about a known chat that is not among the views.
+   */
+  #merge(views, stays) {
+    const merged = new Map(this.all.filter(stays).map((chat) => [chat.key, chat]));
+    for (const view of views) {
+      const shown = view.name ?? plainName(t('chats.unnamed'));
+      merged.set(view.key, Object.assign(this.find(view.key) ?? {}, view, {shown, title: nameText(shown)}));
+    }
+    this.#byKey = merged;
+    this.all = [...merged.values()].sort(byOrder);
+    this.changed.emit();
+  }
+}

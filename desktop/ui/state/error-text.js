@@ -1,36 +1,41 @@
-// @ts-check
-/** Errors in the person's language. Those that the page does not know keep the words of the program. */
+/** Errors in the user's language. */
 
-import {CallError} from '../api/connection.js';
+/** @import {Key} from '../i18n/texts.js' */
+
+import {codeOf} from '../api/call-error.js';
 import {t} from '../i18n/texts.js';
 
-/** @type {Record<string, import('../i18n/texts.js').Key>} */
-const KNOWN = {
+/** @type {Record<string, Key | undefined>} */
+const TEXT_OF_CODE = {
   'alias-taken': 'error.alias-taken',
+  'already-registered': 'error.used',
   'bad-name': 'address.bad',
+  'file-damaged': 'error.file-damaged',
+  'file-gone': 'error.file-gone',
+  'file-incomplete': 'error.file-incomplete',
+  'interrupted': 'program.gone',
   'invalid-invite': 'error.invite',
+  'link-expired': 'error.link',
+  'link-revoked': 'error.link',
+  'link-used-up': 'error.link',
+  'no-picture': 'picture.removed',
+  'quota-exceeded': 'error.quota',
   'registration-closed': 'error.closed',
   'relay-not-running': 'error.relay',
   'relay-unreachable': 'error.other-relay',
   'unknown-account': 'error.nobody',
   'unknown-relay': 'error.nobody',
+  'upload-failed': 'error.upload',
   'wrong-passphrase': 'error.passphrase',
   'wrong-words': 'error.words',
-  'already-registered': 'error.used',
-  'interrupted': 'program.gone',
-  'file-gone': 'error.file-gone',
-  'link-expired': 'error.link',
-  'link-revoked': 'error.link',
-  'link-used-up': 'error.link',
-  'quota-exceeded': 'error.quota',
-  'no-picture': 'picture.removed',
-  'file-damaged': 'error.file-damaged',
-  'file-incomplete': 'error.file-incomplete',
-  'upload-failed': 'error.upload',
 };
 
-/** @param {unknown} error */
+/**
+ * Returns the translation of an error, or its own message if there is none.
+ * @param {unknown} error
+ */
 export function errorText(error) {
-  if (error instanceof CallError && KNOWN[error.code]) return t(KNOWN[error.code]);
+  const key = TEXT_OF_CODE[codeOf(error)];
+  if (key) return t(key);
   return error instanceof Error ? error.message : String(error);
 }

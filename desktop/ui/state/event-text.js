@@ -1,51 +1,45 @@
-// @ts-check
-/** What happened in a room, in the person's language. */
+/** Events in a room, in the user's language. */
 
-import {me, nameOfAccount} from './chats.js';
-import {language, t} from '../i18n/texts.js';
+/** @import {MessageView} from '#api' */
 
-/** @param {string[]} accounts */
-const names = (accounts) =>
-  new Intl.ListFormat(language).format(
-    accounts.map((account) => (account === me?.account ? t('event.you') : nameOfAccount(account))),
-  );
+import {locale, t} from '../i18n/texts.js';
+
+/** @typedef {{ownAccount: string, nameOfAccount(account: string): string}} People */
 
 /**
- * Describes an event in a room.
- * @param {import('../api/types.js').Message} message
+ * Describes an event. One without a translation keeps the program's English text.
+ * @param {MessageView} message
+ * @param {People} people
  */
-export function eventText({news, text}) {
+export function eventText({news, text}, people) {
   if (!news) return text ?? '';
-  const isOwn = news.by === me?.account;
-  const by = news.by ? nameOfAccount(news.by) : t('event.somebody');
-  const who = names(news.accounts ?? (news.account ? [news.account] : []));
+  const actor = 'by' in news ? news.by : null;
+  const by = actor ? people.nameOfAccount(actor) : t('event.somebody');
+  const you = actor === people.ownAccount ? '.you' : '';
+  const list = (/** @type {string[]} */ accounts) =>
+    new Intl.ListFormat(locale).format(
+      accounts.map((account) => (account === people.ownAccount ? t('event.you') : people.nameOfAccount(account))),
+    );
   switch (news.news) {
     case 'added':
-      return isOwn ? t('event.added.you', {who}) : t('event.added', {by, who});
     case 'removed':
-      return isOwn ? t('event.removed.you', {who}) : t('event.removed', {by, who});
     case 'banned':
-      return isOwn ? t('event.banned.you', {who}) : t('event.banned', {by, who});
     case 'unbanned':
-      return isOwn ? t('event.unbanned.you', {who}) : t('event.unbanned', {by, who});
+      return t(`event.${news.news}${you}`, {by, who: list(news.accounts)});
     case 'left':
-      return (news.accounts ?? []).includes(me?.account)
-        ? t('event.left.you')
-        : t('event.left', {n: news.accounts?.length ?? 1, who});
+      if (news.accounts.includes(people.ownAccount)) return t('event.left.you');
+      return t('event.left', {n: news.accounts.length, who: list(news.accounts)});
     case 'role':
-      return t(news.role === 'owner' ? 'event.owner' : news.role === 'admin' ? 'event.admin' : 'event.member', {who});
+      return t(`event.${news.role}`, {who: list([news.account])});
     case 'policy':
-      return isOwn ? t('event.policy.you') : t('event.policy', {by});
-    case 'named':
-      return isOwn ? t('event.named.you', {name: news.name}) : t('event.named', {by, name: news.name});
     case 'described':
-      return isOwn ? t('event.described.you') : t('event.described', {by});
+      return t(`event.${news.news}${you}`, {by});
+    case 'named':
+      return t(`event.named${you}`, {by, name: news.name});
     case 'timer':
       return t(news.seconds ? 'event.timer' : 'event.timer.off');
     case 'pinned':
-      return isOwn
-        ? t(news.pinned ? 'event.pinned.you' : 'event.unpinned.you')
-        : t(news.pinned ? 'event.pinned' : 'event.unpinned', {by});
+      return t(`event.${news.pinned ? 'pinned' : 'unpinned'}${you}`, {by});
     default:
       return text ?? '';
   }

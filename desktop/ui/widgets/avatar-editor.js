@@ -1,68 +1,62 @@
-// @ts-check
-/** The round picture above the details of a person, a group or the own profile, and the buttons that change it. */
+/** The large avatar at the top of a profile or a group, with the buttons that change it. */
 
-import {avatar, loadPicture, setPicture} from './avatar.js';
-import {ask, attempt, note} from './dialog.js';
-import {fill, h} from '../lib/dom.js';
-import {pictureToUpload} from './picture-chooser.js';
+/** @import {Child} from '../lib/dom.js' */
+
 import {t} from '../i18n/texts.js';
-import {openPicture} from './viewer.js';
+import {fill, focused, h} from '../lib/dom.js';
+import {avatar, loadPicture, setPicture} from './avatar.js';
+import {button, buttonRow, plainButton} from './controls.js';
+import {confirmDialog} from './dialog.js';
+import {choosePicture} from './picture-chooser.js';
+import {attempt, toast} from './toast.js';
+import {viewProfilePicture} from './viewer.js';
 
 /**
- * Returns the picture with what stands below it.
- * @param {import('../api/types.js').Pictured & {change?: (picture: string | undefined) => Promise<any>}} owner `change` sets a picture,
- *   or removes it; it is absent for those who may not.
- * @param {...import('../lib/dom.js').Child} children
+ * @param {object} owner
+ * @param {string} owner.key An alias, or the id of a room.
+ * @param {string} owner.name
+ * @param {string | null | undefined} owner.picture The small version, base64url.
+ * @param {boolean} [owner.isOwn] Whether it is this account.
+ * @param {(picture: string | undefined) => Promise<unknown>} [owner.save] Sets or removes the picture, if the user may.
+ * @param {...Child} caption
  */
-export function face(owner, ...children) {
-  const {key, name, change} = owner;
-  const round = h('div', {});
+export function avatarEditor({key, name, picture: initial, isOwn = false, save}, ...caption) {
+  const frame = h('div');
+  const chooseButton = button('', () => attempt(choose));
+  const removeButton = button(t('picture.remove'), () => attempt(remove), 'danger');
 
-  /** @param {string | undefined} picture */
-  const show = (picture) => {
+  /** @param {string | null | undefined} picture */
+  function render(picture) {
     setPicture(key, picture);
-    const shown = avatar(key, name, 'huge');
-    fill(
-      round,
-      picture
-        ? h(
-            'button.face-button',
-            {'type': 'button', 'aria-label': t('picture.show'), 'onclick': () => void openPicture({...owner, picture})},
-            shown,
-          )
-        : shown,
-    );
-    choose.textContent = t(picture ? 'picture.change' : 'picture.add');
-    if (!picture && document.activeElement === remove) choose.focus();
-    remove.hidden = !picture;
-  };
-  /** @param {string | undefined} picture */
-  const store = async (picture) => {
-    await change?.(picture);
-    show(await loadPicture(key));
-    note(t(picture ? 'saved' : 'picture.removed'));
-  };
-  const choose = h('button.button', {
-    type: 'button',
-    onclick: () =>
-      void attempt(async () => {
-        const picture = await pictureToUpload();
-        if (picture) await store(picture);
-      }),
-  });
-  const remove = h(
-    'button.button.danger',
-    {
-      type: 'button',
-      onclick: () =>
-        void attempt(async () => {
-          if (await ask({title: t('picture.remove.question'), action: t('picture.remove'), dangerous: true}))
-            await store(undefined);
-        }),
-    },
-    t('picture.remove'),
-  );
+    const image = avatar(key, name, 'huge');
+    if (picture) {
+      const view = () => viewProfilePicture({key, name, picture, isOwn});
+      fill(frame, plainButton('avatar-button', view, {'aria-label': t('picture.show')}, image));
+    } else {
+      fill(frame, image);
+      if (focused() === removeButton) chooseButton.focus();
+    }
+    chooseButton.textContent = t(picture ? 'picture.change' : 'picture.add');
+    removeButton.hidden = !picture;
+  }
 
-  show(owner.picture);
-  return h('div.face', {}, round, children, change && h('div.actions', {}, choose, remove));
+  async function choose() {
+    const picture = await choosePicture();
+    if (picture) await store(picture);
+  }
+
+  async function remove() {
+    const question = {title: t('picture.remove.question'), action: t('picture.remove'), dangerous: true};
+    if (await confirmDialog(question)) await store(undefined);
+  }
+
+  /** @param {string | undefined} picture */
+  async function store(picture) {
+    await save?.(picture);
+    render(await loadPicture(key));
+    toast(t(picture ? 'saved' : 'picture.removed'));
+  }
+
+  render(initial);
+  return h('div.avatar-editor', {}, frame, caption, save && buttonRow(chooseButton, removeButton));
 }

@@ -1,88 +1,51 @@
-// @ts-check
-/** Emoji by name. */
+/** A popover in which the user finds an emoji by name. */
 
-import {place} from './dialog.js';
-import {fill, h} from '../lib/dom.js';
 import {t} from '../i18n/texts.js';
+import {fill, focused, h} from '../lib/dom.js';
+import {findEmoji} from '../state/emoji.js';
+import {plainButton, searchField} from './controls.js';
+import {placePopover} from './menu.js';
 
-/** Number of emoji that a search shows. */
-const FOUND = 90;
-/** Reactions that are offered first. */
-export const FREQUENT = ['👍', '❤️', '😂', '😮', '😢', '🙏'];
-
-/** Each emoji with its name, short names and group. @type {Promise<[string, string, string[], number][]> | null} */
-let all = null;
-
-function load() {
-  all ??= fetch('/emoji.json').then((answer) => answer.json());
-  return all;
-}
+/** Maximum number of emoji that are shown. */
+const MAX_RESULTS = 90;
 
 /**
- * Finds emoji whose names contain the words.
- * @param {string} words
- * @param {number} limit
+ * @param {Element} anchor
+ * @param {(emoji: string) => unknown} onPick
  */
-export async function findEmoji(words, limit) {
-  const wanted = words
-    .toLowerCase()
-    .split(/[\s_]+/u)
-    .filter(Boolean);
-  const fits = (/** @type {string} */ name) => wanted.every((word) => name.includes(word));
-  const found = (await load()).filter(([, name, short]) => fits(name.toLowerCase()) || short.some(fits));
-  // Names that begin with the word come first.
-  const rank = (/** @type {[string, string, string[], number]} */ [, name, short]) =>
-    Number(![name, ...short].some((one) => one.toLowerCase().startsWith(wanted[0] ?? '')));
-  return found.sort((one, other) => rank(one) - rank(other)).slice(0, limit);
-}
-
-/**
- * Opens a box to choose an emoji.
- * @param {Element} at
- * @param {(emoji: string) => void} choose
- */
-export function emojiPicker(at, choose) {
-  const back = /** @type {HTMLElement | null} */ (document.activeElement);
+export function openEmojiPicker(anchor, onPick) {
+  const opener = focused();
   const grid = h('div.emoji-grid', {'role': 'group', 'aria-label': t('emoji')});
-  const input = /** @type {HTMLInputElement} */ (
-    h('input', {'type': 'search', 'placeholder': t('emoji.search'), 'aria-label': t('emoji.search')})
+  const input = searchField(t('emoji.search'), grid, search);
+  const picker = h(
+    'div.menu.emoji-picker',
+    {'popover': 'auto', 'role': 'dialog', 'aria-label': t('emoji')},
+    input,
+    grid,
   );
-  const box = h('div.menu.emoji-picker', {'popover': 'auto', 'role': 'dialog', 'aria-label': t('emoji')}, input, grid);
-  const show = async () => {
-    const found = await findEmoji(input.value, FOUND);
+
+  async function search() {
+    const found = await findEmoji(input.value, MAX_RESULTS);
     fill(
       grid,
-      found.map(([emoji, name]) =>
-        h(
-          'button',
-          {
-            'type': 'button',
-            'title': name,
-            'aria-label': name,
-            'onclick': () => {
-              box.hidePopover();
-              choose(emoji);
-            },
-          },
-          emoji,
-        ),
-      ),
+      found.map(([emoji, name]) => plainButton('', () => pick(emoji), {'title': name, 'aria-label': name}, emoji)),
     );
-  };
-  input.oninput = () => void show();
-  input.onkeydown = (event) => {
-    if (event.key !== 'Enter') return;
-    event.preventDefault();
-    grid.querySelector('button')?.click();
-  };
-  box.addEventListener('toggle', (event) => {
-    if (/** @type {ToggleEvent} */ (event).newState !== 'closed') return;
-    box.remove();
-    back?.focus();
+  }
+
+  /** @param {string} emoji */
+  function pick(emoji) {
+    picker.hidePopover();
+    onPick(emoji);
+  }
+
+  picker.addEventListener('toggle', ({newState}) => {
+    if (newState !== 'closed') return;
+    picker.remove();
+    opener?.focus();
   });
-  document.body.append(box);
-  box.showPopover();
-  place(box, at);
+  document.body.append(picker);
+  picker.showPopover();
+  placePopover(picker, anchor);
   input.focus();
-  void show().then(() => place(box, at));
+  void search().then(() => placePopover(picker, anchor));
 }

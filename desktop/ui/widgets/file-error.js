@@ -1,169 +1,206 @@
-// @ts-check
 /**
- * Why a file of a message cannot be loaded, and the button that helps.
+ * The line that says why a file of a message cannot be loaded, with a button that helps.
  *
- * The state is kept by file, because a message is redrawn when it changes, and the viewer shows the same file.
+ * The status is kept for each file and not for each element: a message is rendered again when it changes, and the
+ * viewer and the details panel show the same file.
  */
 
-import {CallError, call, fetchFile, fileUrl} from '../api/connection.js';
-import {h} from '../lib/dom.js';
-import {errorText} from '../state/error-text.js';
+/** @import {Attachment, MessageView} from '#api' */
+
+import {codeOf} from '../api/call-error.js';
+import {call} from '../api/connection.js';
+import {fetchFile, fileUrl} from '../api/files.js';
 import {t} from '../i18n/texts.js';
+import {focused, h} from '../lib/dom.js';
+import {sleep} from '../lib/timing.js';
+import {errorText} from '../state/error-text.js';
+import {sampleOffsets} from '../state/files.js';
+import {linkButton} from './controls.js';
 
-/** Pauses before each check for a file that was requested, seconds. Others than the sender answer after up to 40. */
-const PAUSES = [2, 3, 5, 8, 12, 15, 20];
-/** Size of the parts in which a file is downloaded, bytes. */
-const PART = 1024 * 1024;
-/** Maximum number of parts that a check reads. */
-const SAMPLES = 5;
-/** Maximum number of files whose state is kept. */
-const MAX_STATES = 500;
+/** Pauses before each check for a requested file, seconds. Members other than the sender answer after up to 40. */
+const POLL_PAUSES = [2, 3, 5, 8, 12, 15, 20];
+/** Maximum number of files whose status is kept. */
+const MAX_STATUSES = 500;
 
-/** @typedef {{text: string, remedy?: 'ask' | 'retry', isBusy?: boolean}} State */
-/**
- * @typedef {object} Trouble
- * @property {HTMLElement} element
- * @property {(error: unknown) => void} report
- * @property {() => Promise<void>} explain
- * @property {(event: Event) => Promise<void>} save
- * @property {() => void} clear
- */
+/** @typedef {{text: string, remedy?: 'request' | 'retry', isBusy?: boolean}} Status */
 
-/** @type {Map<string, State>} */
-const states = new Map();
-/** What the element of a trouble does. @type {WeakMap<Element, {draw: () => void, load: () => void}>} */
-const views = new WeakMap();
+/** @type {Map<string, Status>} */
+const statuses = new Map();
+/** @type {WeakMap<Element, FileError>} */
+const instances = new WeakMap();
 
-/**
- * Creates the line that tells the trouble with a file. It is empty while there is none.
- * @param {import('../api/types.js').Message} message
- * @param {import('../api/types.js').Attachment} file
- * @param {() => void} [load] Loads the file again. For a view-once file, only a press of the button calls it.
- * @returns {Trouble}
- */
-export function fileTrouble(message, file, load = () => undefined) {
-  const key = `${message.local}/${file.number}`;
-  const status = h('span', {role: 'status'});
-  const button = h('button.link', {
-    type: 'button',
-    onclick: () => void (states.get(key)?.remedy === 'ask' ? ask() : retry()),
-  });
-  const element = h('p.file-trouble', {'data-file': key, 'tabindex': -1}, status, button);
-  const all = () => [...document.querySelectorAll(`.file-trouble[data-file="${key}"]`)];
-  const isBusy = () => Boolean(states.get(key)?.isBusy);
+/** It is empty while the file has no error. */
+export class FileError {
+  #text = h('span', {role: 'status'});
+  #button = linkButton('', () => (this.#status?.remedy === 'request' ? this.#request() : this.#retry()));
+  #message;
+  #file;
+  #key;
+  #reload;
 
-  function draw() {
-    const {text = '', remedy} = states.get(key) ?? {};
-    const hadFocus = element.contains(document.activeElement);
-    const label = remedy === 'ask' ? t('file.ask') : t('message.retry');
-    status.textContent = text && (message.files ?? []).length > 1 ? t('file.named', {name: file.name, text}) : text;
-    element.classList.toggle('failed', Boolean(remedy));
-    button.textContent = remedy ? label : '';
-    button.setAttribute('aria-label', `${label}: ${file.name}`);
-    button.hidden = !remedy;
-    if (hadFocus) (remedy ? button : element).focus({preventScroll: true});
-  }
-
-  /** @param {State} [state] */
-  function set(state) {
-    if (!states.delete(key) && !state) return;
-    if (state) states.set(key, state);
-    if (states.size > MAX_STATES) states.delete([...states.keys()][0]);
-    all().forEach((other) => views.get(other)?.draw());
+  /**
+   * @param {MessageView} message
+   * @param {Attachment} file
+   * @param {() => unknown} [reload] Loads the file again. For a view-once file, only the button calls it.
+   */
+  constructor(message, file, reload = () => undefined) {
+    this.#message = message;
+    this.#file = file;
+    this.#key = `${message.local}/${file.number}`;
+    this.#reload = reload;
+    this.element = h('p.file-error', {'data-file': this.#key, 'tabindex': -1}, this.#text, this.#button);
+    instances.set(this.element, this);
+    this.#render();
   }
 
   /** @param {unknown} error */
-  const report = (error) => set({text: errorText(error), remedy: isGone(error) ? 'ask' : 'retry'});
-
-  function arrived() {
-    set({text: t('file.here')});
-    all().forEach((other) => views.get(other)?.load());
+  report(error) {
+    this.#update({text: errorText(error), remedy: isGone(error) ? 'request' : 'retry'});
   }
 
-  async function retry() {
-    if (file.once) {
-      set();
-      load();
+  clear() {
+    this.#update(undefined);
+  }
+
+  /** Finds out why a picture or a player has failed, which the browser does not say. */
+  async diagnose() {
+    if (this.#status?.isBusy) return;
+    const error = await this.#check();
+    if (!this.#status?.isBusy) this.report(error ?? new Error(t('file.unusable')));
+  }
+
+  /**
+   * Handles a click on a download link. The browser starts the download only if the file is available.
+   * @param {Event} event
+   */
+  async download(event) {
+    event.preventDefault();
+    if (this.#status?.isBusy) return;
+    this.#update({text: t('file.loading'), isBusy: true});
+    const error = await this.#check();
+    if (error) return this.report(error);
+    this.clear();
+    h('a', {href: fileUrl(this.#message, this.#file, 'download'), download: this.#file.name}).click();
+  }
+
+  get #status() {
+    return statuses.get(this.#key);
+  }
+
+  /** Returns the instances for this file that are in the document. */
+  #shown() {
+    const elements = document.querySelectorAll(`.file-error[data-file="${this.#key}"]`);
+    return [...elements].flatMap((element) => instances.get(element) ?? []);
+  }
+
+  /** @param {Status | undefined} status */
+  #update(status) {
+    // Deleting first moves the key to the end of the map, so the oldest status is evicted.
+    if (!statuses.delete(this.#key) && !status) return;
+    if (status) statuses.set(this.#key, status);
+    if (statuses.size > MAX_STATUSES) statuses.delete([...statuses.keys()][0]);
+    for (const instance of this.#shown()) instance.#render();
+  }
+
+  #render() {
+    const {text = '', remedy} = this.#status ?? {};
+    const {name} = this.#file;
+    const hadFocus = this.element.contains(focused());
+    const label = t(remedy === 'request' ? 'file.ask' : 'message.retry');
+    const hasSeveralFiles = (this.#message.files ?? []).length > 1;
+    this.#text.textContent = text && hasSeveralFiles ? t('file.named', {name, text}) : text;
+    this.element.classList.toggle('failed', Boolean(remedy));
+    this.#button.textContent = remedy ? label : '';
+    this.#button.setAttribute('aria-label', `${label}: ${name}`);
+    this.#button.hidden = !remedy;
+    if (hadFocus) (remedy ? this.#button : this.element).focus({preventScroll: true});
+  }
+
+  async #retry() {
+    if (this.#file.once) {
+      this.clear();
+      this.#reload();
       return;
     }
-    set({text: t('file.loading'), isBusy: true});
-    await check(message, file).then(arrived, report);
+    this.#update({text: t('file.loading'), isBusy: true});
+    const error = await this.#check();
+    if (error) this.report(error);
+    else this.#arrived();
   }
 
-  async function ask() {
+  /** Asks the other members to upload the file again. */
+  async #request() {
     const waiting = {text: t('file.waiting'), isBusy: true};
-    set(waiting);
+    this.#update(waiting);
     try {
-      await call('request_file', {message: message.local, file: file.number});
-      if (file.once) set({text: t('file.waiting.once'), remedy: 'retry'});
-      else await wait(waiting);
+      await call('request_file', {message: this.#message.local, file: this.#file.number});
+      if (this.#file.once) this.#update({text: t('file.waiting.once'), remedy: 'retry'});
+      else await this.#poll(waiting);
     } catch (error) {
-      report(error);
+      this.report(error);
     }
   }
 
-  /** Checks for the file while it is on the screen, until it is there or its state changes. @param {State} waiting */
-  async function wait(waiting) {
-    for (const [at, pause] of PAUSES.entries()) {
-      await new Promise((resolve) => setTimeout(resolve, pause * 1000));
-      const isLast = at === PAUSES.length - 1;
-      if (states.get(key) !== waiting) return;
-      if (isLast ? all().length === 0 : !all().some(isOnScreen)) continue;
-      const error = await check(message, file).catch((failure) => failure);
-      if (states.get(key) !== waiting) return;
-      if (!error) return arrived();
-      if (isLast) return isGone(error) ? set({text: t('file.unanswered'), remedy: 'ask'}) : report(error);
+  /**
+   * Checks for the file while it is on the screen, until it arrives or its status changes.
+   * @param {Status} waiting
+   */
+  async #poll(waiting) {
+    for (const [index, pause] of POLL_PAUSES.entries()) {
+      await sleep(pause * 1000);
+      if (this.#status !== waiting) return;
+      const isLast = index === POLL_PAUSES.length - 1;
+      if (!this.#shown().some(({element}) => isLast || isOnScreen(element))) continue;
+      const error = await this.#check();
+      if (this.#status !== waiting) return;
+      if (!error) return this.#arrived();
+      if (!isLast) continue;
+      return isGone(error) ? this.#update({text: t('file.unanswered'), remedy: 'request'}) : this.report(error);
     }
-    set();
+    this.clear();
   }
 
-  /** Finds out why a picture or player has failed, which the browser does not tell. */
-  async function explain() {
-    if (isBusy()) return;
-    const error = await check(message, file).catch((failure) => failure);
-    if (!isBusy()) report(error ?? new Error(t('file.unusable')));
+  #arrived() {
+    this.#update({text: t('file.here')});
+    for (const instance of this.#shown()) instance.#reload();
   }
 
-  /** Handles the click on a link that saves the file. The browser gets the download only if the file is there. @param {Event} event */
-  async function save(event) {
-    event.preventDefault();
-    if (isBusy()) return;
-    set({text: t('file.loading'), isBusy: true});
+  /** Returns why the file is not available, or `undefined`. A view-once file is not read, because that deletes it. */
+  async #check() {
     try {
-      await check(message, file);
-      set();
-      h('a', {href: fileUrl(message.local, file.number, 'download'), download: file.name}).click();
+      for (const offset of this.#file.once ? [] : sampleOffsets(this.#file.size)) {
+        await fetchFile(this.#message, this.#file, {Range: `bytes=${offset}-${offset}`});
+      }
+      return undefined;
     } catch (error) {
-      report(error);
+      return error;
     }
   }
+}
 
-  views.set(element, {draw, load});
-  draw();
-  return {element, report, explain, save, clear: () => set()};
+/**
+ * Returns a link that saves a file, and the line for its errors.
+ * @param {string} className
+ * @param {MessageView} message
+ * @param {Attachment} file
+ * @param {...import('../lib/dom.js').Child} children
+ */
+export function downloadLink(className, message, file, ...children) {
+  const error = new FileError(message, file);
+  const href = fileUrl(message, file, 'download');
+  const link = h(
+    'a',
+    {class: className, href, download: file.name, onclick: (event) => error.download(event)},
+    children,
+  );
+  return [link, error.element];
 }
 
 /** @param {unknown} error */
-const isGone = (error) => error instanceof CallError && error.code === 'file-gone';
+const isGone = (error) => codeOf(error) === 'file-gone';
 
 /** @param {Element} element */
 function isOnScreen(element) {
   const {top, bottom} = (element.closest('.entry') ?? element).getBoundingClientRect();
   return bottom > 0 && top < innerHeight;
-}
-
-/**
- * Reads parts from the beginning to the end of a file, and rejects if one fails. Some may be on this device while others are gone.
- * A view-once file is not read, because that deletes it.
- * @param {import('../api/types.js').Message} message
- * @param {import('../api/types.js').Attachment} file
- */
-async function check(message, file) {
-  if (file.once) return;
-  const parts = Math.ceil(file.size / PART);
-  const count = Math.min(parts, SAMPLES);
-  for (let at = 0; at < count; at++) {
-    const offset = Math.round((at * (parts - 1)) / Math.max(1, count - 1)) * PART;
-    await fetchFile(message.local, file.number, {Range: `bytes=${offset}-${offset}`});
-  }
 }

@@ -1,43 +1,49 @@
-// @ts-check
-/** Makes a square picture for a profile or a group from one that a person chooses. */
+/** Lets the user choose the picture of a profile or a group. */
 
+import {toBase64url} from '../lib/base64url.js';
 import {h} from '../lib/dom.js';
 
-/** Sides that are tried, pixels. The client makes the small version itself. */
+/** Side lengths that are tried, pixels. The program makes the small version. */
 const SIDES = [1024, 800, 640, 400];
-/** Lowest qualities at which a picture still looks good, best first. */
+/** JPEG qualities that are tried for each side length. Below the last, a smaller picture looks better. */
 const QUALITIES = [0.85, 0.75, 0.65, 0.55];
-/** Largest picture of a profile, bytes. */
-const MOST = 512 * 1024;
+/** Maximum size of the picture, bytes. */
+const MAX_SIZE = 512 * 1024;
+
+/** Returns the central square of a chosen picture as a JPEG file in base64url, or `undefined`. */
+export async function choosePicture() {
+  const file = await chooseFile();
+  if (!file) return undefined;
+  const image = await createImageBitmap(file);
+  for (const side of new Set(SIDES.map((side) => Math.min(side, image.width, image.height)))) {
+    const canvas = cropToSquare(image, side);
+    for (const quality of QUALITIES) {
+      const jpeg = await canvas.convertToBlob({type: 'image/jpeg', quality});
+      if (jpeg.size <= MAX_SIZE) return toBase64url(new Uint8Array(await jpeg.arrayBuffer()));
+    }
+  }
+  return undefined;
+}
 
 /** @returns {Promise<File | undefined>} */
-function choose() {
+function chooseFile() {
   return new Promise((resolve) => {
-    const input = /** @type {HTMLInputElement} */ (h('input', {type: 'file', accept: 'image/*'}));
+    const input = h('input', {type: 'file', accept: 'image/*'});
     input.onchange = () => resolve(input.files?.[0]);
     input.oncancel = () => resolve(undefined);
     input.click();
   });
 }
 
-/** Returns the chosen picture as base64url, or `undefined`. */
-export async function pictureToUpload() {
-  const file = await choose();
-  if (!file) return undefined;
-  const image = await createImageBitmap(file);
-  const side = Math.min(image.width, image.height);
-  for (const size of new Set(SIDES.map((most) => Math.min(most, side)))) {
-    const canvas = new OffscreenCanvas(size, size);
-    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
-    context.imageSmoothingQuality = 'high';
-    context.drawImage(image, (image.width - side) / 2, (image.height - side) / 2, side, side, 0, 0, size, size);
-    for (const quality of QUALITIES) {
-      const picture = new Uint8Array(await (await canvas.convertToBlob({type: 'image/jpeg', quality})).arrayBuffer());
-      if (picture.length <= MOST) {
-        const binary = Array.from(picture, (byte) => String.fromCharCode(byte)).join('');
-        return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-      }
-    }
-  }
-  return undefined;
+/**
+ * @param {ImageBitmap} image
+ * @param {number} side Of the result, pixels.
+ */
+function cropToSquare(image, side) {
+  const canvas = new OffscreenCanvas(side, side);
+  const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
+  const crop = Math.min(image.width, image.height);
+  context.imageSmoothingQuality = 'high';
+  context.drawImage(image, (image.width - crop) / 2, (image.height - crop) / 2, crop, crop, 0, 0, side, side);
+  return canvas;
 }

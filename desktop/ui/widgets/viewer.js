@@ -1,154 +1,158 @@
-// @ts-check
-/** Shows a picture or video over the whole window. */
+/** Shows pictures and videos over the whole window. */
 
-import {bytes, call, fetchFile, fileUrl} from '../api/connection.js';
-import {h} from '../lib/dom.js';
-import {errorText} from '../state/error-text.js';
-import {fileTrouble} from './file-error.js';
-import {icon} from './icons.js';
+/** @import {Attachment, MessageView} from '#api' */
+
+import {call} from '../api/connection.js';
+import {fetchFile, fileUrl} from '../api/files.js';
 import {t} from '../i18n/texts.js';
+import {fromBase64url} from '../lib/base64url.js';
+import {focused, h} from '../lib/dom.js';
+import {wrap} from '../lib/numbers.js';
+import {errorText} from '../state/error-text.js';
+import {iconButton} from './controls.js';
+import {showModal} from './dialog.js';
+import {FileError} from './file-error.js';
+import {icon} from './icons.js';
 
-/** Endings of the names of saved pictures. @type {Record<string, string>} */
-const ENDINGS = {'image/jpeg': '.jpg', 'image/png': '.png', 'image/gif': '.gif', 'image/webp': '.webp'};
+/** @type {Record<string, string | undefined>} */
+const EXTENSIONS = {'image/jpeg': '.jpg', 'image/png': '.png', 'image/gif': '.gif', 'image/webp': '.webp'};
 
 /**
- * Opens the files of a message, beginning with one of them.
- * @param {import('../api/types.js').Message} message
- * @param {number} number
+ * Shows a file of a message. The arrow keys lead to its other files.
+ * @param {MessageView} message
+ * @param {Attachment} first
  */
-export async function openViewer(message, number) {
-  const files = (message.files ?? []).filter(
-    (file) => file.once === (message.files ?? []).find((other) => other.number === number)?.once,
-  );
-  let at = Math.max(
-    0,
-    files.findIndex((file) => file.number === number),
-  );
-  const {box, title, save, stage, addressOf} = viewer();
-  /** Files that were read once, by their number. @type {Map<number, string>} */
-  const read = new Map();
-  /** @type {HTMLElement | undefined} */
-  let troubleLine;
+export async function viewFiles(message, first) {
+  const files = (message.files ?? []).filter((file) => file.once === first.once);
+  const viewer = new Viewer();
+  /**
+   * Object URLs of view-once files. The program deletes such a file when it has been read.
+   * @type {Map<Attachment, string>}
+   */
+  const readOnce = new Map();
+  let index = files.indexOf(first);
 
   async function show() {
-    const file = files[at];
-    const trouble = fileTrouble(message, file, () => void load(file, trouble));
-    if (troubleLine?.contains(document.activeElement)) box.querySelector('button')?.focus();
-    troubleLine?.remove();
-    troubleLine = box.appendChild(trouble.element);
-    title.textContent = file.name;
-    save.toggleAttribute('hidden', Boolean(file.once));
-    save.setAttribute('href', fileUrl(message.local, file.number, 'download'));
-    save.setAttribute('download', file.name);
-    save.onclick = trouble.save;
-    await load(file, trouble);
+    const file = files[index];
+    /** @type {FileError} */
+    const error = new FileError(message, file, () => load(file, error));
+    viewer.title.textContent = file.name;
+    viewer.setFooter(error.element);
+    viewer.offerDownload(fileUrl(message, file, 'download'), file.name);
+    viewer.download.hidden = Boolean(file.once);
+    viewer.download.onclick = (event) => error.download(event);
+    await load(file, error);
   }
 
-  /** @param {import('../api/types.js').Attachment} file @param {import('./file-error.js').Trouble} trouble */
-  async function load(file, trouble) {
-    stage.replaceChildren();
-    if (file.once && !read.has(file.number)) {
-      // It is read once, from the beginning to the end, and then deleted here.
+  /**
+   * @param {Attachment} file
+   * @param {FileError} error
+   */
+  async function load(file, error) {
+    viewer.stage.replaceChildren();
+    if (file.once && !readOnce.has(file)) {
       try {
-        read.set(file.number, addressOf(await fetchFile(message.local, file.number)));
-        trouble.clear();
-      } catch (error) {
-        trouble.report(error);
-        return;
+        readOnce.set(file, viewer.objectUrl(await fetchFile(message, file)));
+      } catch (reason) {
+        return error.report(reason);
       }
-      if (file !== files[at]) return;
+      error.clear();
+      if (file !== files[index]) return;
     }
-    const source = read.get(file.number) ?? fileUrl(message.local, file.number);
-    const kind = file.media_type.split('/')[0];
-    const onerror = () => {
-      shown.hidden = true;
-      void trouble.explain();
-    };
-    const shown =
-      kind === 'video' || kind === 'audio'
-        ? h(kind, {
-            'src': source,
-            'controls': true,
-            'autoplay': true,
-            'aria-label': file.name,
-            onerror,
-            'onloadeddata': trouble.clear,
-          })
-        : kind === 'image'
-          ? h('img', {src: source, alt: file.name, onerror, onload: trouble.clear})
-          : h('a.button.main', {href: source, download: file.name, onclick: !file.once && trouble.save}, t('save'));
-    stage.replaceChildren(shown);
+    viewer.stage.replaceChildren(mediaElement(file, readOnce.get(file) ?? fileUrl(message, file), error));
   }
 
-  /** @param {number} by */
-  const step = (by) => {
-    if (files.length < 2) return;
-    at = (at + by + files.length) % files.length;
+  viewer.dialog.addEventListener('keydown', ({key}) => {
+    const step = Number(key === 'ArrowRight') - Number(key === 'ArrowLeft');
+    if (step === 0 || files.length < 2) return;
+    index = wrap(index + step, files.length);
     void show();
-  };
-  box.addEventListener('keydown', ({key}) => {
-    if (key === 'ArrowRight') step(1);
-    if (key === 'ArrowLeft') step(-1);
   });
   await show();
 }
 
 /**
- * Opens the picture of a person or a group: the small version at once, and the large one when it has arrived.
- * @param {import('../api/types.js').Pictured & {picture: string}} owner
+ * Shows the picture of a person or a group: the small version at once, and the large one when it has arrived.
+ * @param {{key: string, name: string, picture: string, isOwn: boolean}} owner
  */
-export async function openPicture({key, name, picture, own}) {
-  const {box, title, save, stage, addressOf} = viewer();
-  const image = h('img.portrait', {src: addressOf(new Blob([bytes(picture)])), alt: t('picture.of', {name})});
+export async function viewProfilePicture({key, name, picture, isOwn}) {
+  const viewer = new Viewer();
+  const src = viewer.objectUrl(new Blob([fromBase64url(picture)]));
+  const image = h('img.portrait', {src, alt: t('picture.of', {name})});
   const status = h('p.viewer-status', {role: 'status'}, t('picture.loading'));
-  title.textContent = name;
-  save.hidden = true;
-  stage.append(image);
-  box.append(status);
+  viewer.title.textContent = name;
+  viewer.download.hidden = true;
+  viewer.stage.append(image);
+  viewer.setFooter(status);
   try {
-    const best = await call('picture', {offline: true, ...(own ? {} : {with: key})});
-    if (!box.open) return;
-    const source = addressOf(new Blob([bytes(best.picture)], {type: best.media_type}));
-    image.setAttribute('src', source);
-    save.setAttribute('href', source);
-    save.setAttribute('download', `${name}${ENDINGS[best.media_type] ?? ''}`);
-    save.hidden = false;
-    status.textContent = best.reduced ? t('picture.reduced') : '';
+    const large = await call('picture', {offline: true, with: isOwn ? undefined : key});
+    if (!viewer.dialog.open) return;
+    image.src = viewer.objectUrl(new Blob([fromBase64url(large.picture ?? picture)], {type: large.media_type}));
+    viewer.offerDownload(image.src, `${name}${EXTENSIONS[large.media_type] ?? ''}`);
+    status.textContent = large.reduced ? t('picture.reduced') : '';
   } catch (error) {
     status.textContent = errorText(error);
   }
 }
 
-/** Opens the empty viewer, and returns its parts. `addressOf` returns an address in memory that is valid until it closes. */
-function viewer() {
-  const back = /** @type {HTMLElement | null} */ (document.activeElement);
-  /** @type {string[]} */
-  const addresses = [];
-  const addressOf = (/** @type {Blob} */ content) => {
-    const address = URL.createObjectURL(content);
-    addresses.push(address);
-    return address;
+/**
+ * @param {Attachment} file
+ * @param {string} src
+ * @param {FileError} error
+ */
+function mediaElement(file, src, error) {
+  const [kind] = file.media_type.split('/');
+  const onload = () => error.clear();
+  const onerror = (/** @type {Event} */ {target}) => {
+    /** @type {HTMLElement} */ (target).hidden = true;
+    void error.diagnose();
   };
-  const title = h('bdi.viewer-title', {});
-  const save = h('a.icon-button', {'aria-label': t('save')}, icon('download'));
-  const close = h(
-    'button.icon-button',
-    {'type': 'button', 'aria-label': t('close'), 'onclick': () => box.close()},
-    icon('close'),
-  );
-  const stage = h('div.stage', {});
-  const box = /** @type {HTMLDialogElement} */ (
-    h('dialog.viewer', {'aria-label': t('viewer')}, h('header', {}, title, save, close), stage)
-  );
-  box.addEventListener('click', ({target}) => {
-    if (target === stage) box.close();
-  });
-  box.addEventListener('close', () => {
-    addresses.forEach((address) => URL.revokeObjectURL(address));
-    box.remove();
-    back?.focus();
-  });
-  document.body.append(box);
-  box.showModal();
-  return {box, title, save, stage, addressOf};
+  if (kind === 'image') return h('img', {src, alt: file.name, onerror, onload});
+  if (kind === 'video' || kind === 'audio') {
+    return h(kind, {src, 'controls': true, 'autoplay': true, 'aria-label': file.name, onerror, 'onloadeddata': onload});
+  }
+  const onclick = (/** @type {Event} */ event) => file.once || error.download(event);
+  return h('a.button.main', {href: src, download: file.name, onclick}, t('save'));
+}
+
+/** The frame of the viewer. It opens when it is created. */
+class Viewer {
+  title = h('bdi.viewer-title');
+  download = h('a.icon-button', {'aria-label': t('save')}, icon('download'));
+  stage = h('div.stage');
+  dialog = h('dialog.viewer', {'aria-label': t('viewer')});
+  #close = iconButton('close', t('close'), () => this.dialog.close());
+  /** @type {HTMLElement | undefined} */
+  #footer;
+
+  constructor() {
+    this.dialog.append(h('header', {}, this.title, this.download, this.#close), this.stage);
+    this.dialog.addEventListener('click', ({target}) => target === this.stage && this.dialog.close());
+    showModal(this.dialog);
+  }
+
+  /**
+   * Returns a URL that is valid until the viewer closes.
+   * @param {Blob} content
+   */
+  objectUrl(content) {
+    const url = URL.createObjectURL(content);
+    this.dialog.addEventListener('close', () => URL.revokeObjectURL(url));
+    return url;
+  }
+
+  /**
+   * @param {string} href
+   * @param {string} name
+   */
+  offerDownload(href, name) {
+    Object.assign(this.download, {href, download: name, hidden: false});
+  }
+
+  /** @param {HTMLElement} footer */
+  setFooter(footer) {
+    if (this.#footer?.contains(focused())) this.#close.focus();
+    this.#footer?.remove();
+    this.#footer = this.dialog.appendChild(footer);
+  }
 }

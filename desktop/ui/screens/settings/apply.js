@@ -1,33 +1,30 @@
-// @ts-check
-/** The settings of the window: theme, and size and language of the texts. */
+/** Applies the settings of the window: theme, text size and language. */
 
-import {call} from '../../api/connection.js';
-import {chooseLanguage, t} from '../../i18n/texts.js';
+/** @import {Result} from '../../api/connection.js' */
 
-/** @typedef {{theme: string, text_size: number, language: string | null, notifications: string, autostart: boolean, lock_after: number, texts?: Record<string, string>, backup: {file: string, written: number} | null}} Settings */
+import {callQuietly} from '../../api/connection.js';
+import {loadLanguage, t} from '../../i18n/texts.js';
 
-/** @type {Settings} */
-export let settings = {
-  theme: 'system',
-  text_size: 100,
-  language: null,
-  notifications: 'text',
-  autostart: false,
-  lock_after: 0,
-  backup: null,
-};
+/** @typedef {Result<'desktop.settings'>} Settings */
 
 /**
- * Applies settings to the page.
- * @param {Settings} wanted
+ * The current settings. They are applied before any screen is shown.
+ * @type {Settings}
  */
-export async function applySettings(wanted) {
-  settings = wanted;
-  document.documentElement.dataset.theme = settings.theme;
-  document.documentElement.style.fontSize = `${settings.text_size}%`;
-  await chooseLanguage(settings.language);
-  // Notifications and the tray are not on this page, but speak its language.
+export let settings;
+
+/** @param {Settings} current */
+export async function applySettings(current) {
+  settings = current;
+  document.documentElement.dataset.theme = current.theme;
+  document.documentElement.style.fontSize = `${current.text_size}%`;
+  await applyLanguage(current.language);
+  // The program shows notifications and the tray in the language of the page.
   const texts = {message: t('notification'), request: t('request.short'), open: t('open'), quit: t('quit')};
-  if (JSON.stringify(texts) !== JSON.stringify(settings.texts))
-    call('desktop.settings', {texts}).catch(() => undefined);
+  if (JSON.stringify(texts) !== JSON.stringify(current.texts)) callQuietly('desktop.settings', {texts});
+}
+
+/** @param {string | null} language Without one, the browser's languages count. */
+export async function applyLanguage(language) {
+  Object.assign(document.documentElement, await loadLanguage([language, ...navigator.languages]));
 }

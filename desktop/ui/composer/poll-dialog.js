@@ -1,0 +1,42 @@
+/** The dialog in which a poll is written. */
+
+import {NO_WAIT, call} from '../api/connection.js';
+import {t} from '../i18n/texts.js';
+import {h} from '../lib/dom.js';
+import {buttonRow, field, form, submitButton} from '../widgets/controls.js';
+import {openDialog} from '../widgets/dialog.js';
+import {attempt} from '../widgets/toast.js';
+
+const MAX_ANSWERS = 20;
+
+/**
+ * @param {string} chat
+ * @param {() => unknown} onSent
+ */
+export function openPollDialog(chat, onSent) {
+  const question = h('input', {required: true, autofocus: true, dir: 'auto'});
+  const answers = h('div.fields');
+
+  function addAnswer() {
+    const label = t('poll.answer', {n: answers.childElementCount + 1});
+    const input = h('input', {'placeholder': label, 'aria-label': label, 'dir': 'auto'});
+    input.addEventListener('input', () => {
+      if (input === answers.lastElementChild && answers.childElementCount < MAX_ANSWERS) addAnswer();
+    });
+    answers.append(input);
+  }
+
+  async function send() {
+    const options = [...answers.querySelectorAll('input')].map(({value}) => value.trim()).filter(Boolean);
+    await call('poll', {to: chat, question: question.value.trim(), options, timeout_ms: NO_WAIT});
+    dialog.close();
+    onSent();
+  }
+
+  addAnswer();
+  addAnswer();
+  const dialog = openDialog(
+    t('poll.new'),
+    form(() => attempt(send), field(t('poll.question'), question), answers, buttonRow(submitButton(t('send')))),
+  );
+}

@@ -1,0 +1,125 @@
+/** The details of a direct chat. */
+
+/** @import {Chat} from '../../state/chats.js' */
+/** @import {Panel} from './sections.js' */
+
+import {call} from '../../api/connection.js';
+import {t} from '../../i18n/texts.js';
+import {h} from '../../lib/dom.js';
+import {chats} from '../../state/account.js';
+import {avatarEditor} from '../../widgets/avatar-editor.js';
+import {button, buttonRow, field} from '../../widgets/controls.js';
+import {confirmDialog, openDialog, promptDialog} from '../../widgets/dialog.js';
+import {icon} from '../../widgets/icons.js';
+import {attempt, toast} from '../../widgets/toast.js';
+import {actionRow, sharedSections} from './sections.js';
+
+/**
+ * @param {Chat} chat
+ * @param {Panel} panel
+ */
+export async function personDetails(chat, panel) {
+  const alias = chat.alias ?? '';
+  const [{people}, profile, shared] = await Promise.all([
+    call('contact_list'),
+    call('profile_show', {alias}).catch(() => undefined),
+    sharedSections(chat, panel),
+  ]);
+  const contact = people.find((person) => person.alias === alias);
+
+  async function rename() {
+    const name = await promptContact('contact.name', contact?.name);
+    if (name === null) return;
+    await call('contact_name', {alias, name});
+    await chats.load();
+    await panel.reload();
+  }
+
+  async function editNote() {
+    const note = await promptContact('contact.note', contact?.note);
+    if (note !== null) await call('contact_note', {alias, note}).then(panel.reload);
+  }
+
+  async function block() {
+    const title = t('block.question', {name: chat.title});
+    if (!(await confirmDialog({title, text: t('block.about'), action: t('block'), dangerous: true}))) return;
+    await call('block', {alias});
+    await chats.load();
+    panel.close();
+  }
+
+  return [
+    avatarEditor({key: alias, name: chat.shown.name, picture: profile?.picture}, [
+      h('h2', {}, h('bdi', {}, chat.shown.name)),
+      h('p.quiet', {dir: 'ltr'}, alias),
+      profile?.status && h('p', {dir: 'auto'}, profile.status),
+      contact?.note && h('p.quiet', {dir: 'auto'}, contact.note),
+    ]),
+    actionRow('lock', t('safety'), () => openSafetyNumber(alias)),
+    actionRow('edit', t('contact.name'), rename),
+    actionRow('file', t('contact.note'), editNote),
+    shared,
+    actionRow('warning', t('report'), () => openReport(alias)),
+    actionRow('close', t('block'), block, {dangerous: true}),
+  ];
+}
+
+/**
+ * @param {'contact.name' | 'contact.note'} key
+ * @param {string | null | undefined} value
+ */
+function promptContact(key, value) {
+  return promptDialog({title: t(key), label: t(`${key}.about`), value: value ?? '', action: t('save')});
+}
+
+/** @param {string} alias */
+async function openSafetyNumber(alias) {
+  const {number, changed, proof} = await call('verify', {alias});
+  const confirm = async () => {
+    await call('verify', {alias, same: true});
+    dialog.close();
+    toast(t('safety.verified'));
+  };
+  const groups = number.split(' ').map((digits) => h('span', {}, digits));
+  const dialog = openDialog(t('safety'), [
+    h('p', {}, t('safety.about', {name: alias})),
+    changed && h('p.error', {}, t('safety.changed')),
+    h('p.safety-number', {dir: 'ltr'}, groups),
+    buttonRow(
+      proof === 'verified'
+        ? h('span.proof', {}, icon('check'), t('safety.verified'))
+        : button(t('safety.same'), () => attempt(confirm), 'main'),
+    ),
+  ]);
+}
+
+/**
+ * Writes a report about a person, and sends it to the operator of the user's relay or copies it.
+ * @param {string} alias
+ */
+function openReport(alias) {
+  const reason = h('input', {autofocus: true, autocomplete: 'off', dir: 'auto'});
+  const buttons = [
+    button(t('report.copy'), () => finish({send: false})),
+    button(t('report.send'), () => finish({send: true}), 'main'),
+  ];
+
+  /** @param {{send: boolean}} options */
+  async function finish({send}) {
+    for (const button of buttons) button.disabled = true;
+    await attempt(async () => {
+      const report = await call('report', {alias, why: reason.value.trim() || undefined, send});
+      if (!send) await navigator.clipboard.writeText(JSON.stringify(report, null, 2));
+      dialog.close();
+      toast(t(send ? 'report.sent' : 'report.copied'));
+    });
+    for (const button of buttons) button.disabled = false;
+  }
+
+  const dialog = openDialog(
+    t('report'),
+    h('p', {}, t('report.about')),
+    field(t('report.why'), reason),
+    buttonRow(buttons),
+  );
+}

@@ -1,0 +1,103 @@
+/** The settings of the account: profile, privacy and backup. */
+
+import {codeOf} from '../../api/call-error.js';
+import {call} from '../../api/connection.js';
+import {formatDateTime} from '../../i18n/format.js';
+import {t} from '../../i18n/texts.js';
+import {h} from '../../lib/dom.js';
+import {me} from '../../state/account.js';
+import {avatarEditor} from '../../widgets/avatar-editor.js';
+import {button, buttonRow, choice, field, form, submitButton} from '../../widgets/controls.js';
+import {promptDialog} from '../../widgets/dialog.js';
+import {icon} from '../../widgets/icons.js';
+import {attempt, toast} from '../../widgets/toast.js';
+import {applySettings, settings} from './apply.js';
+import {changeSettings, selectRow, switchRow} from './controls.js';
+
+export async function profilePage() {
+  const profile = await call('profile_show');
+  const name = h('input', {value: profile.name ?? '', dir: 'auto'});
+  const status = h('input', {value: profile.status ?? '', dir: 'auto'});
+  const savePicture = (/** @type {string | undefined} */ picture) =>
+    call('profile_set', {picture, no_picture: !picture});
+  const saveTexts = async () => {
+    await call('profile_set', {name: name.value, status: status.value});
+    toast(t('saved'));
+  };
+  const owner = {
+    key: me.alias,
+    name: profile.name || me.alias,
+    picture: profile.picture,
+    isOwn: true,
+    save: savePicture,
+  };
+  const fields = [field(t('profile.name'), name), field(t('profile.status'), status)];
+  return [
+    avatarEditor(owner, h('p.quiet', {dir: 'ltr'}, me.alias)),
+    form(() => attempt(saveTexts), fields, buttonRow(submitButton(t('save')))),
+  ];
+}
+
+export async function privacyPage() {
+  const [privacy, {people}] = await Promise.all([call('privacy'), call('contact_list')]);
+  const blocked = people.filter(({standing}) => standing === 'blocked');
+  /** @type {[minutes: number, label: string][]} */
+  const lockDelays = [
+    [0, t('timer.off')],
+    [5, t('minutes', {n: 5})],
+    [30, t('minutes', {n: 30})],
+    [240, t('hours', {n: 4})],
+  ];
+  return [
+    switchRow(t('privacy.receipts'), privacy.receipts, (receipts) => call('privacy', {receipts})),
+    switchRow(t('privacy.typing'), privacy.typing, (typing) => call('privacy', {typing})),
+    switchRow(t('privacy.seen'), privacy.last_seen, (last_seen) => call('privacy', {last_seen})),
+    blocked.length > 0 && h('section', {}, h('h3', {}, t('privacy.blocked')), blocked.map(blockedRow)),
+    selectRow(t('lock.after'), lockDelays, settings.lock_after, (lock_after) => changeSettings({lock_after})),
+    choice(() => call('desktop.lock'), icon('lock'), t('lock')),
+  ];
+}
+
+export function backupPage() {
+  const status = h('p', {}, lastBackupText());
+  const backUp = async () => {
+    const report = await writeBackup();
+    if (!report) return;
+    await applySettings((await call('desktop.status')).settings);
+    status.textContent = lastBackupText();
+    toast(report.files.missing ? t('backup.lacks', {n: report.files.missing}) : t('backup.done'));
+  };
+  return [h('p.quiet', {}, t('backup.about')), status, button(t('backup.now'), () => attempt(backUp), 'main')];
+}
+
+/** @param {{alias: string}} person */
+function blockedRow({alias}) {
+  const unblock = () => call('accept', {alias}).then(() => row.remove());
+  /** @type {HTMLElement} */
+  const row = h(
+    'div.choice',
+    {},
+    h('bdi', {}, alias),
+    button(t('unblock'), () => attempt(unblock)),
+  );
+  return row;
+}
+
+function lastBackupText() {
+  const {backup} = settings;
+  return backup ? t('backup.last', {time: formatDateTime(backup.written), file: backup.file}) : t('backup.none');
+}
+
+/** Writes a backup. Asks for the 24 words if the vault has no backup key yet; resolves with `null` without them. */
+async function writeBackup() {
+  try {
+    return await call('desktop.backup');
+  } catch (error) {
+    if (codeOf(error) !== 'no-backup-key') throw error;
+  }
+  const question = {title: t('backup'), text: t('backup.words'), label: t('words'), action: t('next'), password: true};
+  const words = await promptDialog(question);
+  if (!words) return null;
+  await call('desktop.learn_words', {text: words});
+  return call('desktop.backup');
+}

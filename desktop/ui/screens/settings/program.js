@@ -1,0 +1,82 @@
+/** The settings of the program on this computer. */
+
+/** @import {Key} from '../../i18n/texts.js' */
+
+import {call} from '../../api/connection.js';
+import {t} from '../../i18n/texts.js';
+import {h} from '../../lib/dom.js';
+import {me} from '../../state/account.js';
+import {choice} from '../../widgets/controls.js';
+import {icon} from '../../widgets/icons.js';
+import {attempt, toast} from '../../widgets/toast.js';
+import {settings} from './apply.js';
+import {changeSettings, selectRow, switchRow} from './controls.js';
+
+const THEMES = /** @type {const} */ (['system', 'light', 'dark']);
+const NOTIFICATIONS = /** @type {const} */ (['text', 'sender', 'hidden', 'off']);
+/** Percent. */
+const TEXT_SIZES = [85, 100, 115, 130, 150, 200];
+/** @type {[keys: string, effect: Key][]} */
+const SHORTCUTS = [
+  ['Ctrl K', 'search'],
+  ['Ctrl F', 'search.here'],
+  ['Alt ↑ ↓', 'keys.chat'],
+  ['↑', 'keys.edit'],
+  ['Shift Tab, ↑ ↓', 'keys.messages'],
+  ['Enter', 'keys.menu'],
+  ['R', 'reply'],
+  [': @', 'keys.suggest'],
+  ['Esc', 'close'],
+];
+
+export function notificationsPage() {
+  const install = () => call('desktop.install').then(() => toast(t('installed')));
+  return [
+    selectRow(
+      t('notifications'),
+      NOTIFICATIONS.map((value) => [value, t(`notifications.${value}`)]),
+      settings.notifications,
+      (notifications) => changeSettings({notifications}),
+    ),
+    switchRow(t('autostart'), settings.autostart, (autostart) => changeSettings({autostart})),
+    choice(() => attempt(install), icon('add'), t('install')),
+    h('p.quiet', {}, t('notifications.about')),
+  ];
+}
+
+export function appearancePage() {
+  /** @type {[tag: string | null, label: string][]} */
+  const languages = [
+    [null, t('theme.system')],
+    ['en', 'English'],
+    ['de', 'Deutsch'],
+  ];
+  return [
+    selectRow(
+      t('theme'),
+      THEMES.map((theme) => [theme, t(`theme.${theme}`)]),
+      settings.theme,
+      (theme) => changeSettings({theme}),
+    ),
+    selectRow(
+      t('text.size'),
+      TEXT_SIZES.map((size) => [size, `${size} %`]),
+      settings.text_size,
+      (text_size) => changeSettings({text_size}),
+    ),
+    selectRow(t('language'), languages, settings.language, async (language) => {
+      await changeSettings({language});
+      location.reload();
+    }),
+  ];
+}
+
+export function aboutPage() {
+  const shortcuts = SHORTCUTS.map(([keys, effect]) => [h('dt', {}, h('kbd', {}, keys)), h('dd', {}, t(effect))]);
+  return [
+    h('section', {}, h('h3', {}, t('keys')), h('dl.keys', {}, shortcuts)),
+    h('p', {}, `Posthouse · ${me.domain}`),
+    h('p.quiet', {}, t('about')),
+    choice(() => call('desktop.quit'), icon('close'), t('quit')),
+  ];
+}

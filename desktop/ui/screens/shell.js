@@ -1,0 +1,170 @@
+/** The window of an open vault: the chat list, the open chat and the details panel. */
+
+/** @import {Request} from '#api' */
+/** @import {Chat} from '../state/chats.js' */
+
+import {t} from '../i18n/texts.js';
+import {arrowStep, fill, focused, h} from '../lib/dom.js';
+import {chats, isOnline, onlineChanged} from '../state/account.js';
+import {requestKey} from '../state/chat-rows.js';
+import {button, iconButton, plainButton} from '../widgets/controls.js';
+import {confirmDialog} from '../widgets/dialog.js';
+import {icon} from '../widgets/icons.js';
+import {attempt} from '../widgets/toast.js';
+import {ChatList} from './chat-list.js';
+import {Conversation} from './conversation.js';
+import {requestScreen} from './request.js';
+import {openSearch} from './search.js';
+
+/** Screens that are not needed at the start are imported when the user opens them. */
+export class Shell {
+  #list = new ChatList(this);
+  #main = h('div.place');
+  #panel = h('div.side', {hidden: true});
+  /** @type {Conversation | null} */
+  #conversation = null;
+  #root;
+
+  /** @param {HTMLElement} root */
+  constructor(root) {
+    this.#root = root;
+    fill(root, this.#sidebar(), this.#main, this.#panel);
+    this.closeChat();
+    showUnreadCount();
+    chats.changed.subscribe(showUnreadCount);
+  }
+
+  /**
+   * @param {string} key An alias, or the id of a room.
+   * @param {number} [local] A message to jump to.
+   */
+  openChat(key, local) {
+    if (this.#conversation?.chat.key === key) {
+      if (local) void this.#conversation.jumpTo(local);
+      return;
+    }
+    const chat = chats.find(key);
+    if (!chat) {
+      void attempt(() => chats.fetch(key)).then((found) => found && this.openChat(found.key, local));
+      return;
+    }
+    this.close();
+    const conversation = (this.#conversation = new Conversation(chat, this));
+    this.#show(key, conversation.element);
+    void attempt(() => conversation.open(local));
+  }
+
+  /** @param {Request} request */
+  openRequest(request) {
+    this.close();
+    this.#show(requestKey(request), requestScreen(request, this));
+  }
+
+  /**
+   * Opens the chat or the invite link that the program was started with.
+   * @param {string} target
+   */
+  async openTarget(target) {
+    if (!target.startsWith('posthouse:join/')) return this.openChat(target);
+    if (await confirmDialog({title: t('join.question'), text: target, action: t('join')})) await this.join(target);
+  }
+
+  closeChat() {
+    this.close();
+    const isFirst = chats.all.length === 0;
+    const placeholder = h('div.nothing', {}, [
+      h('img', {src: '/icon.svg', alt: ''}),
+      h('p', {}, t(isFirst ? 'chat.first' : 'chat.choose')),
+      isFirst && button(t('chat.new'), () => this.#newChat(), 'main'),
+    ]);
+    this.#show('', placeholder);
+  }
+
+  /** Ends the open conversation, which stores its draft. */
+  close() {
+    this.#conversation?.close();
+    this.#conversation = null;
+  }
+
+  /** @param {Chat} chat */
+  async toggleDetails(chat) {
+    if (!this.#panel.hidden) return this.closeDetails();
+    this.#panel.hidden = false;
+    const {detailsPanel} = await import('./details/panel.js');
+    if (!this.#panel.hidden && this.#conversation?.chat === chat) fill(this.#panel, detailsPanel(chat, this));
+  }
+
+  closeDetails() {
+    this.#panel.hidden = true;
+    this.#panel.replaceChildren();
+  }
+
+  /** @param {Chat} [chat] Limits the search to this chat. */
+  search(chat) {
+    openSearch(this, chat);
+  }
+
+  /** @param {string} link */
+  async join(link) {
+    const {joinByLink} = await import('./new-chat.js');
+    await joinByLink(link, this);
+  }
+
+  /**
+   * Handles the shortcuts of the whole window.
+   * @param {KeyboardEvent} event
+   */
+  onKey(event) {
+    if (document.querySelector('dialog[open], :popover-open')) return;
+    const {key, altKey} = event;
+    const conversation = this.#conversation;
+    const isCommand = event.ctrlKey || event.metaKey;
+    const isCharacter = !isCommand && !altKey && key.length === 1 && key !== ' ';
+    if (isCommand && key === 'k') this.search();
+    else if (isCommand && key === 'f' && conversation) this.search(conversation.chat);
+    else if (altKey && arrowStep(event)) this.#list.openNeighbour(arrowStep(event));
+    else if (key === 'Escape' && !this.#panel.hidden) this.closeDetails();
+    else if (key === 'Escape' && conversation && !event.defaultPrevented) this.closeChat();
+    else if (isCharacter && conversation && focused() === document.body) conversation.type(key);
+    else return;
+    event.preventDefault();
+  }
+
+  /**
+   * @param {string} key The row to select; empty for none.
+   * @param {HTMLElement} screen
+   */
+  #show(key, screen) {
+    this.closeDetails();
+    fill(this.#main, screen);
+    this.#root.classList.toggle('in-chat', key !== '');
+    this.#list.select(key);
+  }
+
+  #sidebar() {
+    const offline = h('p.offline', {role: 'status', hidden: isOnline}, t('offline'));
+    onlineChanged.subscribe(() => (offline.hidden = isOnline));
+    const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, 'Ctrl K')];
+    const header = h('header.chats-head', {}, [
+      plainButton('search-button', () => this.search(), {}, searchLabel),
+      iconButton('add', t('chat.new'), () => this.#newChat(), {title: t('chat.new')}),
+      iconButton('settings', t('settings'), openSettings, {title: t('settings')}),
+    ]);
+    return h('nav.chats', {'aria-label': t('chats')}, header, offline, this.#list.element);
+  }
+
+  async #newChat() {
+    const {openNewChat} = await import('./new-chat.js');
+    openNewChat(this);
+  }
+}
+
+async function openSettings() {
+  const {openSettingsDialog} = await import('./settings/dialog.js');
+  openSettingsDialog();
+}
+
+function showUnreadCount() {
+  const count = chats.unreadCount;
+  document.title = count > 0 ? `(${count}) Posthouse` : 'Posthouse';
+}

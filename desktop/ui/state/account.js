@@ -1,0 +1,45 @@
+/** The open account, kept current by the program's events. */
+
+import {call, on} from '../api/connection.js';
+import {Signal} from '../lib/signal.js';
+import {ChatStore} from './chats.js';
+
+/** Events after which any chat, request or name may have changed. */
+const WIDE_CHANGES = /** @type {const} */ ([
+  'request',
+  'room-changed',
+  'join',
+  'disappeared',
+  'caught-up',
+  'listening',
+]);
+
+/** The user. The fields are empty until `followAccount` has resolved. */
+export const me = {alias: '', account: '', domain: '', hasUnseenWords: false};
+export const chats = new ChatStore(call);
+/** Whether the program is connected to the relay. */
+export let isOnline = false;
+export const onlineChanged = new Signal();
+
+/** Loads the user and the chats, and follows their changes. */
+export async function followAccount() {
+  on('message', (message) => chats.onMessage(message));
+  on('typing', (event) => chats.onTyping(event));
+  on('presence', (event) => chats.onPresence(event));
+  on('delivery', ({room}) => chats.invalidate(room));
+  on('marked', ({message}) => chats.invalidate(message.room));
+  for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());
+  const [{alias, account, domain, warnings}] = await Promise.all([call('whoami'), chats.load()]);
+  Object.assign(me, {alias, account, domain, hasUnseenWords: warnings.some(({code}) => code === 'words-unseen')});
+  chats.ownAccount = account;
+}
+
+/** @param {boolean} value */
+function setOnline(value) {
+  isOnline = value;
+  onlineChanged.emit();
+}
+
+// The first of these events may arrive before `followAccount` is called.
+on('connected', () => setOnline(true));
+on('disconnected', () => setOnline(false));

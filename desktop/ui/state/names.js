@@ -1,0 +1,37 @@
+/** Names of people and groups. Anybody can choose any name, so a name is never shown without its `address`. */
+
+/** @import {MessageView, ShownName} from '#api' */
+
+/**
+ * Returns a name that needs no address: an address itself, or the name of a group.
+ * @param {string} name
+ * @returns {ShownName}
+ */
+export const plainName = (name) => ({name, address: null});
+
+/** @param {MessageView} message */
+export const senderOf = (message) => message.sender_shown ?? plainName(message.sender ?? '');
+
+/**
+ * Returns a name for use in a sentence. Both parts are isolated, so that the name cannot reorder the address.
+ * @param {ShownName} shown
+ */
+export const nameText = ({name, address}) => (address ? `\u2068${name}\u2069 (\u2066${address}\u2069)` : name);
+
+/**
+ * Returns whether a text has the form `name@domain`.
+ * @param {string} text
+ */
+export const isAddress = (text) => /^[^\s@]+@[^\s@]+$/.test(text);
+
+/**
+ * Returns the first letters of the first and the last word.
+ * @param {string} name
+ */
+export function initials(name) {
+  const [local] = name.replace(/[^\p{L}\p{N}\s@]/gu, '').split('@');
+  const words = local.trim().split(/\s+/u);
+  const outer = words.length > 1 ? [words[0], words[words.length - 1]] : words;
+  const letters = outer.map((word) => [...word][0] ?? '');
+  return letters.join('').toLocaleUpperCase() || '·';
+}

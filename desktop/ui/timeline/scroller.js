@@ -1,0 +1,107 @@
+import {childrenOf} from '../lib/dom.js';
+
+/** Distance from the bottom within which the list follows new messages, pixels. */
+const FOLLOW_DISTANCE = 60;
+/** Distance from an end within which more is loaded, in heights of the viewport. */
+const PRELOAD_DISTANCE = 2;
+
+/** Owns the scroll position of the timeline. Whatever changes, the message that the user reads stays in its place. */
+export class Scroller {
+  /** Whether the newest message is in view, and stays so. */
+  isFollowing = true;
+  /**
+   * The first visible entry, and its distance from the top of the viewport.
+   * @type {{key: string | undefined, top: number} | null}
+   */
+  #anchor = null;
+  #viewport;
+  #entries;
+  #timeline;
+
+  /**
+   * @param {HTMLElement} viewport
+   * @param {HTMLElement} entries
+   * @param {{hasLater: boolean}} timeline
+   */
+  constructor(viewport, entries, timeline) {
+    this.#viewport = viewport;
+    this.#entries = entries;
+    this.#timeline = timeline;
+  }
+
+  get isNearTop() {
+    return this.#viewport.scrollTop < this.#viewport.clientHeight * PRELOAD_DISTANCE;
+  }
+
+  get isNearBottom() {
+    return this.#distanceToBottom < this.#viewport.clientHeight * PRELOAD_DISTANCE;
+  }
+
+  /** Remembers the position. Call it after each scroll. */
+  capture() {
+    this.isFollowing = !this.#timeline.hasLater && this.#distanceToBottom < FOLLOW_DISTANCE;
+    const first = this.#firstVisible();
+    this.#anchor = first ? {key: first.dataset.key, top: this.#offsetOf(first)} : null;
+  }
+
+  /** Returns to the remembered position. Call it after each change of the content or the size. */
+  restore() {
+    if (this.isFollowing && !this.#timeline.hasLater) {
+      this.#viewport.scrollTop = this.#viewport.scrollHeight;
+    } else if (this.#anchor) {
+      const entry = this.#entries.querySelector(`[data-key="${this.#anchor.key}"]`);
+      if (entry) this.#viewport.scrollTop += this.#offsetOf(entry) - this.#anchor.top;
+    }
+    this.capture();
+  }
+
+  /** Scrolls to the bottom. */
+  follow() {
+    this.isFollowing = true;
+    this.#anchor = null;
+    this.restore();
+  }
+
+  /**
+   * @param {Element} element
+   * @param {number} position Where its top goes, from 0 for the top of the viewport to 1 for the bottom.
+   */
+  scrollTo(element, position) {
+    this.#viewport.scrollTop += this.#offsetOf(element) - this.#viewport.clientHeight * position;
+    this.capture();
+  }
+
+  /**
+   * Returns whether an element is in the viewport or above it.
+   * @param {Element} element
+   */
+  hasReached(element) {
+    return element.getBoundingClientRect().top < this.#viewport.getBoundingClientRect().bottom;
+  }
+
+  get #distanceToBottom() {
+    const {scrollHeight, scrollTop, clientHeight} = this.#viewport;
+    return scrollHeight - scrollTop - clientHeight;
+  }
+
+  /** @param {Element} element */
+  #offsetOf(element) {
+    return element.getBoundingClientRect().top - this.#viewport.getBoundingClientRect().top;
+  }
+
+  /**
+   * A binary search, because this runs at each scroll event.
+   * @returns {HTMLElement | undefined}
+   */
+  #firstVisible() {
+    const entries = childrenOf(this.#entries);
+    const {top} = this.#viewport.getBoundingClientRect();
+    let [low, high] = [0, entries.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (entries[middle].getBoundingClientRect().bottom <= top) low = middle + 1;
+      else high = middle;
+    }
+    return entries[low];
+  }
+}

@@ -1,0 +1,109 @@
+/** Buttons, fields and forms that look the same on every screen. */
+
+/** @import {Child, Props} from '../lib/dom.js' */
+/** @import {IconName} from './icons.js' */
+
+import {h} from '../lib/dom.js';
+import {icon} from './icons.js';
+
+/** @typedef {() => unknown} Action */
+
+/**
+ * Creates a button that does not submit its form.
+ * @param {string} className
+ * @param {Action} action
+ * @param {Props} props
+ * @param {...Child} children
+ */
+export function plainButton(className, action, props, ...children) {
+  return h('button', {type: 'button', class: className, onclick: () => action(), ...props}, children);
+}
+
+/**
+ * @param {string} label
+ * @param {Action} action
+ * @param {'main' | 'danger' | ''} [look]
+ * @param {Props} [props]
+ */
+export const button = (label, action, look = '', props = {}) => plainButton(`button ${look}`, action, props, label);
+
+/**
+ * @param {string} label
+ * @param {Action} action
+ */
+export const linkButton = (label, action) => plainButton('link', action, {}, label);
+
+/**
+ * @param {IconName} name
+ * @param {string} label For screen readers.
+ * @param {Action} action
+ * @param {Props} [props]
+ */
+export function iconButton(name, label, action, props = {}) {
+  const {class: more = '', ...rest} = props;
+  return plainButton(`icon-button ${more}`, action, {'aria-label': label, ...rest}, icon(name));
+}
+
+/**
+ * Creates a row of a list that can be clicked.
+ * @param {Action} action
+ * @param {...Child} children
+ */
+export const choice = (action, ...children) => plainButton('choice', action, {}, children);
+
+/** @param {string} label */
+export const submitButton = (label) => h('button.button.main', {}, label);
+
+/**
+ * Creates the row of buttons at the end of a form or dialog.
+ * @param {...Child} buttons
+ */
+export const buttonRow = (...buttons) => h('div.actions', {}, buttons);
+
+/**
+ * @param {string} label
+ * @param {HTMLElement} input
+ * @param {string} [hint]
+ */
+export const field = (label, input, hint) =>
+  h('label.field', {}, h('span', {}, label), input, hint && h('small', {}, hint));
+
+/**
+ * @param {string} label
+ * @param {HTMLInputElement} checkbox
+ */
+export const checkboxField = (label, checkbox) => h('label.check', {}, checkbox, label);
+
+/**
+ * Creates a form that calls an action instead of navigating.
+ * @param {Action} submit
+ * @param {...Child} children
+ */
+export function form(submit, ...children) {
+  const onsubmit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    submit();
+  };
+  return h('form', {onsubmit}, children);
+}
+
+/**
+ * Creates a search field in which Enter clicks the first result.
+ * @param {string} label
+ * @param {Element} results
+ * @param {Action} search
+ */
+export function searchField(label, results, search) {
+  const onkeydown = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    results.querySelector('button')?.click();
+  };
+  return h('input', {
+    'type': 'search',
+    'placeholder': label,
+    'aria-label': label,
+    'oninput': () => search(),
+    onkeydown,
+  });
+}
