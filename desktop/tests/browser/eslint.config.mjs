@@ -1,20 +1,27 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
+const PAGES = ['desktop/ui/**/*.js', 'relay/admin/**/*.js'];
+const STATE = ['desktop/ui/{state,i18n}/**/*.js'];
+
 export default [
   js.configs.recommended,
   {
-    files: ['**/ui/**/*.js', '**/admin/*.js'],
-    languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}},
-  },
-  {files: ['**/*.mjs'], languageOptions: {globals: {...globals.node, ...globals.browser}}},
-  {
     rules: {
       'eqeqeq': 'error',
-      'no-var': 'error',
-      'prefer-const': ['error', {destructuring: 'all'}],
+      // Prettier does not wrap comments and strings.
+      'max-len': ['error', {code: 120}],
       'no-eval': 'error',
       'no-implied-eval': 'error',
+      'no-var': 'error',
+      'prefer-const': ['error', {destructuring: 'all'}],
     },
   },
+  {files: PAGES, rules: {'max-lines-per-function': ['error', {max: 70}], 'no-nested-ternary': 'error'}},
+  {files: PAGES, ignores: STATE, languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}}},
+  // Without `document` and `window`, so that unit tests can run it.
+  {files: STATE, languageOptions: {globals: globals['shared-node-browser']}},
+  // A translation is searched for, so it stays on one line.
+  {files: ['desktop/ui/i18n/??.js'], rules: {'max-len': 'off'}},
+  {files: ['**/*.mjs'], languageOptions: {globals: {...globals.node, ...globals.browser}}},
 ];

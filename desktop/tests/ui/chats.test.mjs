@@ -1,0 +1,146 @@
+import assert from 'node:assert/strict';
+import {afterEach, beforeEach, mock, test} from 'node:test';
+import {ChatRows} from '../../ui/state/chat-rows.js';
+import {ChatStore, allows} from '../../ui/state/chats.js';
+import {chat, deferred, message, settled} from './fixtures.mjs';
+
+const [BOB, CAROL, DAVE] = ['bob@b.example', 'carol@b.example', 'dave@b.example'];
+
+beforeEach(() => mock.timers.enable({apis: ['setTimeout']}));
+afterEach(() => mock.timers.reset());
+
+/** Returns a loaded store, and its service, which lists two chats a page and records what is read. */
+async function setUp(...chats) {
+  const service = {chats, reads: [], people: [{alias: BOB, account: 'bob', shown: null}]};
+  const store = new ChatStore(async (method, {only, skip} = {}) => {
+    if (method !== 'chats') return {requests: [], people: service.people};
+    if (!skip) service.reads.push(only ?? 'all');
+    const all = structuredClone(service.chats);
+    await service.delay;
+    if (!only) return {chats: all.slice(skip, skip + 2), more: skip + 2 < all.length};
+    return {chats: only.map((key) => all.find((chat) => chat.key === key) ?? chat(key, {order: '', rooms: []}))};
+  });
+  await store.load();
+  service.reads = [];
+  return {service, store};
+}
+
+async function nextBatch() {
+  mock.timers.tick(100);
+  await settled();
+}
+
+const keys = (items) => items.map(({key}) => key);
+
+test('the store reads all pages of the list', async () => {
+  const {store} = await setUp(chat(BOB), chat(CAROL), chat(DAVE));
+  assert.deepEqual(keys(store.all), [BOB, CAROL, DAVE]);
+});
+
+test('changes are read in one batch, which reorders the list and keeps the objects', async () => {
+  const {service, store} = await setUp(chat(BOB), chat(CAROL), chat(DAVE));
+  const carol = store.find(CAROL);
+  Object.assign(service.chats[1], {order: 'a', unread: 2});
+  store.invalidate(CAROL);
+  store.invalidate(`room of ${CAROL}`);
+  store.onMessage(message(1));
+  await nextBatch();
+  assert.deepEqual(service.reads, [[CAROL, BOB]]);
+  assert.deepEqual(keys(store.all), [CAROL, BOB, DAVE]);
+  assert.equal(store.find(CAROL), carol);
+  assert.equal(carol.unread, 2);
+});
+
+test('an unknown chat or a new name of a sender makes the store read everything', async () => {
+  const {service, store} = await setUp(chat(BOB));
+  store.invalidate('another room');
+  await nextBatch();
+  store.onMessage(message(1, {sender_shown: {name: 'Bob', address: BOB}}));
+  await nextBatch();
+  assert.deepEqual(service.reads, ['all', 'all']);
+});
+
+test('a slow answer does not replace a newer one', async () => {
+  const {service, store} = await setUp(chat(BOB));
+  const slow = deferred();
+  service.delay = slow.promise;
+  void store.load();
+  await settled();
+  service.delay = undefined;
+  service.chats[0].unread = 1;
+  store.invalidate(BOB);
+  await nextBatch();
+  slow.resolve();
+  await settled();
+  assert.equal(store.find(BOB).unread, 1);
+});
+
+test('a new chat stays although the service does not list it, and a deleted one goes', async () => {
+  const {service, store} = await setUp(chat(BOB), chat(CAROL));
+  assert.deepEqual((await store.fetch(DAVE)).rooms, []);
+  service.chats.pop();
+  await store.load();
+  assert.deepEqual(keys(store.all), [DAVE, BOB]);
+  service.chats.pop();
+  store.invalidate(BOB);
+  store.invalidate(DAVE);
+  await nextBatch();
+  assert.deepEqual(keys(store.all), [DAVE]);
+});
+
+test('the unread count leaves out muted chats, and falls as soon as messages are read', async () => {
+  const muted = chat(DAVE, {unread: 1, muted_until: Date.now() + 60_000});
+  const {store} = await setUp(chat(BOB, {unread: 2}), chat(CAROL, {marked_unread: true}), muted);
+  assert.equal(store.unreadCount, 2);
+  const marking = store.markRead(store.find(BOB), [1, 2]);
+  assert.equal(store.unreadCount, 1);
+  await marking;
+});
+
+test('typing ends with a message, or when it is not repeated', async () => {
+  const {store} = await setUp(chat(BOB));
+  const type = () => store.onTyping({room: `room of ${BOB}`, account: 'bob', alias: BOB, typing: true, for_ms: 5000});
+  const typingAfter = (time) => (mock.timers.tick(time), store.typingIn(store.find(BOB)));
+  type();
+  assert.deepEqual(typingAfter(4000), [BOB]);
+  type();
+  assert.deepEqual([typingAfter(4000), typingAfter(1000)], [[BOB], []]);
+  type();
+  store.onMessage(message(1));
+  assert.deepEqual(typingAfter(0), []);
+});
+
+test('an action needs both the message and its chat to allow it', () => {
+  const possible = (action) => allows({disabled: ['reply']}, {actions: ['reply', 'star']}, action);
+  assert.deepEqual(['reply', 'star', 'edit'].filter(possible), ['star']);
+});
+
+function rowsOf(...all) {
+  const rows = new ChatRows({all, requests: [{room: 'r'}]});
+  rows.update();
+  return rows;
+}
+
+test('the list has requests first, and archived chats behind one row', () => {
+  const list = rowsOf(chat(BOB), chat(CAROL, {archived: true}));
+  assert.deepEqual(keys(list.rows), ['request r', BOB, 'archive']);
+  list.select(CAROL);
+  assert.deepEqual(keys(list.rows), ['archive', CAROL]);
+  list.toggleArchive();
+  assert.deepEqual(list.rows.at(-1), {kind: 'open-archive', key: 'archive', count: 1});
+});
+
+test('the cursor starts at the open chat and stops at the ends', () => {
+  const list = rowsOf(chat(BOB), chat(CAROL));
+  list.select(BOB);
+  const visited = [1, 1, -Infinity].map((step) => (list.move(step), list.active));
+  assert.deepEqual([visited, list.selected], [[CAROL, CAROL, 'request r'], BOB]);
+});
+
+test('of ten thousand chats only those near the viewport are rendered', () => {
+  const list = rowsOf(...Array.from({length: 10_000}, (_, index) => chat(`${index}@b.example`)));
+  const rangeAt = (scrollTop) => list.visibleRange({scrollTop, clientHeight: 500}, 50);
+  assert.deepEqual(rangeAt(0), {start: 0, end: 14});
+  assert.deepEqual(rangeAt(5025), {start: 96, end: 115});
+  assert.equal(rangeAt(499_550).end, 10_001);
+});

@@ -1,0 +1,105 @@
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {CallError} from '../../ui/api/call-error.js';
+import de from '../../ui/i18n/de.js';
+import en from '../../ui/i18n/en.js';
+import {formatDuration, formatSize} from '../../ui/i18n/format.js';
+import {loadLanguage, t} from '../../ui/i18n/texts.js';
+import {fromBase64url, toBase64url} from '../../ui/lib/base64url.js';
+import {lastMessageText} from '../../ui/state/chat-texts.js';
+import {errorText} from '../../ui/state/error-text.js';
+import {eventText} from '../../ui/state/event-text.js';
+import {excerpt} from '../../ui/state/excerpt.js';
+import {sampleOffsets} from '../../ui/state/files.js';
+import {initials} from '../../ui/state/names.js';
+import {isOnlyEmoji, tokenize} from '../../ui/state/rich-text.js';
+import {chat, message, plain} from './fixtures.mjs';
+
+const PEOPLE = {ownAccount: 'alice', nameOfAccount: (account) => account.toUpperCase()};
+
+test('a translation has the placeholders of the English text', () => {
+  const placeholders = (text) => new Set((text.other ?? text).match(/\{\w+\}/g));
+  for (const [key, text] of Object.entries(en)) assert.deepEqual(placeholders(de[key]), placeholders(text), key);
+});
+
+test('the first preferred language that has texts is chosen, or else English', async (context) => {
+  context.after(() => loadLanguage([]));
+  assert.deepEqual(await loadLanguage([null, 'fr', 'de-AT', 'en']), {lang: 'de', dir: 'ltr'});
+  assert.equal(t('cancel'), de.cancel);
+  assert.equal((await loadLanguage(['fr'])).lang, 'en');
+});
+
+test('a number selects the plural, and a name is isolated', () => {
+  assert.deepEqual(
+    [1, 1200].map((n) => t('group.members', {n})),
+    ['1 member', '1,200 members'],
+  );
+  assert.equal(t('write.to', {name: 'Bob'}), 'Write to \u2068Bob\u2069');
+});
+
+test('durations and sizes are short', () => {
+  assert.deepEqual([0, 65, 3599.6].map(formatDuration), ['0:00', '1:05', '1:00:00']);
+  assert.deepEqual([1, 2400, 2_400_000].map(formatSize), ['1 byte', '2 kB', '2.4 MB']);
+});
+
+test('an error is translated by its code, or keeps its message', () => {
+  assert.equal(errorText(new CallError('wrong-passphrase', 'wrong')), en['error.passphrase']);
+  assert.equal(errorText(new CallError('new-code', 'try later')), 'try later');
+});
+
+test('an event names its people, and the user as "you"', () => {
+  const text = (news) => plain(eventText({news, text: 'in English'}, PEOPLE));
+  assert.equal(text({news: 'added', by: 'bob', accounts: ['alice', 'carol']}), 'BOB added you and CAROL');
+  assert.equal(text({news: 'banned', by: 'alice', accounts: ['bob']}), 'You banned BOB');
+  assert.equal(text({news: 'left', accounts: ['alice']}), 'You left');
+  assert.equal(text({news: 'role', by: 'alice', account: 'bob', role: 'admin'}), 'BOB: now an admin');
+  assert.equal(text({news: 'pinned', by: null, pinned: false}), 'Somebody unpinned a message');
+  assert.equal(text({news: 'returned', account: 'bob'}), 'in English');
+});
+
+test('the last message of a chat is one line, with its sender where that is not obvious', () => {
+  const line = (kind, fields) => lastMessageText(chat('key', {kind, last: message(1, fields)}), PEOPLE);
+  assert.equal(line('direct', {text: ' one\ntwo', files: [{media_type: 'image/png'}]}), 'Picture · one');
+  assert.equal(line('direct', {direction: 'out', content: 'deleted'}), 'You: Message deleted');
+  assert.equal(line('group', {}), 'bob@b.example: text 1');
+});
+
+test('links end before punctuation, and only web links are links', () => {
+  const found = tokenize('(https://a.example/x), @bob@b.example. posthouse:join/abc ftp://a.example');
+  assert.deepEqual(
+    found.filter(({kind}) => kind !== 'text'),
+    [
+      {kind: 'url', text: 'https://a.example/x'},
+      {kind: 'mention', text: '@bob@b.example'},
+      {kind: 'invite', text: 'posthouse:join/abc'},
+    ],
+  );
+});
+
+test('up to three emoji without other text are large', () => {
+  assert.deepEqual(['❤️', '👍🏽 🌹 👨‍👩‍👧', '🌹🌹🌹🌹', 'a🌹', '1', ' '].filter(isOnlyEmoji), ['❤️', '👍🏽 🌹 👨‍👩‍👧']);
+});
+
+test('an excerpt begins shortly before the first match, and takes the query literally', () => {
+  const parts = excerpt(`${'a'.repeat(100)}\n\nC++ or ccc`, '"c++"');
+  assert.deepEqual(parts, [
+    {text: `…${'a'.repeat(39)} `, isMatch: false},
+    {text: 'C++', isMatch: true},
+    {text: ' or ccc', isMatch: false},
+  ]);
+});
+
+test('initials come from the first and the last word', () => {
+  assert.deepEqual(['Bob van Birke', 'bob@b.example', '🌹'].map(initials), ['BB', 'B', '·']);
+});
+
+test('a file is sampled from its first chunk to its last', () => {
+  const MIB = 2 ** 20;
+  assert.deepEqual([0, 1, 8.5 * MIB].map(sampleOffsets), [[], [0], [0, 2 * MIB, 4 * MIB, 6 * MIB, 8 * MIB]]);
+});
+
+test('base64url has no padding and survives a round trip', () => {
+  const bytes = Uint8Array.of(0xfb, 0xff, 0xfe, 0x01);
+  assert.equal(toBase64url(bytes), '-__-AQ');
+  assert.deepEqual(fromBase64url('-__-AQ'), bytes);
+});
