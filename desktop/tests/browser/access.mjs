@@ -55,10 +55,8 @@ const faint = (page, least) =>
       const back = behind(element);
       const [one, other] = [light(over(read(getComputedStyle(element).color), back)), light(back)];
       const contrast = (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05);
-      if (contrast < least)
-        found.push(
-          `${contrast.toFixed(2)} ${walker.currentNode.textContent.trim().slice(0, 40)} (${element.className || element.tagName})`,
-        );
+      const text = walker.currentNode.textContent.trim().slice(0, 40);
+      if (contrast < least) found.push(`${contrast.toFixed(2)} ${text} (${element.className || element.tagName})`);
     }
     return [...new Set(found)];
   }, least);

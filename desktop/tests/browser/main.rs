@@ -1,4 +1,5 @@
-//! The page in a real browser, with real relays: each test runs a script of this folder with Playwright.
+//! The page in a real browser, with real relays: each test runs a script of this folder with Playwright. One test runs the
+//! page's unit tests in `tests/ui`, which need only Node.js.
 #![expect(clippy::print_stdout, reason = "the scripts tell what they measure")]
 
 use std::path::{Path, PathBuf};
@@ -88,6 +89,17 @@ async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
     Ok(())
 }
 
+#[tokio::test]
+async fn the_unit_tests_of_the_page_pass() -> Result<()> {
+    let Some(node) = tools::require("node", HOW)? else { return Ok(()) };
+    // Without arguments, Node.js runs each `*.test.mjs` of its folder.
+    let output = Command::new(node).arg("--test").current_dir(folder().join("../ui")).output().await?;
+    let report = String::from_utf8_lossy(&output.stdout);
+    ensure!(output.status.success(), "{report}{}", String::from_utf8_lossy(&output.stderr));
+    ensure!(!report.lines().any(|line| line.ends_with(" pass 0")), "no test was found:\n{report}");
+    Ok(())
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn two_people_live_through_the_story() -> Result<()> {
     run("story.mjs").await
@@ -100,7 +112,12 @@ async fn everything_is_possible_by_keyboard_and_ear() -> Result<()> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_long_history_stays_in_its_place() -> Result<()> {
-    run("measure.mjs").await
+    run_with("measure.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_small_features_of_everyday_use_work() -> Result<()> {
+    run_with("everyday.mjs", &["a.localhost"]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -6,12 +6,13 @@
 
 import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {ARGS, Person, checkProblems, play, run, setup} from './stage.mjs';
+import {ARGS, Person, checkProblems, does, play, run, setup} from './stage.mjs';
 import {chromium} from 'playwright-core';
 
 const LONG = Number(process.env.POSTHOUSE_HISTORY ?? 2000);
 const SHORT = 100;
-const ROUNDS = 5;
+/** Repetitions of each timing. No bound depends on the timings, so only a run for the figures repeats them. */
+const ROUNDS = process.env.POSTHOUSE_HISTORY ? 5 : 1;
 /** Messages through which the test scrolls. */
 const SCROLLED = 10_000;
 /** Bounds that hold on a busy machine too: pixels by which what is read may move, and messages in the document. */
@@ -88,7 +89,7 @@ async function scroll(page) {
   while (still < 3 && seen.size < SCROLLED) {
     const top = await page.evaluate(() => document.querySelector('.messages').scrollTop);
     await page.mouse.wheel(0, -6000);
-    // The wheel has done its work when the list stands still in several pictures. What moves later was not moved by the person.
+    // The scroll has ended when the list has not moved for several frames. Any later movement is a fault.
     await page.evaluate(
       () =>
         new Promise((resolve) => {
@@ -120,8 +121,8 @@ async function scroll(page) {
 const memory = (pid) => Number(/Pss:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))[1]) / 1024;
 
 await play(async (cast) => {
-  const peer = cast(await new Person('bob', 'b.localhost').start());
-  await peer.register();
+  const peer = new Person('bob', 'a.localhost');
+  await does(peer.name, 'register', peer.alias, '--relay', peer.relay);
   const people = [];
   for (const [name, count] of [
     ['short', SHORT],

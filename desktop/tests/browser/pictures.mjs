@@ -1,5 +1,6 @@
 /**
- * Takes a picture of each screen, to be looked at by a person: `PICTURES=folder cargo test -p posthouse-desktop --test browser pictures`.
+ * Takes a picture of each screen, for a person to look at:
+ * `PICTURES=folder cargo test -p posthouse-desktop --test browser pictures`.
  */
 
 import {mkdirSync} from 'node:fs';
@@ -13,7 +14,13 @@ mkdirSync(FOLDER, {recursive: true});
 async function landscape(colours) {
   const page = await browser.newPage({viewport: {width: 1200, height: 800}});
   await page.evaluate(([sky, hill, sun]) => {
-    document.body.style.cssText = `margin: 0; height: 100vh; background: radial-gradient(circle at 70% 35%, ${sun} 0 9%, transparent 10%), radial-gradient(ellipse at 20% 115%, ${hill} 0 50%, transparent 51%), radial-gradient(ellipse at 85% 125%, ${hill} 0 55%, transparent 56%), linear-gradient(${sky}, #fff7e8)`;
+    const layers = [
+      `radial-gradient(circle at 70% 35%, ${sun} 0 9%, transparent 10%)`,
+      `radial-gradient(ellipse at 20% 115%, ${hill} 0 50%, transparent 51%)`,
+      `radial-gradient(ellipse at 85% 125%, ${hill} 0 55%, transparent 56%)`,
+      `linear-gradient(${sky}, #fff7e8)`,
+    ];
+    document.body.style.cssText = `margin: 0; height: 100vh; background: ${layers.join(', ')}`;
   }, colours);
   const buffer = await page.screenshot({type: 'jpeg', quality: 85});
   await page.close();

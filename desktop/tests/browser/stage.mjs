@@ -188,6 +188,15 @@ export class Person {
     await this.page.locator('.entries').getByText(text, {exact: false}).first().waitFor();
   }
 
+  /** Chooses an item in the menu of a message. */
+  async act(text, item) {
+    await this.page
+      .locator('.message', {hasText: text})
+      .last()
+      .click({button: 'right', position: {x: 5, y: 5}});
+    await this.page.getByRole('menuitem', {name: item}).click();
+  }
+
   /** Opens a chat of the list. */
   async choose(title) {
     await this.page.locator('.chat-row', {has: this.page.locator('.chat-name', {hasText: title})}).click();

@@ -2,15 +2,6 @@
 
 import {Person, ask, checkProblems, play} from './stage.mjs';
 
-/** Chooses something in the menu of a message. */
-async function act(person, text, action) {
-  await person.page
-    .locator('.message', {hasText: text})
-    .last()
-    .click({button: 'right', position: {x: 5, y: 5}});
-  await person.page.getByRole('menuitem', {name: action}).click();
-}
-
 /** Returns a picture of noise, which is too long for a message. */
 async function noise(page, side) {
   const address = await page.evaluate((side) => {
@@ -41,7 +32,7 @@ await play(async (cast) => {
   await alice.page.locator('.message', {hasText: 'Hello Bob'}).getByLabel('Read', {exact: true}).waitFor();
 
   console.log('reply, react, edit, delete');
-  await act(alice, 'Hello Alice', 'Reply');
+  await alice.act('Hello Alice', 'Reply');
   await alice.say('How are the <b>roses</b>?');
   await bob.page.locator('.quote', {hasText: 'Hello Alice'}).waitFor();
   await bob.page.locator('.message', {hasText: 'roses'}).click({button: 'right', position: {x: 5, y: 5}});
@@ -53,7 +44,7 @@ await play(async (cast) => {
   await bob.sees('How are the tulips?');
   await bob.say('A slip of the pen');
   await alice.sees('A slip of the pen');
-  await act(bob, 'A slip', 'Delete');
+  await bob.act('A slip', 'Delete');
   await bob.page.getByRole('button', {name: 'Delete', exact: true}).click();
   await alice.page.getByText('Message deleted').first().waitFor();
 

@@ -1,0 +1,102 @@
+/** The small features of the composer, the menu of a message, the chat list and the settings, in one window. */
+
+import assert from 'node:assert/strict';
+import {Person, checkProblems, does, keyOf, play} from './stage.mjs';
+
+const BOB = 'bob@a.localhost';
+
+async function composer(alice) {
+  const {page} = alice;
+  const input = page.getByLabel('Write a message');
+  await input.fill('Look @bo');
+  await page.getByRole('option', {name: BOB}).and(page.locator('button')).waitFor();
+  await input.press('Tab');
+  await input.pressSequentially(':tulip');
+  await page.getByRole('option', {name: 'tulip'}).click();
+  await page.getByRole('button', {name: 'Emoji'}).click();
+  await page.getByRole('searchbox').fill('sunflower');
+  await page.getByRole('button', {name: 'sunflower'}).click();
+  assert.equal(await input.inputValue(), `Look @${BOB} 🌷🌻`);
+
+  await alice.choose(BOB);
+  await page.locator('.chat-row', {hasText: 'Draft: Look'}).waitFor();
+  await alice.choose('Garden');
+  await input.press('Enter');
+  await page.locator('.mention', {hasText: BOB}).waitFor();
+
+  await input.fill('unfinished');
+  await alice.act('Look', 'Edit');
+  await input.press('Escape');
+  assert.equal(await input.inputValue(), 'unfinished');
+
+  await input.fill('x'.repeat(50_000));
+  await input.press('Enter');
+  await page.getByRole('button', {name: 'Send as a file'}).click();
+  await page.getByRole('button', {name: 'Remove \u2068text.txt'}).click();
+  await page.getByRole('button', {name: 'Record a voice message'}).click();
+  await page.getByRole('button', {name: 'Discard the recording'}).click();
+  await input.waitFor();
+}
+
+async function messageMenu(alice) {
+  const {page} = alice;
+  await alice.act('Look', 'Who has it');
+  await page.getByRole('dialog').getByText(BOB).waitFor();
+  await page.keyboard.press('Escape');
+  await alice.act('Look', 'Pin for everybody');
+  await alice.sees('You pinned a message');
+  await alice.act('Look', 'Forward');
+  await page.getByRole('dialog').getByRole('button', {name: BOB}).click();
+  await page.locator('.chat-row', {hasText: BOB}).first().getByText('You: Look').waitFor();
+  await alice.choose(BOB);
+  await alice.sees('Forwarded');
+  await alice.act('Hello Alice', 'Mark for yourself');
+  await page.locator('.message', {hasText: 'Hello Alice'}).locator('.meta .icon').waitFor();
+}
+
+async function chatList(alice) {
+  const {page} = alice;
+  await page.getByRole('button', {name: 'Details'}).click();
+  await page.getByText('Marked by you').click();
+  await page.locator('.panel').getByRole('button', {name: 'Hello Alice'}).click();
+  await page.locator('.found', {hasText: 'Hello Alice'}).waitFor();
+  await page.getByRole('button', {name: 'Mark as unread'}).click();
+  await page.waitForFunction(() => document.title === '(1) Posthouse');
+  await page.getByRole('button', {name: 'Mute'}).click();
+  await page.getByRole('button', {name: 'Unmute'}).waitFor();
+  assert.equal(await page.title(), 'Posthouse');
+  await page.getByRole('button', {name: 'Archive'}).click();
+  await page.getByRole('option', {name: '1 archived chat'}).waitFor();
+  await alice.choose('Garden');
+  await page.getByRole('listbox', {name: 'Chats'}).press('End');
+  await page.keyboard.press('Enter');
+  await page.getByRole('option', {name: 'All chats'}).waitFor();
+  await alice.choose(BOB);
+  await page.locator('.chat-row.selected:not(.unread)').waitFor();
+}
+
+async function settings({page}) {
+  await page.getByRole('button', {name: 'Settings'}).click();
+  await page.getByRole('tab', {name: 'Appearance'}).click();
+  await page.getByLabel('Colours').selectOption('Dark');
+  await page.locator('html[data-theme=dark]').waitFor();
+  await page.getByLabel('Language').selectOption('Deutsch');
+  await page.locator('html[lang=de][data-ready=open]').waitFor();
+}
+
+await play(async (cast) => {
+  const alice = cast(new Person('alice', 'a.localhost'));
+  await Promise.all(
+    ['alice', 'bob'].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', alice.relay)),
+  );
+  await does('bob', 'send', alice.alias, 'Hello Alice');
+  await does('alice', 'accept', BOB);
+  await does('alice', 'room', 'create', 'Garden', BOB);
+  await alice.start({args: keyOf('alice')});
+  await alice.choose('Garden');
+  for (const part of [composer, messageMenu, chatList, settings]) {
+    console.log(part.name);
+    await part(alice);
+  }
+  checkProblems(alice);
+});
