@@ -12,6 +12,7 @@ import {isCancelled} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
 import {debounce} from '../lib/timing.js';
+import {chats} from '../state/account.js';
 import {release} from '../state/attached-files.js';
 import {Draft} from '../state/draft.js';
 import {findEmoji} from '../state/emoji.js';
@@ -257,8 +258,8 @@ export class Composer {
   #storeDraftNow() {
     const text = this.#draft.storedText;
     if (text === this.#storedText) return;
-    this.#storedText = this.#chat.draft = text;
-    callQuietly('draft', {with: this.#chat.key, text});
+    this.#storedText = text;
+    void chats.saveDraft(this.#chat, text);
   }
 
   /** @param {FileOptions} [options] */

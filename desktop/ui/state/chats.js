@@ -186,6 +186,22 @@ export class ChatStore {
   }
 
   /**
+   * @param {Chat} chat
+   * @param {string} text
+   */
+  saveDraft(chat, text) {
+    chat.draft = text;
+    const stored = this.#call('draft', {with: chat.key, text}).catch(() => undefined);
+    // A read that is on its way has the old draft, and later ones must wait for the new one.
+    return this.#enqueue(async () => {
+      await stored;
+      if (chat.draft === text) return;
+      chat.draft = text;
+      this.changed.emit();
+    });
+  }
+
+  /**
    * Removes the user's own mark "unread" from a chat.
    * @param {Chat} chat
    */
