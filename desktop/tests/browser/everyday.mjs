@@ -22,7 +22,8 @@ async function composer(alice) {
   await page.locator('.chat-row', {hasText: 'Draft: Look'}).waitFor();
   await alice.choose('Garden');
   await input.press('Enter');
-  await page.locator('.mention', {hasText: BOB}).waitFor();
+  const sent = page.locator('.message', {has: page.locator('.mention', {hasText: BOB})});
+  await sent.getByLabel(/^(Sent|Delivered)$/).waitFor();
 
   await input.fill('unfinished');
   await alice.act('Look', 'Edit');

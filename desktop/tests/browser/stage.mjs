@@ -10,8 +10,33 @@ export const setup = JSON.parse(process.env.SETUP);
 const relays = new Map(setup.relays);
 const answers = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 
+/** Chromium reads only the last `--disable-features`, so the second part repeats those of Playwright. */
+const DISABLED_FEATURES = [
+  // Hidden pages that each window would load. They cost more time than the page under test.
+  'SpareRendererForSitePerProcess',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxPopup',
+  // Network traffic of the browser itself, and what disturbs automation.
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'BlockOriginHeaderModificationOnRedirect',
+  'DestroyProfileOnBrowserClose',
+  'DialMediaRouteProvider',
+  'GlobalMediaControls',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'ThirdPartyStoragePartitioning',
+  'Translate',
+];
+
 /** Chromium contacts nobody by itself, and runs as root only without its sandbox. */
 export const ARGS = [
+  `--disable-features=${DISABLED_FEATURES.join(',')}`,
   '--disable-gpu',
   '--disable-smooth-scrolling',
   '--disable-quic',

@@ -185,5 +185,13 @@ await play(async (cast) => {
   await alice.page.reload();
   await alice.choose(bob.alias);
   await alice.sees('Is anybody there?');
+
+  console.log('lock and unlock');
+  await alice.page.getByRole('button', {name: 'Settings'}).click();
+  await alice.page.getByRole('tab', {name: 'Privacy'}).click();
+  await alice.page.getByRole('button', {name: 'Lock Posthouse'}).click();
+  await alice.page.getByLabel('Passphrase').fill('correct horse');
+  await alice.page.keyboard.press('Enter');
+  await alice.choose(bob.alias);
   checkProblems(alice, bob, laptop);
 });
