@@ -51,7 +51,7 @@ async function showChats() {
   await followAccount();
   shell = new Shell(root);
   if (me.hasUnseenWords) {
-    const showWords = () => attempt(() => call('desktop.show_words_again').then(showPhase));
+    const showWords = () => attempt(() => call('setup.show_words_again').then(showPhase));
     toast(t('words.unseen'), {label: t('words.show'), run: showWords});
   }
   if (firstRun?.profileName) callQuietly('profile_set', {name: firstRun.profileName});

@@ -8,7 +8,7 @@ import {h} from '../../ui/lib/dom.js';
 
 /** @import {Events, Methods} from '#api' */
 
-const {messages} = await call('history', {with: 'bob@b.example', limit: 1});
+const {messages} = await call('search', {text: 'roses', limit: 1});
 on('typing', ({for_ms}) => for_ms + messages[0].local);
 
 // @ts-expect-error: a misspelt method

@@ -5,6 +5,7 @@
 /** @import {Chat} from '../state/chats.js' */
 
 import {call} from '../api/connection.js';
+import {readHistory} from '../api/history.js';
 import {DAY, formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {fill, focused, h} from '../lib/dom.js';
@@ -114,8 +115,7 @@ async function findMessages(text, since, scope) {
     const request = call('search', {text, limit, with: scope?.key, since, until: since && since + DAY});
     return (await request.catch(() => undefined))?.messages ?? [];
   }
-  if (!scope || !since) return [];
-  return (await call('history', {with: scope.key, since, limit, offline: true, mark_read: false})).messages;
+  return scope && since ? readHistory({with: scope.key, since, limit}) : [];
 }
 
 /**

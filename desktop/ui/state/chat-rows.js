@@ -8,7 +8,7 @@ const OVERSCAN = 4;
 
 /**
  * @typedef {{kind: 'chat', key: string, chat: Chat}
- *   | {kind: 'request', key: string, request: ContactRequest}
+ *   | {kind: 'request', key: string, request: Request}
  *   | {kind: 'open-archive', key: string, count: number}
  *   | {kind: 'close-archive', key: string}} Row
  */

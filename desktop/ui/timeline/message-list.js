@@ -5,7 +5,8 @@
 /** @import {ReadHistory} from '../state/timeline.js' */
 /** @import {MessageActions} from './message-actions.js' */
 
-import {call, on} from '../api/connection.js';
+import {on} from '../api/connection.js';
+import {readHistory} from '../api/history.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, childrenOf, focused, h} from '../lib/dom.js';
 import {clamp} from '../lib/numbers.js';
@@ -139,8 +140,7 @@ export class MessageList {
   /** @type {ReadHistory} */
   async #readHistory({before, after, limit}) {
     try {
-      const params = {with: this.#chat.key, before, after, limit, offline: true, mark_read: false};
-      return (await call('history', params)).messages;
+      return await readHistory({with: this.#chat.key, before, after, limit});
     } catch (error) {
       // A new chat is not in the vault before its first message.
       if (this.#chat.rooms.length === 0) return [];

@@ -7,6 +7,7 @@
 
 import {NO_WAIT, call} from '../../api/connection.js';
 import {fileUrl} from '../../api/files.js';
+import {readHistory} from '../../api/history.js';
 import {formatDuration, formatShort, formatSize} from '../../i18n/format.js';
 import {t} from '../../i18n/texts.js';
 import {append, classes, h} from '../../lib/dom.js';
@@ -99,10 +100,7 @@ async function timerSetting(chat) {
  * @param {Chat} chat
  * @param {Omit<Params<'history'>, 'with'>} filter
  */
-async function readHistory(chat, filter) {
-  const history = call('history', {with: chat.key, offline: true, mark_read: false, ...filter});
-  return (await history.catch(() => undefined))?.messages ?? [];
-}
+const messagesOf = (chat, filter) => readHistory({with: chat.key, ...filter}).catch(() => []);
 
 /**
  * @param {Chat} chat
@@ -110,7 +108,7 @@ async function readHistory(chat, filter) {
  * @param {Panel} panel
  */
 async function markedMessages(chat, mark, panel) {
-  const messages = await readHistory(chat, {pinned: mark === 'pinned', starred: mark === 'starred', limit: MAX_MARKED});
+  const messages = await messagesOf(chat, {pinned: mark === 'pinned', starred: mark === 'starred', limit: MAX_MARKED});
   const rows = messages.map(({local, text, files, sent}) =>
     choice(
       () => panel.openChat(chat.key, local),
@@ -133,7 +131,7 @@ function fileList(chat) {
 
   /** @param {number} [before] */
   async function loadPage(before) {
-    const messages = await readHistory(chat, {limit: FILES_PAGE_SIZE, before});
+    const messages = await messagesOf(chat, {limit: FILES_PAGE_SIZE, before});
     const files = messages.toReversed().flatMap((message) => (message.files ?? []).map((file) => ({message, file})));
     const pictures = files.filter(({file}) => isVisual(file)).map(thumbnail);
     const others = files.filter(({file}) => !isVisual(file) && !file.once).map(fileRow);

@@ -88,7 +88,7 @@ export class FirstRun {
     const unlock = async () => {
       error.show('');
       try {
-        await call('desktop.unlock', {text: passphrase.input.value});
+        await call('setup.unlock', {passphrase: passphrase.input.value});
         this.finish();
       } catch (reason) {
         error.show(errorText(reason));

@@ -15,8 +15,8 @@ export function showLink(flow) {
   const alias = aliasField(t('address'));
   const relay = relayField(flow);
   const submit = async (/** @type {string} */ passphrase) => {
-    await showCode(flow, await call('desktop.link', {alias: alias.input.value, relay: relay.input.value, passphrase}));
-    const {number} = await call('desktop.link_number');
+    await showCode(flow, await call('setup.link', {alias: alias.input.value, relay: relay.input.value, passphrase}));
+    const {number} = await call('setup.link_number');
     showNumber(flow, number);
   };
   flow.showStep(t('link.this'), h('p', {}, t('link.this.about')), stepForm(flow, [alias, relay], t('next'), submit));
@@ -45,7 +45,7 @@ function showNumber(flow, number) {
   const answer = async (/** @type {boolean} */ yes) => {
     flow.showStep(t('link.this'), h('p', {role: 'status'}, yes ? t('link.waits') : '…'));
     try {
-      await call('desktop.link_finish', {yes});
+      await call('setup.link_finish', {yes});
       if (yes) flow.finish();
       else flow.showWelcome();
     } catch (error) {

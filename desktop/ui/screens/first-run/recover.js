@@ -28,7 +28,7 @@ export function showRecover(flow) {
       backup: file && (await upload(file, file.name)),
     });
     flow.finish();
-    if (losses?.missing_files || losses?.damaged) showLosses(losses);
+    if (losses.missing_files > 0 || losses.damaged) showLosses(losses);
   };
   const fields = [
     alias,

@@ -27,7 +27,7 @@ export function showRegister(flow) {
       await register(flow, registration);
     } catch (error) {
       if (codeOf(error) !== 'proof-required') throw error;
-      const rules = await prove(registration, 'rules');
+      const rules = await call('setup.rules', {passphrase});
       await (rules.registration === 'sign-in' ? signIn : askForAddress)(flow, registration);
     }
   };
@@ -39,15 +39,9 @@ export function showRegister(flow) {
  * @param {Registration} registration
  */
 async function register(flow, registration) {
-  await call('desktop.register', registration);
+  await call('setup.register', registration);
   await showWords(flow);
 }
-
-/**
- * @param {Registration} registration
- * @param {string} step
- */
-const prove = ({invite, passphrase}, step, text = '') => call('desktop.prove', {step, text, invite, passphrase});
 
 /**
  * @param {Flow} flow
@@ -57,7 +51,8 @@ function askForAddress(flow, registration) {
   const props = {required: true, dir: 'ltr', autocomplete: 'email'};
   const address = textField(t('proof.address'), props, t('proof.address.about'));
   const submit = async () => {
-    await prove(registration, 'send', address.input.value);
+    const {invite, passphrase} = registration;
+    await call('setup.send_code', {address: address.input.value, invite, passphrase});
     askForCode(flow, registration, address.input.value);
   };
   flow.showStep(t('proof'), stepForm(flow, [address], t('proof.send'), submit));
@@ -72,7 +67,7 @@ function askForCode(flow, registration, address) {
   const props = {required: true, dir: 'ltr', inputmode: 'numeric', autocomplete: 'one-time-code'};
   const code = textField(t('proof.code'), props, t('proof.code.about', {address}));
   const submit = async () => {
-    await prove(registration, 'enter', code.input.value);
+    await call('setup.enter_code', {code: code.input.value, passphrase: registration.passphrase});
     await register(flow, registration);
   };
   flow.showStep(t('proof'), stepForm(flow, [code], t('next'), submit));
@@ -84,7 +79,8 @@ function askForCode(flow, registration, address) {
  * @param {Registration} registration
  */
 async function signIn(flow, registration) {
-  const {url, code, interval_ms} = await prove(registration, 'sign-in');
+  const {passphrase} = registration;
+  const {url, code, interval_ms} = await call('setup.sign_in', {passphrase});
   const href = /^https?:/.test(url) ? url : '';
   const link = h('a.button.main', {href, target: '_blank', rel: 'noreferrer'}, t('sign-in.open'));
   flow.showStep(t('sign-in'), [
@@ -96,7 +92,7 @@ async function signIn(flow, registration) {
     do {
       await sleep(interval_ms);
       if (!link.isConnected) return;
-    } while (!(await prove(registration, 'signed-in')));
+    } while (!(await call('setup.signed_in', {passphrase})).signed_in);
     await register(flow, registration);
   } catch (error) {
     if (link.isConnected) flow.showWelcome(errorText(error));

@@ -54,7 +54,7 @@ export function relayField({relayUrl}) {
 
 /** @param {Flow} flow */
 export const backButton = (flow) =>
-  linkButton(t('back'), () => call('desktop.link_cancel').finally(() => flow.showWelcome()));
+  linkButton(t('back'), () => call('setup.link_cancel').finally(() => flow.showWelcome()));
 
 /** Returns a line for an error. It is hidden until `show` gets a text. */
 export function errorLine() {

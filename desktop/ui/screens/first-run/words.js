@@ -13,7 +13,7 @@ const CHECKED_WORDS = 3;
 
 /** @param {Flow} flow */
 export async function showWords(flow) {
-  const {words} = await call('desktop.words');
+  const {words} = await call('setup.words');
   flow.showStep(t('words'), [
     h('p', {}, t('words.about')),
     h(
@@ -42,7 +42,7 @@ function checkWords(flow, words) {
     const isRight = questions.every(({word, input}) => input.value.trim().toLowerCase() === word);
     error.show(isRight ? '' : t('words.wrong'));
     if (!isRight) return;
-    await call('desktop.words_noted');
+    await call('setup.words_noted');
     flow.finish();
   };
   const elements = [...questions, error].map(({element}) => element);

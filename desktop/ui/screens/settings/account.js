@@ -40,7 +40,7 @@ export async function profilePage() {
 
 export async function privacyPage() {
   const [privacy, {people}] = await Promise.all([call('privacy'), call('contact_list')]);
-  const blocked = people.filter(({standing}) => standing === 'blocked');
+  const blocked = people.flatMap(({standing, alias}) => (standing === 'blocked' && alias ? [alias] : []));
   /** @type {[minutes: number, label: string][]} */
   const lockDelays = [
     [0, t('timer.off')],
@@ -54,7 +54,7 @@ export async function privacyPage() {
     switchRow(t('privacy.seen'), privacy.last_seen, (last_seen) => call('privacy', {last_seen})),
     blocked.length > 0 && h('section', {}, h('h3', {}, t('privacy.blocked')), blocked.map(blockedRow)),
     selectRow(t('lock.after'), lockDelays, settings.lock_after, (lock_after) => changeSettings({lock_after})),
-    choice(() => call('desktop.lock'), icon('lock'), t('lock')),
+    choice(() => call('setup.lock'), icon('lock'), t('lock')),
   ];
 }
 
@@ -70,8 +70,8 @@ export function backupPage() {
   return [h('p.quiet', {}, t('backup.about')), status, button(t('backup.now'), () => attempt(backUp), 'main')];
 }
 
-/** @param {{alias: string}} person */
-function blockedRow({alias}) {
+/** @param {string} alias */
+function blockedRow(alias) {
   const unblock = () => call('accept', {alias}).then(() => row.remove());
   /** @type {HTMLElement} */
   const row = h(
