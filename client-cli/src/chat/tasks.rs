@@ -5,20 +5,19 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use posthouse_client::{Conversation, Profile};
-use posthouse_spec::RoomId;
+use posthouse_service::command::message::MessageCommand;
+use posthouse_service::command::{Request, TimedRequest};
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::output::channel::{OutputItem, OutputSender};
+use posthouse_service::output::line::Line;
+use posthouse_service::vault::VaultConnection;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::messages::Load;
 use super::paths::download_folder;
-use crate::command::message::MessageCommand;
-use crate::command::{Request, TimedRequest};
-use crate::failure::{Exit, Failure};
 use crate::local::open;
-use crate::output::channel::{OutputItem, OutputSender};
-use crate::output::line::Line;
-use crate::vault::connection::VaultConnection;
 
 /// Maximum number of answers that wait to be shown.
 const PENDING_ANSWERS: usize = 64;
@@ -45,8 +44,10 @@ pub(crate) enum Purpose {
     Identity,
     /// Shows the list of chats.
     Chats,
-    /// Shows one chat.
-    Chat(RoomId),
+    /// Shows the chats of these conversations.
+    Changed(Vec<Conversation>),
+    /// Marks messages of a chat as read.
+    Read(Conversation),
     /// Shows contact requests.
     Requests,
     /// Shows messages of a chat. The number tells a request from later ones.
@@ -83,7 +84,7 @@ pub(crate) enum FileJob {
 impl Purpose {
     /// Returns whether the command changes something. Such commands run one after the other.
     fn changes_vault(&self) -> bool {
-        matches!(self, Self::Text(..) | Self::Action | Self::Quiet | Self::Draft(_))
+        matches!(self, Self::Text(..) | Self::Action | Self::Quiet | Self::Read(_) | Self::Draft(_))
     }
 }
 

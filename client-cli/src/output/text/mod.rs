@@ -15,10 +15,10 @@ pub(crate) mod room;
 use std::fmt::Write as _;
 
 use posthouse_client::{Device, Notice, Request, RoomChange};
+use posthouse_service::output::line::{ContactState, DeliveryLine, Line, Registered, SentLine, SentState};
 use posthouse_spec::room::RoomKind;
 
 use self::room::name;
-use super::line::{ContactState, DeliveryLine, Line, Registered, SentLine, SentState};
 use super::style::{Style, clean, indented};
 
 /// Number of words of the recovery code on one line.
@@ -79,8 +79,10 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             let numbers: Vec<String> = messages.iter().map(|local| local.to_string()).collect();
             style.dim(&format!("gone: {}", numbers.join(", ")))
         }
+        // Only methods return these.
+        Line::Chat(_) | Line::FilePart(_) => String::new(),
         // A terminal gets the picture itself.
-        Line::Preview(_) | Line::FilePart(_) => String::new(),
+        Line::Preview(_) => String::new(),
         Line::Picture(picture) => files::picture(picture, style),
         Line::Saved(saved) => format!("saved {}", clean(&saved.path)),
         Line::Transfer(transfer) => files::progress(transfer, style),
