@@ -13,9 +13,9 @@ use crate::output::style::{Style, clean, day, hanging, indented, now, time};
 
 /// Indentation of a line that belongs to the one above it.
 pub(crate) const BELOW: usize = 4;
-/// What stands in front of a line of a quoted text.
+/// Prefix of each line of a quoted text.
 const QUOTED: &str = "\n    > ";
-/// Column in which the text of a message begins on a terminal, behind the time and the number.
+/// Column in which the text of a message begins on a terminal, after the time and the number.
 pub(crate) const TEXT_COLUMN: usize = 12;
 
 /// A message and everything that is known of it.
@@ -54,7 +54,7 @@ pub(super) fn whole(message: &Message, style: Style) -> String {
     line
 }
 
-/// What somebody did to a message.
+/// Formats a reaction, edit or deletion.
 pub(super) fn marked(marked: &MessageUpdate, style: Style) -> String {
     let by = name(marked.alias.as_ref(), Some(&marked.account));
     let with = marked.reaction.as_deref().map(clean).unwrap_or_default();
@@ -104,7 +104,7 @@ fn who(message: &Message) -> String {
         (Direction::Out, None) => "you".to_owned(),
         (Direction::In, _) => {
             let alias = name(message.sender.as_ref(), message.account.as_ref());
-            // Commands take the address, so it also stands beside a name that the user gave.
+            // Commands take the address, so it also appears beside a name that the user gave.
             match message.shown_sender() {
                 Some(shown) if shown.name != alias => format!("{} ({alias})", shown.name),
                 _ => alias,
@@ -121,7 +121,7 @@ fn name(alias: Option<&Alias>, account: Option<&AccountId>) -> String {
     }
 }
 
-/// Returns the text of a poll with the voters behind each answer.
+/// Returns the text of a poll with the voters after each answer.
 pub(crate) fn with_votes(poll: &Poll) -> String {
     let mut text = poll.question.clone();
     for answer in &poll.answers {
