@@ -2,12 +2,6 @@
 
 import {Person, ask, checkProblems, play} from './stage.mjs';
 
-/** Chooses something in the menu of a message. */
-async function act(person, text, action) {
-  await person.page.locator('.message', {hasText: text}).last().click({button: 'right', position: {x: 5, y: 5}});
-  await person.page.getByRole('menuitem', {name: action}).click();
-}
-
 /** Returns a picture of noise, which is too long for a message. */
 async function noise(page, side) {
   const address = await page.evaluate((side) => {
@@ -38,7 +32,7 @@ await play(async (cast) => {
   await alice.page.locator('.message', {hasText: 'Hello Bob'}).getByLabel('Read', {exact: true}).waitFor();
 
   console.log('reply, react, edit, delete');
-  await act(alice, 'Hello Alice', 'Reply');
+  await alice.act('Hello Alice', 'Reply');
   await alice.say('How are the <b>roses</b>?');
   await bob.page.locator('.quote', {hasText: 'Hello Alice'}).waitFor();
   await bob.page.locator('.message', {hasText: 'roses'}).click({button: 'right', position: {x: 5, y: 5}});
@@ -50,12 +44,14 @@ await play(async (cast) => {
   await bob.sees('How are the tulips?');
   await bob.say('A slip of the pen');
   await alice.sees('A slip of the pen');
-  await act(bob, 'A slip', 'Delete');
+  await bob.act('A slip', 'Delete');
   await bob.page.getByRole('button', {name: 'Delete', exact: true}).click();
   await alice.page.getByText('Message deleted').first().waitFor();
 
   console.log('file that has expired');
-  await alice.page.locator('input[type=file]').setInputFiles([{name: 'notes <1>.txt', mimeType: 'text/plain', buffer: Buffer.from('Water on Monday')}]);
+  await alice.page
+    .locator('input[type=file]')
+    .setInputFiles([{name: 'notes <1>.txt', mimeType: 'text/plain', buffer: Buffer.from('Water on Monday')}]);
   await alice.page.getByRole('button', {name: 'Send'}).click();
   const card = bob.page.locator('.file-card', {hasText: 'notes <1>.txt'});
   await card.waitFor();
@@ -72,14 +68,22 @@ await play(async (cast) => {
   if (Buffer.concat(chunks).toString() !== 'Water on Monday') throw new Error('the file arrived altered');
 
   console.log('video that may tell its place');
-  await alice.page.locator('input[type=file]').setInputFiles([{name: 'ride.avi', mimeType: 'video/x-msvideo', buffer: Buffer.from('RIFF\0\0\0\0AVI LIST')}]);
+  await alice.page
+    .locator('input[type=file]')
+    .setInputFiles([{name: 'ride.avi', mimeType: 'video/x-msvideo', buffer: Buffer.from('RIFF\0\0\0\0AVI LIST')}]);
   await alice.page.getByRole('button', {name: 'Send'}).click();
-  await alice.page.getByRole('status').filter({hasText: 'may tell where it was made'}).getByRole('button', {name: 'Send unchanged'}).click();
+  await alice.page
+    .getByRole('status')
+    .filter({hasText: 'may tell where it was made'})
+    .getByRole('button', {name: 'Send unchanged'})
+    .click();
   await bob.page.locator('.file-card', {hasText: 'ride.avi'}).waitFor();
 
   console.log('picture');
   const picture = await alice.page.screenshot();
-  await alice.page.locator('input[type=file]').setInputFiles([{name: 'garden.png', mimeType: 'image/png', buffer: picture}]);
+  await alice.page
+    .locator('input[type=file]')
+    .setInputFiles([{name: 'garden.png', mimeType: 'image/png', buffer: picture}]);
   await alice.page.getByLabel('Write a message').fill('My garden');
   await alice.page.keyboard.press('Enter');
   const shown = bob.page.locator('.picture img');
@@ -95,7 +99,11 @@ await play(async (cast) => {
   await alice.page.locator('.recorder').getByRole('button', {name: 'Send'}).click();
   await bob.page.getByRole('button', {name: 'Play'}).click();
   // Meanwhile the message becomes a read one.
-  await bob.page.waitForFunction(() => document.querySelector('.voice audio')?.played.length === 1 && document.querySelector('.voice audio').played.end(0) > 1.5);
+  await bob.page.waitForFunction(
+    () =>
+      document.querySelector('.voice audio')?.played.length === 1 &&
+      document.querySelector('.voice audio').played.end(0) > 1.5,
+  );
 
   console.log('report');
   await bob.page.getByRole('button', {name: 'Details'}).click();
@@ -121,7 +129,10 @@ await play(async (cast) => {
 
   console.log('large picture of the group');
   await alice.page.getByRole('button', {name: 'Details'}).click();
-  const [chooser] = await Promise.all([alice.page.waitForEvent('filechooser'), alice.page.getByRole('button', {name: 'Add a picture'}).click()]);
+  const [chooser] = await Promise.all([
+    alice.page.waitForEvent('filechooser'),
+    alice.page.getByRole('button', {name: 'Add a picture'}).click(),
+  ]);
   await chooser.setFiles(await noise(alice.page, 700));
   // A debug build takes long to encode it.
   await alice.page.getByRole('button', {name: 'Show the picture'}).click({timeout: 120_000});
@@ -174,5 +185,13 @@ await play(async (cast) => {
   await alice.page.reload();
   await alice.choose(bob.alias);
   await alice.sees('Is anybody there?');
+
+  console.log('lock and unlock');
+  await alice.page.getByRole('button', {name: 'Settings'}).click();
+  await alice.page.getByRole('tab', {name: 'Privacy'}).click();
+  await alice.page.getByRole('button', {name: 'Lock Posthouse'}).click();
+  await alice.page.getByLabel('Passphrase').fill('correct horse');
+  await alice.page.keyboard.press('Enter');
+  await alice.choose(bob.alias);
   checkProblems(alice, bob, laptop);
 });

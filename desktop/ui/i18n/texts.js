@@ -1,0 +1,52 @@
+/** The texts of the page in the user's language. */
+
+import en from './en.js';
+
+/** @typedef {keyof typeof en} Key */
+/** @typedef {Record<Key, string | {one: string, other: string}>} Texts */
+
+/**
+ * The texts of each language. Only English is part of the first load.
+ * @type {Record<string, () => Promise<{default: Texts}>>}
+ */
+const LANGUAGES = {en: async () => ({default: en}), de: () => import('./de.js')};
+const RIGHT_TO_LEFT = new Set(['ar', 'fa', 'he', 'ur']);
+
+/** @type {Texts} */
+let texts = en;
+let plurals = new Intl.PluralRules('en');
+
+/** The language tag for texts, numbers and dates, such as `en-GB`. */
+export let locale = 'en';
+
+/** @param {string} tag */
+const languageOf = (tag) => tag.split('-')[0];
+
+/**
+ * Loads the first of some languages that has texts, or else English. Returns the attributes for the root element.
+ * @param {(string | null | undefined)[]} preferred Language tags.
+ */
+export async function loadLanguage(preferred) {
+  const tag = preferred.find((tag) => tag && Object.hasOwn(LANGUAGES, languageOf(tag))) ?? 'en';
+  const lang = languageOf(tag);
+  texts = (await LANGUAGES[lang]()).default;
+  locale = tag;
+  plurals = new Intl.PluralRules(lang);
+  return {lang, dir: RIGHT_TO_LEFT.has(lang) ? 'rtl' : 'ltr'};
+}
+
+/**
+ * Returns a text. Each `{name}` in it is replaced by that value; the value `n` selects singular or plural.
+ * @param {Key} key
+ * @param {Record<string, string | number | null | undefined>} [values]
+ * @returns {string}
+ */
+export function t(key, values = {}) {
+  const text = texts[key];
+  const form = typeof text === 'string' ? text : text[plurals.select(Number(values.n)) === 'one' ? 'one' : 'other'];
+  return form.replace(/\{(\w+)\}/g, (_, name) => {
+    const value = values[name] ?? '';
+    // Isolated, so that a name in another writing direction does not reorder the text around it.
+    return typeof value === 'number' ? value.toLocaleString(locale) : `\u2068${value}\u2069`;
+  });
+}

@@ -1,0 +1,95 @@
+/**
+ * Starts the page, and shows the first run or the chats.
+ *
+ * The folders are layers. Each imports only from those below it:
+ *
+ *     screens/               what fills the window
+ *     timeline/, composer/   the two halves of an open chat
+ *     widgets/               elements that several screens use
+ *     state/                 what the screens show, without the DOM
+ *     api/, i18n/            the program's methods and events; texts and formats
+ *     lib/                   helpers that know nothing of Posthouse
+ */
+
+import {call, callQuietly, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
+import {t} from './i18n/texts.js';
+import {closestTo, fill, h} from './lib/dom.js';
+import {applyLanguage, applySettings} from './screens/settings/apply.js';
+import {Shell} from './screens/shell.js';
+import {followAccount, me} from './state/account.js';
+import {attempt, toast} from './widgets/toast.js';
+
+/** Codes of the notices that are shown to the user. */
+const SHOWN_NOTICES = ['account-changed', 'relay-contradicted', 'clock-off'];
+/** Time that the last calls get before the window closes, milliseconds. */
+const CLOSE_DELAY = 100;
+
+const root = /** @type {HTMLElement} */ (document.getElementById('app'));
+let isVaultOpen = false;
+/** @type {Shell | undefined} */
+let shell;
+/** @type {import('./screens/first-run/first-run.js').FirstRun | undefined} */
+let firstRun;
+
+/** Shows the screen for the state of the vault. */
+async function showPhase() {
+  const status = await call('desktop.status');
+  await applySettings(status.settings);
+  root.classList.remove('in-chat');
+  isVaultOpen = status.phase === 'open';
+  if (isVaultOpen) {
+    await showChats();
+  } else {
+    const {FirstRun} = await import('./screens/first-run/first-run.js');
+    firstRun ??= new FirstRun(root, showPhase);
+    firstRun.show(status);
+  }
+  document.documentElement.dataset.ready = status.phase;
+}
+
+async function showChats() {
+  await followAccount();
+  shell = new Shell(root);
+  if (me.hasUnseenWords) {
+    const showWords = () => attempt(() => call('setup.show_words_again').then(showPhase));
+    toast(t('words.unseen'), {label: t('words.show'), run: showWords});
+  }
+  if (firstRun?.profileName) callQuietly('profile_set', {name: firstRun.profileName});
+  if (session.show) await shell.openTarget(session.show);
+}
+
+function showEnded() {
+  const logo = h('img.logo', {src: '/icon.svg', alt: ''});
+  fill(root, h('main.first-run', {}, logo, h('h1', {}, t('program.gone')), h('p', {}, t('program.start'))));
+}
+
+/**
+ * Opens a link in the user's own browser. This window has a separate profile, without the user's logins.
+ * @param {MouseEvent} event
+ */
+async function openExternalLink(event) {
+  const link = closestTo(event, 'a[target=_blank]');
+  if (!(link instanceof HTMLAnchorElement)) return;
+  event.preventDefault();
+  const {opened} = await call('desktop.open_link', {text: link.getAttribute('href') ?? ''});
+  if (!opened) open(link.href, '_blank', 'noopener,noreferrer');
+}
+
+root.addEventListener('click', openExternalLink);
+document.addEventListener('keydown', (event) => shell?.onKey(event));
+for (const type of ['focus', 'blur']) addEventListener(type, () => reportFocus(document.hasFocus()));
+addEventListener('pagehide', () => shell?.close());
+
+// The reload removes all chats from the page's memory.
+on('vault-closed', () => isVaultOpen && location.reload());
+on('vault-opened', () => !isVaultOpen && document.documentElement.dataset.ready && showPhase());
+on('notice', ({code, detail}) => SHOWN_NOTICES.includes(code) && toast(detail));
+on('close-window', () => {
+  shell?.close();
+  setTimeout(() => close(), CLOSE_DELAY);
+});
+connectionClosed.subscribe(showEnded);
+
+await Promise.all([applyLanguage(null), connect()]);
+reportFocus(document.hasFocus());
+await showPhase();

@@ -1,0 +1,141 @@
+/** The search for chats and messages, everywhere or in one chat. */
+
+/** @import {MessageView} from '#api' */
+/** @import {Child} from '../lib/dom.js' */
+/** @import {Chat} from '../state/chats.js' */
+
+import {call} from '../api/connection.js';
+import {readHistory} from '../api/history.js';
+import {DAY, formatShort} from '../i18n/format.js';
+import {t} from '../i18n/texts.js';
+import {fill, focused, h} from '../lib/dom.js';
+import {debounce} from '../lib/timing.js';
+import {chats} from '../state/account.js';
+import {excerpt} from '../state/excerpt.js';
+import {isAddress, plainName, senderOf} from '../state/names.js';
+import {avatar} from '../widgets/avatar.js';
+import {plainButton} from '../widgets/controls.js';
+import {openDialog} from '../widgets/dialog.js';
+import {nameElement} from '../widgets/name.js';
+
+const MAX_CHATS = 8;
+const MAX_MESSAGES = 50;
+/** Time after the last key until the search begins, milliseconds. */
+const DELAY = 120;
+
+/** @typedef {{key: string, local?: number, content: Child}} Result */
+
+/**
+ * @param {{openChat: (key: string, local?: number) => void}} host
+ * @param {Chat} [scope] Limits the search to this chat.
+ */
+export function openSearch(host, scope) {
+  const input = h('input', {
+    'type': 'text',
+    'role': 'searchbox',
+    'autocomplete': 'off',
+    'autofocus': true,
+    'placeholder': scope ? t('search.in', {name: scope.title}) : t('search.all'),
+    'aria-label': t('search'),
+    'aria-controls': 'results',
+    'oninput': debounce(search, DELAY),
+  });
+  const date = h('input', {
+    'type': 'date',
+    'aria-label': t('search.date'),
+    'title': t('search.date'),
+    'onchange': search,
+  });
+  const list = h('div.results', {id: 'results', role: 'listbox'});
+  let latestSearch = 0;
+
+  async function search() {
+    const current = ++latestSearch;
+    const query = input.value.trim();
+    // A date with a time, but without an offset, is parsed as local time.
+    const day = date.value ? new Date(`${date.value}T00:00`).getTime() : undefined;
+    const people = scope ? [] : findChats(query);
+    const messages = (await findMessages(query, day, scope)).map((message) => messageResult(message, query, scope));
+    if (current !== latestSearch) return;
+    fill(list, [
+      people.length > 0 && [h('h3', {}, t('search.chats')), people.map(option)],
+      messages.length > 0 && [h('h3', {}, t('messages')), messages.map(option)],
+      query !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')),
+    ]);
+  }
+
+  /** @param {Result} result */
+  function option({key, local, content}) {
+    const open = () => {
+      dialog.close();
+      host.openChat(key, local);
+    };
+    return plainButton(local ? 'result message-result' : 'result', open, {role: 'option'}, content);
+  }
+
+  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, date), list);
+  dialog.classList.add('search');
+  dialog.addEventListener('keydown', (event) => {
+    const options = [...list.querySelectorAll('button')];
+    const index = options.findIndex((option) => option === focused());
+    if (event.key === 'ArrowDown') options[index + 1]?.focus();
+    else if (event.key === 'ArrowUp') (options[index - 1] ?? input).focus();
+    // The shown results may belong to an earlier query.
+    else if (event.key === 'Enter' && focused() === input)
+      void search().then(() => list.querySelector('button')?.click());
+    else return;
+    event.preventDefault();
+  });
+}
+
+/**
+ * Returns the matching chats, and an offer to begin one if the query is a new address.
+ * @param {string} query
+ * @returns {Result[]}
+ */
+function findChats(query) {
+  if (!query) return [];
+  const found = chats.search(query).slice(0, MAX_CHATS);
+  const results = found.map(({key, alias, shown: {name}}) => ({
+    key,
+    content: [avatar(key, name, 'small'), h('bdi', {}, name), alias !== name && h('small', {}, alias)],
+  }));
+  if (!isAddress(query) || chats.find(query)) return results;
+  return [...results, {key: query, content: [avatar(query, query, 'small'), t('search.write', {name: query})]}];
+}
+
+/**
+ * @param {string} text
+ * @param {number | undefined} since The beginning of the day to search in.
+ * @param {Chat | undefined} scope
+ */
+async function findMessages(text, since, scope) {
+  const limit = MAX_MESSAGES;
+  if (text.length > 1) {
+    const request = call('search', {text, limit, with: scope?.key, since, until: since && since + DAY});
+    return (await request.catch(() => undefined))?.messages ?? [];
+  }
+  return scope && since ? readHistory({with: scope.key, since, limit}) : [];
+}
+
+/**
+ * @param {MessageView} message
+ * @param {string} query
+ * @param {Chat | undefined} scope
+ * @returns {Result}
+ */
+function messageResult(message, query, scope) {
+  const key = message.chat ?? '';
+  const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? key);
+  const parts = excerpt(message.text ?? message.files?.[0]?.name ?? '', query);
+  const time = h('time', {}, formatShort(message.time));
+  const content = [
+    h('span.result-head', {}, nameElement(scope ? senderOf(message) : chatName), time),
+    h(
+      'span.result-text',
+      {dir: 'auto'},
+      parts.map(({text, isMatch}) => (isMatch ? h('mark', {}, text) : text)),
+    ),
+  ];
+  return {key, local: message.local, content};
+}

@@ -1,0 +1,30 @@
+/** Applies the settings of the window: theme, text size and language. */
+
+/** @import {Result} from '../../api/connection.js' */
+
+import {callQuietly} from '../../api/connection.js';
+import {loadLanguage, t} from '../../i18n/texts.js';
+
+/** @typedef {Result<'desktop.settings'>} Settings */
+
+/**
+ * The current settings. They are applied before any screen is shown.
+ * @type {Settings}
+ */
+export let settings;
+
+/** @param {Settings} current */
+export async function applySettings(current) {
+  settings = current;
+  document.documentElement.dataset.theme = current.theme;
+  document.documentElement.style.fontSize = `${current.text_size}%`;
+  await applyLanguage(current.language);
+  // The program shows notifications and the tray in the language of the page.
+  const texts = {message: t('notification'), request: t('request.short'), open: t('open'), quit: t('quit')};
+  if (JSON.stringify(texts) !== JSON.stringify(current.texts)) callQuietly('desktop.settings', {texts});
+}
+
+/** @param {string | null} language Without one, the browser's languages count. */
+export async function applyLanguage(language) {
+  Object.assign(document.documentElement, await loadLanguage([language, ...navigator.languages]));
+}

@@ -1,0 +1,76 @@
+/** Small round pictures of people and groups, or their initials. A `key` is an alias or the id of a room. */
+
+import {call} from '../api/connection.js';
+import {fromBase64url} from '../lib/base64url.js';
+import {fill, h} from '../lib/dom.js';
+import {initials} from '../state/names.js';
+
+/** Number of classes `colour-N` in the style sheet. */
+const COLOURS = 8;
+
+/** @type {Map<string, Promise<{picture: string, url: string} | null>>} */
+const cache = new Map();
+/** @type {WeakMap<Element, {key: string, letters: string}>} */
+const avatars = new WeakMap();
+
+/**
+ * @param {string} key
+ * @param {string} name
+ * @param {'small' | 'huge' | ''} [size]
+ */
+export function avatar(key, name, size = '') {
+  const letters = initials(name);
+  const element = h('span.avatar', {'class': `colour-${hash(key) % COLOURS} ${size}`, 'aria-hidden': 'true'}, letters);
+  avatars.set(element, {key, letters});
+  if (!cache.has(key))
+    cache.set(
+      key,
+      loadPicture(key)
+        .then(withUrl)
+        .catch(() => null),
+    );
+  void render(element, key, letters);
+  return element;
+}
+
+/**
+ * Returns the small picture of a person or a group as base64url.
+ * @param {string} key
+ */
+export async function loadPicture(key) {
+  if (key.includes('@')) return (await call('profile_show', {alias: key})).picture;
+  return (await call('room_show', {room: key, offline: true})).picture;
+}
+
+/**
+ * Updates all avatars of a person or a group.
+ * @param {string} key
+ * @param {string | null | undefined} picture Base64url.
+ */
+export function setPicture(key, picture) {
+  const previous = Promise.resolve(cache.get(key));
+  cache.set(
+    key,
+    previous.then((cached) => (cached && cached.picture === picture ? cached : withUrl(picture))),
+  );
+  for (const element of document.querySelectorAll('.avatar')) {
+    const shown = avatars.get(element);
+    if (shown?.key === key) void render(element, key, shown.letters);
+  }
+}
+
+/**
+ * @param {Element} element
+ * @param {string} key
+ * @param {string} letters
+ */
+async function render(element, key, letters) {
+  const url = (await cache.get(key))?.url;
+  if (url !== element.querySelector('img')?.src) fill(element, url ? h('img', {src: url, alt: ''}) : letters);
+}
+
+/** @param {string | null | undefined} picture Base64url. */
+const withUrl = (picture) => (picture ? {picture, url: URL.createObjectURL(new Blob([fromBase64url(picture)]))} : null);
+
+/** @param {string} text */
+const hash = (text) => [...text].reduce((sum, character) => (sum * 31 + (character.codePointAt(0) ?? 0)) >>> 0, 7);

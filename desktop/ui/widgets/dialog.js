@@ -1,0 +1,74 @@
+/** Modal dialogs. */
+
+/** @import {Child} from '../lib/dom.js' */
+
+import {t} from '../i18n/texts.js';
+import {focused, h} from '../lib/dom.js';
+import {button, buttonRow, field, form, iconButton, submitButton} from './controls.js';
+
+/**
+ * Opens a dialog. Escape, its close button and a click outside close it.
+ * @param {string} title
+ * @param {...Child} children
+ * @returns {HTMLDialogElement}
+ */
+export function openDialog(title, ...children) {
+  const close = iconButton('close', t('close'), () => dialog.close());
+  const dialog = h('dialog.dialog', {'aria-label': title}, [
+    h('header.dialog-head', {}, h('h2', {}, title), close),
+    h('div.dialog-body', {}, children),
+  ]);
+  dialog.addEventListener('mousedown', ({target}) => target === dialog && dialog.close());
+  showModal(dialog);
+  return dialog;
+}
+
+/**
+ * Shows a `dialog` element. When it closes, it is removed and the focus returns.
+ * @param {HTMLDialogElement} dialog
+ */
+export function showModal(dialog) {
+  const opener = focused();
+  dialog.addEventListener('close', () => {
+    dialog.remove();
+    opener?.focus();
+  });
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+/**
+ * Asks for a confirmation.
+ * @param {{title: string, text?: string, details?: Child, action: string, dangerous?: boolean}} question
+ * @returns {Promise<boolean>}
+ */
+export function confirmDialog({title, text, details, action, dangerous}) {
+  const cancel = button(t('cancel'), () => dialog.close());
+  const confirm = button(action, () => dialog.close('confirmed'), dangerous ? 'danger' : 'main', {autofocus: true});
+  const dialog = openDialog(title, text && h('p', {}, text), details, buttonRow(cancel, confirm));
+  return isConfirmed(dialog);
+}
+
+/**
+ * Asks for a line of text. Resolves with `null` if the user cancels.
+ * @param {{title: string, text?: string, label: string, value?: string, action: string, password?: boolean}} question
+ */
+export async function promptDialog({title, text, label, value = '', action, password}) {
+  const input = h('input', {value, autofocus: true, type: password ? 'password' : 'text', autocomplete: 'off'});
+  const cancel = button(t('cancel'), () => dialog.close());
+  const dialog = openDialog(title, [
+    text && h('p', {}, text),
+    form(() => dialog.close('confirmed'), field(label, input), buttonRow(cancel, submitButton(action))),
+  ]);
+  input.select();
+  return (await isConfirmed(dialog)) ? input.value.trim() : null;
+}
+
+/**
+ * Resolves when a dialog has closed.
+ * @param {HTMLDialogElement} dialog
+ * @returns {Promise<boolean>}
+ */
+function isConfirmed(dialog) {
+  return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'confirmed')));
+}
