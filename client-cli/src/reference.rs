@@ -105,7 +105,7 @@ fn write_command(table: &mut String, page: &mut String, command: &Command, path:
 fn the_reference_of_commands_is_up_to_date() {
     let mut page = "# Command reference\n\n\
 <!-- Generated from the definitions of the commands in client-service/src/command. -->\n\n\
-All commands of `posthouse`. `posthouse COMMAND --help` shows the same. [Using the commands](commands.md) has the options of every\n\
+All commands of `posthouse`. `posthouse COMMAND --help` shows the same. [Options](options.md) lists the options of every\n\
 command, environment variables and exit codes.\n\n| command | does |\n| --- | --- |\n"
         .to_owned();
     let mut program = Cli::command().disable_help_subcommand(true);
