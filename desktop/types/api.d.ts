@@ -2123,7 +2123,7 @@ export interface Attachment {
   waveform?: Base64;
   /** Whether the sender wants it to be deleted after it was opened. */
   once?: boolean;
-  /** Whether there is a small picture of it. */
+  /** Whether the message contains a preview of it. */
   preview?: boolean;
   /** Time until which relays keep it. Absent until it was uploaded. */
   expires?: Millis;
@@ -2402,7 +2402,7 @@ export interface HistoryProgress {
   percent: number;
 }
 
-/** Following of an invite link. */
+/** A request to join a room through an invite link. */
 export interface Join {
   /** The link. */
   link: string;
@@ -2517,7 +2517,7 @@ export interface Message {
   account: AccountId | null;
   /** Direction. */
   direction: Direction;
-  /** Time at which an own message was written, or the relay received another one. */
+  /** Time at which an outgoing message was written, or the relay received an incoming one. */
   sent: Millis;
   /** Time at which this vault stored a message of another account. */
   received: Millis | null;
@@ -2539,17 +2539,17 @@ export interface Message {
   reason: string | null;
   /** Whether it is unread. */
   unread: boolean;
-  /** Whether it was imported from a file. Then nothing in it is proven. */
+  /** Whether it was imported from a file. Then its author and content are not authenticated. */
   imported: boolean;
   /** Kind of entry: a text, or an event in the room. */
   kind: MessageKind;
   /** Event in the room. The text describes it in words. */
   news: RoomEvent | null;
-  /** Delivery of an own message. `null` if the recipients do not send receipts, and in events and exports. */
+  /** Delivery of an outgoing message. `null` if the recipients do not send receipts, and in events and exports. */
   receipts: ReceiptCounts | null;
-  /** Name of the author: the one given by this account, or else by themselves. */
+  /** Name that the user gave the author, or else the name from the author's profile. */
   sender_name: string | null;
-  /** What the author is called on a screen. */
+  /** Display name of the author. */
   sender_shown: ShownName | null;
   /** Time until which the conversation is muted. */
   muted_until: Millis | null;
@@ -2569,7 +2569,7 @@ export interface Message {
   deleted: Millis | null;
   /** Whether it is pinned for everybody. */
   pinned: boolean;
-  /** Whether this account has marked it. */
+  /** Whether the user has starred it. */
   starred: boolean;
   /** Seconds until it disappears after it was read, if it does. */
   timer: number | null;
@@ -2632,13 +2632,10 @@ export type MessageKind =
   | 'text'
   /** An event in the room, such as a new member. */
   | 'room'
-  /**
-   * An own reaction, edit or deletion that is being sent. Histories do not show it, because it changes another
-   * entry.
-   */
+  /** An outgoing reaction, edit or deletion. Histories do not show it, because it changes another entry. */
   | 'mark';
 
-/** Receipts of an own message. */
+/** Receipts of an outgoing message. */
 export interface MessageReceipts {
   /** Local number of the message. */
   local: number;
@@ -2656,17 +2653,17 @@ export interface MessageReceipts {
 
 /** State of a message. */
 export type MessageState =
-  /** Own message: stored, and sent as soon as there is a connection and a room. */
+  /** Outgoing: stored, and sent as soon as there is a connection and a room. */
   | 'queued'
-  /** Own message: encrypted for its room, and on the way to the relay. */
+  /** Outgoing: encrypted for its room, and on the way to the relay. */
   | 'sealed'
-  /** Own message: stored by the relay. */
+  /** Outgoing: stored by the relay. */
   | 'accepted'
-  /** Own message: not delivered, or not to everybody. The reason is given separately. */
+  /** Outgoing: not delivered, or not to everybody. The reason is given separately. */
   | 'failed'
-  /** Message of another account: decrypted. */
+  /** Incoming: decrypted. */
   | 'received'
-  /** Message of another account: not decrypted. The reason is given separately. */
+  /** Incoming: not decrypted. The reason is given separately. */
   | 'undecryptable';
 
 /** A reaction to a message, an edit or a deletion. */
@@ -2791,7 +2788,7 @@ export interface Person {
   note: string | null;
   /** Name from the person's own profile. */
   own_name: string | null;
-  /** What the person is called on a screen. */
+  /** Display name of the person. */
   shown: ShownName | null;
   /** Status text from the person's own profile. */
   status: string | null;
@@ -3007,7 +3004,7 @@ export interface ReactionGroup {
   people: PeerRef[];
 }
 
-/** Delivery of an own message, in numbers of people. */
+/** Delivery of an outgoing message, in numbers of people. */
 export interface ReceiptCounts {
   /** Recipients. */
   people: number;
@@ -3017,7 +3014,7 @@ export interface ReceiptCounts {
   read: number;
 }
 
-/** A recipient received or read own messages. */
+/** A recipient received or read messages of this account. */
 export interface ReceiptUpdate {
   /** The room. */
   room: RoomId;
@@ -3091,7 +3088,7 @@ export interface Report {
   damage?: string;
 }
 
-/** A request of somebody who is no contact to talk. */
+/** A contact request: an invitation from a person who is not a contact. */
 export interface Request {
   /** Alias that they claim. */
   alias: Alias;
@@ -3391,7 +3388,7 @@ export interface RoomMember {
   account: AccountId;
   /** Name that the user gave the member, or the name from the member's own profile. */
   name: string | null;
-  /** What the member is called on a screen. */
+  /** Display name of the member. */
   shown: ShownName | null;
   /** Role in the room. */
   role: Role;
@@ -3476,7 +3473,7 @@ export interface RoomSummary {
   unread: number;
   /** The last message. */
   last: Message | null;
-  /** Reason of the state. */
+  /** Reason for the state. */
   reason: string | null;
   /** Days after which its messages are deleted from this vault, if they are. */
   retention_days: number | null;
@@ -3491,7 +3488,7 @@ export interface RoomSummary {
   archived: boolean;
   /** Whether it was marked as unread. */
   marked_unread: boolean;
-  /** Unfinished text. */
+  /** Draft of the next message. */
   draft: string | null;
 }
 
@@ -3567,7 +3564,7 @@ export interface SettingValues {
   backup: LastBackup | null;
 }
 
-/** What a person is called on a screen. */
+/** Display name of a person. */
 export interface ShownName {
   /**
    * The name that the user gave the person, or else the person's own, or else the address. One line, safe to
@@ -3636,7 +3633,7 @@ export interface Transfer {
   total: number;
 }
 
-/** What is being done to a file. */
+/** Step in the transfer of a file. */
 export type TransferStep =
   /** It is encrypted, before its message is stored. */
   | 'encrypting'
@@ -3725,9 +3722,12 @@ export interface Whoami {
   relay_url: string;
   /** Time of the registration. */
   registered: Millis;
-  /** Time at which this vault was restored from a backup. Its device is not in the account since, and can only read. */
+  /**
+   * Time at which this vault was restored from a backup. Since then it is read-only, because its device does not
+   * belong to the account.
+   */
   restored: Millis | null;
-  /** Time at which this device was revoked. It can only read since. */
+  /** Time at which this device was revoked. Since then the vault is read-only. */
   revoked: Millis | null;
 }
 
