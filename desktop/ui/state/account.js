@@ -28,6 +28,7 @@ export async function followAccount() {
   on('presence', (event) => chats.onPresence(event));
   on('delivery', ({room}) => chats.invalidate(room));
   on('marked', ({message}) => chats.invalidate(message.room));
+  on('notice', ({code}) => code === 'events-missed' && chats.invalidate());
   for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());
   const [{alias, account, domain, warnings}] = await Promise.all([call('whoami'), chats.load()]);
   Object.assign(me, {alias, account, domain, hasUnseenWords: warnings.some(({code}) => code === 'words-unseen')});
