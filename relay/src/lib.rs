@@ -1,44 +1,28 @@
 //! The Posthouse relay: the server of one domain. It stores and forwards encrypted messages that it
 //! cannot read.
 //!
-//! - Clients: [`http`] is the API, [`accounts`] handles accounts and devices, [`enrolment`] codes and sign-ins of
-//!   new people, and [`sessions`] the
-//!   WebSocket connections that carry the messages.
-//! - Other relays: [`federation`] sends, receives and answers on behalf of this relay. The protocol
-//!   itself is the crate `posthouse-federation`.
-//! - The operator: [`operator`] implements the commands of [`cli`], over a local control socket or
-//!   on the files of a stopped relay.
+//! This crate is the program. [`server`] starts and stops a relay, and [`cli`] is its entry. The rest is in five
+//! crates, each of which uses only those before it:
 //!
-//! [`wake`] tells devices that are not connected that something waits, directly or through a [`gateway`], which
-//! is a program of its own.
+//! | crate | content |
+//! | --- | --- |
+//! | [`rules`] | pure decisions, without I/O |
+//! | [`store`] | everything that must survive a restart |
+//! | [`config`] | the configuration, and the relay's [`identity`] |
+//! | [`posthouse_relay_services`] | the API for clients, rooms, files, and the exchange with other relays |
+//! | [`operator`] | the operator's commands and their API |
 //!
-//! All three use [`hub`], which orders and applies changes of rooms, [`blobs`] for files, and [`store`], which makes
-//! everything durable. [`rules`] contains pure decisions without I/O, and [`budget`] divides memory among clients. [`server`] starts and stops a
-//! relay from its [`config`] and its [`identity`] (keys and manifests), and [`acme`] gets its certificate. With a store in
-//! PostgreSQL, only the owner runs all this, and [`nodes`] carries requests and sockets to it.
+//! They are exported from here, the services module by module.
+//!
+//! An `async fn` is compiled again in each crate that awaits it. So functions that lead to much code, and that several crates
+//! use, return a boxed future instead.
 
-pub mod accounts;
-pub mod acme;
-pub mod app;
-pub mod blobs;
-pub mod budget;
 pub mod cli;
-pub mod config;
-pub mod durable;
-pub mod enrolment;
-pub mod error;
-pub mod federation;
-pub mod gateway;
-pub mod http;
-pub mod hub;
-pub mod identity;
-pub mod metrics;
-pub mod nodes;
-pub mod operator;
-mod outages;
-pub mod printable;
-pub mod rules;
 pub mod server;
-pub mod sessions;
-pub mod store;
-pub mod wake;
+
+pub use posthouse_relay_config as config;
+pub use posthouse_relay_config::identity;
+pub use posthouse_relay_operator as operator;
+pub use posthouse_relay_rules as rules;
+pub use posthouse_relay_services::*;
+pub use posthouse_relay_store as store;

@@ -7,14 +7,13 @@ use std::sync::Arc;
 use anyhow::Context as _;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use posthouse_relay_config::{LogFormat, TrustedProxies};
+use posthouse_relay_operator::commands::terminal::{now, print_line};
+use posthouse_relay_services::gateway::config::GatewayConfig;
+use posthouse_relay_services::gateway::server::{Gateway, router};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
-use super::terminal::{now, print_line};
-use crate::config::LogFormat;
-use crate::gateway::config::GatewayConfig;
-use crate::gateway::server::{Gateway, router};
-use crate::rules::client_address::TrustedProxies;
 use crate::server::{PlainPort, logging};
 
 /// Where the proxy in front of a gateway may be. All relays arrive from its address.

@@ -5,18 +5,40 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use posthouse_relay_config::{Loaded, Settings};
+use posthouse_relay_operator::check;
+use posthouse_relay_operator::commands::Options;
+use posthouse_relay_operator::commands::terminal::{now, print_line};
+use posthouse_relay_store::{Store, StoreCallbacks, StoreError};
 use tokio::signal::unix::{SignalKind, signal};
 
-use super::options::Options;
 use super::service_manager;
-use super::terminal::{now, print_line};
-use crate::config;
-use crate::config::{Loaded, Settings};
-use crate::server::Server;
-use crate::store::{Store, StoreCallbacks, StoreError};
+use crate::server::{Server, logging};
+
+/// Loads the configuration, starts the log, and serves.
+pub(super) async fn run(
+    options: Options,
+    ready_file: Option<&Path>,
+    new_store: bool,
+) -> anyhow::Result<ExitCode> {
+    let loaded = options.loaded()?;
+    let settings = loaded.config.settings()?;
+    // The defaults would shorten the retention of a real relay, and publish addresses that nobody reaches.
+    anyhow::ensure!(
+        loaded.origins.contains_key("domain") || settings.domain.is_loopback(),
+        "the data folder belongs to {0}, but no configuration names that domain; start it with its \
+         configuration (--config FILE), or with --domain {0} to use the defaults",
+        settings.domain
+    );
+    logging::start(settings.log_format, &settings.log_level);
+    for note in check::notes(&settings, &loaded.notes) {
+        tracing::warn!("{note}");
+    }
+    serve(settings, options, loaded, ready_file, new_store).await
+}
 
 /// Serves until a signal arrives or the relay fails.
-pub(super) async fn serve(
+async fn serve(
     settings: Settings,
     options: Options,
     loaded: Loaded,
@@ -28,7 +50,7 @@ pub(super) async fn serve(
     let mut hangup = signal(SignalKind::hangup()).context("waiting for SIGHUP")?;
     // Not fatal: the file is read again at each look-up.
     let mut problems = Vec::new();
-    config::check::overrides(&settings, &mut problems);
+    check::overrides(&settings, &mut problems);
     for problem in problems {
         tracing::warn!("{problem}");
     }

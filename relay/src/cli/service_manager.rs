@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use posthouse_relay_store::StoreError;
 use sd_notify::{NotifyState, notify, watchdog_enabled};
 
 use crate::server::Server;
-use crate::store::StoreError;
 
 /// Checks in one interval of the watchdog. The earlier the last ping before a fault, the less time the relay has to recover.
 const PINGS_PER_INTERVAL: u32 = 6;

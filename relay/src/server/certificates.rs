@@ -5,17 +5,18 @@
 //! SIGHUP. Existing connections are not affected; new ones use the new certificate. Invalid files
 //! are only logged.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum_server::tls_rustls::RustlsConfig;
+use parking_lot::Mutex;
 use posthouse_federation::Clock;
+use posthouse_relay_config::{PemPair, Tls, TlsFault, TlsFiles, Validity};
+use posthouse_relay_services::acme::challenges::Challenges;
+use posthouse_relay_services::metrics::{CERTIFICATE_EXPIRY, CERTIFICATE_START};
+use posthouse_relay_store::blocking;
 use posthouse_spec::Millis;
 use rustls::ServerConfig;
-
-use crate::acme::challenges::Challenges;
-use crate::config::{PemPair, Tls, TlsFault, TlsFiles, Validity};
-use crate::metrics::{CERTIFICATE_EXPIRY, CERTIFICATE_START};
 
 /// Interval between two checks of the files.
 pub(super) const CHECK_INTERVAL: Duration = Duration::from_secs(5);
@@ -100,7 +101,7 @@ impl Certificates {
     pub(super) async fn check(&self, why: CheckTrigger) -> CertificateCheck {
         let inner = Arc::clone(&self.0);
         // Reading may be slow if the files are on a network file system.
-        tokio::task::spawn_blocking(move || inner.check(why)).await.unwrap_or_else(|error| {
+        blocking::run(move || inner.check(why)).await.unwrap_or_else(|error| {
             tracing::error!(%error, "the certificate files could not be checked");
             CertificateCheck::Refused(error.to_string())
         })
@@ -110,7 +111,7 @@ impl Certificates {
 impl Inner {
     fn check(&self, why: CheckTrigger) -> CertificateCheck {
         let now = (self.clock)();
-        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.state.lock();
         let pair = PemPair::read(&self.files);
         let fingerprint = pair.as_ref().map(PemPair::mark).map_err(ToString::to_string);
         let found = if fingerprint == state.fingerprint {

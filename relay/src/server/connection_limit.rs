@@ -10,24 +10,24 @@
 use std::future::{Ready, ready};
 use std::io;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
 use axum::http::{Request, Response, StatusCode};
 use axum_server::accept::Accept;
 use futures::future::BoxFuture;
+use parking_lot::Mutex;
+use posthouse_relay_config::{HttpSettings, TrustedProxies};
+use posthouse_relay_services::budget::shares::{Share, Shares};
+use posthouse_relay_services::client_address::AddressBlock;
+use posthouse_relay_services::metrics::TURNED_AWAY;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Sleep, sleep};
 use tower_service::Service;
-
-use crate::config::HttpSettings;
-use crate::metrics::TURNED_AWAY;
-use crate::rules::client_address::{AddressBlock, TrustedProxies};
-use crate::rules::shares::{Share, Shares};
 
 /// Number of connections in addition to the maximum number of WebSocket connections, for short
 /// requests.
@@ -148,7 +148,7 @@ enum CountedShares {
 impl ConnectionState {
     /// Updates the state after an answer.
     fn answered(&self, status: StatusCode) {
-        let mut shares = self.shares.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut shares = self.shares.lock();
         *shares = match std::mem::take(&mut *shares) {
             _ if status == StatusCode::SWITCHING_PROTOCOLS => CountedShares::Free,
             CountedShares::Unanswered((share, _)) => CountedShares::Answered(share),
@@ -256,11 +256,11 @@ mod tests {
     use axum::Router;
     use axum::routing::{get, post};
     use axum_server::Handle;
+    use posthouse_relay_config::Config;
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
     use tokio::net::TcpSocket;
 
     use super::*;
-    use crate::config::Config;
     use crate::server::listen;
     use crate::server::listen::ClientTimeouts;
 
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_asks_for_nothing_has_to_go() {
+    async fn a_connection_without_a_request_is_closed() {
         let (address, handle) = server(Duration::from_millis(300), |_| {}).await;
         for silence in [&b""[..], b"G", b"GET / HTTP/1.1\r\nhost: a\r\n", &HTTP2[..24], HTTP2] {
             let mut stream = connect([127, 0, 0, 1], address).await;
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_has_vanished_is_noticed() {
+    async fn a_vanished_client_is_noticed() {
         let (address, handle) = server(Duration::from_secs(60), |_| {}).await;
         let mut stream = connect([127, 0, 0, 1], address).await;
         stream.write_all(&[HTTP2, HTTP2_REQUEST].concat()).await.unwrap();
@@ -334,7 +334,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_has_asked_stays() {
+    async fn a_connection_with_a_request_stays_open() {
         let first_request_timeout = Duration::from_millis(50);
         let (address, handle) = server(first_request_timeout, |_| {}).await;
         let mut stream = connect([127, 0, 0, 1], address).await;

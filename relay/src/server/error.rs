@@ -3,15 +3,14 @@
 use std::net::SocketAddr;
 
 use posthouse_federation::BindError;
-
-use crate::acme::error::AcmeError;
-use crate::blobs::storage::StorageError;
-use crate::config::TlsFault;
-use crate::federation::mailbags::MailbagKeyError;
-use crate::identity::keys::KeysError;
-use crate::identity::manifest::ManifestError;
-use crate::operator::control::server::ControlSocketError;
-use crate::store::StoreError;
+use posthouse_relay_config::TlsFault;
+use posthouse_relay_config::identity::keys::KeysError;
+use posthouse_relay_config::identity::manifest::ManifestError;
+use posthouse_relay_operator::control::server::ControlSocketError;
+use posthouse_relay_services::acme::error::AcmeError;
+use posthouse_relay_services::blobs::storage::StorageError;
+use posthouse_relay_services::federation::mailbags::MailbagKeyError;
+use posthouse_relay_store::StoreError;
 
 /// Why a relay cannot start, and what to do about it.
 #[derive(Debug, thiserror::Error)]

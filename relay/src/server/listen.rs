@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use axum_server::{Address, Server};
 use hyper_util::rt::TokioTimer;
+use posthouse_relay_config::Settings;
 use posthouse_spec::PublicKey;
 use socket2::{SockRef, TcpKeepalive};
 
 use super::StartError;
-use crate::config::Settings;
 
 /// Maximum size of the read buffer of an HTTP/1 connection, bytes. It also limits the size of the
 /// headers.
@@ -158,8 +158,9 @@ pub(super) fn client_url(settings: &Settings, bound: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use posthouse_relay_config::Config;
+
     use super::*;
-    use crate::config::Config;
 
     fn settings(domain: &str, listen: &str) -> Settings {
         let mut config = Config { domain: domain.into(), ..Config::default() };

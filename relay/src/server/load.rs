@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use crate::metrics::LOAD;
+use posthouse_relay_services::metrics::LOAD;
 
 /// Clock ticks in a second, in which Linux counts CPU time for programs.
 const TICKS: f64 = 100.0;

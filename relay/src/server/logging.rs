@@ -11,9 +11,10 @@ use std::sync::mpsc::{Receiver, SyncSender, TrySendError, sync_channel};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use posthouse_relay_config::LogFormat;
 use tracing_subscriber::EnvFilter;
 
-use crate::config::LogFormat;
+use super::log_filter::filter;
 
 /// Maximum number of lines that wait to be written.
 const MAX_WAITING_LINES: usize = 8192;
@@ -118,7 +119,7 @@ fn write_out(lines: &Receiver<WriterMessage>, lost: &AtomicU64) {
 /// Starts the log. Further calls in the same process have no effect.
 pub fn start(format: LogFormat, level: &str) {
     // The filter was validated with the configuration.
-    let filter = level.parse().unwrap_or_else(|_| EnvFilter::new("info"));
+    let filter = filter(level).unwrap_or_else(|_| EnvFilter::new("info"));
     let Ok(lines) = LogQueue::start() else { return };
     let writer = lines.clone();
     let builder = tracing_subscriber::fmt()
@@ -165,7 +166,7 @@ pub fn finish() {
 /// # Errors
 /// The filter is invalid.
 pub fn set_level(level: &str) -> Result<(), String> {
-    let filter = level.parse::<EnvFilter>().map_err(|error| error.to_string())?;
+    let filter = filter(level).map_err(|error| error.to_string())?;
     LEVEL.get().map_or(Ok(()), |set| set(filter))
 }
 

@@ -9,6 +9,7 @@ mod connection_limit;
 mod error;
 mod listen;
 mod load;
+mod log_filter;
 pub mod logging;
 mod node;
 mod ports;
@@ -21,6 +22,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use posthouse_federation::Clock;
+use posthouse_relay_config::{Loaded, Settings};
+use posthouse_relay_operator::ready::Ready;
+use posthouse_relay_services::blobs::storage::ChunkStorage;
+use posthouse_relay_store::{FolderGuard, Store, StoreError};
 
 use self::certificates::Certificates;
 pub use self::error::StartError;
@@ -30,10 +35,6 @@ use self::process::Process;
 use self::reload::ActiveConfig;
 pub use self::reload::ReadConfig;
 use self::services::Services;
-use crate::blobs::storage::ChunkStorage;
-use crate::config::{Loaded, Settings};
-use crate::operator::ready::Ready;
-use crate::store::{FolderGuard, Store, StoreError};
 
 /// Maximum time for the tasks of the process to end during shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
@@ -161,10 +162,10 @@ async fn stop(process: &Process, form: Form) {
 
 #[cfg(test)]
 mod tests {
+    use posthouse_relay_config::Config;
     use posthouse_spec::Millis;
 
     use super::*;
-    use crate::config::Config;
 
     #[tokio::test]
     async fn a_relay_ends_when_nothing_can_be_stored_any_more() {
@@ -175,8 +176,7 @@ mod tests {
         let clock = Arc::new(|| Millis(1_800_000_000_000));
         let server = Server::bind(config.settings().unwrap(), clock).await.unwrap();
         let Form::Single(services) = &server.form else { panic!("the store is on SQLite") };
-        let lost = services.store.write::<()>(|_| panic!("a mistake in the program")).await;
-        assert!(matches!(lost, Err(StoreError::Closed)));
+        services.store.close().await;
         let ended = tokio::time::timeout(Duration::from_secs(10), server.join()).await;
         assert!(ended.is_ok(), "the relay lives on, and refuses everything");
         server.shutdown().await;

@@ -4,6 +4,18 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::FutureExt as _;
+use posthouse_relay_config::storage::StorageConfig;
+use posthouse_relay_operator::ready::Ready;
+use posthouse_relay_operator::{control, key_files};
+use posthouse_relay_services::blobs::storage::ChunkStorage;
+use posthouse_relay_services::cluster::owner::{Owner, OwnerRoutes, Port, Route};
+use posthouse_relay_services::cluster::socket::Sockets;
+use posthouse_relay_services::cluster::tls::NodeTls;
+use posthouse_relay_services::cluster::{downloads, forward, link, unread};
+use posthouse_relay_services::http;
+use posthouse_relay_services::metrics::{OWNER, TAKEOVERS, forget_owner_gauges};
+use posthouse_relay_store::{Candidate, Lease, LeaseHolder, Postgres, Store, StoreError};
 use tokio::sync::{oneshot, watch};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::task::TaskTracker;
@@ -13,16 +25,6 @@ use super::ports::{Ports, Routers};
 use super::process::Process;
 use super::services::{Services, Started};
 use super::{listen, tasks};
-use crate::blobs::storage::{ChunkStorage, StorageConfig};
-use crate::http;
-use crate::metrics::{OWNER, TAKEOVERS, forget_owner_gauges};
-use crate::nodes::owner::{Owner, OwnerRoutes, Port, Route};
-use crate::nodes::socket::Sockets;
-use crate::nodes::tls::NodeTls;
-use crate::nodes::{downloads, forward, link, unread};
-use crate::operator::ready::Ready;
-use crate::operator::{control, key_files};
-use crate::store::{Candidate, Lease, LeaseHolder, Postgres, Store, StoreError};
 
 /// Interval between two looks at the lease.
 const POLL: Duration = Duration::from_millis(100);
@@ -87,8 +89,8 @@ pub(super) async fn start(
         (sockets.used(), store.borrow().as_ref().map_or(0.0, Store::queue_used))
     });
     let (failure, failed) = oneshot::channel();
-    tasks.spawn(Arc::clone(&node).report());
-    tasks.spawn(Arc::clone(&node).run(not_before, failure));
+    tasks.spawn(Arc::clone(&node).report().boxed());
+    tasks.spawn(Arc::clone(&node).run(not_before, failure).boxed());
     tokio::select! {
         Ok(error) = failed => Err(error),
         _ = node.owner.route(Instant::now() + START_TIMEOUT) => Ok(node.ready.borrow().clone()),
@@ -118,12 +120,15 @@ fn listen_for_nodes(process: &Process, tls: &NodeTls, owner: &Owner) -> Result<S
     let address = listener.local_addr().map_err(failed)?;
     tracing::info!(%address, "listening for other nodes");
     let (serving, stop) = (link::serve(listener, tls.clone(), owner.clone()), process.stop.clone());
-    process.tasks.spawn(async move {
-        let mut serving = std::pin::pin!(serving);
-        stop.run_until_cancelled(&mut serving).await;
-        // Running requests of other nodes get their time.
-        let Err(_) = timeout(link::DRAIN, serving).await;
-    });
+    process.tasks.spawn(
+        async move {
+            let mut serving = std::pin::pin!(serving);
+            stop.run_until_cancelled(&mut serving).await;
+            // Running requests of other nodes get their time.
+            let Err(_) = timeout(link::DRAIN, serving).await;
+        }
+        .boxed(),
+    );
     Ok(cluster.announce.clone().unwrap_or_else(|| address.to_string()))
 }
 

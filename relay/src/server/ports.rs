@@ -7,7 +7,14 @@ use std::time::Duration;
 use axum::Router;
 use axum_server::Handle;
 use axum_server::tls_rustls::RustlsAcceptor;
+use futures::FutureExt as _;
 use futures::future::Either;
+use posthouse_relay_config::TrustedProxies;
+use posthouse_relay_operator::control::server::ControlSocket;
+use posthouse_relay_operator::ready::Ready;
+use posthouse_relay_services::acme;
+use posthouse_relay_services::acme::challenges::Challenges;
+use posthouse_relay_services::acme::{certificate, renewal};
 use tokio_util::sync::CancellationToken;
 
 use super::certificates::Certificates;
@@ -15,12 +22,6 @@ use super::connection_limit::ConnectionLimit;
 use super::error::StartError;
 use super::process::Process;
 use super::{listen, tasks};
-use crate::acme;
-use crate::acme::challenges::Challenges;
-use crate::acme::{certificate, renewal};
-use crate::operator::control::server::ControlSocket;
-use crate::operator::ready::Ready;
-use crate::rules::client_address::TrustedProxies;
 
 /// Maximum time for running requests to complete during shutdown.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -54,7 +55,7 @@ impl PortTls {
                 let port = PlainPort::bind("the certificate authority", "acme.http_listen", address)?;
                 let (router, proxies) =
                     (acme::http::router(challenges.clone()), settings.http.trusted_proxies.clone());
-                tasks.spawn(port.serve(router, proxies, stop.clone())?);
+                tasks.spawn(port.serve(router, proxies, stop.clone())?.boxed());
             }
             tasks.spawn(renewal::run(acme, challenges, Arc::clone(clock), stop.clone()));
         }
@@ -102,16 +103,19 @@ impl Ports {
     /// Serves until the process stops. It must hold the lock of the data folder.
     pub(super) fn serve(self, process: &Process, routers: Routers) -> Result<(), StartError> {
         let control = ControlSocket::bind(&process.settings.data)?;
-        process.tasks.spawn(control.serve(routers.control, process.stop.clone()));
+        process.tasks.spawn(control.serve(routers.control, process.stop.clone()).boxed());
         if let Some(admin) = self.admin {
-            process.tasks.spawn(admin.serve(process, routers.admin)?);
+            process.tasks.spawn(admin.serve(process, routers.admin)?.boxed());
         }
         let (serving, ended) =
             (self.clients.serve(process, routers.clients)?, process.failed.clone().drop_guard());
-        process.tasks.spawn(async move {
-            serving.await;
-            drop(ended);
-        });
+        process.tasks.spawn(
+            async move {
+                serving.await;
+                drop(ended);
+            }
+            .boxed(),
+        );
         self.tls.maintain(process)
     }
 }

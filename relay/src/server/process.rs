@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use posthouse_federation::Clock;
+use posthouse_relay_config::Settings;
+use posthouse_relay_operator::api::ConfigSlot;
+use posthouse_relay_services::app::MetricsAccess;
+use posthouse_relay_services::metrics;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::reload::BasePolicy;
-use crate::app::MetricsAccess;
-use crate::config::Settings;
-use crate::metrics;
-use crate::operator::control::ConfigSlot;
 
 pub(super) struct Process {
     pub(super) settings: Settings,

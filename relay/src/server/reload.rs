@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use posthouse_federation::Policy;
+use posthouse_relay_config::{Loaded, Problems, Setting, differences};
+use posthouse_relay_operator::api::reply::ControlFailure;
+use posthouse_relay_operator::api::{ConfigChanges, RunningConfig};
+use posthouse_relay_operator::peers::rules::PeerRules;
 use tokio::sync::Mutex;
 
 use super::certificates::{CertificateCheck, Certificates, CheckTrigger};
 use super::logging;
-use crate::config::{Loaded, Problems, Setting, differences};
-use crate::operator::control::{ConfigChanges, RunningConfig};
-use crate::operator::peers::rules::PeerRules;
-use crate::operator::reply::ControlFailure;
 
 /// Reads the configuration again from the same sources.
 pub type ReadConfig = Box<dyn Fn() -> Result<Loaded, Problems> + Send + Sync>;

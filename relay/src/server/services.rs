@@ -4,7 +4,35 @@ use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use axum::Router;
-use posthouse_federation::{Host, Node};
+use posthouse_federation::{Host, LaneId, Node};
+use posthouse_relay_config::identity::keys::{KEYS_FILE, Keys, KeysError, OrderingKey};
+use posthouse_relay_config::identity::manifest;
+use posthouse_relay_config::identity::manifest::Announcement;
+use posthouse_relay_config::identity::manifest_chain::ManifestChain;
+use posthouse_relay_config::{Registration, Settings, full};
+use posthouse_relay_operator::api::{Administration, ControlState};
+use posthouse_relay_operator::key_rotation::Keyring;
+use posthouse_relay_operator::peers::rules::PeerRules;
+use posthouse_relay_operator::ready::Ready;
+use posthouse_relay_operator::{control, key_files, key_rotation};
+use posthouse_relay_rules::quota::Quotas;
+use posthouse_relay_services::accounts::Accounts;
+use posthouse_relay_services::app::{App, RequestIntake};
+use posthouse_relay_services::blobs::Blobs;
+use posthouse_relay_services::blobs::storage::ChunkStorage;
+use posthouse_relay_services::federation::canaries::Canaries;
+use posthouse_relay_services::federation::digests::DigestExchange;
+use posthouse_relay_services::federation::host::RelayHost;
+use posthouse_relay_services::federation::mailbags::MailbagService;
+use posthouse_relay_services::http;
+use posthouse_relay_services::hub::RoomService;
+use posthouse_relay_services::network::Network;
+use posthouse_relay_services::registration::{Codes, Registrar, SignIn};
+use posthouse_relay_services::sessions::{Ephemerals, SessionContext, Sessions};
+use posthouse_relay_services::wake::Wakes;
+use posthouse_relay_services::wake::sender::WakeSender;
+use posthouse_relay_services::wake::web_push::VapidKey;
+use posthouse_relay_store::{Lease, Store, StoreCallbacks, StoreError};
 use posthouse_spec::Millis;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -13,36 +41,6 @@ use super::error::StartError;
 use super::ports::Routers;
 use super::process::Process;
 use super::{listen, tasks};
-use crate::accounts::Accounts;
-use crate::app::{App, RequestIntake};
-use crate::blobs::Blobs;
-use crate::blobs::storage::ChunkStorage;
-use crate::config::{Registration, Settings, full};
-use crate::enrolment::{Codes, Enrolment, SignIn};
-use crate::federation::canaries::Canaries;
-use crate::federation::digests::DigestExchange;
-use crate::federation::host::RelayHost;
-use crate::federation::mailbags::MailbagService;
-use crate::federation::network::Network;
-use crate::http;
-use crate::hub::RoomService;
-use crate::identity::keys::{KEYS_FILE, Keys, KeysError, OrderingKey};
-use crate::identity::manifest;
-use crate::identity::manifest::Announcement;
-use crate::identity::manifest_chain::ManifestChain;
-use crate::operator::administration::Administration;
-use crate::operator::control::{self, ControlState};
-use crate::operator::key_files;
-use crate::operator::key_rotation;
-use crate::operator::key_rotation::Keyring;
-use crate::operator::peers::rules::PeerRules;
-use crate::operator::ready::Ready;
-use crate::rules::quota::Quotas;
-use crate::sessions::{Ephemerals, SessionContext, Sessions};
-use crate::store::{Lease, Store, StoreCallbacks, StoreError};
-use crate::wake::Wakes;
-use crate::wake::sender::WakeSender;
-use crate::wake::web_push::VapidKey;
 
 /// The name of the node in a store on SQLite.
 const NODE: &str = "main";
@@ -219,6 +217,8 @@ impl Services {
             administration: Administration {
                 store: self.store.clone(),
                 clock: Arc::clone(clock),
+                rules: self.rules.clone(),
+                network: Some(app.network.clone()),
                 sessions: Some(self.sessions.clone()),
                 blobs: Some(app.blobs.clone()),
                 client_url: client_url.into(),
@@ -229,7 +229,6 @@ impl Services {
             is_cluster: settings.cluster.is_some(),
             app: app.clone(),
             config: Arc::clone(&self.process.config),
-            rules: self.rules.clone(),
             canaries,
             keyring: self.keyring.insert(keyring).clone(),
             ready: Arc::new(ready.clone()),
@@ -282,7 +281,7 @@ impl Services {
         self.network.disconnect();
     }
 
-    fn enrolment(&self) -> Enrolment {
+    fn registrar(&self) -> Registrar {
         let Settings { registration, codes, sign_in, .. } = &self.process.settings;
         let (store, clock) = (&self.store, &self.process.clock);
         let provider =
@@ -293,7 +292,7 @@ impl Services {
                 .ok()
         });
         let codes = codes.clone().map(|settings| Codes::new(store.clone(), settings, Arc::clone(clock)));
-        Enrolment {
+        Registrar {
             registration: registration.name(),
             invite: self.process.settings.needs_invite(),
             codes: codes.filter(|_| *registration == Registration::Code),
@@ -326,7 +325,7 @@ impl Services {
     fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes) -> App {
         App {
             accounts,
-            enrolment: self.enrolment(),
+            registrar: self.registrar(),
             rooms,
             blobs,
             wakes,
@@ -403,7 +402,7 @@ fn store_callbacks(sessions: &Sessions, network: &Network, wakes: Arc<OnceLock<W
             }
         }),
         slots: Arc::new(move |who| slots.wake_slots(&who)),
-        lane: Arc::new(move |lane| network.wake(&lane.into())),
+        lane: Arc::new(move |lane| network.wake(&LaneId { peer: lane.peer, class: lane.class })),
         revoked: Arc::new(move |who| {
             ended.revoke(&who);
             if let Some(wakes) = revoked.get() {

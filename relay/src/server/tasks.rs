@@ -1,9 +1,20 @@
 //! Periodic background tasks.
+//!
+//! Tasks that are started once are boxed, here and elsewhere. tokio compiles its machinery again for each type of future.
 
 use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use posthouse_relay_operator::backup::{last_backup, share_last_backup};
+use posthouse_relay_services::app::App;
+use posthouse_relay_services::federation::digests::DigestExchange;
+use posthouse_relay_services::metrics::{
+    DISK_FREE, DISK_SIZE, EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value,
+};
+use posthouse_relay_store::{ExpiredCounts, Store, expire_former_copy};
 use posthouse_spec::Millis;
 use tokio::time::{MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
@@ -12,11 +23,6 @@ use tokio_util::task::TaskTracker;
 use super::certificates;
 use super::certificates::{Certificates, CheckTrigger};
 use super::load::LoadMeter;
-use crate::app::App;
-use crate::federation::digests::DigestExchange;
-use crate::metrics::{DISK_FREE, DISK_SIZE, EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value};
-use crate::operator::backup::{last_backup, share_last_backup};
-use crate::store::{ExpiredCounts, Store, expire_former_copy};
 
 /// Interval between two deletions of expired items.
 const SWEEP: Duration = Duration::from_secs(60 * 60);
@@ -29,10 +35,7 @@ const GAUGES: Duration = Duration::from_secs(10);
 
 /// Starts the tasks. They end when `stop` is cancelled.
 pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, retention_ms: u64) {
-    let (rooms, clock, until) = (app.rooms.clone(), Arc::clone(&app.clock), stop.clone());
-    tasks.spawn(async move { rooms.run(move || clock(), until).await });
-    let (rooms, clock, until) = (app.rooms.clone(), Arc::clone(&app.clock), stop.clone());
-    tasks.spawn(async move { rooms.watch(move || clock(), until).await });
+    app.rooms.spawn(&app.clock, tasks, stop);
 
     let (store, clock) = (app.store.clone(), Arc::clone(&app.clock));
     tasks.spawn(every(SWEEP, stop.clone(), move || {
@@ -67,13 +70,13 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
                     tracing::warn!(%error, "cannot record account activity; retrying in an hour");
                 }
             }
-            if let Err(error) = store.sweep_enrolment(now).await {
+            if let Err(error) = store.sweep_admissions(now).await {
                 tracing::warn!(%error, "cannot delete expired registration data; retrying in an hour");
             }
         }
     }));
 
-    tasks.spawn(app.blobs.clone().end_transfers(stop.clone()));
+    tasks.spawn(app.blobs.clone().end_transfers(stop.clone()).boxed());
     let blobs = app.blobs.clone();
     tasks.spawn(every(SWEEP, stop.clone(), move || {
         let blobs = blobs.clone();
@@ -146,18 +149,26 @@ pub(super) fn exchange_digests(
     gossip: Option<Duration>,
 ) {
     let (comparing, until) = (Arc::clone(digests), stop.clone());
-    tasks.spawn(async move { comparing.run_comparisons(until).await });
+    tasks.spawn(async move { comparing.run_comparisons(until).await }.boxed());
     if let Some(interval) = gossip {
         let (gossiping, until) = (Arc::clone(digests), stop.clone());
-        tasks.spawn(async move { gossiping.run_gossip(interval, until).await });
+        tasks.spawn(async move { gossiping.run_gossip(interval, until).await }.boxed());
     }
 }
 
-/// The work is cancelled at any point, because a hand-over waits for it.
-async fn every<F: Future<Output = ()>>(
+/// Returns a task that does some work periodically. The work is cancelled at any point, because a hand-over waits for it.
+fn every<F: Future<Output = ()> + Send + 'static>(
     period: Duration,
     stop: CancellationToken,
-    mut work: impl FnMut() -> F,
+    mut work: impl FnMut() -> F + Send + 'static,
+) -> BoxFuture<'static, ()> {
+    repeat(period, stop, Box::new(move || work().boxed())).boxed()
+}
+
+async fn repeat(
+    period: Duration,
+    stop: CancellationToken,
+    mut work: Box<dyn FnMut() -> BoxFuture<'static, ()> + Send>,
 ) {
     let mut ticks = interval(period);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);

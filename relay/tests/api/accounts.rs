@@ -39,7 +39,7 @@ async fn a_name_belongs_to_the_first_who_takes_it() {
 }
 
 #[tokio::test]
-async fn what_is_not_signed_for_this_relay_by_the_account_itself_is_refused() {
+async fn a_registration_needs_the_accounts_own_signature_for_this_relay() {
     let relay = TestRelay::start().await;
     let alice = TestAccount::new("alice", &relay.domain());
     let eve = TestAccount::new("eve", &relay.domain());

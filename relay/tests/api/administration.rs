@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use posthouse_relay::config::Config;
-use posthouse_relay::operator::administration::client::AdminClient;
+use posthouse_relay::operator::control::AdminClient;
 use posthouse_relay::operator::control::ControlClient;
 use posthouse_spec::Millis;
 use posthouse_spec::client::http::{Base64, WakeSettings, WakeTarget};

@@ -123,7 +123,7 @@ async fn a_chain_takes_no_ballast() {
 }
 
 #[tokio::test]
-async fn who_may_not_sign_an_event_costs_no_look_at_the_chain() {
+async fn an_unauthorised_signer_costs_no_look_at_the_chain() {
     let relay = TestRelay::start().await;
     let alice = TestAccount::new("alice", &relay.domain());
     relay.post("/v1/accounts", None, alice.registration(None)).await.ok();

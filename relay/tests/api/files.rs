@@ -194,7 +194,7 @@ async fn a_relay_may_store_no_files() {
 }
 
 #[tokio::test]
-async fn what_the_operator_deletes_may_come_back_and_what_is_refused_may_not() {
+async fn a_deleted_file_may_come_back_and_a_refused_one_may_not() {
     let relay = TestRelay::start().await;
     let (alice, bob) = (relay.register("alice").await, relay.register("bob").await);
     let [file, other] = [1, 2].map(|seed| TestFile::new(seed, 70_000));

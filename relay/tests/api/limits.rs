@@ -60,7 +60,7 @@ async fn a_limit_holds_for_each_client_of_a_proxy() {
 }
 
 #[tokio::test]
-async fn who_is_no_trusted_proxy_speaks_for_nobody_else() {
+async fn an_untrusted_proxy_speaks_for_nobody_else() {
     let relay = TestRelay::start_with(|config| {
         config.http.trusted_proxies = vec!["192.0.2.7".into()];
         config.limits.logins_per_minute = 2;

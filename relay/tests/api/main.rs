@@ -7,7 +7,6 @@ mod administration;
 mod alarms;
 mod certificates;
 mod devices;
-mod enrolment;
 mod errors_and_openapi;
 mod files;
 mod gateway;
@@ -15,6 +14,7 @@ mod limits;
 mod login;
 mod lookup;
 mod operator;
+mod registration;
 mod rooms;
 mod sign_in;
 mod socket;
@@ -24,11 +24,7 @@ mod wake;
 /// Requests and sockets then take the way through a node, too.
 #[tokio::test]
 async fn the_tests_pass_on_postgresql() -> anyhow::Result<()> {
-    let use_the_sqlite_file = [
-        "a_stopped_relay_answers",
-        "who_may_not_sign_an_event",
-        "another_chain_of_manifests",
-        "a_locked_store",
-    ];
+    let use_the_sqlite_file =
+        ["a_stopped_relay_answers", "an_unauthorised_signer", "another_chain_of_manifests", "a_locked_store"];
     posthouse_tests::postgres::run_again(&[], &use_the_sqlite_file).await
 }

@@ -56,7 +56,7 @@ fn clock() -> Arc<dyn Fn() -> Millis + Send + Sync> {
 }
 
 #[tokio::test]
-async fn what_keeps_a_relay_from_starting_is_named() {
+async fn the_reason_for_a_failed_start_is_named() {
     let folder = tempfile::tempdir().unwrap();
     let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let mut config =
@@ -144,7 +144,7 @@ async fn one_address_may_stand_for_both_families() {
 }
 
 #[tokio::test]
-async fn what_is_measured_of_another_relay_stands_there_once() {
+async fn each_metric_of_another_relay_appears_once() {
     let folder = tempfile::tempdir().unwrap();
     let overrides = folder.path().join("overrides.toml");
     std::fs::write(&overrides, "").unwrap();

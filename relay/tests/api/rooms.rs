@@ -40,7 +40,7 @@ async fn a_room_that_nobody_founded_is_unknown() {
 }
 
 #[tokio::test]
-async fn what_is_no_group_founds_no_room() {
+async fn an_invalid_group_founds_no_room() {
     let relay = TestRelay::start().await;
     let alice = relay.register("alice").await;
     let path = format!("/v1/rooms/{}", RoomId::new([9; 32]));

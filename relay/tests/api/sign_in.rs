@@ -12,8 +12,8 @@ use axum::{Json, Router};
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use posthouse_relay::config::{Config, Problem, SignInConfig};
-use posthouse_relay::enrolment::provider;
 use posthouse_relay::operator::control::ControlClient;
+use posthouse_relay::registration::provider;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 

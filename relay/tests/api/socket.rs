@@ -142,7 +142,7 @@ async fn without_a_session_there_is_no_socket() {
 }
 
 #[tokio::test]
-async fn what_is_not_a_frame_ends_the_connection_by_its_rule() {
+async fn an_invalid_frame_ends_the_connection_by_its_rule() {
     let relay = TestRelay::start().await;
     let alice = relay.register("alice").await;
     let cases: [(&str, Message); 5] = [
@@ -251,7 +251,7 @@ async fn a_refused_submit_is_answered_and_its_number_is_free_again() {
 }
 
 #[tokio::test]
-async fn what_was_not_pushed_cannot_be_acknowledged() {
+async fn an_item_that_was_not_pushed_cannot_be_acknowledged() {
     let relay = TestRelay::start().await;
     let alice = relay.register("alice").await;
     let mut socket = DeviceSocket::open(&relay, &alice).await;

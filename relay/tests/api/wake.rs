@@ -523,7 +523,7 @@ async fn a_public_relay_refuses_private_endpoints() {
 }
 
 #[tokio::test]
-async fn what_is_muted_wakes_neither_at_once_nor_when_a_connection_ends() {
+async fn a_muted_room_wakes_neither_at_once_nor_when_a_connection_ends() {
     let (mut scene, service) = (Scene::start().await, Mock::accepting().await);
     let bob = scene.relay.register("bob").await;
     // Cards count as messages of this room.

@@ -88,8 +88,19 @@ impl Programs {
     fn up_to_date() -> io::Result<Option<Self>> {
         let programs = Self::of_this_build()?;
         let root = Self::workspace();
-        let up_to_date = is_up_to_date(&root, &programs.relay, &["federation", "relay"])
-            && is_up_to_date(&root, &programs.client, &["client", "client-cli"])
+        let up_to_date = is_up_to_date(
+            &root,
+            &programs.relay,
+            &[
+                "federation",
+                "relay",
+                "relay/rules",
+                "relay/store",
+                "relay/config",
+                "relay/services",
+                "relay/operator",
+            ],
+        ) && is_up_to_date(&root, &programs.client, &["client", "client-cli"])
             && is_up_to_date(&root, &programs.demo, &["tests"]);
         Ok(up_to_date.then_some(programs))
     }

@@ -129,22 +129,32 @@ mod the_rules_bite {
 
     #[test]
     fn on_http_in_the_store_and_sql_in_the_rules() {
-        assert_eq!(broken("relay", "store/mod.rs", "use crate::http::Api;").len(), 1);
-        assert_eq!(broken("relay", "store/queues/lanes.rs", "use posthouse_federation::LaneId;").len(), 1);
-        assert_eq!(broken("relay", "rules/room/mod.rs", "fn f(_: &sqlx::SqlitePool) {}").len(), 1);
-        assert_eq!(broken("relay", "rules/mailbox/mod.rs", "use tokio::sync::Mutex;").len(), 1);
-        assert_eq!(broken("relay", "http/rooms.rs", "use posthouse_federation::Federation;").len(), 1);
+        for (folder, dependency) in [
+            ("relay/store", "posthouse-relay-services"),
+            ("relay/store", "posthouse-federation"),
+            ("relay/store", "axum"),
+            ("relay/rules", "sqlx"),
+            ("relay/rules", "tokio"),
+        ] {
+            let found =
+                dependencies(row(folder), &format!("[dependencies]\n{dependency}.workspace = true\n"));
+            assert_eq!(found.len(), 1, "{dependency} in {folder}");
+        }
+        assert_eq!(
+            broken("relay/services", "http/rooms.rs", "use posthouse_federation::Federation;").len(),
+            1
+        );
     }
 
     #[test]
     fn and_name_the_line() {
         let found = broken(
-            "relay",
-            "rules/quota.rs",
+            "relay/rules",
+            "quota.rs",
             "//! Quotas.\n\nuse std::{\n    fmt,\n    time::Instant,\n};\n",
         );
         assert_eq!(found.len(), 1);
-        assert!(found[0].starts_with("relay/src/rules/quota.rs:5: `std::time::Instant`"), "{found:?}");
+        assert!(found[0].starts_with("relay/rules/src/quota.rs:5: `std::time::Instant`"), "{found:?}");
     }
 
     #[test]

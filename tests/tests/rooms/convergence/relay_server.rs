@@ -16,10 +16,10 @@ use posthouse_relay::app::{App, MetricsAccess, RequestIntake};
 use posthouse_relay::blobs::Blobs;
 use posthouse_relay::blobs::storage::{ChunkStorage, StorageConfig};
 use posthouse_relay::config::{Config, Rates};
-use posthouse_relay::enrolment::Enrolment;
-use posthouse_relay::federation::network::Network;
 use posthouse_relay::hub::ManifestLookup as _;
 use posthouse_relay::identity::keys::OrderingKey;
+use posthouse_relay::network::Network;
+use posthouse_relay::registration::Registrar;
 use posthouse_relay::sessions::{Ephemerals, SessionContext};
 use posthouse_relay::store::ClaimOutcome;
 use posthouse_relay::wake::Wakes;
@@ -121,7 +121,7 @@ async fn serve(listener: TcpListener, relay: &TestRelay, directory: &Directory) 
     let wakes = Wakes::open(relay.store.clone(), relay.sessions.clone(), sender, clock.clone());
     let app = App {
         wakes: wakes.await.expect("the store answers"),
-        enrolment: Enrolment::default(),
+        registrar: Registrar::default(),
         blobs,
         accounts,
         reception: RequestIntake::behind(settings.http.trusted_proxies),

@@ -11,7 +11,7 @@ use posthouse_crypto::{BlobToken, chunk_name};
 use posthouse_relay::blobs::storage::ChunkStorage;
 use posthouse_relay::blobs::{BlobSettings, Blobs, ReadMode};
 use posthouse_relay::error::ApiError;
-use posthouse_relay::federation::network::Network;
+use posthouse_relay::network::Network;
 use posthouse_relay::store::{Store, StoreCallbacks};
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::http::{Base64, BlobAnnouncement};

@@ -1,0 +1,490 @@
+//! `/accounts`: lists, shows, suspends and deletes accounts, and returns what the relay stores about
+//! one. Nothing here shows who talks to whom, except what is returned for the owner of an account.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use posthouse_relay_store::{
+    AccountCount, AccountFilter, DeleteOutcome, Deletion, STORE_FILE, StoreError, Suspension,
+};
+use posthouse_spec::client::http::{WakeSettings, WakeTarget};
+use posthouse_spec::{AccountId, Alias, AliasName, Millis};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::administration::Administration;
+use super::reply::{ControlFailure, Logged, Reply, logged};
+use crate::backup::REPLACED;
+
+/// Maximum length of the reason of a suspension, bytes.
+const MAX_REASON: usize = 500;
+
+/// An account of this relay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AccountSummary {
+    /// The alias.
+    pub alias: String,
+    /// The account id.
+    pub account: String,
+    /// Time of registration, milliseconds since 1970.
+    pub created: u64,
+    /// Number of active devices.
+    pub devices: u64,
+    /// Number of items that wait for the devices.
+    pub waiting: u64,
+    /// Number of rooms. A deleted account remains in its rooms until the clients of other members
+    /// remove it.
+    pub rooms: u64,
+    /// Bytes of the files that the account keeps.
+    #[serde(default)]
+    pub files_bytes: u64,
+    /// Bytes of files that it may keep, if that was set for this account.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub files_quota: Option<u64>,
+    /// Start of the last day on which a device was connected, milliseconds since 1970.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub active: Option<u64>,
+    /// The suspension, if the account is suspended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suspended: Option<SuspensionInfo>,
+    /// The deletion, if the account was deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deleted: Option<DeletionInfo>,
+}
+
+/// Information about a suspension.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SuspensionInfo {
+    /// Time since which it holds, milliseconds since 1970.
+    pub since: u64,
+    /// The reason, which the owner can read.
+    pub reason: Option<String>,
+}
+
+/// Information about a deletion.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DeletionInfo {
+    /// Time of the deletion, milliseconds since 1970.
+    pub at: u64,
+    /// `owner` or `operator`.
+    pub by: String,
+}
+
+/// The result of a deletion.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DeletionResult {
+    /// The account.
+    #[serde(flatten)]
+    pub entry: AccountSummary,
+    /// Earlier copies of the store in the data folder, which may still contain the account.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub copies: Vec<String>,
+}
+
+/// An account with its devices.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AccountDetail {
+    /// The account.
+    #[serde(flatten)]
+    pub entry: AccountSummary,
+    /// The active devices.
+    pub each: Vec<DeviceSummary>,
+}
+
+/// A device of an account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DeviceSummary {
+    /// The device id.
+    pub device: String,
+    /// Number of items that wait for the device.
+    pub waiting: u64,
+    /// Size of these items, bytes.
+    pub bytes: u64,
+    /// Whether the device is connected now.
+    #[serde(default)]
+    pub connected: bool,
+}
+
+/// Which accounts to list.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct AccountQuery {
+    /// Only accounts whose name contains this text.
+    pub search: String,
+    /// Only accounts whose name comes after this one in the alphabet: the last one of the page before.
+    pub after: String,
+    /// Maximum number of accounts.
+    pub limit: Option<u32>,
+}
+
+/// The request to suspend an account.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SuspensionRequest {
+    /// The reason, which the owner can read.
+    #[serde(default)]
+    pub reason: Option<String>,
+}
+
+/// The request to limit the files of an account.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct QuotaRequest {
+    /// Bytes of files that the account may keep. Without it, the value of the configuration applies.
+    pub files_quota: Option<u64>,
+}
+
+/// Everything that the relay stores about an account, beside messages, which it cannot read. For the owner.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AccountExport {
+    /// The account.
+    #[serde(flatten)]
+    pub entry: AccountSummary,
+    /// The signed events of the account, oldest first: CBOR in base64url.
+    pub events: Vec<String>,
+    /// All devices that the account ever had.
+    pub all_devices: Vec<ExportedDevice>,
+    /// The rooms.
+    pub all_rooms: Vec<ExportedRoom>,
+    /// The accounts that this one has blocked.
+    pub blocks: Vec<String>,
+    /// The accounts that have asked for the keys of this one, to write to it or invite it.
+    pub key_requests: Vec<ExportedClaim>,
+    /// The encrypted files.
+    pub files: Vec<ExportedFile>,
+    /// How devices are woken: the settings of each, as JSON, without the secret for the push service.
+    pub wakes: Vec<String>,
+    /// Who has signed in for the account: provider, and id there.
+    pub sign_ins: Vec<String>,
+    /// What the account has reported.
+    pub reports: Vec<ExportedReport>,
+}
+
+/// A report in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ExportedReport {
+    /// Time of the report, milliseconds since 1970.
+    pub at: u64,
+    /// The reason.
+    pub why: String,
+    /// The messages, as JSON.
+    pub messages: String,
+}
+
+/// A device in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ExportedDevice {
+    /// The device id.
+    pub device: String,
+    /// Whether it belongs to the account now.
+    pub active: bool,
+    /// The ends of its sessions, milliseconds since 1970.
+    pub sessions: Vec<u64>,
+}
+
+/// A room in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ExportedRoom {
+    /// The room id.
+    pub room: String,
+    /// The relay that orders the changes of the room.
+    pub hub: String,
+}
+
+/// A request for the keys of the account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ExportedClaim {
+    /// The account that has asked.
+    pub account: String,
+    /// Time of the request, milliseconds since 1970.
+    pub at: u64,
+}
+
+/// A file in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ExportedFile {
+    /// The name of the encrypted file, hexadecimal.
+    pub file: String,
+    /// Size of the encrypted file, bytes.
+    pub bytes: u64,
+    /// Time until which it is kept, milliseconds since 1970.
+    pub expires: u64,
+}
+
+impl AccountSummary {
+    fn new(admin: &Administration, count: AccountCount) -> Self {
+        let by = |owner| if owner { "owner" } else { "operator" };
+        let suspended = |Suspension { since, reason }| SuspensionInfo { since: since.0, reason };
+        Self {
+            alias: format!("{}@{}", count.name, admin.store.domain()),
+            account: count.account.to_string(),
+            created: count.created.0,
+            devices: count.devices,
+            waiting: count.waiting,
+            rooms: count.rooms,
+            files_bytes: count.files,
+            files_quota: count.files_quota,
+            active: count.active.map(|day| day.0),
+            suspended: count.suspended.map(suspended),
+            deleted: count.deleted.map(|(at, owner)| DeletionInfo { at: at.0, by: by(owner).to_owned() }),
+        }
+    }
+}
+
+pub(super) fn routes() -> OpenApiRouter<Administration> {
+    OpenApiRouter::default()
+        .routes(routes!(list))
+        .routes(routes!(show, delete))
+        .routes(routes!(suspend, restore))
+        .routes(routes!(set_quota))
+        .routes(routes!(export))
+}
+
+impl Administration {
+    /// Finds an account by name, alias or id.
+    pub(super) async fn account(&self, which: &str) -> Result<(AccountId, AccountSummary), ControlFailure> {
+        let wanted = which.trim().to_lowercase();
+        let name = match wanted.parse::<Alias>() {
+            Ok(alias) if alias.domain == *self.store.domain() => Some(alias.name),
+            _ => wanted.parse::<AliasName>().ok(),
+        };
+        let mut account = None;
+        if let Some(name) = name {
+            account = self.store.by_alias(&name).await.map_err(ControlFailure::failed)?;
+        }
+        let account = account.or_else(|| AccountId::from_slice(&hex::decode(&wanted).ok()?));
+        let found = match account {
+            Some(account) => self.summary(account).await.map_err(ControlFailure::failed)?,
+            None => None,
+        };
+        found.ok_or_else(|| {
+            let why = format!("this relay has no account {which}; `posthouse-relay accounts list` lists all");
+            ControlFailure::unknown(why)
+        })
+    }
+
+    async fn summary(&self, account: AccountId) -> Result<Option<(AccountId, AccountSummary)>, StoreError> {
+        let filter = AccountFilter { account: Some(account), ..AccountFilter::default() };
+        let found = self.store.count_accounts(&filter).await?.pop();
+        Ok(found.map(|count| (account, AccountSummary::new(self, count))))
+    }
+
+    /// Finds an account that is not deleted.
+    pub(super) async fn living(&self, which: &str) -> Result<AccountId, ControlFailure> {
+        let (account, entry) = self.account(which).await?;
+        match entry.deleted {
+            Some(_) => Err(ControlFailure::refused(format!("{} is deleted", entry.alias))),
+            None => Ok(account),
+        }
+    }
+
+    async fn changed(&self, account: AccountId) -> Reply<AccountSummary> {
+        let found = self.summary(account).await.map_err(ControlFailure::failed)?;
+        found.map(|(_, entry)| Json(entry)).ok_or_else(|| ControlFailure::unknown("the account is gone"))
+    }
+}
+
+/// Lists the accounts, sorted by name.
+#[utoipa::path(
+    get, path = "/accounts", operation_id = "listAccounts",
+    params(
+        ("search" = Option<String>, Query, description = "only accounts whose name contains this text"),
+        ("after" = Option<String>, Query, description = "only accounts whose name comes after this one"),
+        ("limit" = Option<u32>, Query, description = "the maximum number of accounts"),
+    ),
+    responses((status = 200, description = "The accounts, also deleted ones.", body = Vec<AccountSummary>))
+)]
+async fn list(
+    State(admin): State<Administration>,
+    Query(query): Query<AccountQuery>,
+) -> Reply<Vec<AccountSummary>> {
+    let AccountQuery { search, after, limit } = query;
+    let filter = AccountFilter { account: None, search: search.to_lowercase(), after, limit };
+    let counted = admin.store.count_accounts(&filter).await.map_err(ControlFailure::failed)?;
+    Ok(Json(counted.into_iter().map(|count| AccountSummary::new(&admin, count)).collect()))
+}
+
+/// Shows an account with its devices.
+#[utoipa::path(
+    get, path = "/accounts/{name}", operation_id = "showAccount",
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    responses((status = 200, description = "The account.", body = AccountDetail))
+)]
+async fn show(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountDetail> {
+    let (account, entry) = admin.account(&name).await?;
+    let connected = admin.sessions.as_ref().map(|live| live.devices_of(&account)).unwrap_or_default();
+    let devices = admin.store.count_devices(&account).await.map_err(ControlFailure::failed)?.into_iter();
+    let each = devices.map(|count| DeviceSummary {
+        device: count.device.to_string(),
+        waiting: count.waiting,
+        bytes: count.bytes,
+        connected: connected.contains(&count.device),
+    });
+    Ok(Json(AccountDetail { entry, each: each.collect() }))
+}
+
+/// Deletes an account and everything that the relay stores for it. This cannot be undone.
+///
+/// The name is never given out again. For an account that its owner has deleted, this deletes the remaining files and
+/// reports.
+#[utoipa::path(
+    delete, path = "/accounts/{name}", operation_id = "deleteAccount",
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    responses((status = 200, description = "The account is deleted.", body = DeletionResult))
+)]
+async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<DeletionResult> {
+    let (account, _) = admin.account(&name).await?;
+    let now = (admin.clock)();
+    let outcome = admin.store.delete_account(now, &account, Deletion::default()).await;
+    if let DeleteOutcome::Deleted(deleted) = outcome.map_err(ControlFailure::failed)?
+        && deleted.at == now
+    {
+        tracing::info!(?account, "an account was deleted by the operator");
+    }
+    // A stopped relay deletes them when it starts.
+    if let Some(blobs) = &admin.blobs {
+        blobs.delete_files_of(account).await.map_err(ControlFailure::failed)?;
+        admin.store.checkpoint().await;
+    }
+    let Json(entry) = admin.changed(account).await?;
+    Ok(Json(DeletionResult { entry, copies: copies_of_store(admin.store.folder()) }))
+}
+
+/// Returns the names of what upgrades, restores and moves have left of earlier stores in a data folder.
+fn copies_of_store(data: &std::path::Path) -> Vec<String> {
+    let entries = std::fs::read_dir(data).into_iter().flatten().flatten();
+    let mut names: Vec<String> = entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    names.retain(|name| name.starts_with(&format!("{STORE_FILE}.")) || name.starts_with(REPLACED));
+    names.sort();
+    names
+}
+
+/// Suspends an account: its devices cannot log in, and messages wait for them.
+///
+/// The owner is told the reason. A repeated request replaces it.
+#[utoipa::path(
+    put, path = "/accounts/{name}/suspension", operation_id = "suspendAccount",
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    request_body = SuspensionRequest,
+    responses((status = 200, description = "The account is suspended.", body = AccountSummary))
+)]
+async fn suspend(
+    State(admin): State<Administration>,
+    Path(name): Path<String>,
+    Json(SuspensionRequest { reason }): Json<SuspensionRequest>,
+) -> Reply<AccountSummary> {
+    let reason = reason.map(|reason| reason.trim().to_owned()).filter(|reason| !reason.is_empty());
+    if reason.as_ref().is_some_and(|reason| reason.len() > MAX_REASON) {
+        return Err(ControlFailure::refused(format!("the reason may have at most {MAX_REASON} bytes")));
+    }
+    let account = admin.living(&name).await?;
+    let suspended = admin.store.suspend_account((admin.clock)(), &account, reason).await;
+    suspended.map_err(ControlFailure::failed)?;
+    if let Some(sessions) = &admin.sessions {
+        sessions.suspend_account(&account);
+    }
+    admin.changed(account).await
+}
+
+/// Ends the suspension of an account.
+#[utoipa::path(
+    delete, path = "/accounts/{name}/suspension", operation_id = "restoreAccount",
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    responses((status = 200, description = "The account is not suspended.", body = AccountSummary))
+)]
+async fn restore(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountSummary> {
+    let account = admin.living(&name).await?;
+    admin.store.restore_account(&account).await.map_err(ControlFailure::failed)?;
+    admin.changed(account).await
+}
+
+/// Sets how many bytes of files an account may keep.
+#[utoipa::path(
+    put, path = "/accounts/{name}/quota", operation_id = "setAccountQuota",
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    request_body = QuotaRequest,
+    responses((status = 200, description = "The limit applies to new files.", body = AccountSummary))
+)]
+async fn set_quota(
+    State(admin): State<Administration>,
+    Path(name): Path<String>,
+    Json(QuotaRequest { files_quota }): Json<QuotaRequest>,
+) -> Logged<AccountSummary> {
+    let account = admin.living(&name).await?;
+    admin.store.set_media_quota(&account, files_quota).await.map_err(ControlFailure::failed)?;
+    let Json(entry) = admin.changed(account).await?;
+    Ok(logged(files_quota.map_or_else(|| "the default".to_owned(), |bytes| format!("{bytes} bytes")), entry))
+}
+
+/// Returns everything that the relay stores about an account, for its owner.
+///
+/// This needs the scope `write`, and is recorded in the log.
+#[utoipa::path(
+    get, path = "/accounts/{name}/export", operation_id = "exportAccount",
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    responses((status = 200, description = "The data of the account.", body = AccountExport))
+)]
+async fn export(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountExport> {
+    let (account, entry) = admin.account(&name).await?;
+    let data = admin.store.account_data(&account).await.map_err(ControlFailure::failed)?;
+    let sessions = |device| {
+        let own = data.sessions.iter().filter(|(of, _)| *of == device);
+        own.map(|(_, Millis(end))| *end).collect()
+    };
+    Ok(Json(AccountExport {
+        entry,
+        events: data.events.iter().map(|event| URL_SAFE_NO_PAD.encode(event)).collect(),
+        all_devices: data
+            .devices
+            .iter()
+            .map(|(device, active)| ExportedDevice {
+                device: device.to_string(),
+                active: *active,
+                sessions: sessions(*device),
+            })
+            .collect(),
+        all_rooms: data
+            .rooms
+            .iter()
+            .map(|(room, hub)| ExportedRoom { room: room.to_string(), hub: hub.to_string() })
+            .collect(),
+        wakes: data.wakes.iter().filter_map(|(_, settings)| without_secret(settings)).collect(),
+        sign_ins: data.identities.iter().map(|(issuer, subject)| format!("{issuer} {subject}")).collect(),
+        reports: data
+            .reports
+            .iter()
+            .map(|(at, why, messages)| ExportedReport {
+                at: at.0,
+                why: why.clone(),
+                messages: messages.clone(),
+            })
+            .collect(),
+        blocks: data.blocks.iter().map(ToString::to_string).collect(),
+        key_requests: data
+            .claims
+            .iter()
+            .map(|(account, at)| ExportedClaim { account: account.to_string(), at: at.0 })
+            .collect(),
+        files: data
+            .files
+            .iter()
+            .map(|(file, bytes, expires)| ExportedFile {
+                file: hex::encode(file),
+                bytes: *bytes,
+                expires: expires.0,
+            })
+            .collect(),
+    }))
+}
+
+/// Removes the secret with which others could send messages to a device through its push service.
+fn without_secret(settings: &str) -> Option<String> {
+    let mut settings: WakeSettings = serde_json::from_str(settings).ok()?;
+    if let WakeTarget::WebPush { secret, .. } = &mut settings.target {
+        *secret = None;
+    }
+    serde_json::to_string(&settings).ok()
+}

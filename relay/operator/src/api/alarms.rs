@@ -1,0 +1,204 @@
+//! `GET /alarms`: what the operator should look after.
+
+use axum::Json;
+use axum::extract::State;
+use posthouse_relay_config::PemPair;
+use posthouse_relay_services::acme::standing;
+use posthouse_relay_services::blobs::Tenure;
+use posthouse_relay_store::Upkeep;
+use posthouse_relay_store::outages::Outage;
+use posthouse_spec::Millis;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::reply::{ControlFailure, Reply};
+use super::state::ControlState;
+use crate::backup::last_backup_of;
+use crate::obstacles::obstacles;
+
+/// Time that a message may wait for another relay, milliseconds.
+const MAX_LAG_MS: u64 = 10 * 60 * 1000;
+/// Age from which the last backup is too old, milliseconds: 36 hours.
+const MAX_BACKUP_AGE_MS: u64 = 36 * 60 * 60 * 1000;
+/// The part of the disk that should be free: one in this number.
+const FREE_ONE_IN: u64 = 10;
+/// Time for which a damaged file is reported, milliseconds: a week.
+const DAMAGE_MS: u64 = 7 * 24 * 60 * 60 * 1000;
+/// Wake-ups that must fail in a row. Each device chooses its push service, so a single failure says little.
+const MIN_PUSH_FAILURES: u64 = 5;
+
+/// Something that the operator should look after.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Alarm {
+    /// What is wrong.
+    pub what: String,
+    /// What to do about it.
+    pub fix: String,
+}
+
+impl Alarm {
+    fn new(what: impl Into<String>, fix: impl Into<String>) -> Self {
+        Self { what: what.into(), fix: fix.into() }
+    }
+
+    /// Makes sentences of the words that `check` uses.
+    fn of_clauses(what: &str, fix: &str) -> Self {
+        let sentence = |clause: &str| {
+            let mut letters = clause.chars();
+            letters
+                .next()
+                .into_iter()
+                .flat_map(char::to_uppercase)
+                .chain(letters)
+                .chain(['.'])
+                .collect::<String>()
+        };
+        Self::new(sentence(what), sentence(fix))
+    }
+
+    fn of_outage(service: &str, Outage { why, at, times }: Outage) -> Self {
+        let times = if times == 1 { "once".to_owned() } else { format!("{times} times in a row") };
+        let what =
+            format!("{service} has failed {times}, last {} min ago: {why}.", at.elapsed().as_secs() / 60);
+        Self::new(what, "See the log, and run `posthouse-relay doctor`.")
+    }
+}
+
+pub(super) fn routes() -> OpenApiRouter<ControlState> {
+    OpenApiRouter::default().routes(routes!(alarms))
+}
+
+/// Returns what the operator should look after. The list is empty if everything is in order.
+#[utoipa::path(
+    get, path = "/alarms", operation_id = "alarms",
+    responses((status = 200, description = "The alarms.", body = Vec<Alarm>))
+)]
+async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
+    let (store, now) = (&relay.app.store, (relay.app.clock)());
+    let mut alarms = Vec::new();
+    if let Err(error) = store.ready().await {
+        alarms.push(Alarm::new(format!("The relay cannot store anything: {error}."), "See its log."));
+    }
+    if let Ok(disk) = rustix::fs::statvfs(store.folder())
+        && disk.f_bavail < disk.f_blocks / FREE_ONE_IN
+    {
+        let what = "Less than a tenth of the disk is free.";
+        alarms.push(Alarm::new(what, "Make space, or lower media.total_gb. A full disk stops new messages."));
+    }
+    alarms.extend(Box::pin(database(&relay)).await);
+    alarms.extend(certificate(&relay, now));
+    let upkeep = store.upkeep().await.map_err(ControlFailure::failed)?;
+    alarms.extend(backup(&relay, &upkeep, now));
+    alarms.extend(files(&relay, &upkeep, now));
+    alarms.extend(outages(&relay));
+    for obstacle in relay.app.network.federation().iter().flat_map(obstacles) {
+        alarms.push(Alarm::new(
+            format!("Federation: {}.", obstacle.what),
+            format!("To mend it, {}.", obstacle.fix),
+        ));
+    }
+    for peer in relay.administration.peer_reports().list().await.map_err(ControlFailure::failed)? {
+        if peer.lag_ms().is_some_and(|lag| lag > MAX_LAG_MS) {
+            let (domain, waiting) = (&peer.domain, peer.waiting());
+            let what = format!("{waiting} items have waited for {domain} for more than 10 minutes.");
+            alarms.push(Alarm::new(what, format!("Run `posthouse-relay peers doctor {domain}`.")));
+        }
+    }
+    for fork in store.forks().await.map_err(ControlFailure::failed)? {
+        let what = format!("{} has another state of a room than this relay.", fork.relay);
+        alarms.push(Alarm::new(what, format!("Run `posthouse-relay rooms show {}`.", fork.room)));
+    }
+    Ok(Json(alarms))
+}
+
+async fn database(relay: &ControlState) -> Vec<Alarm> {
+    let store = &relay.app.store;
+    let Some(database) = store.postgres() else { return Vec::new() };
+    let health = match database.health(store.domain()).await {
+        Ok(health) => health,
+        Err(error) => {
+            return vec![Alarm::new(format!("The database: {error}."), "Run `posthouse-relay doctor`.")];
+        }
+    };
+    let urgent = health.findings.iter().filter(|finding| finding.is_urgent);
+    let urgent =
+        urgent.map(|finding| Alarm::of_clauses(&format!("the database: {}", finding.what), finding.fix));
+    let nodes = health.node_problems().into_iter().filter(|_| relay.is_cluster);
+    urgent.chain(nodes.map(|(what, fix)| Alarm::of_clauses(&what, fix))).collect()
+}
+
+fn certificate(relay: &ControlState, now: Millis) -> Vec<Alarm> {
+    let Some(files) = &relay.certificate else { return Vec::new() };
+    let mut alarms = Vec::new();
+    if let Some(acme) = &relay.acme {
+        let fix = "See the log, and run `posthouse-relay doctor`.";
+        if standing::lacks_certificate(acme) {
+            alarms.push(Alarm::new(
+                "The relay has no certificate of the authority yet, so clients refuse it.",
+                fix,
+            ));
+        }
+        let failure = standing::last_failure(acme);
+        alarms
+            .extend(failure.map(|why| {
+                Alarm::new(format!("The last request for a certificate has failed: {why}."), fix)
+            }));
+    }
+    let notice = match PemPair::read(files).and_then(|pair| pair.load()) {
+        Ok(tls) => tls
+            .validity
+            .holds(now)
+            .map_or_else(|fault| Some(fault.to_string()), |()| tls.validity.notice(now)),
+        Err(fault) => Some(fault.to_string()),
+    };
+    alarms.extend(notice.map(|notice| {
+        let (what, fix) = notice.split_once("; ").unwrap_or((&notice, "renew it"));
+        Alarm::new(format!("The certificate: {what}."), format!("{fix}."))
+    }));
+    alarms
+}
+
+fn backup(relay: &ControlState, upkeep: &Upkeep, now: Millis) -> Option<Alarm> {
+    match last_backup_of(relay.app.store.folder(), upkeep) {
+        Some(made) if now > made.after(MAX_BACKUP_AGE_MS) => {
+            let fix = "Run `posthouse-relay backup create` every day.";
+            Some(Alarm::new("The last backup is more than 36 hours old.", fix))
+        }
+        None if upkeep.has_accounts => {
+            let fix = "Run `posthouse-relay backup create` now, and then every day.";
+            Some(Alarm::new("The relay has accounts, but no backup.", fix))
+        }
+        _ => None,
+    }
+}
+
+fn files(relay: &ControlState, upkeep: &Upkeep, now: Millis) -> Vec<Alarm> {
+    let (place, mut alarms) = (relay.app.blobs.place(), Vec::new());
+    let problem = place.tenure.and_then(|tenure| tenure.problem());
+    alarms.extend(problem.map(|what| Alarm::of_clauses(&what, Tenure::FIX)));
+    if place.missing > 0 {
+        let what = format!("The place for files lacks {} of the files that the store lists.", place.missing);
+        let fix = "Copy them there or correct media.store, and restart the relay. Otherwise this ends when they expire.";
+        alarms.push(Alarm::new(what, fix));
+    }
+    if let Some(found) = upkeep.last_damage.filter(|found| now < found.after(DAMAGE_MS)) {
+        let hours = now.0.saturating_sub(found.0) / (60 * 60 * 1000);
+        let what = format!("A damaged part of a file was found {hours} h ago.");
+        alarms.push(Alarm::new(what, "Check the disk or the bucket. The log names the file."));
+    }
+    alarms
+}
+
+fn outages(relay: &ControlState) -> impl Iterator<Item = Alarm> + use<> {
+    let outages = relay.app.store.outages();
+    let services = [
+        ("The storage for files", relay.app.blobs.outage()),
+        ("Sending a code by e-mail", outages.codes("email").outage()),
+        ("Sending a code to a phone", outages.codes("phone").outage()),
+        ("Single sign-on", outages.sign_in.outage()),
+        ("Waking a device", outages.push.outage().filter(|outage| outage.times >= MIN_PUSH_FAILURES)),
+    ];
+    services.into_iter().filter_map(|(service, outage)| Some(Alarm::of_outage(service, outage?)))
+}

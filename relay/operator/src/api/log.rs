@@ -1,0 +1,65 @@
+//! `GET /log`: what operators have changed.
+
+use axum::Json;
+use axum::extract::{Query, State};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::administration::Administration;
+use super::reply::{ControlFailure, Reply};
+
+/// Number of entries if the request names none, and the maximum.
+const ENTRIES: u32 = 100;
+const MAX_ENTRIES: u32 = 10_000;
+
+/// A request to change something, or to export an account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct LogEntry {
+    /// Time of the request, milliseconds since 1970.
+    pub at: u64,
+    /// The name of the token, or `local` for commands on the relay's machine.
+    pub who: String,
+    /// What was to be done: the HTTP method, and the path.
+    pub request: String,
+    /// What was set or made, if the path does not tell it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+    /// Whether it was done.
+    pub done: bool,
+    /// Whether the result is unknown: the request still runs, or was interrupted. It may have had an effect.
+    #[serde(default)]
+    pub unfinished: bool,
+}
+
+/// How much of the log to return.
+#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
+pub struct LogQuery {
+    /// Maximum number of entries, 100 by default.
+    pub limit: Option<u32>,
+}
+
+pub(super) fn routes() -> OpenApiRouter<Administration> {
+    OpenApiRouter::default().routes(routes!(log))
+}
+
+/// Returns what operators have changed, newest first.
+#[utoipa::path(
+    get, path = "/log", operation_id = "log", 
+    params(("limit" = Option<u32>, Query, description = "the maximum number of entries, 100 by default")),
+    responses((status = 200, description = "The entries.", body = Vec<LogEntry>))
+)]
+async fn log(State(admin): State<Administration>, Query(query): Query<LogQuery>) -> Reply<Vec<LogEntry>> {
+    let limit = query.limit.unwrap_or(ENTRIES).min(MAX_ENTRIES);
+    let entries = admin.store.audit_entries(limit).await.map_err(ControlFailure::failed)?;
+    let entry = |entry: posthouse_relay_store::AuditEntry| LogEntry {
+        at: entry.at.0,
+        who: entry.who,
+        request: format!("{} {}", entry.method, entry.path),
+        detail: entry.detail,
+        done: entry.status.is_some_and(|status| (200..300).contains(&status)),
+        unfinished: entry.status.is_none(),
+    };
+    Ok(Json(entries.into_iter().map(entry).collect()))
+}

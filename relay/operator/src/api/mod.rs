@@ -1,0 +1,41 @@
+//! The operator's requests, with a file for each resource.
+//!
+//! `table` lists the routes. Those on an [`Administration`] need little but the store, so they also work for a
+//! stopped relay. Those on a [`ControlState`] need the running one. `audit` records what requests change.
+
+pub mod accounts;
+mod administration;
+mod alarms;
+mod audit;
+pub mod codes;
+mod config;
+mod doctor;
+mod invites;
+mod keys;
+pub mod log;
+pub mod media;
+mod metrics;
+pub mod notices;
+mod peers;
+mod reach;
+pub mod reply;
+mod rooms;
+mod state;
+mod statistics;
+mod status;
+mod storage;
+mod store;
+pub(crate) mod table;
+pub mod tokens;
+
+pub use self::administration::Administration;
+pub use self::alarms::Alarm;
+pub(crate) use self::audit::{AdminName, is_privileged};
+pub use self::config::{ConfigChanges, ConfigSlot, RunningConfig};
+pub use self::invites::{InviteSummary, NewInvite, NewInviteRequest};
+pub use self::keys::KeyRotation;
+pub use self::peers::NewRule;
+pub use self::reach::{CircuitRelay, ReachReport, TestedAddress};
+pub use self::state::ControlState;
+pub use self::statistics::Statistics;
+pub use self::status::Status;

@@ -1,0 +1,82 @@
+//! `GET /statistics`: numbers about the whole relay. They name nobody.
+
+use axum::Json;
+use axum::extract::State;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::administration::Administration;
+use super::reply::{ControlFailure, Reply};
+use crate::backup::last_backup;
+
+/// Numbers about the relay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Statistics {
+    /// The relay's domain.
+    pub domain: String,
+    /// The version of the program.
+    pub version: String,
+    /// Accounts that are not deleted.
+    pub accounts: u64,
+    /// Accounts that are suspended.
+    pub suspended: u64,
+    /// Accounts that were connected today or yesterday.
+    pub active_day: u64,
+    /// Accounts that were connected in the last 7 days.
+    pub active_week: u64,
+    /// Accounts that were connected in the last 30 days.
+    pub active_month: u64,
+    /// Active devices.
+    pub devices: u64,
+    /// Devices that are connected now. `None` if the relay does not run.
+    pub connected: Option<u64>,
+    /// Rooms in which users of this relay are.
+    pub rooms: u64,
+    /// Items that wait for devices.
+    pub waiting: u64,
+    /// Bytes of the files of this relay's accounts.
+    pub files_bytes: u64,
+    /// Bytes of parts of other relays' files.
+    pub cached_bytes: u64,
+    /// Bytes that an account may keep, unless it has a limit of its own.
+    pub files_quota: u64,
+    /// Bytes that are free on the disk of the data folder.
+    pub free_bytes: Option<u64>,
+    /// Time of the last backup by `backup create`, milliseconds since 1970.
+    pub last_backup: Option<u64>,
+}
+
+pub(super) fn routes() -> OpenApiRouter<Administration> {
+    OpenApiRouter::default().routes(routes!(statistics))
+}
+
+/// Returns numbers about the relay.
+#[utoipa::path(
+    get, path = "/statistics", operation_id = "statistics",
+    responses((status = 200, description = "The numbers.", body = Statistics))
+)]
+async fn statistics(State(admin): State<Administration>) -> Reply<Statistics> {
+    let count = admin.store.count_all((admin.clock)()).await.map_err(ControlFailure::failed)?;
+    let files = admin.store.blob_totals().await.map_err(ControlFailure::failed)?;
+    let disk = rustix::fs::statvfs(admin.store.folder()).ok();
+    Ok(Json(Statistics {
+        domain: admin.store.domain().to_string(),
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        accounts: count.accounts,
+        suspended: count.suspended,
+        active_day: count.active[0],
+        active_week: count.active[1],
+        active_month: count.active[2],
+        devices: count.devices,
+        connected: admin.sessions.as_ref().map(|live| live.count() as u64),
+        rooms: count.rooms,
+        waiting: count.waiting,
+        files_bytes: files.kept,
+        cached_bytes: files.cached,
+        files_quota: admin.files_quota,
+        free_bytes: disk.map(|disk| disk.f_bavail.saturating_mul(disk.f_frsize)),
+        last_backup: last_backup(&admin.store).await.map_err(ControlFailure::failed)?.map(|at| at.0),
+    }))
+}

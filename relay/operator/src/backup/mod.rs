@@ -1,0 +1,89 @@
+//! Backups of a relay: a folder with everything that it needs to start on another machine.
+//!
+//! A backup has the same files as the data folder, and `backup.json`, which says what they are and contains their hashes. Files of
+//! clients do not change, so a backup on the same disk shares them with the data folder.
+//!
+//! Keys, manifests and the store are indispensable. Files of clients and the certificate are not: what is wrong with them is
+//! reported as [`Losses`], and stops neither a backup nor a restore.
+
+mod create;
+mod description;
+mod files;
+mod restore;
+#[cfg(test)]
+mod tests;
+mod verify;
+
+pub use self::create::{Created, create};
+pub(crate) use self::description::last_backup_of;
+pub use self::description::{
+    BackupDescription, LAST_BACKUP, LastBackup, Losses, last_backup, share_last_backup,
+};
+pub(crate) use self::restore::REPLACED;
+pub use self::restore::{Restored, restore};
+pub use self::verify::{Verified, verify};
+
+/// Why a backup cannot be made, read or restored.
+#[derive(Debug, thiserror::Error)]
+pub enum BackupError {
+    /// The folder for the backup exists.
+    #[error("{} exists, and nothing is overwritten: name another folder", .0.display())]
+    Exists(std::path::PathBuf),
+    /// Another command makes a backup of this name.
+    #[error("another command makes the backup {} now: wait for it, or name another folder", .0.display())]
+    InProgress(std::path::PathBuf),
+    /// The folder is no backup.
+    #[error("{} is no backup of a relay: name a folder that `backup create` has made", .0.display())]
+    NoBackup(std::path::PathBuf),
+    /// The backup is damaged.
+    #[error("the backup is damaged: {0}; use an earlier one")]
+    Damaged(String),
+    /// The backup belongs to another relay.
+    #[error("this is a backup of {found}, not of {wanted}: name the right one, or set `domain`")]
+    OtherDomain {
+        /// Domain of the backup.
+        found: String,
+        /// Domain of this relay.
+        wanted: String,
+    },
+    /// The data folder belongs to another relay.
+    #[error("the data folder belongs to {found}, not to {wanted}: correct `domain`, or name another folder")]
+    OtherData {
+        /// Domain of the data folder.
+        found: String,
+        /// Domain of the configuration.
+        wanted: String,
+    },
+    /// There is newer data.
+    #[error(
+        "{} has the data of a relay: a backup would take it back to an earlier time, and messages would be lost. If the data cannot \
+         be used any more, repeat this with --replace, which keeps the old files beside the new ones",
+        .0.display()
+    )]
+    HasData(std::path::PathBuf),
+    /// The data folder has keys that do not continue those of the backup.
+    #[error(
+        "{} has keys or manifests that do not belong to this backup, for example those of a new installation. Repeat \
+         this with --replace, which keeps the old files beside the new ones",
+        .0.display()
+    )]
+    OtherKeys(std::path::PathBuf),
+    /// A file cannot be read or written.
+    #[error("{}: {error}", .path.display())]
+    File {
+        /// The file.
+        path: std::path::PathBuf,
+        /// What went wrong.
+        error: std::io::Error,
+    },
+    /// The store cannot be read.
+    #[error(transparent)]
+    Store(#[from] posthouse_relay_store::StoreError),
+}
+
+impl BackupError {
+    fn file(path: &std::path::Path) -> impl FnOnce(std::io::Error) -> Self {
+        let path = path.to_owned();
+        move |error| Self::File { path, error }
+    }
+}

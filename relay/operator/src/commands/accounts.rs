@@ -1,0 +1,319 @@
+//! `posthouse-relay accounts`: lists, shows, suspends and deletes accounts.
+
+use std::fmt::Write as _;
+use std::process::ExitCode;
+
+use clap::Subcommand;
+use posthouse_relay_services::printable;
+use posthouse_relay_store::{FORMER_STORE, KEEP_FORMER_DAYS};
+use reqwest::Method;
+
+use super::access::{path, with_relay};
+use super::options::OutputOptions;
+use super::peers::when::{date, utc};
+use super::{access, bytes, terminal};
+use crate::api::accounts::{
+    AccountDetail, AccountExport, AccountSummary, DeletionInfo, DeletionResult, QuotaRequest,
+    SuspensionRequest,
+};
+
+#[derive(Debug, Subcommand)]
+pub(super) enum AccountsCommand {
+    /// List the accounts: devices, waiting items, rooms, files, and which are suspended or deleted.
+    List {
+        /// Only accounts whose name contains this text.
+        #[arg(value_name = "SEARCH")]
+        search: Option<String>,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Show one account with its devices.
+    Show {
+        /// The account: its name, its alias or its id.
+        #[arg(value_name = "NAME")]
+        name: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Suspend an account: its devices cannot connect, and its messages wait. `restore` ends this.
+    Suspend {
+        /// The account: its name, its alias or its id.
+        #[arg(value_name = "NAME")]
+        name: String,
+        /// The reason, which the owner can read.
+        #[arg(long, value_name = "TEXT")]
+        reason: Option<String>,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Restore a suspended account.
+    Restore {
+        /// The account: its name, its alias or its id.
+        #[arg(value_name = "NAME")]
+        name: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Set how much an account may keep in files.
+    Quota {
+        /// The account: its name, its alias or its id.
+        #[arg(value_name = "NAME")]
+        name: String,
+        /// A size such as 20GB, or `default` for the value of the configuration.
+        #[arg(value_name = "SIZE")]
+        size: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Print everything that the relay stores about an account, as JSON, for its owner.
+    Export {
+        /// The account: its name, its alias or its id.
+        #[arg(value_name = "NAME")]
+        name: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Delete an account and everything that the relay stores for it. This cannot be undone, and no
+    /// other account can get the name. Works whether the relay runs or not.
+    Delete {
+        /// The account: its name, its alias or its id.
+        #[arg(value_name = "NAME")]
+        name: String,
+        /// Delete without asking for confirmation.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+}
+
+/// Runs the command.
+pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
+    match command {
+        AccountsCommand::List { search, common } => {
+            let query: String = search.iter().fold("/accounts".to_owned(), |path, search| {
+                let search: String = url::form_urlencoded::byte_serialize(search.as_bytes()).collect();
+                format!("{path}?search={search}")
+            });
+            let found: Vec<AccountSummary> = access::get(&common, &query).await?;
+            common.print(&found, |found| table(found, search.as_deref()))
+        }
+        AccountsCommand::Show { name, common } => {
+            let detail: AccountDetail = access::get(&common, &account(&name)).await?;
+            common.print(&detail, format_text)
+        }
+        AccountsCommand::Suspend { name, reason, common } => {
+            let entry =
+                change(&common, Method::PUT, &name, "/suspension", &SuspensionRequest { reason }).await?;
+            common.print(&entry, |entry| {
+                format!(
+                    "{0} is suspended: its devices cannot connect, and messages wait for them.\n\
+                     `posthouse-relay accounts restore {0}` ends this.",
+                    entry.alias
+                )
+            })
+        }
+        AccountsCommand::Restore { name, common } => {
+            let entry = change(&common, Method::DELETE, &name, "/suspension", &()).await?;
+            common.print(&entry, |entry| {
+                format!("{} is not suspended; its devices connect by themselves", entry.alias)
+            })
+        }
+        AccountsCommand::Quota { name, size, common } => {
+            let files_quota = match size.trim().to_ascii_lowercase().as_str() {
+                "default" => None,
+                _ => Some(bytes::read(&size).map_err(anyhow::Error::msg)?),
+            };
+            let entry = change(&common, Method::PUT, &name, "/quota", &QuotaRequest { files_quota }).await?;
+            common.print(&entry, |entry| {
+                let used = bytes::text(entry.files_bytes);
+                match entry.files_quota {
+                    Some(quota) => {
+                        format!("{} may keep {} in files, and has {used}", entry.alias, bytes::text(quota))
+                    }
+                    None => format!(
+                        "{} may keep what media.quota_mb_per_account says, and has {used}",
+                        entry.alias
+                    ),
+                }
+            })
+        }
+        AccountsCommand::Export { name, common } => {
+            let path = format!("{}/export", account(&name));
+            let data: AccountExport = access::get(&common, &path).await?;
+            common.print(&data, |data| serde_json::to_string_pretty(data).unwrap_or_default())
+        }
+        AccountsCommand::Delete { name, yes, common } => delete(&name, yes, &common).await,
+    }
+}
+
+fn account(name: &str) -> String {
+    path("accounts", name)
+}
+
+async fn change(
+    common: &OutputOptions,
+    method: Method,
+    name: &str,
+    what: &str,
+    body: &(impl serde::Serialize + Sync),
+) -> anyhow::Result<AccountSummary> {
+    let path = format!("{}{what}", account(name));
+    access::call(common, method, &path, body).await
+}
+
+async fn delete(name: &str, yes: bool, common: &OutputOptions) -> anyhow::Result<ExitCode> {
+    let (result, running) = with_relay(common, async |relay| {
+        let found: AccountDetail = relay.get(&account(name)).await?;
+        if found.entry.deleted.is_none() && !yes {
+            confirm(&found.entry)?;
+        }
+        // Exactly the confirmed account: no other can get its alias.
+        let deleted: DeletionResult = relay.call(Method::DELETE, &account(&found.entry.alias), &()).await?;
+        Ok((deleted, relay.is_running()))
+    })
+    .await?;
+    common.print(&result, |result| deletion_text(result, running))
+}
+
+/// Asks the operator to type the alias of the account.
+fn confirm(entry: &AccountSummary) -> anyhow::Result<()> {
+    let AccountSummary { alias, devices, waiting, .. } = entry;
+    let what = format!(
+        "{alias} has {devices} devices, for which {waiting} items wait. All of this is deleted permanently, with its files \
+         and the reports about it, and no other account can get the name."
+    );
+    terminal::confirm(&what, alias)
+}
+
+fn by(deleted: &DeletionInfo) -> String {
+    format!("deleted by its {} at {}", deleted.by, utc(deleted.at))
+}
+
+/// Formats the accounts as a table, one line each.
+fn table(all: &[AccountSummary], search: Option<&str>) -> String {
+    if all.is_empty() {
+        return match search {
+            Some(search) => format!("no account has a name with `{search}`"),
+            None => {
+                "no account is registered yet; `posthouse-relay invite --link` invites somebody".to_owned()
+            }
+        };
+    }
+    let width = all.iter().map(|entry| entry.alias.len()).max().unwrap_or_default();
+    let line = |entry: &AccountSummary| {
+        let since = match (&entry.deleted, &entry.suspended) {
+            (Some(deleted), _) => by(deleted),
+            (None, Some(suspended)) => format!("suspended since {}", utc(suspended.since)),
+            (None, None) => utc(entry.created),
+        };
+        let AccountSummary { alias, devices, waiting, rooms, .. } = entry;
+        let (files, active) = (bytes::text(entry.files_bytes), entry.active.map_or("never".to_owned(), date));
+        format!("{alias:width$}  {devices:>7}  {waiting:>7}  {rooms:>5}  {files:>10}  {active:10}  {since}")
+    };
+    let head = format!(
+        "{:width$}  {:>7}  {:>7}  {:>5}  {:>10}  {:10}  SINCE",
+        "ALIAS", "DEVICES", "WAITING", "ROOMS", "FILES", "ACTIVE"
+    );
+    std::iter::once(head).chain(all.iter().map(line)).collect::<Vec<_>>().join("\n")
+}
+
+fn format_text(detail: &AccountDetail) -> String {
+    let entry = &detail.entry;
+    let quota = entry.files_quota.map(|quota| format!(" of {}", bytes::text(quota))).unwrap_or_default();
+    let mut text = format!(
+        "{}\n  account  {}\n  since    {}\n  active   {}\n  rooms    {}\n  waiting  {}\n  files    {}{quota}",
+        entry.alias,
+        entry.account,
+        utc(entry.created),
+        entry.active.map_or("never".to_owned(), date),
+        entry.rooms,
+        entry.waiting,
+        bytes::text(entry.files_bytes),
+    );
+    // Writing to a `String` cannot fail.
+    if let Some(suspended) = &entry.suspended {
+        let reason = suspended
+            .reason
+            .as_ref()
+            .map(|reason| format!(": {}", printable::line(reason)))
+            .unwrap_or_default();
+        let _ = write!(text, "\n  suspended since {}{reason}", utc(suspended.since));
+    }
+    if let Some(deleted) = &entry.deleted {
+        let _ = write!(text, "\n  {}", by(deleted));
+    }
+    for device in &detail.each {
+        let connected = if device.connected { "connected, " } else { "" };
+        let _ = write!(
+            text,
+            "\n  device   {} ({connected}{} waiting items, {} bytes)",
+            device.device, device.waiting, device.bytes
+        );
+    }
+    text
+}
+
+/// Formats the result of a deletion.
+fn deletion_text(DeletionResult { entry, copies }: &DeletionResult, running: bool) -> String {
+    let how = entry.deleted.as_ref().map(by).unwrap_or_default();
+    let told = if running {
+        "everybody who shares a room with it is notified"
+    } else {
+        "everybody who shares a room with it is notified, and its files are deleted, when the relay runs again"
+    };
+    let mut text = format!(
+        "{} was {how}; {told}.\nThe name remains taken. Your backups still contain its data, and other \
+         people keep their history.",
+        entry.alias
+    );
+    for copy in copies {
+        let until = match copy.as_str() {
+            FORMER_STORE => {
+                format!("the relay deletes it {KEEP_FORMER_DAYS} days after the last upgrade, or you can now")
+            }
+            _ => "delete it if you do not need it".to_owned(),
+        };
+        // Writing to a `String` cannot fail.
+        let _ = write!(text, "\n{copy} in the data folder may still contain its data: {until}.");
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::api::accounts::SuspensionInfo;
+
+    fn entry(name: &str) -> AccountSummary {
+        AccountSummary {
+            alias: format!("{name}@a.example"),
+            account: "ab".repeat(32),
+            created: 0,
+            devices: 1,
+            waiting: 2,
+            rooms: 3,
+            files_bytes: 3 << 20,
+            files_quota: None,
+            active: Some(0),
+            suspended: None,
+            deleted: None,
+        }
+    }
+
+    #[test]
+    fn the_list_shows_deleted_and_suspended_accounts() {
+        let deleted = Some(DeletionInfo { at: 0, by: "owner".into() });
+        let suspended = Some(SuspensionInfo { since: 0, reason: None });
+        let all = [
+            entry("alice"),
+            AccountSummary { deleted, ..entry("bob") },
+            AccountSummary { suspended, ..entry("carol") },
+        ];
+        let text = table(&all, None);
+        let lines: Vec<&str> = text.lines().collect();
+        assert!(lines[1].ends_with("3 MiB  1970-01-01  1970-01-01 00:00:00Z"), "{text}");
+        assert!(lines[2].contains("deleted by its owner"));
+        assert!(lines[3].contains("suspended since 1970-01-01"));
+    }
+}

@@ -1,0 +1,100 @@
+//! `posthouse-relay invite` and `posthouse-relay invites`: tokens for registration.
+
+use std::process::ExitCode;
+
+use clap::{Args, Subcommand};
+use posthouse_relay_services::printable;
+use qrcode::QrCode;
+use qrcode::render::unicode::Dense1x2;
+use reqwest::Method;
+
+use super::access;
+use super::access::path;
+use super::options::OutputOptions;
+use super::peers::when::utc;
+use crate::api::{InviteSummary, NewInvite, NewInviteRequest};
+
+/// `invite`
+#[derive(Debug, Args)]
+pub(super) struct InviteArgs {
+    /// Number of accounts that can be registered with the token.
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..))]
+    uses: u32,
+    /// Number of days until the token expires.
+    #[arg(long, value_name = "N", default_value_t = 7, value_parser = clap::value_parser!(u32).range(1..=3650))]
+    expires_days: u32,
+    /// A remark for `invites list`, such as whom it is for.
+    #[arg(long, value_name = "TEXT")]
+    note: Option<String>,
+    /// Print a link with the relay and the token, which a new person can open.
+    #[arg(long)]
+    link: bool,
+    /// Print the link also as a QR code.
+    #[arg(long)]
+    qr: bool,
+    #[command(flatten)]
+    common: OutputOptions,
+}
+
+#[derive(Debug, Subcommand)]
+pub(super) enum InvitesCommand {
+    /// List the invites that can still be used.
+    List {
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Withdraw an invite. Accounts that were registered with it stay.
+    Withdraw {
+        /// The id of the invite, or the start of it.
+        #[arg(value_name = "ID")]
+        id: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+}
+
+/// Runs `invite`.
+pub(super) async fn invite(args: InviteArgs) -> anyhow::Result<ExitCode> {
+    let request = NewInviteRequest { uses: args.uses, expires_days: args.expires_days, note: args.note };
+    let made: NewInvite = access::call(&args.common, Method::POST, "/invites", &request).await?;
+    args.common.print(&made, |made| match (args.link, args.qr) {
+        (_, true) => format!("{}\n{}", code(&made.link), made.link),
+        (true, false) => made.link.clone(),
+        (false, false) => made.token.clone(),
+    })
+}
+
+/// Draws a QR code for a terminal, light on dark as most are.
+fn code(text: &str) -> String {
+    let code = QrCode::new(text).map(|code| {
+        code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build()
+    });
+    code.unwrap_or_default()
+}
+
+/// Runs `invites`.
+pub(super) async fn run(command: InvitesCommand) -> anyhow::Result<ExitCode> {
+    match command {
+        InvitesCommand::List { common } => {
+            let found: Vec<InviteSummary> = access::get(&common, "/invites").await?;
+            common.print(&found, |found| table(found))
+        }
+        InvitesCommand::Withdraw { id, common } => {
+            let path = path("invites", &id);
+            let gone: InviteSummary = access::call(&common, Method::DELETE, &path, &()).await?;
+            common.print(&gone, |gone| format!("nobody can register with the invite {} any more", gone.id))
+        }
+    }
+}
+
+fn table(all: &[InviteSummary]) -> String {
+    if all.is_empty() {
+        return "no invite is open; `posthouse-relay invite --link` makes one".to_owned();
+    }
+    let line = |invite: &InviteSummary| {
+        let note = printable::line(invite.note.as_deref().unwrap_or_default());
+        format!("{:12}  {:>4}  {}  {note}", invite.id, invite.uses_left, utc(invite.expires))
+    };
+    let head = format!("{:12}  {:>4}  {:20}  NOTE", "ID", "USES", "EXPIRES");
+    std::iter::once(head).chain(all.iter().map(line)).collect::<Vec<_>>().join("\n")
+}

@@ -1,0 +1,136 @@
+//! `posthouse-relay rooms`: shows the state of the rooms, and rooms about which relays disagree.
+
+use std::fmt::Write as _;
+use std::process::ExitCode;
+
+use clap::Subcommand;
+
+use super::access;
+use super::options::OutputOptions;
+use super::peers::when::utc;
+use crate::rooms::RoomSummary;
+
+#[derive(Debug, Subcommand)]
+pub(super) enum RoomsCommand {
+    /// List the rooms: kind, epoch, hub, and whether relays disagree.
+    List {
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Show a room: the relays that take part, and those that reached an epoch by a different
+    /// commit.
+    Show {
+        /// The room's id, or the start of it.
+        #[arg(value_name = "ROOM")]
+        room: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+}
+
+/// Runs the command.
+pub(super) async fn run(command: RoomsCommand) -> anyhow::Result<ExitCode> {
+    match command {
+        RoomsCommand::List { common } => common.print(&all(&common).await?, |all| table(all)),
+        RoomsCommand::Show { room, common } => common.print(one(&all(&common).await?, &room)?, format_text),
+    }
+}
+
+async fn all(common: &OutputOptions) -> anyhow::Result<Vec<RoomSummary>> {
+    access::get(common, "/rooms").await
+}
+
+fn one<'a>(all: &'a [RoomSummary], id: &str) -> anyhow::Result<&'a RoomSummary> {
+    let mut found = all.iter().filter(|room| room.room.starts_with(id));
+    match (found.next(), found.next()) {
+        (Some(room), None) => Ok(room),
+        (None, _) => {
+            anyhow::bail!("no room id starts with {id}; `posthouse-relay rooms list` lists all")
+        }
+        (Some(_), Some(_)) => anyhow::bail!("more than one room id starts with {id}; type more of it"),
+    }
+}
+
+/// Formats the rooms as a table, one line each.
+fn table(all: &[RoomSummary]) -> String {
+    if all.is_empty() {
+        return "this relay takes part in no room yet".to_owned();
+    }
+    let line = |room: &RoomSummary| {
+        let trouble = match room.forks.as_slice() {
+            [] => String::new(),
+            forks => format!("  FORK: {} has diverged", forks[0].relay),
+        };
+        let (kind, epoch, devices, relays) = (&room.kind, room.epoch, room.devices, room.relays.len());
+        format!("{}  {kind:12}  {epoch:>6}  {devices:>7}  {relays:>6}  {}{trouble}", room.room, room.hub)
+    };
+    let head =
+        format!("{:64}  {:12}  {:>6}  {:>7}  {:>6}  HUB", "ROOM", "KIND", "EPOCH", "DEVICES", "RELAYS");
+    std::iter::once(head).chain(all.iter().map(line)).collect::<Vec<_>>().join("\n")
+}
+
+fn format_text(room: &RoomSummary) -> String {
+    let mut text = format!(
+        "{}\n  kind     {}\n  epoch    {}\n  hub      {}\n  relays   {}\n  devices  {}",
+        room.room,
+        room.kind,
+        room.epoch,
+        room.hub,
+        room.relays.join(", "),
+        room.devices
+    );
+    // Writing to a `String` cannot fail.
+    for fork in &room.forks {
+        let proof = match fork.proven {
+            true => "the hub has signed both commits, and both decisions are stored",
+            false => "it has shown no decision of the hub for its commit",
+        };
+        let _ = write!(
+            text,
+            "\n  FORK     {} reached epoch {} by a different commit ({}, found {}); {proof}",
+            fork.relay,
+            fork.epoch,
+            fork.commit,
+            utc(fork.found)
+        );
+    }
+    if !room.forks.is_empty() {
+        let _ = write!(
+            text,
+            "\nask the operators of {} and of the relays above whose store was restored from a copy or \
+             changed; the members continue in a new room",
+            room.hub
+        );
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rooms::ForkSummary;
+
+    fn room(id: &str, forks: Vec<ForkSummary>) -> RoomSummary {
+        RoomSummary {
+            room: id.repeat(32),
+            kind: "group".into(),
+            hub: "a.example".into(),
+            epoch: 7,
+            relays: vec!["a.example".into(), "b.example".into()],
+            devices: 3,
+            forks,
+        }
+    }
+
+    #[test]
+    fn a_fork_is_seen_in_the_list_and_told_in_full() {
+        let fork =
+            ForkSummary { relay: "b.example".into(), epoch: 7, commit: "ab".into(), found: 0, proven: true };
+        let all = [room("11", vec![fork]), room("12", Vec::new())];
+        assert!(table(&all).lines().nth(1).unwrap().ends_with("FORK: b.example has diverged"));
+        assert!(format_text(one(&all, "11").unwrap()).contains("the hub has signed both commits"));
+        assert!(!format_text(one(&all, "12").unwrap()).contains("FORK"));
+        assert!(one(&all, "1").unwrap_err().to_string().contains("more than one"));
+        assert!(one(&all, "3").unwrap_err().to_string().contains("rooms list"));
+    }
+}

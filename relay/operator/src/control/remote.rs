@@ -1,0 +1,157 @@
+//! Administration over the network: the table of routes below `/api`, for whoever has a token, and the web
+//! page that uses them.
+
+use std::sync::Arc;
+
+use axum::extract::{Request, State};
+use axum::http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderName, WWW_AUTHENTICATE};
+use axum::http::{HeaderValue, StatusCode};
+use axum::middleware::{Next, from_fn_with_state, map_response};
+use axum::response::{IntoResponse as _, Response};
+use axum::routing::get;
+use axum::{Extension, Json, Router};
+use posthouse_crypto::sha256;
+use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
+use utoipa::openapi::{Components, Info, OpenApi, Server};
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use crate::api::reply::ControlFailure;
+use crate::api::tokens::TokenSummary;
+use crate::api::{AdminName, Administration, ControlState, is_privileged, table};
+
+/// Where the routes are.
+const PREFIX: &str = "/api";
+/// The page loads nothing from elsewhere, and text of others never becomes code.
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; \
+form-action 'none'; frame-ancestors 'none'; base-uri 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
+/// Headers of every answer.
+const HEADERS: &[(&str, &str)] = &[
+    ("content-security-policy", POLICY),
+    ("cache-control", "no-store"),
+    ("x-content-type-options", "nosniff"),
+    ("referrer-policy", "no-referrer"),
+    ("cross-origin-opener-policy", "same-origin"),
+    ("cross-origin-resource-policy", "same-origin"),
+];
+
+/// Files of the page: path, media type and content.
+const PAGE: &[(&str, &str, &str)] = &[
+    ("/", "text/html; charset=utf-8", include_str!("../../../admin/index.html")),
+    ("/admin.js", "text/javascript; charset=utf-8", include_str!("../../../admin/admin.js")),
+    ("/admin.css", "text/css; charset=utf-8", include_str!("../../../admin/admin.css")),
+    ("/icon.svg", "image/svg+xml", include_str!("../../../admin/icon.svg")),
+];
+
+/// Returns the router of the port for administration.
+pub fn router(relay: ControlState) -> Router {
+    let authorization = from_fn_with_state(relay.administration.clone(), authorize);
+    let api = table::running(relay, routes()).layer(authorization);
+    // Encoded once, because the document does not change.
+    let document: Arc<str> = document().to_json().unwrap_or_default().into();
+    let mut page = Router::new().route(
+        "/openapi.json",
+        get(move || async move { ([(CONTENT_TYPE, "application/json")], document.to_string()) }),
+    );
+    for (path, media_type, content) in PAGE {
+        page = page.route(path, get(|| async { ([(CONTENT_TYPE, *media_type)], *content) }));
+    }
+    page.nest(PREFIX, api).layer(map_response(add_headers))
+}
+
+/// Returns the OpenAPI document.
+#[must_use]
+pub fn document() -> OpenApi {
+    complete(table::document(routes()))
+}
+
+/// Returns the routes that only this port has.
+fn routes() -> OpenApiRouter<Administration> {
+    OpenApiRouter::default().routes(routes!(own_token))
+}
+
+/// Shows the token of this request: its name, and what it permits.
+#[utoipa::path(
+    get, path = "/token", operation_id = "showOwnToken",
+    responses((status = 200, description = "The token.", body = TokenSummary))
+)]
+async fn own_token(Extension(token): Extension<TokenSummary>) -> Json<TokenSummary> {
+    Json(token)
+}
+
+fn complete(mut document: OpenApi) -> OpenApi {
+    let mut info = Info::new("Administration of a Posthouse relay", env!("CARGO_PKG_VERSION"));
+    info.description = Some(
+        "Each request needs a token of `posthouse-relay tokens create` as `Authorization: Bearer TOKEN`. A token with \
+         the scope `read` may only send GET requests, and cannot export an account. An error has its reason in \
+         `error`. Times are milliseconds since 1970."
+            .into(),
+    );
+    document.info = info;
+    document.servers = Some(vec![Server::new(PREFIX)]);
+    let components = document.components.get_or_insert_with(Components::new);
+    components.add_security_scheme("token", SecurityScheme::Http(Http::new(HttpAuthScheme::Bearer)));
+    document.security = Some(vec![SecurityRequirement::new("token", Vec::<String>::new())]);
+    document
+}
+
+async fn add_headers(mut response: Response) -> Response {
+    for (name, value) in HEADERS {
+        response.headers_mut().insert(HeaderName::from_static(name), HeaderValue::from_static(value));
+    }
+    response
+}
+
+/// Admits requests with a valid token whose scope permits them.
+async fn authorize(State(admin): State<Administration>, mut request: Request, next: Next) -> Response {
+    let token = bearer(&request).map(str::to_owned);
+    let writes = is_privileged(&request);
+    match permit(&admin, token.as_deref(), writes).await {
+        Ok(token) => {
+            request.extensions_mut().insert(AdminName(token.name.clone()));
+            request.extensions_mut().insert(token);
+            next.run(request).await
+        }
+        Err(refusal) => {
+            let mut response = refusal.into_response();
+            if response.status() == StatusCode::UNAUTHORIZED {
+                response.headers_mut().insert(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+            }
+            response
+        }
+    }
+}
+
+/// Returns the token of a request.
+fn bearer(request: &Request) -> Option<&str> {
+    let value = request.headers().get(AUTHORIZATION)?.to_str().ok()?;
+    let (scheme, token) = value.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
+}
+
+/// Returns a token if it permits a request.
+async fn permit(
+    admin: &Administration,
+    token: Option<&str>,
+    writes: bool,
+) -> Result<TokenSummary, ControlFailure> {
+    let unauthorized = |why: &str| ControlFailure::denied(StatusCode::UNAUTHORIZED, why);
+    let token = token.ok_or_else(|| {
+        unauthorized("send a token of `posthouse-relay tokens create` as `Authorization: Bearer TOKEN`")
+    })?;
+    let found = admin.store.admin_token(sha256(token.as_bytes())).await;
+    let Some(token) = found.map_err(ControlFailure::failed)? else {
+        tracing::warn!("a request for administration with a wrong token was refused");
+        return Err(unauthorized("the token is wrong or was withdrawn"));
+    };
+    if token.expires.is_some_and(|end| end <= (admin.clock)()) {
+        return Err(unauthorized(
+            "the token has expired: make another one with `posthouse-relay tokens create`",
+        ));
+    }
+    if writes && !token.may_write {
+        let why = "this token may neither change nor export anything; make one with `--scope write`";
+        return Err(ControlFailure::denied(StatusCode::FORBIDDEN, why));
+    }
+    Ok(token.into())
+}

@@ -1,0 +1,19 @@
+//! What the operator of a relay can see and change: accounts, rooms, keys and other relays.
+//!
+//! [`commands`] is the command line of `posthouse-relay`. Most commands are requests to [`api`], and [`control`]
+//! carries those: over a socket, over the port for administration, or within the command's own process if the relay
+//! is stopped. The other modules implement the operations, and also work on the files of a stopped relay.
+
+pub mod api;
+pub mod backup;
+pub mod check;
+pub mod commands;
+pub mod control;
+pub mod doctor;
+pub mod key_files;
+pub mod key_rotation;
+pub mod migration;
+pub mod obstacles;
+pub mod peers;
+pub mod ready;
+pub mod rooms;

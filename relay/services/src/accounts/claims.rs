@@ -1,0 +1,112 @@
+//! Key package claims: a device requests one key package for each device of an account, to invite
+//! it.
+
+use posthouse_crypto::{Account, Verified, verify};
+use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_relay_store::ClaimOutcome;
+use posthouse_spec::account::{AccountRecord, ClaimedKeyPackages, KeyClaim};
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::ClaimRequest;
+use posthouse_spec::peer::{KeysRequest, KeysResponse, keys};
+use posthouse_spec::{Millis, Signed};
+
+use super::lookup::unexpected_answer;
+use super::service::{Accounts, store_failed};
+use crate::error::{ApiError, ApiResult};
+
+/// Maximum difference between the time in a claim and the relay's clock, milliseconds: one day.
+const MAX_CLAIM_AGE_MS: u64 = 24 * 60 * 60 * 1000;
+
+impl Accounts {
+    /// Claims key packages for a device of this relay, at this or another relay.
+    ///
+    /// # Errors
+    /// The claim is invalid, or the other relay refuses it.
+    pub async fn claim(&self, who: MailboxKey, request: &ClaimRequest) -> ApiResult<ClaimedKeyPackages> {
+        self.limit_claims(&who.account)?;
+        let signed: Signed<KeyClaim> =
+            request.claim.read().map_err(|fault| ApiError::malformed("the key claim", fault))?;
+        let account = self
+            .0
+            .store
+            .account(&who.account)
+            .await
+            .map_err(store_failed("looking up an account"))?
+            .ok_or_else(|| {
+                ApiError::new(Refusal::UnknownAccount, "the session's account no longer exists")
+            })?;
+        let claim = check_claim(&signed, &account, self.now())?;
+        if claim.claimant != who.account {
+            return Err(ApiError::new(
+                Refusal::InvalidSignature,
+                "the claim is in the name of another account",
+            ));
+        }
+        let record = self.record(&who.account).await?;
+        self.check_own_alias(&claim, &record)?;
+        if claim.domain == *self.domain() {
+            return self.claim_local(&claim).await;
+        }
+        self.0.network.discover_peer(who.account, &claim.domain, self.now()).await?;
+        let request = keys::ClaimRequest { claim: signed, claimant: record };
+        match self.0.network.keys(&claim.domain, KeysRequest::Claim(request)).await? {
+            KeysResponse::KeyPackages(packages) => Ok(packages),
+            other => Err(unexpected_answer(&claim.domain, other)),
+        }
+    }
+
+    fn check_own_alias(&self, claim: &KeyClaim, record: &AccountRecord) -> ApiResult<()> {
+        let own = record
+            .binding
+            .peek()
+            .and_then(|binding| binding.claim.peek())
+            .map_err(|fault| ApiError::internal("reading a stored alias binding", &fault))?;
+        if own.alias == claim.alias {
+            return Ok(());
+        }
+        Err(ApiError::new(
+            Refusal::InvalidSignature,
+            format!("the claim names its account {}, but its alias here is {}", claim.alias, own.alias),
+        ))
+    }
+
+    /// Hands out key packages of a local account, for a verified claim.
+    pub(super) async fn claim_local(&self, claim: &Verified<KeyClaim>) -> ApiResult<ClaimedKeyPackages> {
+        let outcome =
+            self.0.store.claim(self.now(), claim).await.map_err(store_failed("claiming key packages"))?;
+        match outcome {
+            ClaimOutcome::Claimed(packages) => Ok(packages),
+            ClaimOutcome::UnknownAccount => {
+                self.ensure_not_deleted(&claim.target, &"this account").await?;
+                let why = format!("no such account at {}; look up its alias again", self.domain());
+                Err(ApiError::new(Refusal::UnknownAccount, why))
+            }
+        }
+    }
+}
+
+/// Checks a claim's signature against the claimant's account, and its age.
+pub(super) fn check_claim(
+    signed: &Signed<KeyClaim>,
+    account: &Account,
+    now: Millis,
+) -> ApiResult<Verified<KeyClaim>> {
+    let claimed = signed.peek().map_err(|fault| ApiError::malformed("the key claim", fault))?;
+    let claim = verify(signed, &claimed.device.into()).map_err(|fault| {
+        ApiError::new(Refusal::InvalidSignature, format!("the claim is not signed by its device: {fault}"))
+    })?;
+    if claim.claimant != account.id() || !account.is_active(&claim.device) {
+        return Err(ApiError::new(
+            Refusal::InvalidSignature,
+            "the claim is not signed by an active device of its account",
+        ));
+    }
+    if claim.created.abs_diff(now) > MAX_CLAIM_AGE_MS {
+        return Err(ApiError::new(
+            Refusal::ClockSkew,
+            "the time in the claim differs from this relay's clock by more than a day; set the device's \
+             clock and try again",
+        ));
+    }
+    Ok(claim)
+}

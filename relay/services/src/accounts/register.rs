@@ -1,0 +1,186 @@
+//! Registration of an account under an alias.
+
+use posthouse_crypto::{Account, sha256, verify_any};
+use posthouse_relay_config::Registration;
+use posthouse_relay_store::{Entry, RegisterOutcome};
+use posthouse_spec::account::{AliasBinding, AliasClaim, Chain};
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::RegisterRequest;
+use posthouse_spec::limits::MAX_APPENDED_EVENT;
+use posthouse_spec::{DeviceId, Signed};
+
+use super::service::{Accounts, limit_by_address, store_failed};
+use crate::client_address::AddressBlock;
+use crate::error::{ApiError, ApiResult};
+
+/// Maximum number of events in a chain at registration. Clients register with the first event only,
+/// or with all events if this relay has lost the account.
+const MAX_FIRST_EVENTS: usize = 128;
+
+impl Accounts {
+    /// Registers an account. A repeated request gets the same answer.
+    ///
+    /// # Errors
+    /// The chain, the alias claim or the invitation is invalid, or the alias is taken.
+    pub async fn register(
+        &self,
+        request: &RegisterRequest,
+        from: AddressBlock,
+    ) -> ApiResult<Signed<AliasBinding>> {
+        let now = self.now();
+        limit_by_address(&self.0.limits.registrations, "registrations", from, now)?;
+        let account = self.own_account(request)?;
+        let claim = self.alias_claim(request, &account)?;
+        let name = claim.alias.name.clone();
+        let entry = self.entry(request.invite.as_deref(), &account, &name).await?;
+        let binding =
+            self.0.ordering.current().sign(&AliasBinding { claim: claim.signed().clone(), bound: now });
+        let outcome = self
+            .0
+            .store
+            .register(now, &account, &name, &binding, entry)
+            .await
+            .map_err(store_failed("registering an account"))?;
+        match outcome {
+            RegisterOutcome::Registered => {
+                tracing::info!(account = ?account.id(), "an account was registered");
+                Ok(binding)
+            }
+            RegisterOutcome::Same(binding) => self.current_binding(binding),
+            RegisterOutcome::AliasTaken => Err(ApiError::new(
+                Refusal::AliasTaken,
+                format!(
+                    "{0} is taken, or this account has another name here; choose another name, or add this device with \
+                     `posthouse link {0}` if the account is yours",
+                    claim.alias
+                ),
+            )),
+            RegisterOutcome::Deleted => {
+                self.ensure_not_deleted(&account.id(), &claim.alias).await?;
+                Err(ApiError::new(
+                    Refusal::AliasTaken,
+                    format!("{} is taken; choose another name", claim.alias),
+                ))
+            }
+            RegisterOutcome::InvalidInvite => Err(bad_invite()),
+            RegisterOutcome::NotAdmitted => Err(self.proof_required()),
+            RegisterOutcome::OtherName(name) => {
+                let (domain, taken) = (self.domain(), &claim.alias);
+                let why =
+                    format!("your address at this relay is {name}@{domain}, not {taken}; register with that");
+                Err(ApiError::new(Refusal::Policy, why))
+            }
+        }
+    }
+
+    fn own_account(&self, request: &RegisterRequest) -> ApiResult<Account> {
+        let chain: Chain =
+            request.chain.read().map_err(|fault| ApiError::malformed("the account's chain", fault))?;
+        // Checked before any signature, because any client may send a registration.
+        if chain.len() > MAX_FIRST_EVENTS
+            || chain.iter().any(|event| event.as_bytes().len() > MAX_APPENDED_EVENT)
+        {
+            let why = format!(
+                "a registration may contain at most {MAX_FIRST_EVENTS} events of {MAX_APPENDED_EVENT} \
+                 bytes: add further devices afterwards"
+            );
+            return Err(ApiError::new(Refusal::TooLarge, why));
+        }
+        for event in chain.iter() {
+            event.peek().map_err(|fault| ApiError::malformed("the account's chain", fault))?;
+        }
+        let account = Account::validate(&chain).map_err(|fault| {
+            ApiError::new(Refusal::InvalidSignature, format!("the account's chain is invalid: {fault}"))
+        })?;
+        if account.home() != self.domain() {
+            return Err(ApiError::new(
+                Refusal::InvalidSignature,
+                format!(
+                    "the account names {} as its home, but this is the relay {}; register there, or create \
+                     an account for this relay",
+                    account.home(),
+                    self.domain()
+                ),
+            ));
+        }
+        Ok(account)
+    }
+
+    fn alias_claim(
+        &self,
+        request: &RegisterRequest,
+        account: &Account,
+    ) -> ApiResult<posthouse_crypto::Verified<AliasClaim>> {
+        let signed: Signed<AliasClaim> =
+            request.claim.read().map_err(|fault| ApiError::malformed("the alias claim", fault))?;
+        signed.peek().map_err(|fault| ApiError::malformed("the alias claim", fault))?;
+        let claim = verify_any(&signed, |key| account.is_active(&DeviceId::new(*key.as_bytes()))).map_err(
+            |fault| {
+                ApiError::new(
+                    Refusal::InvalidSignature,
+                    format!("the alias claim is not signed by an active device of the account: {fault}"),
+                )
+            },
+        )?;
+        if claim.account != account.id() {
+            return Err(ApiError::new(Refusal::InvalidSignature, "the alias claim is for another account"));
+        }
+        if claim.alias.domain != *self.domain() {
+            return Err(ApiError::new(
+                Refusal::InvalidSignature,
+                format!("{} is not an alias of this relay, which is {}", claim.alias, self.domain()),
+            ));
+        }
+        Ok(claim)
+    }
+
+    /// Returns what the registration needs.
+    async fn entry(
+        &self,
+        token: Option<&str>,
+        account: &Account,
+        name: &posthouse_spec::AliasName,
+    ) -> ApiResult<Entry> {
+        if self.0.registration == Registration::Open {
+            return Ok(Entry::default());
+        }
+        // A registered account gets the earlier answer, even if registration was closed since.
+        let known = self.0.store.by_alias(name).await.map_err(store_failed("looking up an alias"))?;
+        if known == Some(account.id()) {
+            return Ok(Entry::default());
+        }
+        let invite = || token.map(|token| Some(sha256(token.trim().as_bytes()))).ok_or_else(bad_invite);
+        match self.0.registration {
+            Registration::Open => Ok(Entry::default()),
+            Registration::Invite => Ok(Entry { invite: invite()?, admission: false }),
+            Registration::Code | Registration::SignIn if self.0.proof_needs_invite => {
+                Ok(Entry { invite: invite()?, admission: true })
+            }
+            Registration::Code | Registration::SignIn => Ok(Entry { invite: None, admission: true }),
+            Registration::Closed => Err(ApiError::new(
+                Refusal::RegistrationClosed,
+                "this relay does not accept registrations; ask its operator",
+            )),
+        }
+    }
+
+    fn proof_required(&self) -> ApiError {
+        let why = match self.0.registration {
+            Registration::SignIn => "this relay is for people who sign in at its organisation first",
+            _ => "this relay first sends you a code, by e-mail or to your phone",
+        };
+        ApiError::new(
+            Refusal::ProofRequired,
+            format!("{why}; if your program does not offer that, update it"),
+        )
+    }
+}
+
+/// Returns the error for a missing or invalid invite token.
+pub(crate) fn bad_invite() -> ApiError {
+    ApiError::new(
+        Refusal::InvalidInvite,
+        "this relay requires an invite token, and yours is missing, wrong, expired or used up; ask its \
+         operator for one",
+    )
+}

@@ -1,0 +1,212 @@
+//! The shared state of the account service. The operations are implemented in the other files of
+//! this folder.
+
+use std::sync::Arc;
+
+use posthouse_federation::Clock;
+use posthouse_federation::rate_limit::Rate;
+use posthouse_relay_config::identity::keys::OrderingKey;
+use posthouse_relay_config::{Rates, Registration};
+use posthouse_relay_store::{Store, StoreError};
+use posthouse_spec::client::Refusal;
+use posthouse_spec::{AccountId, Domain, Millis};
+use tokio::sync::Semaphore;
+
+use super::challenges::Challenges;
+use super::link_relay::LinkRelay;
+use crate::budget::rate_limit::SharedRateLimiter;
+use crate::client_address::AddressBlock;
+use crate::error::{ApiError, ApiResult};
+use crate::network::Network;
+
+/// Rate of claims for all accounts of another relay together, as a multiple of the rate for one
+/// account.
+const PEER_CLAIMS_FACTOR: u32 = 10;
+/// The same for a relay that shares no room with this one.
+const UNKNOWN_PEER_CLAIMS_FACTOR: u32 = 3;
+/// Rate of messages between devices that are being linked, as a multiple of the rate of new
+/// channels: a history has hundreds of messages.
+const LINK_MESSAGES_FACTOR: u32 = 50;
+
+/// Maximum number of events that the devices of an account may append to its chain in an hour. The
+/// recovery key has no limit.
+const DEVICE_EVENTS_PER_HOUR: u32 = 20;
+
+/// Maximum number of reports of one account in an hour.
+const REPORTS_PER_HOUR: u64 = 10;
+
+/// The account service of this relay. Clones share the state.
+#[derive(Clone)]
+pub struct Accounts(pub(super) Arc<Inner>);
+
+pub(super) struct Inner {
+    pub(super) store: Store,
+    pub(super) network: Network,
+    pub(super) ordering: OrderingKey,
+    pub(super) registration: Registration,
+    /// Whether a registration by code or sign-in needs an invite token, too.
+    pub(super) proof_needs_invite: bool,
+    pub(super) clock: Clock,
+    pub(super) challenges: Challenges,
+    pub(super) limits: Limits,
+    pub(super) link_relay: LinkRelay,
+    /// Permit to verify a long chain of an account at another relay.
+    pub(super) long_chains: Semaphore,
+}
+
+/// Rate limits for requests, by address, account or relay.
+pub(super) struct Limits {
+    pub(super) registrations: SharedRateLimiter<AddressBlock>,
+    /// Issued login challenges. An answer needs no limit of its own.
+    pub(super) logins: SharedRateLimiter<AddressBlock>,
+    pub(super) lookups: SharedRateLimiter<AddressBlock>,
+    pub(super) events: SharedRateLimiter<AddressBlock>,
+    pub(super) linkings: SharedRateLimiter<AddressBlock>,
+    pub(super) link_messages: SharedRateLimiter<AddressBlock>,
+    pub(super) claims: SharedRateLimiter<AccountId>,
+    pub(super) new_rooms: SharedRateLimiter<AccountId>,
+    pub(super) reports: SharedRateLimiter<AccountId>,
+    /// Events that were signed by a device of the account.
+    pub(super) device_events: SharedRateLimiter<AccountId>,
+    pub(super) peers: SharedRateLimiter<Domain>,
+    /// Claims of all relays that share no room with this one.
+    pub(super) unknown_peers: UnknownPeers,
+}
+
+/// Limits the claims of relays that share no room with this one.
+pub(super) struct UnknownPeers {
+    each: SharedRateLimiter<Domain>,
+    /// Anybody can create any number of domains.
+    all: SharedRateLimiter<()>,
+}
+
+impl UnknownPeers {
+    /// Creates the limits from that of one account.
+    fn new(claims_per_minute: u32) -> Self {
+        let rate = |factor| Rate::per_minute(claims_per_minute.saturating_mul(factor).into());
+        let each = SharedRateLimiter::new(rate(UNKNOWN_PEER_CLAIMS_FACTOR));
+        Self { each, all: SharedRateLimiter::new(rate(PEER_CLAIMS_FACTOR)) }
+    }
+
+    /// Counts a claim. The error is the time until there may be another one, milliseconds.
+    pub(super) fn take(&self, from: &Domain, now: Millis) -> Result<(), u64> {
+        self.each.take(from.clone(), now)?;
+        self.all.take((), now)
+    }
+}
+
+impl Accounts {
+    /// Creates the service over `store`. `ordering` signs the alias bindings.
+    #[must_use]
+    pub fn new(
+        store: Store,
+        network: Network,
+        ordering: OrderingKey,
+        registration: Registration,
+        proof_needs_invite: bool,
+        rates: Rates,
+        clock: Clock,
+    ) -> Self {
+        let limits = Limits {
+            registrations: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.registrations))),
+            logins: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.logins))),
+            lookups: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.logins))),
+            events: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.logins))),
+            linkings: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.logins))),
+            link_messages: SharedRateLimiter::new(Rate::per_minute(u64::from(
+                rates.logins.saturating_mul(LINK_MESSAGES_FACTOR),
+            ))),
+            claims: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.claims))),
+            new_rooms: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.claims))),
+            reports: SharedRateLimiter::new(Rate::per_hour(REPORTS_PER_HOUR)),
+            device_events: SharedRateLimiter::new(Rate::per_hour(u64::from(DEVICE_EVENTS_PER_HOUR))),
+            peers: SharedRateLimiter::new(Rate::per_minute(u64::from(
+                rates.claims.saturating_mul(PEER_CLAIMS_FACTOR),
+            ))),
+            unknown_peers: UnknownPeers::new(rates.claims),
+        };
+        let challenges = Challenges::new(&mut rand::rng());
+        let (link_relay, long_chains) = (LinkRelay::default(), Semaphore::new(1));
+        Self(Arc::new(Inner {
+            store,
+            network,
+            ordering,
+            registration,
+            proof_needs_invite,
+            clock,
+            challenges,
+            limits,
+            link_relay,
+            long_chains,
+        }))
+    }
+
+    /// The relay's domain.
+    #[must_use]
+    pub fn domain(&self) -> &Domain {
+        self.0.network.domain()
+    }
+
+    /// Counts a room that an account creates.
+    pub(crate) fn limit_new_rooms(&self, by: &AccountId) -> ApiResult<()> {
+        self.0
+            .limits
+            .new_rooms
+            .take(*by, self.now())
+            .map_err(|wait| ApiError::rate_limited("new rooms", wait))
+    }
+
+    pub(super) fn now(&self) -> Millis {
+        (self.0.clock)()
+    }
+}
+
+/// Takes a token from the bucket of an address.
+pub(crate) fn limit_by_address(
+    limit: &SharedRateLimiter<AddressBlock>,
+    what: &str,
+    from: AddressBlock,
+    now: Millis,
+) -> ApiResult<()> {
+    limit.take(from, now).map_err(|wait| {
+        tracing::debug!(%from, what, "an address exceeds a rate limit");
+        ApiError::rate_limited(what, wait)
+    })
+}
+
+/// Converts an error of the store into an error for the client.
+pub(crate) fn store_failed(doing: &'static str) -> impl FnOnce(StoreError) -> ApiError {
+    move |error| match error {
+        error if error.is_temporary() => {
+            tracing::warn!(%error, "{doing} failed temporarily");
+            ApiError::new(Refusal::Busy, "the relay cannot store anything now; try again in a few seconds")
+        }
+        StoreError::Closed => {
+            ApiError::new(Refusal::ShuttingDown, "the relay is shutting down; try again later")
+        }
+        error => ApiError::internal(doing, &error),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_unknown_relay_leaves_claims_for_the_others() {
+        let limits = UnknownPeers::new(1);
+        let granted = ["b.example", "c.example", "d.example", "e.example"].map(|from| {
+            let from = from.parse().unwrap();
+            (0..20).filter(|_| limits.take(&from, Millis(0)).is_ok()).count()
+        });
+        assert_eq!(granted, [3, 3, 3, 1]);
+    }
+
+    #[test]
+    fn a_temporary_refusal_says_so() {
+        let reason = |error| store_failed("storing something")(error).reason();
+        assert_eq!(reason(StoreError::Full), Refusal::Busy);
+        assert_eq!(reason(StoreError::InUse("begin a transaction")), Refusal::Busy);
+        assert_eq!(reason(StoreError::Damaged("a row".into())), Refusal::Internal);
+    }
+}

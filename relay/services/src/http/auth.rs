@@ -1,0 +1,69 @@
+//! Authentication by the bearer token in the `Authorization` header. No other place for the token
+//! is accepted.
+
+use std::ops::Deref;
+
+use axum::extract::FromRequestParts;
+use axum::http::header::AUTHORIZATION;
+use axum::http::request::Parts;
+use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_relay_store::Session;
+use posthouse_spec::AccountId;
+use posthouse_spec::client::Refusal;
+
+use super::usage::Usage;
+use crate::app::App;
+use crate::error::ApiError;
+
+/// Extracts the session of a request; the request is refused without one.
+pub(super) struct Caller(pub(super) Session);
+
+impl Deref for Caller {
+    type Target = MailboxKey;
+
+    fn deref(&self) -> &MailboxKey {
+        &self.0.who
+    }
+}
+
+/// Extracts the account of a request that has a valid session, for endpoints that do not require one.
+pub(super) struct OptionalCaller(pub(super) Option<AccountId>);
+
+/// Returns the bearer token of a request.
+pub(super) fn bearer(parts: &Parts) -> Option<&str> {
+    let value = parts.headers.get(AUTHORIZATION)?.to_str().ok()?;
+    let (scheme, token) = value.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
+}
+
+impl FromRequestParts<App> for Caller {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, ApiError> {
+        let token = bearer(parts).ok_or_else(|| {
+            ApiError::new(
+                Refusal::Unauthenticated,
+                "no session token; log in and send it as `Authorization: Bearer TOKEN`",
+            )
+        })?;
+        let session = app.accounts.session(token).await?;
+        admit(parts, app, session.who.account)?;
+        Ok(Self(session))
+    }
+}
+
+impl FromRequestParts<App> for OptionalCaller {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, ApiError> {
+        let Some(token) = bearer(parts) else { return Ok(Self(None)) };
+        let Ok(session) = app.accounts.session(token).await else { return Ok(Self(None)) };
+        admit(parts, app, session.who.account)?;
+        Ok(Self(Some(session.who.account)))
+    }
+}
+
+/// Counts a request for its account. What a node asks on behalf of a client is not counted.
+fn admit(parts: &Parts, app: &App, account: AccountId) -> Result<(), ApiError> {
+    parts.extensions.get::<Usage>().map_or(Ok(()), |usage| usage.admit(&app.reception, account))
+}

@@ -1,0 +1,38 @@
+//! Extracts the network address of the client: that of the connection, or the one that a trusted
+//! proxy reports.
+
+use std::net::SocketAddr;
+use std::sync::Once;
+
+use axum::extract::{ConnectInfo, FromRequestParts};
+use axum::http::request::Parts;
+
+use crate::app::App;
+use crate::client_address::ClientAddress;
+use crate::error::ApiError;
+
+/// Logs the warning once, because it applies to all requests.
+static PROXY_WARNING: Once = Once::new();
+
+/// Extracts the address of the client.
+pub(super) struct RemoteAddress(pub(super) ClientAddress);
+
+impl FromRequestParts<App> for RemoteAddress {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, ApiError> {
+        let ConnectInfo(connection) = ConnectInfo::<SocketAddr>::from_request_parts(parts, app)
+            .await
+            .map_err(|missing| ApiError::internal("determining the address of a client", &missing))?;
+        let client = ClientAddress::of(connection.ip(), &parts.headers, &app.reception.proxies);
+        if client.is_loopback() && !app.operation.is_open_here {
+            PROXY_WARNING.call_once(|| {
+                tracing::warn!(
+                    "a request comes from this machine and names no other client. If a proxy has forwarded \
+                     it, all clients share the limits of one address: let the proxy set X-Forwarded-For"
+                );
+            });
+        }
+        Ok(Self(client))
+    }
+}

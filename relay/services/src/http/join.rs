@@ -1,0 +1,68 @@
+//! `/join`: the page that an invited person sees. The invite token is behind the `#` of its address, which
+//! the browser keeps to itself.
+
+use axum::Router;
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::http::header::{ACCEPT_LANGUAGE, CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE};
+use axum::response::{IntoResponse, Response};
+use axum::routing::get;
+use posthouse_spec::registration_link::JOIN_PATH;
+
+use crate::app::App;
+use crate::network::Network;
+
+/// The page has no scripts and loads nothing. Its only style is its own.
+const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; \
+frame-ancestors 'none'";
+const STYLE: &str = ":root{color-scheme:light dark;font:1.05rem/1.5 system-ui,sans-serif}\
+body{max-width:38rem;margin:3rem auto;padding:0 1.2rem}code{background:color-mix(in srgb,currentColor 10%,transparent);\
+padding:.1em .35em;border-radius:.3em;overflow-wrap:anywhere}li{margin:.8rem 0}";
+
+pub(super) fn router() -> Router<App> {
+    Router::new().route(JOIN_PATH, get(page))
+}
+
+/// Explains how to register, in German or English.
+async fn page(State(network): State<Network>, headers: HeaderMap) -> Response {
+    let domain = network.domain();
+    let wanted = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    let (language, title, text) = if wanted.trim_start().to_ascii_lowercase().starts_with("de") {
+        (
+            "de",
+            format!("Einladung zu {domain}"),
+            format!(
+                "<p><b>{domain}</b> ist ein Relay von Posthouse, einem Messenger mit Ende-zu-Ende-Verschlüsselung. \
+                 Diese Einladung ist für Sie: Geben Sie die Adresse dieser Seite nicht weiter.</p><ol>\
+                 <li>Installieren Sie Posthouse. Wer Sie eingeladen hat, weiß, woher Sie es bekommen.</li>\
+                 <li>Kopieren Sie die ganze Adresse dieser Seite.</li>\
+                 <li>In der Desktop-App: Wählen Sie „Konto erstellen“, und fügen Sie die Adresse bei „Einladung“ ein.<br>\
+                 Im Terminal: <code>posthouse register NAME --invite 'ADRESSE'</code></li></ol>"
+            ),
+        )
+    } else {
+        (
+            "en",
+            format!("Invitation to {domain}"),
+            format!(
+                "<p><b>{domain}</b> is a relay of Posthouse, a messenger with end-to-end encryption. \
+                 This invitation is for you: do not pass on the address of this page.</p><ol>\
+                 <li>Install Posthouse. Whoever has invited you knows where to get it.</li>\
+                 <li>Copy the whole address of this page.</li>\
+                 <li>In the desktop client: choose “Create an account”, and paste the address at “Invitation”.<br>\
+                 In a terminal: <code>posthouse register NAME --invite 'ADDRESS'</code></li></ol>"
+            ),
+        )
+    };
+    let html = format!(
+        "<!doctype html><html lang=\"{language}\"><meta charset=\"utf-8\">\
+         <meta name=\"viewport\" content=\"width=device-width\"><meta name=\"referrer\" content=\"no-referrer\">\
+         <meta name=\"robots\" content=\"noindex\"><title>{title}</title><style>{STYLE}</style><h1>{title}</h1>{text}</html>"
+    );
+    let headers = [
+        (CONTENT_TYPE, "text/html; charset=utf-8"),
+        (CACHE_CONTROL, "no-cache"),
+        (CONTENT_SECURITY_POLICY, POLICY),
+    ];
+    (headers, html).into_response()
+}

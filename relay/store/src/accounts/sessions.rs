@@ -1,0 +1,103 @@
+//! Sessions. Only the hashes of their tokens are stored.
+
+use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_spec::limits::SESSION_LIFETIME_MS;
+use posthouse_spec::{AccountId, DeviceId, Millis};
+
+use crate::engine::columns::sql;
+use crate::engine::error::StoreError;
+use crate::engine::lookup::LookupStatement;
+use crate::engine::query::Query;
+use crate::engine::rows::Batch;
+use crate::engine::tx::Tx;
+use crate::handle::Store;
+use crate::types::{Session, SessionOutcome};
+
+const SESSIONS: LookupStatement<[u8; 32], Session> = LookupStatement {
+    batch: Batch {
+        head: "SELECT token_hash, account, device, expires FROM sessions WHERE token_hash IN (",
+        row: "?",
+        tail: ")",
+        doing: "find a session",
+    },
+    bind: |query, token_hash| query.bind(token_hash.as_slice()),
+    read: |row| {
+        let who = MailboxKey {
+            account: row.fixed(1, AccountId::from_slice)?,
+            device: row.fixed(2, DeviceId::from_slice)?,
+        };
+        Ok((row.fixed(0, |hash| hash.try_into().ok())?, Session { who, expires: Millis(row.number(3)?) }))
+    },
+};
+
+impl Store {
+    /// Opens a session, if the device is active and its account not suspended within this transaction. So
+    /// no session outlives a revocation or a suspension.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn put_session(
+        &self,
+        token_hash: [u8; 32],
+        who: MailboxKey,
+        expires: Millis,
+    ) -> Result<SessionOutcome, StoreError> {
+        self.write(move |tx| Box::pin(async move { tx.put_session(token_hash, who, expires).await })).await
+    }
+
+    /// Returns the session of a token, if it has not expired.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn session(&self, token_hash: [u8; 32], now: Millis) -> Result<Option<Session>, StoreError> {
+        let session = self.lookups().sessions.find(self.readers(), &SESSIONS, token_hash).await?;
+        Ok(session.filter(|session| session.expires > now))
+    }
+
+    /// Ends all sessions of a device.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn end_sessions(&self, who: MailboxKey) -> Result<(), StoreError> {
+        self.write(move |tx| Box::pin(async move { tx.end_sessions(who).await })).await
+    }
+}
+
+impl Tx {
+    async fn put_session(
+        &mut self,
+        token_hash: [u8; 32],
+        who: MailboxKey,
+        expires: Millis,
+    ) -> Result<SessionOutcome, StoreError> {
+        let kept = Query::new(
+            "INSERT INTO sessions (token_hash, account, device, expires) \
+             SELECT ?, account, device, ? FROM devices WHERE account = ? AND device = ? AND active = 1 \
+             AND account NOT IN (SELECT account FROM suspensions)",
+        )
+        .bind(token_hash.to_vec())
+        .bind(sql(expires.0))
+        .bind(who.account.as_bytes().as_slice())
+        .bind(who.device.as_bytes().as_slice())
+        .execute(self.conn.tx().await?)
+        .await
+        .map_err(StoreError::sql("store a session"))?;
+        if kept.rows_affected() == 0 {
+            return Ok(SessionOutcome::NotActive);
+        }
+        // A session begins so long before its end.
+        let begun = Millis(expires.0.saturating_sub(SESSION_LIFETIME_MS));
+        self.record_activity(begun, &who.account).await?;
+        Ok(SessionOutcome::Opened)
+    }
+
+    pub(crate) async fn end_sessions(&mut self, who: MailboxKey) -> Result<(), StoreError> {
+        Query::new("DELETE FROM sessions WHERE account = ? AND device = ?")
+            .bind(who.account.as_bytes().as_slice())
+            .bind(who.device.as_bytes().as_slice())
+            .execute(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql("end sessions"))?;
+        Ok(())
+    }
+}

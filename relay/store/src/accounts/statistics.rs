@@ -1,0 +1,238 @@
+//! Statistics of accounts and devices for the operator.
+
+use posthouse_spec::{AccountId, AliasName, DeviceId, Millis};
+
+use super::suspensions::Suspension;
+use crate::engine::columns::{Row, sql};
+use crate::engine::error::StoreError;
+use crate::engine::query::Query;
+use crate::engine::tx::Tx;
+use crate::handle::Store;
+
+/// A day, milliseconds.
+const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+
+/// Which accounts to count.
+#[derive(Debug, Clone, Default)]
+pub struct AccountFilter {
+    /// This account alone.
+    pub account: Option<AccountId>,
+    /// Those whose name contains this text.
+    pub search: String,
+    /// Those whose name comes after this one in the alphabet.
+    pub after: String,
+    /// At most so many.
+    pub limit: Option<u32>,
+}
+
+/// Numbers about the whole relay.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct RelayCount {
+    /// Accounts that are not deleted.
+    pub accounts: u64,
+    /// Accounts that are suspended.
+    pub suspended: u64,
+    /// Accounts that were connected on this day or the day before, in the last 7, and in the last 30 days.
+    pub active: [u64; 3],
+    /// Active devices.
+    pub devices: u64,
+    /// Rooms in which users of this relay are.
+    pub rooms: u64,
+    /// Items that wait for devices.
+    pub waiting: u64,
+}
+
+/// Statistics of an account.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AccountCount {
+    /// The account.
+    pub account: AccountId,
+    /// Alias of the account.
+    pub name: AliasName,
+    /// Time of the registration.
+    pub created: Millis,
+    /// Number of active devices.
+    pub devices: u64,
+    /// Number of items that wait for these devices.
+    pub waiting: u64,
+    /// Number of rooms.
+    pub rooms: u64,
+    /// Time of the deletion, and whether the owner requested it.
+    pub deleted: Option<(Millis, bool)>,
+    /// The suspension, if there is one.
+    pub suspended: Option<Suspension>,
+    /// Bytes of the files that the account keeps.
+    pub files: u64,
+    /// Bytes that it may keep, if the operator has set that for it.
+    pub files_quota: Option<u64>,
+    /// Start of the last day on which a device was connected.
+    pub active: Option<Millis>,
+}
+
+/// Statistics of a device.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeviceCount {
+    /// The device.
+    pub device: DeviceId,
+    /// Number of waiting items.
+    pub waiting: u64,
+    /// Bytes of the waiting items.
+    pub bytes: u64,
+}
+
+impl Store {
+    /// Returns the name of an account.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    pub async fn name_of(&self, account: &AccountId) -> Result<Option<String>, StoreError> {
+        let row = Query::new("SELECT name FROM aliases WHERE account = ?")
+            .bind(account.as_bytes().as_slice())
+            .fetch_optional(self.readers())
+            .await
+            .map_err(StoreError::sql("find the name of an account"))?;
+        row.map_or(Ok(None), |row| row.text_or_null(0))
+    }
+
+    /// Returns accounts, also deleted ones, ordered by alias.
+    ///
+    /// # Errors
+    /// The database cannot be read or written.
+    pub async fn count_accounts(&self, filter: &AccountFilter) -> Result<Vec<AccountCount>, StoreError> {
+        let rows = Query::new(
+            "SELECT a.account, n.name, a.created, \
+             (SELECT count(*) FROM devices d WHERE d.account = a.account AND d.active = 1), \
+             (SELECT count(*) FROM devices d JOIN mailbox m ON m.device = d.id \
+             WHERE d.account = a.account), \
+             (SELECT count(DISTINCT m.room) FROM members m \
+             WHERE m.account = a.account AND m.to_epoch IS NULL), \
+             x.deleted, x.wish IS NOT NULL, s.since, s.reason, coalesce(u.bytes, 0), q.bytes, y.day \
+             FROM aliases n JOIN accounts a ON a.account = n.account \
+             LEFT JOIN deletions x ON x.account = a.account \
+             LEFT JOIN suspensions s ON s.account = a.account \
+             LEFT JOIN blob_usage u ON u.account = a.account \
+             LEFT JOIN media_quotas q ON q.account = a.account \
+             LEFT JOIN activity y ON y.account = a.account \
+             WHERE n.name > ?2 AND (?3 = '' OR instr(n.name, ?3) > 0) \
+             AND (?1 IS NULL OR n.name = (SELECT name FROM aliases WHERE account = ?1)) \
+             ORDER BY n.name LIMIT ?4",
+        )
+        .bind(filter.account.map(|account| account.as_bytes().to_vec()))
+        .bind(&filter.after)
+        .bind(&filter.search)
+        .bind(filter.limit.map_or(i64::MAX, i64::from))
+        .fetch_all(self.settled().await?)
+        .await
+        .map_err(StoreError::sql("count the accounts"))?;
+        let count = |row: &Row| {
+            let name = row.text_or_null(1)?.and_then(|name| name.parse().ok());
+            let time = |column| Ok(row.row_id_or_null(column)?.map(i64::unsigned_abs));
+            let by_owner = row.row_id(7)? != 0;
+            let reason = row.text_or_null(9)?;
+            Ok(AccountCount {
+                account: row.fixed(0, AccountId::from_slice)?,
+                name: name.ok_or_else(|| StoreError::damaged("an invalid alias"))?,
+                created: Millis(row.number(2)?),
+                devices: row.number(3)?,
+                waiting: row.number(4)?,
+                rooms: row.number(5)?,
+                deleted: time(6)?.map(|at| (Millis(at), by_owner)),
+                suspended: time(8)?.map(|since| Suspension { since: Millis(since), reason }),
+                files: row.number(10)?,
+                files_quota: time(11)?,
+                active: time(12)?.map(|day| Millis(day * DAY_MS)),
+            })
+        };
+        rows.iter().map(count).collect()
+    }
+
+    /// Counts accounts, devices and what waits.
+    ///
+    /// # Errors
+    /// The database cannot be read or written.
+    pub async fn count_all(&self, now: Millis) -> Result<RelayCount, StoreError> {
+        let row = Query::new(
+            "SELECT (SELECT count(*) FROM aliases) - (SELECT count(*) FROM deletions), \
+             (SELECT count(*) FROM suspensions), \
+             (SELECT count(*) FROM activity WHERE day >= ?1 - 1), \
+             (SELECT count(*) FROM activity WHERE day > ?1 - 7), \
+             (SELECT count(*) FROM activity WHERE day > ?1 - 30), \
+             (SELECT count(*) FROM devices WHERE active = 1), \
+             (SELECT count(*) FROM rooms WHERE active = 1), \
+             (SELECT count(*) FROM mailbox)",
+        )
+        .bind(sql(now.0 / DAY_MS))
+        .fetch_one(self.settled().await?)
+        .await
+        .map_err(StoreError::sql("count the accounts"))?;
+        Ok(RelayCount {
+            accounts: row.number(0)?,
+            suspended: row.number(1)?,
+            active: [row.number(2)?, row.number(3)?, row.number(4)?],
+            devices: row.number(5)?,
+            rooms: row.number(6)?,
+            waiting: row.number(7)?,
+        })
+    }
+
+    /// Stores that devices of these accounts were connected today.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn record_activity(&self, now: Millis, accounts: Vec<AccountId>) -> Result<(), StoreError> {
+        self.write(move |tx| {
+            Box::pin(async move {
+                for account in accounts {
+                    tx.record_activity(now, &account).await?;
+                }
+                Ok(())
+            })
+        })
+        .await
+    }
+
+    /// Returns the active devices of an account, the oldest first.
+    ///
+    /// # Errors
+    /// The database cannot be read or written.
+    pub async fn count_devices(&self, account: &AccountId) -> Result<Vec<DeviceCount>, StoreError> {
+        let rows = Query::new(
+            "SELECT d.device, count(i.id), coalesce(sum(length(i.body)), 0) FROM devices d \
+             LEFT JOIN mailbox m ON m.device = d.id LEFT JOIN items i ON i.id = m.item \
+             WHERE d.account = ? AND d.active = 1 GROUP BY d.id ORDER BY d.id",
+        )
+        .bind(account.as_bytes().as_slice())
+        .fetch_all(self.settled().await?)
+        .await
+        .map_err(StoreError::sql("count the devices of an account"))?;
+        let count = |row: &Row| {
+            Ok(DeviceCount {
+                device: row.fixed(0, DeviceId::from_slice)?,
+                waiting: row.number(1)?,
+                bytes: row.number(2)?,
+            })
+        };
+        rows.iter().map(count).collect()
+    }
+}
+
+impl Tx {
+    /// Stores that a device of an account was connected today.
+    pub(crate) async fn record_activity(
+        &mut self,
+        now: Millis,
+        account: &AccountId,
+    ) -> Result<(), StoreError> {
+        Query::new(
+            "INSERT INTO activity (account, day) SELECT account, ?2 FROM accounts WHERE account = ?1 \
+             AND account NOT IN (SELECT account FROM deletions) \
+             ON CONFLICT (account) DO UPDATE SET day = excluded.day WHERE activity.day < excluded.day",
+        )
+        .bind(account.as_bytes().as_slice())
+        .bind(sql(now.0 / DAY_MS))
+        .execute(self.conn.tx().await?)
+        .await
+        .map_err(StoreError::sql("store when an account was active"))?;
+        Ok(())
+    }
+}

@@ -1,0 +1,220 @@
+//! State that the writer caches between transactions, so that a message needs no database reads. It
+//! is dropped when a transaction fails, because it may then be ahead of the database.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use foldhash::{HashMap, HashMapExt as _};
+use posthouse_relay_rules::lane::Ledger;
+use posthouse_relay_rules::mailbox::{DeviceState, MailboxKey, NumberWindow};
+use posthouse_relay_rules::quota::Backlog;
+use posthouse_relay_rules::room::Roster;
+use posthouse_spec::room::RoomContext;
+use posthouse_spec::{AccountId, Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, RoomId, SlotChange};
+
+use crate::types::{IncomingLaneId, LaneId};
+
+/// Maximum entries of each cache. A larger cache is cleared.
+const MAX_ENTRIES: usize = 65_536;
+/// Maximum past epochs of a room whose rosters are cached.
+const MAX_PAST_ROSTERS: usize = 8;
+
+/// An active device of this relay.
+#[derive(Debug, Clone)]
+pub(crate) struct DeviceEntry {
+    pub(crate) id: i64,
+    pub(crate) incarnation: Option<Incarnation>,
+    pub(crate) window: NumberWindow,
+    pub(crate) acked: MailboxSeq,
+    /// Last position that may have a row in the `mailbox` table.
+    pub(crate) stored: MailboxSeq,
+    /// Whether the table still has rows that were acknowledged.
+    pub(crate) stale: bool,
+    pub(crate) next: MailboxSeq,
+    /// Last position that may have been delivered before the last start, or before the mailbox was
+    /// shifted.
+    pub(crate) given: MailboxSeq,
+    /// Whether the device has connected since then.
+    pub(crate) greeted: bool,
+    /// Upper bound of the waiting bytes in all rooms.
+    pub(crate) bytes: u64,
+    /// Backlogs of single rooms, as far as they had to be counted.
+    pub(crate) rooms: HashMap<RoomId, Backlog>,
+}
+
+impl DeviceEntry {
+    /// Returns the state for the rules in [`mailbox`](posthouse_relay_rules::mailbox).
+    pub(crate) fn state(&self) -> DeviceState {
+        DeviceState {
+            incarnation: self.incarnation,
+            accepted: self.window.accepted(),
+            acked: self.acked,
+            given: DeviceState::may_have_given(self.given, self.greeted, self.next).max(self.acked),
+        }
+    }
+
+    /// Returns an upper bound of the backlog in any one room.
+    pub(crate) fn backlog(&self) -> Backlog {
+        Backlog { items: self.next.0 - 1 - self.acked.0, bytes: self.bytes }
+    }
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct LaneEntry {
+    pub(crate) id: i64,
+    /// Difference between the row number and the position of an item.
+    pub(crate) base: u64,
+    pub(crate) ledger: Ledger,
+    /// Bytes of the waiting items.
+    pub(crate) bytes: u64,
+    /// Row number after the last row that may be in the `outbox` table.
+    pub(crate) stored: LaneSeq,
+    /// Whether the table still has rows that were acknowledged.
+    pub(crate) stale: bool,
+}
+
+impl LaneEntry {
+    /// Returns the row number of a position.
+    pub(crate) fn row(&self, seq: LaneSeq) -> LaneSeq {
+        LaneSeq(self.base + seq.0)
+    }
+
+    /// Returns the waiting items and bytes.
+    pub(crate) fn backlog(&self) -> Backlog {
+        Backlog { items: self.ledger.waiting(), bytes: self.bytes }
+    }
+
+    /// Adjusts the row numbers after all positions were lowered by `shift`. The rows stay as they
+    /// are.
+    pub(crate) fn shift(&mut self, shift: u64) {
+        self.base += shift;
+    }
+}
+
+/// A room at its current epoch.
+#[derive(Debug, Clone)]
+pub(crate) struct RoomEntry {
+    pub(crate) hub: Domain,
+    pub(crate) epoch: Epoch,
+    pub(crate) context: RoomContext,
+    pub(crate) active: bool,
+    pub(crate) roster: Arc<Roster>,
+    /// Local accounts that have blocked the other member of a direct chat.
+    pub(crate) muted: HashSet<AccountId>,
+    /// Local devices that receive nothing from the room, because their invitation was withheld.
+    pub(crate) excluded: HashSet<MailboxKey>,
+    past: HashMap<Epoch, Arc<Roster>>,
+}
+
+impl RoomEntry {
+    pub(crate) fn new(
+        hub: Domain,
+        epoch: Epoch,
+        context: RoomContext,
+        active: bool,
+        roster: Roster,
+        excluded: HashSet<MailboxKey>,
+    ) -> Self {
+        let roster = Arc::new(roster);
+        Self { hub, epoch, context, active, roster, muted: HashSet::new(), excluded, past: HashMap::new() }
+    }
+
+    /// Checks whether a local device receives the messages of the room.
+    pub(crate) fn delivers_to(&self, who: &MailboxKey) -> bool {
+        !self.muted.contains(&who.account) && !self.excluded.contains(who)
+    }
+
+    /// Returns the roster of an epoch, if it is cached.
+    pub(crate) fn roster_of(&self, epoch: Epoch) -> Option<Arc<Roster>> {
+        if epoch == self.epoch { Some(self.roster.clone()) } else { self.past.get(&epoch).cloned() }
+    }
+
+    pub(crate) fn cache_past_roster(&mut self, epoch: Epoch, roster: Arc<Roster>) {
+        if self.past.len() >= MAX_PAST_ROSTERS {
+            self.past.clear();
+        }
+        self.past.insert(epoch, roster);
+    }
+}
+
+/// What a job reads from the caches. The writer loads it for all jobs of a transaction together,
+/// because a round trip for each would add up. A job may still read other entries.
+#[derive(Debug, Default)]
+pub(crate) struct Needs {
+    device: Option<MailboxKey>,
+    rooms: Vec<RoomId>,
+}
+
+impl Needs {
+    pub(crate) fn device(who: MailboxKey) -> Self {
+        Self { device: Some(who), rooms: Vec::new() }
+    }
+
+    /// Adds a room.
+    pub(crate) fn room(mut self, room: RoomId) -> Self {
+        if self.rooms.last() != Some(&room) {
+            self.rooms.push(room);
+        }
+        self
+    }
+}
+
+/// Entries that the caches lack.
+#[derive(Debug, Default)]
+pub(crate) struct Missing {
+    pub(crate) devices: Vec<MailboxKey>,
+    pub(crate) rooms: Vec<RoomId>,
+}
+
+/// All caches of the writer.
+#[derive(Debug, Default)]
+pub(crate) struct Caches {
+    pub(crate) next_item: Option<i64>,
+    /// `None` means that there is no such active device.
+    pub(crate) devices: HashMap<MailboxKey, Option<DeviceEntry>>,
+    pub(crate) lanes: HashMap<LaneId, LaneEntry>,
+    pub(crate) rooms: HashMap<RoomId, RoomEntry>,
+    pub(crate) cursors: HashMap<IncomingLaneId, LaneSeq>,
+    /// Number of deferred items by origin and room.
+    pub(crate) deferred: HashMap<(Domain, RoomId), u64>,
+    /// Deferred items and bytes of an origin in all rooms.
+    pub(crate) deferred_by_origin: HashMap<Domain, Backlog>,
+    /// The last change of any slot.
+    pub(crate) slot_change: Option<SlotChange>,
+}
+
+impl Caches {
+    /// Returns what jobs need and the caches lack.
+    pub(crate) fn missing<'a>(&self, all: impl IntoIterator<Item = &'a Needs>) -> Missing {
+        let mut missing = Missing::default();
+        for Needs { device, rooms } in all {
+            missing.devices.extend(device.filter(|who| !self.devices.contains_key(who)));
+            missing.rooms.extend(rooms.iter().filter(|room| !self.rooms.contains_key(*room)));
+        }
+        missing
+    }
+
+    /// Checks whether a cache has exceeded its limit.
+    pub(crate) fn are_full(&self) -> bool {
+        let Self { devices, lanes, rooms, cursors, deferred, deferred_by_origin, .. } = self;
+        [devices.len(), lanes.len(), rooms.len(), cursors.len(), deferred.len(), deferred_by_origin.len()]
+            .into_iter()
+            .any(|len| len > MAX_ENTRIES)
+    }
+
+    /// Clears the caches that have exceeded their limit. Must be called between transactions, with
+    /// settled tables.
+    pub(crate) fn evict_oversized(&mut self) {
+        fn evict<K, V>(map: &mut HashMap<K, V>) {
+            if map.len() > MAX_ENTRIES {
+                map.clear();
+            }
+        }
+        evict(&mut self.devices);
+        evict(&mut self.lanes);
+        evict(&mut self.rooms);
+        evict(&mut self.cursors);
+        evict(&mut self.deferred);
+        evict(&mut self.deferred_by_origin);
+    }
+}

@@ -1,0 +1,140 @@
+//! Changes of the current transaction to the queues. They go to the journal or to the tables before
+//! the commit.
+
+use bytes::Bytes;
+use foldhash::{HashMap, HashSet};
+use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_spec::envelope::LaneClass;
+use posthouse_spec::{Domain, Incarnation, LaneSeq, MailboxSeq, Millis, RoomId};
+
+use super::items::{DeferredItem, NewItem};
+use super::recent_queue::QueueEntry;
+use crate::types::{IncomingLaneId, LaneId, LaneIncarnation};
+
+/// Changes that are not written yet.
+#[derive(Debug, Default)]
+pub(crate) struct Pending {
+    pub(crate) items: Vec<(i64, NewItem)>,
+    /// Device row, position, item.
+    pub(crate) mailbox: Vec<(i64, MailboxSeq, i64)>,
+    /// Lane row, row number, item, bytes.
+    pub(crate) outbox: Vec<(i64, LaneSeq, i64, u64)>,
+    pub(crate) deferred: Vec<DeferredItem>,
+    /// Hashes of the accepted submits, by device row.
+    pub(crate) taken: HashMap<i64, Vec<u8>>,
+    /// Devices whose state has changed.
+    pub(crate) devices: HashSet<MailboxKey>,
+    /// Devices that have acknowledged items. This need not be durable, because a device repeats its
+    /// position when it connects.
+    pub(crate) acked_mailboxes: HashSet<MailboxKey>,
+    /// Lanes whose state has changed.
+    pub(crate) lanes: HashSet<LaneId>,
+    /// Lanes with acknowledged items. This need not be durable either.
+    pub(crate) acked_lanes: HashSet<LaneId>,
+    /// Changed cursors, and the time of the change.
+    pub(crate) cursors: HashMap<IncomingLaneId, Millis>,
+    /// Inbound lanes with a new incarnation. The number of incarnations is limited.
+    pub(crate) new_incarnations: HashSet<(Domain, LaneClass)>,
+    /// Items that have lost a table row. They are deleted if it was their last one.
+    pub(crate) unreferenced: Vec<i64>,
+    /// The last item that was encoded for devices. All recipients share one buffer.
+    encoded: Option<(i64, Bytes)>,
+    /// The last item that was encoded for other relays.
+    encoded_for_lanes: Option<(i64, Bytes)>,
+}
+
+/// Notifications to send after the commit.
+#[derive(Debug, Default)]
+pub(crate) struct Notifications {
+    pub(crate) mailboxes: HashSet<MailboxKey>,
+    /// Devices that are not connected, with the room of something that people want to see.
+    pub(crate) calls: HashSet<(MailboxKey, RoomId)>,
+    /// Devices that may read a changed slot.
+    pub(crate) slots: HashSet<MailboxKey>,
+    pub(crate) lanes: HashSet<LaneId>,
+    /// New mailbox items, for the [recent queues](super::recent_queue).
+    pub(crate) delivered: Vec<QueueEntry<MailboxKey>>,
+    /// New lane items.
+    pub(crate) sent: Vec<QueueEntry<LaneIncarnation>>,
+    /// Revoked devices.
+    pub(crate) revoked: Vec<MailboxKey>,
+}
+
+/// State before a savepoint: lengths of the lists in [`Notifications`], and the generation of the
+/// journal.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Savepoint {
+    pub(crate) delivered: usize,
+    pub(crate) sent: usize,
+    pub(crate) revoked: usize,
+    pub(crate) next_generation: Option<i64>,
+}
+
+impl Notifications {
+    /// Ends an incarnation of a lane, so that its reader stops.
+    pub(crate) fn end_incarnation(&mut self, lane: LaneId, incarnation: Incarnation) {
+        self.sent.push(QueueEntry { queue: LaneIncarnation { lane, incarnation }, at: u64::MAX, item: None });
+    }
+}
+
+impl Pending {
+    /// Checks whether there are changes that must be durable before a job is answered.
+    pub(crate) fn must_be_durable(&self) -> bool {
+        !(self.devices.is_empty()
+            && self.lanes.is_empty()
+            && self.cursors.is_empty()
+            && self.items.is_empty())
+    }
+
+    /// Checks whether there are changes that the journal cannot contain.
+    pub(crate) fn needs_tables(&self) -> bool {
+        !(self.deferred.is_empty() && self.new_incarnations.is_empty() && self.unreferenced.is_empty())
+    }
+
+    /// Returns the approximate size of the changes, in bytes.
+    pub(crate) fn bytes(&self) -> usize {
+        self.items.iter().map(|(_, item)| item.body.len()).sum()
+    }
+
+    /// Drops the shared buffers, because item ids may be reused.
+    pub(crate) fn forget_encoded(&mut self) {
+        self.encoded = None;
+        self.encoded_for_lanes = None;
+    }
+
+    /// Returns a pending item as devices get it, or `None` if it must be read from the database.
+    pub(crate) fn delivery_of(&mut self, item: i64) -> Option<Bytes> {
+        let Self { items, encoded, .. } = self;
+        encode_once(encoded, item, || find(items, item)?.delivery())
+    }
+
+    /// Returns a pending item as other relays get it, or `None` if it must be read from the
+    /// database.
+    pub(crate) fn lane_item_of(&mut self, item: i64) -> Option<Bytes> {
+        let Self { items, encoded_for_lanes, .. } = self;
+        encode_once(encoded_for_lanes, item, || find(items, item)?.lane_item())
+    }
+
+    /// Returns the size of a pending item, in bytes.
+    pub(crate) fn size_of(&self, item: i64) -> u64 {
+        find(&self.items, item).map_or(0, |new| new.body.len() as u64)
+    }
+}
+
+fn find(items: &[(i64, NewItem)], item: i64) -> Option<&NewItem> {
+    items.iter().rev().find(|(id, _)| *id == item).map(|(_, new)| new)
+}
+
+/// Encodes an item, unless it is the last encoded one.
+fn encode_once(
+    last: &mut Option<(i64, Bytes)>,
+    item: i64,
+    encode: impl FnOnce() -> Option<Bytes>,
+) -> Option<Bytes> {
+    if let Some((_, bytes)) = last.as_ref().filter(|(id, _)| *id == item) {
+        return Some(bytes.clone());
+    }
+    let bytes = encode()?;
+    *last = Some((item, bytes.clone()));
+    Some(bytes)
+}

@@ -1,0 +1,237 @@
+//! CBOR encoding of a journal record: an array of the format version and the rows of each kind.
+//! Rows are arrays in the order of their fields.
+
+use bytes::Bytes;
+use posthouse_relay_rules::lane::Ledger;
+use posthouse_spec::cbor::{Reader, Writer};
+use posthouse_spec::envelope::LaneClass;
+use posthouse_spec::{Cbor, Incarnation, Malformed, Number};
+
+use super::{CursorRow, DeviceRow, LaneRow, Record};
+use crate::engine::items::{ItemKind, NewItem, Submitter};
+use crate::types::IncomingLaneId;
+
+/// Format version. A program that reads a later version refuses the store.
+const VERSION: u64 = 1;
+
+impl Cbor for Record {
+    fn write(&self, w: &mut Writer) {
+        w.array(7);
+        w.uint(VERSION);
+        rows(w, &self.items, |w, (id, item)| {
+            w.array(12);
+            w.int(*id);
+            write_item(w, item);
+        });
+        rows(w, &self.mailbox, |w, (device, seq, item)| {
+            w.array(3);
+            w.int(*device);
+            seq.write(w);
+            w.int(*item);
+        });
+        rows(w, &self.outbox, |w, (lane, row, item, bytes)| {
+            w.array(4);
+            w.int(*lane);
+            row.write(w);
+            w.int(*item);
+            w.uint(*bytes);
+        });
+        rows(w, &self.devices, |w, row| {
+            w.array(8);
+            w.int(row.id);
+            row.incarnation.write(w);
+            row.accepted.write(w);
+            row.acked.write(w);
+            row.next.write(w);
+            row.given.write(w);
+            w.bool(row.greeted);
+            w.bytes(&row.taken);
+        });
+        rows(w, &self.lanes, |w, row| {
+            w.array(8);
+            w.int(row.id);
+            w.uint(row.base);
+            row.ledger.incarnation.write(w);
+            row.ledger.next.write(w);
+            row.ledger.acked.write(w);
+            row.ledger.handed.write(w);
+            w.bool(row.ledger.sending);
+            w.uint(row.bytes);
+        });
+        rows(w, &self.cursors, |w, row| {
+            w.array(5);
+            row.lane.origin.write(w);
+            row.lane.class.write(w);
+            row.lane.incarnation.write(w);
+            row.next.write(w);
+            row.touched.write(w);
+        });
+    }
+
+    fn read(r: &mut Reader<'_>) -> Result<Self, Malformed> {
+        expect_len(r, 7)?;
+        if r.uint()? != VERSION {
+            return Err(Malformed::BadValue("a record of a newer version of this program"));
+        }
+        Ok(Self {
+            items: read_rows(r, 12, |r| Ok((r.int()?, read_item(r)?)))?,
+            mailbox: read_rows(r, 3, |r| Ok((r.int()?, Cbor::read(r)?, r.int()?)))?,
+            outbox: read_rows(r, 4, |r| Ok((r.int()?, Cbor::read(r)?, r.int()?, r.uint()?)))?,
+            devices: read_rows(r, 8, |r| {
+                Ok(DeviceRow {
+                    id: r.int()?,
+                    incarnation: read_optional(r, Incarnation::read)?,
+                    accepted: Cbor::read(r)?,
+                    acked: Cbor::read(r)?,
+                    next: Cbor::read(r)?,
+                    given: Cbor::read(r)?,
+                    greeted: r.bool()?,
+                    taken: blob(r)?,
+                })
+            })?,
+            lanes: read_rows(r, 8, |r| {
+                let (id, base) = (r.int()?, r.uint()?);
+                let ledger = Ledger {
+                    incarnation: Cbor::read(r)?,
+                    next: Cbor::read(r)?,
+                    acked: Cbor::read(r)?,
+                    handed: Cbor::read(r)?,
+                    sending: r.bool()?,
+                };
+                Ok(LaneRow { id, base, ledger, bytes: r.uint()? })
+            })?,
+            cursors: read_rows(r, 5, |r| {
+                let (origin, class, incarnation) = (Cbor::read(r)?, LaneClass::read(r)?, Cbor::read(r)?);
+                let lane = IncomingLaneId { origin, class, incarnation };
+                Ok(CursorRow { lane, next: Cbor::read(r)?, touched: Cbor::read(r)? })
+            })?,
+        })
+    }
+}
+
+fn rows<T>(w: &mut Writer, rows: &[T], write: impl Fn(&mut Writer, &T)) {
+    w.array(rows.len());
+    for row in rows {
+        write(w, row);
+    }
+}
+
+fn read_rows<T>(
+    r: &mut Reader<'_>,
+    fields: usize,
+    read: impl Fn(&mut Reader<'_>) -> Result<T, Malformed>,
+) -> Result<Vec<T>, Malformed> {
+    let count = r.array("rows", usize::MAX)?;
+    (0..count)
+        .map(|_| {
+            expect_len(r, fields)?;
+            read(r)
+        })
+        .collect()
+}
+
+fn expect_len(r: &mut Reader<'_>, fields: usize) -> Result<(), Malformed> {
+    if r.array("a row", fields)? == fields { Ok(()) } else { Err(Malformed::BadValue("a row lacks columns")) }
+}
+
+fn write_item(w: &mut Writer, item: &NewItem) {
+    w.uint(item.kind as u64);
+    item.room.write(w);
+    item.hub.write(w);
+    item.epoch.write(w);
+    item.origin.write(w);
+    item.received.write(w);
+    write_optional(w, item.submitter, |w, submitter| w.int(submitter.device));
+    write_optional(w, item.submitter, |w, submitter| submitter.number.write(w));
+    write_optional(w, item.relays.as_deref(), Writer::bytes);
+    write_optional(w, item.mark.as_deref(), Writer::bytes);
+    w.bytes(&item.body);
+}
+
+fn read_item(r: &mut Reader<'_>) -> Result<NewItem, Malformed> {
+    let kind = ItemKind::from_code(r.uint()?).ok_or(Malformed::BadValue("an item of an unknown kind"))?;
+    let (room, hub, epoch, origin, received) =
+        (Cbor::read(r)?, Cbor::read(r)?, Cbor::read(r)?, Cbor::read(r)?, Cbor::read(r)?);
+    let (device, number) = (read_optional(r, Reader::int)?, read_optional(r, Number::read)?);
+    let submitter = device.zip(number).map(|(device, number)| Submitter { device, number });
+    let (relays, mark) = (read_optional(r, blob)?, read_optional(r, blob)?);
+    let body = Bytes::copy_from_slice(r.bytes("a body", usize::MAX)?);
+    Ok(NewItem { kind, room, hub, epoch, origin, received, submitter, relays, mark, body })
+}
+
+fn write_optional<T>(w: &mut Writer, value: Option<T>, write: impl FnOnce(&mut Writer, T)) {
+    match value {
+        Some(value) => write(w, value),
+        None => w.null(),
+    }
+}
+
+fn read_optional<'b, T>(
+    r: &mut Reader<'b>,
+    read: impl FnOnce(&mut Reader<'b>) -> Result<T, Malformed>,
+) -> Result<Option<T>, Malformed> {
+    if r.take_null()? { Ok(None) } else { read(r).map(Some) }
+}
+
+fn blob(r: &mut Reader<'_>) -> Result<Vec<u8>, Malformed> {
+    r.bytes("a column", usize::MAX).map(<[u8]>::to_vec)
+}
+
+#[cfg(test)]
+mod tests {
+    use posthouse_spec::{Epoch, LaneSeq, MailboxSeq, Millis, RoomId};
+
+    use super::*;
+
+    #[test]
+    fn a_record_comes_back_as_it_was() {
+        let item = |submitter, mark: Option<Vec<u8>>| NewItem {
+            kind: ItemKind::Message,
+            room: RoomId::new([1; 32]),
+            hub: "a.example".parse().unwrap(),
+            epoch: Epoch(3),
+            origin: "b.example".parse().unwrap(),
+            received: Millis(4),
+            submitter,
+            relays: mark.clone(),
+            mark,
+            body: Bytes::from(vec![5; 300]),
+        };
+        let ledger =
+            Ledger { next: LaneSeq(9), acked: LaneSeq(7), ..Ledger::begin(Incarnation::new([6; 16])) };
+        let record = Record {
+            items: vec![
+                (7, item(Some(Submitter { device: 8, number: Number(9) }), None)),
+                (8, item(None, Some(vec![1, 2]))),
+            ],
+            mailbox: vec![(1, MailboxSeq(2), 7)],
+            outbox: vec![(3, LaneSeq(4), 7, 300)],
+            devices: vec![DeviceRow {
+                id: 1,
+                incarnation: None,
+                accepted: Number(1),
+                acked: MailboxSeq(2),
+                next: MailboxSeq(3),
+                given: MailboxSeq(4),
+                greeted: true,
+                taken: vec![7; 16],
+            }],
+            lanes: vec![LaneRow { id: 3, base: 5, ledger, bytes: 300 }],
+            cursors: vec![CursorRow {
+                lane: IncomingLaneId {
+                    origin: "b.example".parse().unwrap(),
+                    class: LaneClass::Messages,
+                    incarnation: Incarnation::new([1; 16]),
+                },
+                next: LaneSeq(1),
+                touched: Millis(2),
+            }],
+        };
+        assert_eq!(record.lanes[0].first_row(), LaneSeq(12));
+        let bytes = record.to_cbor();
+        assert_eq!(Record::from_cbor(&bytes).unwrap(), record);
+        for end in 0..bytes.len() {
+            assert!(Record::from_cbor(&bytes[..end]).is_err(), "a record cut at {end}");
+        }
+    }
+}

@@ -1,0 +1,359 @@
+//! A transaction of the writer, with its connection, caches and pending changes.
+//!
+//! Changes to the queues go to the journal as one record, and [`Unsettled`] keeps them in memory.
+//! Only what still exists after a second gets rows in the tables. Code that reads the queue tables
+//! within a transaction must call [`Tx::flush`] first.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use bytes::Bytes;
+use foldhash::HashMap;
+use futures::future::BoxFuture;
+use posthouse_crypto::mark::MarkKey;
+use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_relay_rules::quota::{LaneReserves, Quota};
+use posthouse_spec::{Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, Millis, RoomId};
+
+use super::acks::PendingAcks;
+use super::cache::{Caches, Missing};
+use super::conn::Conn;
+use super::error::StoreError;
+use super::items::{ItemKind, NewItem};
+use super::journal::Journal;
+use super::pending::{Notifications, Pending, Savepoint};
+use super::query::Query;
+use super::recent_queue::RecentQueues;
+use super::record::{CursorRow, DeviceRow, LaneRow, Record, delete_unreferenced, empty_mailboxes};
+use super::unsettled::{MAX_BYTES, Unsettled};
+use crate::types::{LaneId, LaneIncarnation};
+
+/// State that the writer shares with the [`Store`](crate::Store) handles.
+#[derive(Debug)]
+pub(crate) struct SharedQueues {
+    pub(crate) mailboxes: RecentQueues<MailboxKey>,
+    pub(crate) lanes: RecentQueues<LaneIncarnation>,
+    /// Whether the queue tables lack committed changes.
+    pub(crate) has_unsettled: AtomicBool,
+    /// Acknowledgements of devices that the writer has not applied yet.
+    pub(crate) acks: PendingAcks,
+}
+
+impl Default for SharedQueues {
+    fn default() -> Self {
+        let (mailboxes, lanes) = (RecentQueues::for_mailboxes(), RecentQueues::for_lanes());
+        Self { mailboxes, lanes, has_unsettled: AtomicBool::new(false), acks: PendingAcks::default() }
+    }
+}
+
+/// The state of the writer, on which jobs run.
+pub(crate) struct Tx {
+    pub(crate) conn: Conn,
+    pub(crate) journal: Journal,
+    pub(crate) own: Domain,
+    pub(crate) quota: Quota,
+    /// Limits the messages that wait for one other relay.
+    pub(crate) outbox_quota: Quota,
+    /// In memory only. A failed transaction leaves it a little too high, and a start resets it.
+    pub(crate) lane_reserves: LaneReserves,
+    /// Encrypts the marks of this relay's messages.
+    pub(crate) mark_key: MarkKey,
+    pub(crate) caches: Caches,
+    pub(crate) pending: Pending,
+    pub(crate) unsettled: Unsettled,
+    /// Whether the journal had records at the last commit.
+    pub(crate) journal_in_use: bool,
+    /// Whether a caller waits for settled tables.
+    pub(crate) settle_requested: bool,
+    /// Acknowledgements of devices since the tables were settled.
+    pub(crate) mailbox_acks: HashMap<MailboxKey, MailboxSeq>,
+    /// Acknowledgements of relays since the tables were settled. A relay does not repeat them.
+    pub(crate) lane_acks: HashMap<LaneId, (Incarnation, LaneSeq)>,
+    /// Whether these acknowledgements must be applied again after a rollback.
+    pub(crate) must_reapply_acks: bool,
+    pub(crate) notifications: Notifications,
+    pub(crate) shared: Arc<SharedQueues>,
+    /// State before the current savepoint.
+    pub(crate) savepoint: Savepoint,
+    /// Whether most items of the current job were for nobody at this relay.
+    pub(crate) mostly_undeliverable: bool,
+}
+
+impl Tx {
+    /// Executes a constant statement without values.
+    pub(crate) async fn run(&mut self, text: &'static str, doing: &'static str) -> Result<(), StoreError> {
+        Query::new(text).execute(self.conn.tx().await?).await.map_err(StoreError::sql(doing))?;
+        Ok(())
+    }
+
+    /// Prepares the first job. After a start or a failed transaction the caches are empty; then the
+    /// rows of the journal records are written first.
+    pub(crate) async fn prepare(&mut self) -> Result<(), StoreError> {
+        if self.caches.next_item.is_none() {
+            let conn = self.conn.tx().await?;
+            self.journal.replay(conn).await?;
+            let row = Query::new("SELECT coalesce(max(id), 0) FROM items").fetch_one(conn).await;
+            let last = row.map_err(StoreError::sql("find the last item"))?.row_id(0)?;
+            self.caches.next_item = Some(last + 1);
+        }
+        if self.must_reapply_acks {
+            for (lane, (incarnation, next)) in self.lane_acks.clone() {
+                self.acknowledge_lane(&lane, incarnation, next).await?;
+            }
+            self.must_reapply_acks = false;
+        }
+        let acked = self.shared.acks.take();
+        self.mailbox_acks.extend(&acked);
+        let devices = acked.keys().filter(|who| !self.caches.devices.contains_key(*who)).copied().collect();
+        self.load(Missing { devices, rooms: Vec::new() }).await?;
+        for (who, through) in acked {
+            self.acknowledge(&who, through).await?;
+        }
+        Ok(())
+    }
+
+    /// Reads entries into the caches, and with a room also its local devices.
+    pub(crate) async fn load(&mut self, Missing { mut devices, rooms }: Missing) -> Result<(), StoreError> {
+        // Boxed, because most transactions need neither.
+        if !rooms.is_empty() {
+            devices.extend(Box::pin(self.load_rooms(rooms)).await?);
+        }
+        if !devices.is_empty() {
+            Box::pin(self.load_devices(&devices)).await?;
+        }
+        Ok(())
+    }
+
+    /// Writes the pending changes and commits. With `settles`, the queue tables are complete
+    /// afterwards. Returns whether the database or the journal file was written.
+    pub(crate) async fn commit(&mut self, settles: bool) -> Result<bool, StoreError> {
+        let end = self.journal.end();
+        if settles || self.settle_requested || self.caches.are_full() {
+            self.flush().await?;
+        } else {
+            self.write_pending().await?;
+        }
+        let writes = self.conn.is_open() || self.journal.end() != end;
+        self.conn.commit().await?;
+        self.settle_requested = false;
+        self.journal.commit();
+        self.journal_in_use = self.unsettled.is_in_journal();
+        let has_unsettled = self.must_reapply_acks || self.unsettled.due().is_some();
+        self.shared.has_unsettled.store(has_unsettled, Ordering::Release);
+        if !has_unsettled {
+            self.mailbox_acks.clear();
+            self.lane_acks.clear();
+            self.caches.evict_oversized();
+        }
+        Ok(writes)
+    }
+
+    /// Frees the space of the journal file, if the tables are settled.
+    pub(crate) async fn clear_journal(&self) -> Result<(), StoreError> {
+        if self.journal_in_use { Ok(()) } else { self.journal.truncate().await }
+    }
+
+    /// Rolls back everything since the last commit.
+    pub(crate) async fn roll_back(&mut self) {
+        self.reset();
+        self.settle_requested = false;
+        self.notifications = Notifications::default();
+        self.conn.roll_back().await;
+        self.journal.roll_back();
+        self.shared.has_unsettled.store(self.journal_in_use || !self.lane_acks.is_empty(), Ordering::Release);
+    }
+
+    /// Begins a savepoint, so that a job can fail alone.
+    pub(crate) async fn begin_savepoint(&mut self) -> Result<(), StoreError> {
+        // The journal must contain the changes before the savepoint.
+        self.conn.tx().await?;
+        self.write_pending().await?;
+        let Notifications { delivered, sent, revoked, .. } = &self.notifications;
+        let (delivered, sent, revoked) = (delivered.len(), sent.len(), revoked.len());
+        self.savepoint =
+            Savepoint { delivered, sent, revoked, next_generation: self.journal.next_generation() };
+        self.run("SAVEPOINT part", "begin a savepoint").await
+    }
+
+    pub(crate) async fn release_savepoint(&mut self) -> Result<(), StoreError> {
+        self.run("RELEASE part", "release a savepoint").await
+    }
+
+    pub(crate) async fn roll_back_to_savepoint(&mut self) -> Result<(), StoreError> {
+        let next_item = self.caches.next_item;
+        self.reset();
+        self.caches.next_item = next_item;
+        let Savepoint { delivered, sent, revoked, next_generation } = self.savepoint;
+        self.notifications.delivered.truncate(delivered);
+        self.notifications.sent.truncate(sent);
+        self.notifications.revoked.truncate(revoked);
+        self.run("ROLLBACK TO part", "roll back to a savepoint").await?;
+        self.run("RELEASE part", "release a savepoint").await?;
+        self.journal.restore_generation(next_generation);
+        self.journal.replay(self.conn.tx().await?).await
+    }
+
+    fn reset(&mut self) {
+        self.caches = Caches::default();
+        self.pending = Pending::default();
+        self.unsettled = Unsettled::default();
+        for (who, through) in self.mailbox_acks.drain() {
+            self.shared.acks.add(who, through);
+        }
+        self.must_reapply_acks = true;
+    }
+
+    /// Adds an item to the pending changes and returns its id.
+    pub(crate) fn add_item(&mut self, item: NewItem) -> i64 {
+        let id = self.caches.next_item.unwrap_or(1);
+        self.caches.next_item = Some(id + 1);
+        self.pending.items.push((id, item));
+        id
+    }
+
+    /// Creates an item from an encoded delivery.
+    pub(crate) fn encoded_delivery(&self, now: Millis, room: RoomId, body: Bytes) -> NewItem {
+        self.local_item(now, ItemKind::Delivery, room, Epoch(0), body)
+    }
+
+    /// Creates an item with this relay as origin and hub.
+    pub(crate) fn local_item(
+        &self,
+        now: Millis,
+        kind: ItemKind,
+        room: RoomId,
+        epoch: Epoch,
+        body: Bytes,
+    ) -> NewItem {
+        let (hub, origin) = (self.own.clone(), self.own.clone());
+        NewItem {
+            kind,
+            room,
+            hub,
+            epoch,
+            origin,
+            received: now,
+            submitter: None,
+            relays: None,
+            mark: None,
+            body,
+        }
+    }
+
+    /// Writes the pending changes to the journal, or to the tables if the journal cannot contain
+    /// them.
+    async fn write_pending(&mut self) -> Result<(), StoreError> {
+        if self.pending.needs_tables() || self.pending.bytes() > MAX_BYTES {
+            return self.flush().await;
+        }
+        if self.pending.must_be_durable() {
+            let record = self.take_record();
+            let written = if self.conn.is_open() || self.journal.had_rollback() {
+                self.journal.append_with(self.conn.tx().await?, &record).await?
+            } else {
+                self.journal.append(&mut self.conn, &record).await?
+            };
+            self.unsettled.add_journal_bytes(written);
+            self.unsettled.add(record);
+        }
+        self.move_to_unsettled();
+        Ok(())
+    }
+
+    /// Writes all changes to the queue tables, without a commit.
+    pub(crate) fn flush(&mut self) -> BoxFuture<'_, Result<(), StoreError>> {
+        Box::pin(async move {
+            if self.pending.must_be_durable() {
+                let record = self.take_record();
+                self.unsettled.add(record);
+            }
+            self.move_to_unsettled();
+            self.flush_deferred().await?;
+            if self.unsettled.due().is_some() {
+                self.settle().await?;
+            }
+            self.limit_new_incarnations().await?;
+            let unreferenced = std::mem::take(&mut self.pending.unreferenced);
+            if !unreferenced.is_empty() {
+                delete_unreferenced(self.conn.tx().await?, unreferenced).await?;
+            }
+            Ok(())
+        })
+    }
+
+    /// Converts the pending changes to a record.
+    fn take_record(&mut self) -> Record {
+        let Self { pending, caches, .. } = self;
+        let Pending { items, mailbox, outbox, taken, devices, lanes, cursors, .. } = pending;
+        let device = |who: &MailboxKey| {
+            let entry = caches.devices.get(who)?.as_ref()?;
+            Some(DeviceRow::new(entry, taken.remove(&entry.id).unwrap_or_default()))
+        };
+        let cursor = |(lane, touched)| {
+            let next = *caches.cursors.get(&lane)?;
+            Some(CursorRow { lane, next, touched })
+        };
+        Record {
+            items: std::mem::take(items),
+            mailbox: std::mem::take(mailbox),
+            outbox: std::mem::take(outbox),
+            devices: devices.iter().filter_map(device).collect(),
+            lanes: lanes.iter().filter_map(|lane| caches.lanes.get(lane)).map(LaneRow::from).collect(),
+            cursors: std::mem::take(cursors).into_iter().filter_map(cursor).collect(),
+        }
+    }
+
+    /// Moves written changes to [`Unsettled`], without the acknowledged items.
+    fn move_to_unsettled(&mut self) {
+        let Self { pending, unsettled, caches, .. } = self;
+        pending.forget_encoded();
+        for who in &pending.acked_mailboxes {
+            if let Some(Some(entry)) = caches.devices.get(who) {
+                unsettled.empty_mailbox(entry.id, entry.acked);
+            }
+        }
+        for lane in &pending.acked_lanes {
+            if let Some(entry) = caches.lanes.get_mut(lane) {
+                let gone = unsettled.empty_outbox(entry.id, entry.row(entry.ledger.acked));
+                entry.bytes = entry.bytes.saturating_sub(gone);
+            }
+        }
+        if !(pending.acked_mailboxes.is_empty() && pending.acked_lanes.is_empty()) {
+            unsettled.mark_changed();
+        }
+        unsettled.devices.extend(pending.devices.drain().chain(pending.acked_mailboxes.drain()));
+        unsettled.lanes.extend(pending.lanes.drain().chain(pending.acked_lanes.drain()));
+    }
+
+    /// Writes the rows of all unsettled changes, and empties the journal.
+    async fn settle(&mut self) -> Result<(), StoreError> {
+        let mut unsettled = std::mem::take(&mut self.unsettled);
+        let mut record = unsettled.take_rows();
+        let mut read = Vec::new();
+        for who in unsettled.devices.drain() {
+            let Some(Some(entry)) = self.caches.devices.get_mut(&who) else { continue };
+            if std::mem::take(&mut entry.stale) {
+                read.push((entry.id, entry.acked));
+            }
+            entry.stored = MailboxSeq(entry.next.0 - 1);
+            let taken = unsettled.taken.remove(&entry.id).unwrap_or_default();
+            record.devices.push(DeviceRow::new(entry, taken));
+        }
+        if !read.is_empty() {
+            let unreferenced = empty_mailboxes(self.conn.tx().await?, &read).await?;
+            self.pending.unreferenced.extend(unreferenced);
+        }
+        for lane in unsettled.lanes.drain() {
+            let Some(entry) = self.caches.lanes.get_mut(&lane) else { continue };
+            let before = entry.row(entry.ledger.acked);
+            entry.stored = entry.row(entry.ledger.next);
+            if std::mem::take(&mut entry.stale) {
+                self.delete_lane_rows(&lane, before).await?;
+            }
+            record.lanes.extend(self.caches.lanes.get(&lane).map(LaneRow::from));
+        }
+        let conn = self.conn.tx().await?;
+        record.write_rows(conn).await?;
+        if unsettled.is_in_journal() { self.journal.start_generation(conn).await } else { Ok(()) }
+    }
+}

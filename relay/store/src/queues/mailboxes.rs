@@ -1,0 +1,191 @@
+//! Mailboxes: connecting devices, waiting items and acknowledgements.
+
+use posthouse_relay_rules::mailbox::{MailboxKey, Resume, resume};
+use posthouse_spec::MailboxSeq;
+use posthouse_spec::client::socket::Hello;
+use sqlx::AssertSqlSafe;
+
+use crate::engine::cache::Needs;
+use crate::engine::columns::sql;
+use crate::engine::error::StoreError;
+use crate::engine::items::{DELIVERY_COLUMNS, delivery};
+use crate::engine::query::Query;
+use crate::engine::recent_queue::QueueEntry;
+use crate::engine::rows::{limit, read_batch};
+use crate::engine::tx::Tx;
+use crate::handle::Store;
+use crate::types::{HelloOutcome, MailboxItem};
+
+impl Store {
+    /// Handles a device's `client-hello`. The first one binds the mailbox to the device's vault.
+    /// The position in it is an acknowledgement.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn hello(&self, who: MailboxKey, hello: &Hello) -> Result<HelloOutcome, StoreError> {
+        let (mailboxes, hello) = (&self.shared().mailboxes, hello.clone());
+        // Most devices have already received everything, and then need no database read.
+        // [`Store::leave`] ends the watch.
+        let watch = mailboxes.watch(who);
+        let outcome = self
+            .queue_needing(Needs::device(who), move |tx| {
+                Box::pin(async move { tx.hello(&who, &hello).await })
+            })
+            .await?;
+        if let HelloOutcome::Ready { acked, head, .. } = outcome
+            && acked == head
+        {
+            mailboxes.reached_end(&who, watch, head.next().0);
+        }
+        Ok(outcome)
+    }
+
+    /// Returns the items after a position: at most `max_items` of at most `max_bytes` together, but
+    /// at least one if there is any.
+    ///
+    /// # Errors
+    /// The database cannot be read or written.
+    pub async fn pending(
+        &self,
+        who: MailboxKey,
+        after: MailboxSeq,
+        max_items: usize,
+        max_bytes: usize,
+    ) -> Result<Vec<MailboxItem>, StoreError> {
+        if let Some(fresh) = self.shared().mailboxes.read(&who, after.next().0, max_items, max_bytes) {
+            let waiting = |(seq, delivery)| MailboxItem { seq: MailboxSeq(seq), delivery };
+            return Ok(fresh.into_iter().map(waiting).collect());
+        }
+        // Boxed, because most connections never get here, and the size of this future would count
+        // for all of them.
+        Box::pin(self.pending_rows(who, after, (max_items, max_bytes))).await
+    }
+
+    async fn pending_rows(
+        &self,
+        who: MailboxKey,
+        after: MailboxSeq,
+        (max_items, max_bytes): (usize, usize),
+    ) -> Result<Vec<MailboxItem>, StoreError> {
+        let watch = self.shared().mailboxes.watch(who);
+        let text = format!(
+            "SELECT m.seq, {DELIVERY_COLUMNS} FROM mailbox m JOIN items i ON i.id = m.item \
+             WHERE m.device = (SELECT id FROM devices \
+             WHERE account = ? AND device = ? AND active = 1) AND m.seq > ? \
+             ORDER BY m.seq LIMIT {}",
+            limit(max_items)
+        );
+        let read = || {
+            let query = Query::new(AssertSqlSafe(text.as_str()))
+                .bind(who.account.as_bytes().as_slice())
+                .bind(who.device.as_bytes().as_slice())
+                .bind(sql(after.0));
+            read_batch(query, self.readers(), "read a mailbox", (max_items, max_bytes), |row| {
+                let item = MailboxItem { seq: MailboxSeq(row.number(0)?), delivery: delivery(row)? };
+                let bytes = item.delivery.len();
+                Ok((item, bytes))
+            })
+        };
+        let (waiting, more) = self.read_queue(read).await?;
+        if !more {
+            let next = waiting.last().map_or(after, |last| last.seq).next();
+            self.shared().mailboxes.reached_end(&who, watch, next.0);
+        }
+        Ok(waiting)
+    }
+
+    /// Stops following a mailbox, because its device has disconnected.
+    pub fn leave(&self, who: &MailboxKey) {
+        self.shared().mailboxes.unwatch(who);
+    }
+
+    /// Acknowledges everything up to a position. This need not be durable, because the device
+    /// repeats its position when it connects.
+    pub fn acknowledge(&self, who: MailboxKey, through: MailboxSeq) {
+        if self.shared().acks.add(who, through) {
+            self.wake_writer();
+        }
+    }
+}
+
+impl Tx {
+    async fn hello(&mut self, who: &MailboxKey, hello: &Hello) -> Result<HelloOutcome, StoreError> {
+        let Some(entry) = self.device(who).await? else { return Ok(HelloOutcome::UnknownDevice) };
+        let known = entry.state();
+        match resume(&known, hello) {
+            Resume::Continue => {}
+            Resume::RolledBack(why) => return Ok(HelloOutcome::RolledBack(why)),
+            Resume::Ahead { shift } => {
+                tracing::error!(
+                    account = %who.account, device = %who.device, holds = %hello.acked, given = %known.given,
+                    "a device has mailbox positions that this relay never delivered, so the relay was \
+                     restored from an older copy; newer items move behind these positions"
+                );
+                self.shift_mailbox(who, known.given, shift).await?;
+            }
+        }
+        let Some(entry) = self.device(who).await? else { return Ok(HelloOutcome::UnknownDevice) };
+        let before = entry.incarnation.replace(hello.incarnation);
+        if !std::mem::replace(&mut entry.greeted, true) || before != Some(hello.incarnation) {
+            // Must be durable before anything is pushed: after a restart, items that were delivered
+            // must not look undelivered.
+            self.pending.devices.insert(*who);
+        }
+        self.acknowledge(who, hello.acked).await?;
+        let Some(entry) = self.device(who).await? else { return Ok(HelloOutcome::UnknownDevice) };
+        let head = MailboxSeq(entry.next.0 - 1);
+        Ok(HelloOutcome::Ready { accepted: entry.window.accepted(), acked: entry.acked, head })
+    }
+
+    /// Moves the items after `given` up by `shift` positions, so that no position that the device
+    /// knows is reused.
+    async fn shift_mailbox(
+        &mut self,
+        who: &MailboxKey,
+        given: MailboxSeq,
+        shift: u64,
+    ) -> Result<(), StoreError> {
+        self.flush().await?;
+        let Some(entry) = self.device(who).await? else { return Ok(()) };
+        entry.next = MailboxSeq(entry.next.0.saturating_add(shift));
+        entry.given = MailboxSeq(given.0.saturating_add(shift));
+        entry.stored = MailboxSeq(entry.next.0 - 1);
+        let (device, doing) = (entry.id, "move the items of a mailbox");
+        self.pending.devices.insert(*who);
+        self.notifications.delivered.push(QueueEntry { queue: *who, at: u64::MAX, item: None });
+        // Uses negative numbers in between, because positions must be unique at any time.
+        Query::new("UPDATE mailbox SET seq = -(seq + ?) WHERE device = ? AND seq > ?")
+            .bind(sql(shift))
+            .bind(device)
+            .bind(sql(given.0))
+            .execute(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        Query::new("UPDATE mailbox SET seq = -seq WHERE device = ? AND seq < 0")
+            .bind(device)
+            .execute(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql(doing))?;
+        Ok(())
+    }
+
+    pub(crate) async fn acknowledge(
+        &mut self,
+        who: &MailboxKey,
+        through: MailboxSeq,
+    ) -> Result<(), StoreError> {
+        let Some(entry) = self.device(who).await? else { return Ok(()) };
+        let through = through.min(MailboxSeq(entry.next.0 - 1));
+        if through <= entry.acked {
+            return Ok(());
+        }
+        entry.stale |= entry.acked < entry.stored;
+        entry.acked = through;
+        entry.rooms.clear();
+        if through.next() == entry.next {
+            entry.bytes = 0;
+        }
+        self.pending.acked_mailboxes.insert(*who);
+        Ok(())
+    }
+}

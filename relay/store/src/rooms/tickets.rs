@@ -1,0 +1,195 @@
+//! Tickets: permits from a claim of key packages. Each one lets a single Welcome reach a device.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use posthouse_relay_rules::mailbox::MailboxKey;
+use posthouse_relay_rules::room::{TicketState, fits_ticket};
+use posthouse_spec::account::{Invited, KeyClaim};
+use posthouse_spec::cbor::List;
+use posthouse_spec::client::Delivery;
+use posthouse_spec::client::delivery::WelcomeDelivery;
+use posthouse_spec::room::{Decided, RoomKind, WelcomeBundle};
+use posthouse_spec::{
+    AccountId, Cbor, DeviceId, Domain, Epoch, KeyPackageHash, Millis, RoomId, Signed, Ticket,
+};
+
+use crate::engine::columns::sql;
+use crate::engine::error::StoreError;
+use crate::engine::query::{Connection, Query};
+use crate::engine::tx::Tx;
+
+/// A Welcome that is delivered after the decision to which it belongs.
+#[derive(Debug, Clone)]
+pub struct Invitation {
+    /// The room.
+    pub room: RoomId,
+    /// The epoch that the commit has ended.
+    pub epoch: Epoch,
+    /// The hub's decision about the commit.
+    pub decided: Decided,
+    /// The Welcome, with the devices that it invites.
+    pub bundle: WelcomeBundle,
+    /// Accounts that may have claimed the key packages: the committer if it is known, otherwise all
+    /// members.
+    pub claimants: BTreeSet<AccountId>,
+}
+
+struct StoredTicket {
+    state: TicketState,
+    claim: Vec<u8>,
+}
+
+async fn find(conn: &mut Connection, ticket: &Ticket) -> Result<Option<StoredTicket>, StoreError> {
+    let row = Query::new(
+        "SELECT claimant, account, device, key_package, used_room, used_epoch, claim FROM tickets \
+         WHERE ticket = ?",
+    )
+    .bind(ticket.as_bytes().as_slice())
+    .fetch_optional(conn)
+    .await
+    .map_err(StoreError::sql("find a ticket"))?;
+    let Some(row) = row else { return Ok(None) };
+    let used = match (row.blob_or_null(4)?, row.row_id_or_null(5)?) {
+        (Some(room), Some(epoch)) => {
+            let room = RoomId::from_slice(&room).ok_or_else(|| StoreError::damaged("a room id's length"))?;
+            Some((room, Epoch(epoch.unsigned_abs())))
+        }
+        _ => None,
+    };
+    let state = TicketState {
+        claimant: row.fixed(0, AccountId::from_slice)?,
+        account: row.fixed(1, AccountId::from_slice)?,
+        device: row.fixed(2, DeviceId::from_slice)?,
+        key_package: row.fixed(3, KeyPackageHash::from_slice)?,
+        used,
+    };
+    Ok(Some(StoredTicket { state, claim: row.blob(6)? }))
+}
+
+async fn devices_without_ticket(
+    conn: &mut Connection,
+    own: &Domain,
+    room: RoomId,
+    epoch: Epoch,
+    invited: &[Invited],
+    claimants: &BTreeSet<AccountId>,
+) -> Result<Vec<DeviceId>, StoreError> {
+    let mut without = Vec::new();
+    for invited in invited.iter().filter(|invited| invited.domain == *own) {
+        let kept = find(conn, &invited.ticket).await?;
+        if !kept.is_some_and(|kept| fits_ticket(&kept.state, invited, claimants, room, epoch)) {
+            without.push(invited.device);
+        }
+    }
+    Ok(without)
+}
+
+impl Tx {
+    /// Returns the local devices of an invitation that have no valid ticket.
+    pub(crate) async fn without_ticket(&mut self, of: &Invitation) -> Result<Vec<DeviceId>, StoreError> {
+        let invited = &of.bundle.invited;
+        devices_without_ticket(self.conn.tx().await?, &self.own, of.room, of.epoch, invited, &of.claimants)
+            .await
+    }
+
+    /// Delivers a Welcome to the invited local devices and uses their tickets. Returns the devices
+    /// without a valid ticket, which get nothing.
+    ///
+    /// An invitation by a blocked claimant is withheld without telling the claimant. This does not
+    /// apply to a group that the account is already in: there a blocked member may be the first to
+    /// add a new device of the account.
+    pub(crate) async fn invite(
+        &mut self,
+        now: Millis,
+        invitation: &Invitation,
+    ) -> Result<Vec<DeviceId>, StoreError> {
+        let mut without = Vec::new();
+        let mut by_claim: BTreeMap<(AccountId, Vec<u8>), Vec<Invited>> = BTreeMap::new();
+        let mut claimant_of = HashMap::new();
+        let own = self.own.clone();
+        for invited in invitation.bundle.invited.iter().filter(|invited| invited.domain == own) {
+            let kept = find(self.conn.tx().await?, &invited.ticket).await?;
+            let fits = |kept: &StoredTicket| {
+                fits_ticket(&kept.state, invited, &invitation.claimants, invitation.room, invitation.epoch)
+            };
+            let Some(kept) = kept.filter(fits) else {
+                without.push(invited.device);
+                continue;
+            };
+            if kept.state.used.is_some() {
+                // The same Welcome has already arrived by another path.
+                continue;
+            }
+            self.use_ticket(&invited.ticket, invitation.room, invitation.epoch).await?;
+            claimant_of.insert(invited.account, kept.state.claimant);
+            by_claim.entry((invited.account, kept.claim)).or_default().push(invited.clone());
+        }
+        for ((account, claim), invited) in by_claim {
+            let devices: Vec<MailboxKey> =
+                invited.iter().map(|i| MailboxKey { account: i.account, device: i.device }).collect();
+            let welcome = welcome(now, invitation, claim, invited)?;
+            match claimant_of.get(&account) {
+                Some(claimant)
+                    if self.has_blocked(&account, claimant).await?
+                        && !self.was_member_before(invitation, &account).await? =>
+                {
+                    self.withhold(now, &devices, invitation.room, claimant, &welcome).await?;
+                }
+                _ => {
+                    self.lift_exclusion(&devices, invitation.room).await?;
+                    let item = self.encoded_delivery(now, invitation.room, welcome.into());
+                    self.call(devices.iter().copied(), invitation.room);
+                    self.deliver_all(devices, item).await?;
+                }
+            }
+        }
+        Ok(without)
+    }
+
+    async fn use_ticket(&mut self, ticket: &Ticket, room: RoomId, epoch: Epoch) -> Result<(), StoreError> {
+        Query::new("UPDATE tickets SET used_room = ?, used_epoch = ? WHERE ticket = ?")
+            .bind(room.as_bytes().as_slice())
+            .bind(sql(epoch.0))
+            .bind(ticket.as_bytes().as_slice())
+            .execute(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql("use a ticket"))?;
+        Ok(())
+    }
+
+    /// Checks whether an account received the messages of a group before the commit of an
+    /// invitation.
+    async fn was_member_before(
+        &mut self,
+        invitation: &Invitation,
+        account: &AccountId,
+    ) -> Result<bool, StoreError> {
+        let kind = self.room(invitation.room).await?.map(|entry| entry.context.kind);
+        if kind.is_none_or(|kind| kind == RoomKind::Direct) {
+            return Ok(false);
+        }
+        let excluded = self.excluded_devices(invitation.room).await?;
+        let before = self.roster_of(invitation.room, invitation.epoch).await?;
+        Ok(before.entries().any(|entry| entry.account == *account && !excluded.contains(&entry.mailbox())))
+    }
+}
+
+/// Encodes an invitation for the devices of one account.
+fn welcome(
+    now: Millis,
+    invitation: &Invitation,
+    claim: Vec<u8>,
+    invited: Vec<Invited>,
+) -> Result<Vec<u8>, StoreError> {
+    let damaged = |e: posthouse_spec::Malformed| StoreError::damaged(e.to_string());
+    let welcome = WelcomeDelivery {
+        room: invitation.room,
+        claim: Signed::<KeyClaim>::from_bytes(claim.into()).map_err(damaged)?,
+        decided: invitation.decided.clone(),
+        welcome: invitation.bundle.welcome.clone(),
+        group_info: invitation.bundle.group_info.clone(),
+        invited: List::new(invited).map_err(damaged)?,
+        received: now,
+    };
+    Ok(Delivery::Welcome(welcome).to_cbor())
+}
