@@ -8,7 +8,6 @@ mod administration;
 mod alarms;
 mod certificates;
 mod devices;
-mod enrolment;
 mod errors_and_openapi;
 mod files;
 mod gateway;
@@ -16,6 +15,7 @@ mod limits;
 mod login;
 mod lookup;
 mod operator;
+mod registration;
 mod rooms;
 mod sign_in;
 mod socket;
@@ -25,11 +25,7 @@ mod wake;
 /// Requests and sockets then take the way through a node, too.
 #[tokio::test]
 async fn a_store_in_postgresql_passes_the_tests() -> anyhow::Result<()> {
-    let use_the_sqlite_file = [
-        "a_stopped_relay_answers",
-        "who_may_not_sign_an_event",
-        "another_chain_of_manifests",
-        "a_locked_store",
-    ];
+    let use_the_sqlite_file =
+        ["a_stopped_relay_answers", "an_unauthorised_signer", "another_chain_of_manifests", "a_locked_store"];
     posthouse_tests::postgres::run_again(&[], &use_the_sqlite_file).await
 }
