@@ -20,9 +20,6 @@ use crate::engine::items::{ItemKind, Submitter};
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
 
-/// Detail of the notice to a sender if all recipients are deleted.
-pub(super) const ACCOUNT_DELETED: &str = "the account was deleted, so nobody reads messages to it";
-
 impl Tx {
     /// Returns the encrypted mark of a local device's message.
     pub(crate) fn message_mark(&self, room: &RoomId, submitter: Submitter) -> Option<Vec<u8>> {

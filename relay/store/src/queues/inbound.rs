@@ -10,7 +10,6 @@ use posthouse_spec::envelope::{CardItem, EpochEndItem, Item, MessageItem, Undeli
 use posthouse_spec::peer::deliver::{ItemRefusal, RefusedItem};
 use posthouse_spec::{Domain, Epoch, LaneSeq, Millis, RoomId};
 
-use super::delivery_notices::ACCOUNT_DELETED;
 use crate::engine::cache::Needs;
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem};
@@ -20,6 +19,8 @@ use crate::types::IncomingLaneId;
 
 /// Items that are processed in one job: about one millisecond of the writer's time.
 const BATCH: usize = 64;
+/// Detail of the notice to a sender if all recipients are deleted.
+pub(super) const ACCOUNT_DELETED: &str = "the account was deleted, so nobody reads messages to it";
 
 /// A decoded item of a messages lane with its encoding, or the reason why it cannot be decoded.
 #[derive(Debug, Clone)]

@@ -8,7 +8,7 @@ use posthouse_spec::client::socket::Submit;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{AccountId, Domain, Millis};
 
-use super::delivery_notices::ACCOUNT_DELETED;
+use super::inbound::ACCOUNT_DELETED;
 use crate::engine::cache::{Needs, RoomEntry};
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem, Submitter};
