@@ -461,10 +461,12 @@ mod tests {
         std::fs::write(&file, "[limits]\nretention_days = \"a week\"\n").unwrap();
         let problems = load(Some(&file), [], vec![]).unwrap_err();
         assert!(problems.to_string().contains("limits.retention_days"), "{problems}");
-        for (name, value) in [("POSTHOUSE_LIMITS_RETENTION_DAYS", "soon"), ("POSTHOUSE_PEERS_DOMAINS", "[1]")]
-        {
-            let problems = load(None, [(name.to_owned(), value.to_owned())], vec![]).unwrap_err();
-            assert!(problems.to_string().contains("(environment)"), "{problems}");
-        }
+        assert!(problems.to_string().contains("(TOML source string)"), "{problems}");
+        std::fs::write(&file, "[peers]\ndomains = [1]\n").unwrap();
+        let problems = load(Some(&file), [], vec![]).unwrap_err().to_string();
+        assert!(
+            problems.contains("peers.domains.0") && problems.contains("(TOML source string)"),
+            "{problems}"
+        );
     }
 }

@@ -344,7 +344,10 @@ async fn a_stopped_relay_answers_the_same_requests() {
     assert_eq!(found["alias"], "alice@a.localhost");
     let made: Value = stopped.call(Method::POST, "/invites", &json!({})).await.unwrap();
     assert!(made["link"].as_str().unwrap().contains("/join#a.localhost/"));
-    let error = stopped.get::<Value>("/peers").await.unwrap_err().to_string();
+    for path in ["/peers", "/rooms"] {
+        assert_eq!(stopped.get::<Value>(path).await.unwrap(), json!([]), "{path}");
+    }
+    let error = stopped.get::<Value>("/reach").await.unwrap_err().to_string();
     assert!(error.contains("does not run"), "{error}");
     stopped.close().await;
 }
