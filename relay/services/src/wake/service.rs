@@ -397,7 +397,7 @@ impl Wakes {
     /// # Errors
     /// A value is not permitted, or the store fails.
     pub async fn set(&self, who: MailboxKey, settings: WakeSettings) -> ApiResult<WakeResponse> {
-        let wrong = |why: &str| ApiError::malformed("the settings", why);
+        let wrong = |why: &str| ApiError::malformed("a setting", why);
         let (WakeTarget::WebPush { endpoint: url, .. } | WakeTarget::Gateway { url, .. }) = &settings.target;
         self.limit(&self.0.changes, who, "changes of wake-ups")?;
         self.0.sender.check(url).map_err(|why| wrong(&why))?;
