@@ -76,6 +76,13 @@ async function chatList(alice) {
   await page.locator('.chat-row.selected:not(.unread)').waitFor();
 }
 
+/** No event tells the page what another program has changed. */
+async function changesElsewhere({page}) {
+  await does('alice', 'unread', 'Garden');
+  await page.evaluate("dispatchEvent(new Event('focus'))");
+  await page.waitForFunction(() => document.title === '(1) Posthouse');
+}
+
 async function settings({page}) {
   await page.getByRole('button', {name: 'Settings'}).click();
   await page.getByRole('tab', {name: 'Appearance'}).click();
@@ -95,7 +102,7 @@ await play(async (cast) => {
   await does('alice', 'room', 'create', 'Garden', BOB);
   await alice.start({args: keyOf('alice')});
   await alice.choose('Garden');
-  for (const part of [composer, messageMenu, chatList, settings]) {
+  for (const part of [composer, messageMenu, chatList, changesElsewhere, settings]) {
     console.log(part.name);
     await part(alice);
   }

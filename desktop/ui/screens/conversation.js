@@ -87,6 +87,8 @@ export class Conversation {
   async open(local) {
     void chats.clearUnreadMark(this.chat);
     await this.#list.open();
+    // Another device may have read them. Then the list has nothing to mark, and the count would stay.
+    if (this.chat.unread > 0) chats.invalidate(this.chat.key);
     if (local) await this.jumpTo(local);
     else this.#composer.focus();
   }

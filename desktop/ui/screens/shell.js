@@ -32,6 +32,8 @@ export class Shell {
     this.closeChat();
     showUnreadCount();
     chats.changed.subscribe(showUnreadCount);
+    // No event reports what was read, muted or archived on another device or in the terminal.
+    addEventListener('focus', () => chats.invalidate());
   }
 
   /**
