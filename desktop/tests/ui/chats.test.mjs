@@ -18,6 +18,7 @@ async function setUp(...chats) {
     const all = structuredClone(service.chats);
     await service.delay;
     if (!only) return {chats: all.slice(skip, skip + 2), more: skip + 2 < all.length};
+    if (only.length > 2) return {chats: all.slice(0, 2), more: true};
     return {chats: only.map((key) => all.find((chat) => chat.key === key) ?? chat(key, {order: '', rooms: []}))};
   });
   await store.load();
@@ -58,6 +59,15 @@ test('an unknown chat or a new name of a sender makes the store read everything'
   store.onMessage(message(1, {sender_shown: {name: 'Bob', address: BOB}}));
   await nextBatch();
   assert.deepEqual(service.reads, ['all', 'all']);
+});
+
+test('changed chats that do not fit into one answer stay in the list', async () => {
+  const {service, store} = await setUp(chat(BOB), chat(CAROL), chat(DAVE));
+  service.chats[2].unread = 1;
+  for (const key of [BOB, CAROL, DAVE]) store.invalidate(key);
+  await nextBatch();
+  await nextBatch();
+  assert.equal(store.find(DAVE)?.unread, 1);
 });
 
 test('a slow answer does not replace a newer one', async () => {

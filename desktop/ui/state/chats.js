@@ -238,7 +238,9 @@ export class ChatStore {
     this.#stale = null;
     if (!stale || stale.all) return this.load();
     await this.#enqueue(async () => {
-      const {chats} = await this.#call('chats', {only: [...stale.keys], offline: true});
+      const {chats, more} = await this.#call('chats', {only: [...stale.keys], offline: true});
+      // The chats that did not fit into the answer would count as gone.
+      if (more) return this.invalidate();
       // For a person whose rooms are gone, the service returns an empty chat.
       const existing = chats.filter((view) => view.rooms.length > 0 || this.find(view.key)?.rooms.length === 0);
       this.#merge(existing, (chat) => !stale.keys.has(chat.key));
