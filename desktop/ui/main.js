@@ -35,6 +35,8 @@ let firstRun;
 async function showPhase() {
   const status = await call('desktop.status');
   await applySettings(status.settings);
+  // Both the step that has opened the vault and the event `vault-opened` lead here.
+  if (isVaultOpen && status.phase === 'open') return;
   root.classList.remove('in-chat');
   isVaultOpen = status.phase === 'open';
   if (isVaultOpen) {
