@@ -11,12 +11,15 @@
  *     lib/                   helpers that know nothing of Posthouse
  */
 
+import {codeOf} from './api/call-error.js';
 import {call, callQuietly, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
 import {t} from './i18n/texts.js';
 import {closestTo, fill, h} from './lib/dom.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
 import {Shell} from './screens/shell.js';
 import {followAccount, me} from './state/account.js';
+import {errorText} from './state/error-text.js';
+import {button} from './widgets/controls.js';
 import {attempt, toast} from './widgets/toast.js';
 
 /** Codes of the notices that are shown to the user. */
@@ -50,7 +53,11 @@ async function showPhase() {
 }
 
 async function showChats() {
-  await followAccount();
+  try {
+    await followAccount();
+  } catch (error) {
+    return showUnreadable(error);
+  }
   shell = new Shell(root);
   if (me.hasUnseenWords) {
     const showWords = () => attempt(() => call('setup.show_words_again').then(showPhase));
@@ -60,9 +67,23 @@ async function showChats() {
   if (session.show) await shell.openTarget(session.show);
 }
 
-function showEnded() {
+/** @param {unknown} error */
+function showUnreadable(error) {
+  // A `listen` of an earlier version has the vault open, and does not know the request.
+  const reason = codeOf(error) === 'malformed' ? t('program.outdated') : errorText(error);
+  const retry = button(t('message.retry'), () => location.reload(), 'main');
+  showInstead(t('chats.unreadable'), reason, retry);
+}
+
+/**
+ * Replaces the whole page by a message.
+ * @param {string} title
+ * @param {string} text
+ * @param {HTMLElement} [action]
+ */
+function showInstead(title, text, action) {
   const logo = h('img.logo', {src: '/icon.svg', alt: ''});
-  fill(root, h('main.first-run', {}, logo, h('h1', {}, t('program.gone')), h('p', {}, t('program.start'))));
+  fill(root, h('main.first-run', {}, logo, h('h1', {}, title), h('p', {}, text), action));
 }
 
 /**
@@ -90,7 +111,7 @@ on('close-window', () => {
   shell?.close();
   setTimeout(() => close(), CLOSE_DELAY);
 });
-connectionClosed.subscribe(showEnded);
+connectionClosed.subscribe(() => showInstead(t('program.gone'), t('program.start')));
 
 await Promise.all([applyLanguage(null), connect()]);
 reportFocus(document.hasFocus());
