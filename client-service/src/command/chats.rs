@@ -1,6 +1,6 @@
 //! `chats`: reads the list of chats, or some of its entries.
 
-use posthouse_client::{Client, ClientError, Conversation, RoomFault, RoomSummary};
+use posthouse_client::{Client, ClientError, Conversation, Message, RoomFault, RoomSummary};
 use posthouse_spec::{Alias, RoomId};
 
 use crate::failure::Failure;
@@ -8,8 +8,10 @@ use crate::view::Chat;
 
 /// Returns all chats, or those of `only` if it is not empty, in the order of the list.
 pub(super) async fn read(client: &Client, only: &[String]) -> Result<Vec<Chat>, Failure> {
+    // Before the rooms: a message that gets its room in between is then in both, not in neither.
+    let queued = client.last_queued().await?;
     if only.is_empty() {
-        return Ok(Chat::list(client.rooms().await?, client.last_queued().await?, &client.contacts().await?));
+        return Ok(Chat::list(client.rooms().await?, queued, &client.contacts().await?));
     }
     let mut chats: Vec<Chat> = Vec::new();
     for wanted in only {
@@ -18,30 +20,29 @@ pub(super) async fn read(client: &Client, only: &[String]) -> Result<Vec<Chat>, 
             continue;
         }
         match wanted {
-            Conversation::With(alias) => chats.push(with_person(client, alias).await?),
-            Conversation::Room(room) => chats.extend(of_room(client, &room).await?),
+            Conversation::With(alias) => chats.push(with_person(client, alias, &queued).await?),
+            Conversation::Room(room) => chats.extend(of_room(client, &room, &queued).await?),
         }
     }
     chats.sort_by(|one, other| one.order.cmp(&other.order));
     Ok(chats)
 }
 
-async fn with_person(client: &Client, alias: Alias) -> Result<Chat, ClientError> {
+async fn with_person(client: &Client, alias: Alias, queued: &[Message]) -> Result<Chat, ClientError> {
     let mut rooms = Vec::new();
     for room in client.direct_rooms(&alias).await? {
         rooms.extend(summary(client, &room).await?);
     }
     let person = client.contact(&alias).await?;
-    let mut queued = client.last_queued().await?;
-    queued.retain(|message| message.peer.as_ref() == Some(&alias));
+    let queued = queued.iter().filter(|message| message.peer.as_ref() == Some(&alias)).cloned().collect();
     let chat = Chat::list(rooms, queued, person.as_slice()).pop();
     Ok(chat.unwrap_or_else(|| Chat::empty(alias, person.as_ref())))
 }
 
-async fn of_room(client: &Client, room: &RoomId) -> Result<Option<Chat>, ClientError> {
+async fn of_room(client: &Client, room: &RoomId, queued: &[Message]) -> Result<Option<Chat>, ClientError> {
     let Some(room) = summary(client, room).await? else { return Ok(None) };
     match room.peer.as_ref().map(|peer| peer.alias.clone()) {
-        Some(Some(alias)) => Ok(Some(with_person(client, alias).await?)),
+        Some(Some(alias)) => Ok(Some(with_person(client, alias, queued).await?)),
         // A person whose alias is unknown is found only in the whole list.
         Some(None) => Ok(Chat::list(vec![room], Vec::new(), &client.contacts().await?).pop()),
         None => Ok(Chat::list(vec![room], Vec::new(), &[]).pop()),
