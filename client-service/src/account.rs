@@ -140,9 +140,13 @@ impl Account {
     /// Opens the vault, unless it is open.
     ///
     /// # Errors
-    /// There is no vault, or the passphrase is wrong or missing.
+    /// There is no vault, the first run still uses it, or the passphrase is wrong or missing.
     pub async fn unlock(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
-        let _pending = self.0.pending.lock().await;
+        let pending = self.0.pending.lock().await;
+        if pending.is_some() {
+            let message = "the first run is not finished: note the words, or end the linking";
+            return Err(Failure::new(Exit::Vault, "vault-busy", message));
+        }
         if self.is_open() { Ok(()) } else { self.open(self.unlock_with(passphrase)).await }
     }
 
@@ -208,14 +212,22 @@ impl Account {
         self.open(unlock).await
     }
 
-    /// Closes the vault, and returns to the words that were never noted.
+    /// Closes the vault, and returns to the words that were never noted. After a failure the vault is open again.
     pub(crate) async fn show_words_again(&self, alias: &Alias) -> Result<(), Failure> {
         let unlock = self.0.opened_with.lock().clone().unwrap_or(Unlock::Keyring);
-        self.lock().await;
         let mut pending = self.0.pending.lock().await;
-        let account = NewAccount::resume(&self.0.profile, unlock.clone(), alias).await?;
-        *pending = Some(Pending::Words(account, unlock));
-        Ok(())
+        self.lock().await;
+        match NewAccount::resume(&self.0.profile, unlock.clone(), alias).await {
+            Ok(account) => {
+                *pending = Some(Pending::Words(account, unlock));
+                Ok(())
+            }
+            Err(error) => {
+                // If the vault does not open again, the status says why.
+                let _ = self.open(unlock).await;
+                Err(Failure::from(error))
+            }
+        }
     }
 
     /// Begins to link this device, in place of a linking in progress.

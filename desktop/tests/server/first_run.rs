@@ -40,6 +40,8 @@ async fn a_program_registers_and_a_window_is_linked_to_it() -> Result<()> {
     rpc.call("setup.register", account.clone()).await?;
     ensure!(rpc.call("setup.status", json!({})).await?["phase"] == "words");
     ensure!(rpc.call("setup.words", json!({})).await?["words"].as_array().map(Vec::len) == Some(24));
+    fails_with(rpc.call("setup.unlock", json!({})).await, "vault-busy")?;
+    ensure!(rpc.call("setup.status", json!({})).await? == json!({ "phase": "words", "why": null }));
     rpc.call("setup.words_noted", json!({})).await?;
     fails_with(rpc.call("setup.words", json!({})).await, "no-words")?;
     rpc.event("vault-opened").await?;
@@ -90,6 +92,7 @@ async fn a_window_shows_unnoted_words_again_and_another_recovers_with_them() -> 
     page.call("desktop.show_words_again", json!({})).await?;
     ensure!(page.call("desktop.words", json!({})).await? == words);
     page.call("desktop.words_noted", json!({})).await?;
+    fails_with(page.call("desktop.show_words_again", json!({})).await, "already-registered")?;
     ensure!(page.call("desktop.status", json!({})).await?["phase"] == "open");
 
     let words: Vec<String> = serde_json::from_value(words["words"].clone())?;
