@@ -86,18 +86,20 @@ async fn keep(network: &Network, demo: &Demo, output: &mut Output) -> Result<()>
             output.line(&line);
         }
     }
+    // `cargo run -p posthouse-desktop` would choose other features, and build most dependencies again.
+    output.say("For a window, first build the desktop client:");
+    output.line("    cargo build --workspace --test launch --bin posthouse-desktop");
+    let desktop = std::env::current_exe()?.with_file_name("posthouse-desktop");
+    let desktop = desktop.display();
     let (variable, value) = demo.alice.unlocking();
     output.say(&format!("In a window, {}:", demo.alice.alias()));
     let home = demo.alice.home().display();
-    output.line(&format!(
-        "    POSTHOUSE_HOME=\"{home}\" {variable}=\"{value}\" cargo run -p posthouse-desktop"
-    ));
+    output.line(&format!("    POSTHOUSE_HOME=\"{home}\" {variable}=\"{value}\" \"{desktop}\""));
     if let Some(relay) = network.relays().next() {
         output.say(&format!("In a window, as a new person such as dora@{}:", relay.domain()));
         let home = network.folder().join("dora");
         let (home, url) = (home.display(), relay.http_url());
-        output
-            .line(&format!("    POSTHOUSE_HOME=\"{home}\" cargo run -p posthouse-desktop -- --relay {url}"));
+        output.line(&format!("    POSTHOUSE_HOME=\"{home}\" \"{desktop}\" --relay {url}"));
     }
     tokio::signal::ctrl_c().await.context("waiting for Ctrl-C")
 }
