@@ -59,7 +59,7 @@ fn variable(name: &str) -> Option<u64> {
 
 fn told(seed: u64, broken: &BrokenLaw) -> String {
     format!(
-        "POSTHOUSE_SIM_SEED={seed}: {} ({}), at {} ms\nreplay it: POSTHOUSE_SIM_SEED={seed} cargo test -p posthouse-tests \
+        "POSTHOUSE_SIM_SEED={seed}: {} ({}), at {} ms\nreplay it: POSTHOUSE_SIM_SEED={seed} cargo test --workspace \
          --test in_process sim::laws -- --nocapture",
         broken.law, broken.detail, broken.at
     )

@@ -107,7 +107,7 @@ fn all_clients_end_up_with_the_same_room_and_messages() {
         broken.iter().map(|found| format!("seed {}: {}", found.seed, found.why)).collect();
     assert!(
         broken.is_empty(),
-        "{} of {seeds} seeds failed; replay one with POSTHOUSE_TOGETHER_SEED=… cargo test -p posthouse-tests --test in_process \
+        "{} of {seeds} seeds failed; replay one with POSTHOUSE_TOGETHER_SEED=… cargo test --workspace --test in_process \
          convergence -- --nocapture\n{}",
         broken.len(),
         told.join("\n")
