@@ -25,7 +25,7 @@ jobs:
       # The `rust-version` of Cargo.toml. Debian, because Ubuntu has Chromium only as a snap.
       image: rust:1.95-bookworm
       # As root with all capabilities, tests can make networks, mount disks and start systemd. `--init` reaps what they kill.
-      options: --privileged --init --shm-size=2g
+      options: --privileged --init --shm-size=8g
     steps:
       - uses: actions/checkout@v6
         with:

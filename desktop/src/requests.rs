@@ -98,7 +98,7 @@ fn failed(error: impl std::fmt::Display) -> Failure {
 
 #[derive(Deserialize)]
 struct Text {
-    /// As the method describes.
+    /// The argument that the description of the method names.
     text: Zeroizing<String>,
 }
 
@@ -238,12 +238,16 @@ struct SendFilesParams {
     /// The caption.
     #[serde(default)]
     text: String,
+    /// Sends the file as a voice message.
     #[serde(default)]
     voice: bool,
+    /// Sends pictures as files, in their full size.
     #[serde(default)]
     as_file: bool,
+    /// Sends the files unchanged, with their metadata.
     #[serde(default)]
     original: bool,
+    /// The files can be viewed only once.
     #[serde(default)]
     once: bool,
 }

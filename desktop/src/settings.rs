@@ -34,6 +34,7 @@ pub(crate) struct SettingValues {
     pub(crate) text_size: u16,
     /// `en`, `de`, or that of the browser.
     pub(crate) language: Option<String>,
+    /// What a notification shows.
     pub(crate) notifications: Notifications,
     /// Whether the program starts with the desktop.
     pub(crate) autostart: bool,
@@ -48,14 +49,20 @@ pub(crate) struct SettingValues {
 /// Settings to change. The others stay as they are.
 #[derive(Debug, Deserialize)]
 pub(crate) struct SettingChanges {
+    /// `system`, `light` or `dark`.
     theme: Option<String>,
+    /// Size of the text, percent.
     text_size: Option<u16>,
     /// `null` selects the language of the browser.
     #[serde(default, deserialize_with = "present")]
     language: Option<Option<String>>,
+    /// What a notification shows.
     notifications: Option<Notifications>,
+    /// Whether the program starts with the desktop.
     pub(crate) autostart: Option<bool>,
+    /// Minutes without a look at the window after which the vault is closed; 0: never.
     lock_after: Option<u64>,
+    /// Texts of notifications and of the tray, in the language of the page.
     texts: Option<Texts>,
 }
 
@@ -85,9 +92,13 @@ impl SettingChanges {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Texts {
+    /// Stands in a notification instead of the text of a message.
     pub(crate) message: String,
+    /// Follows the name of a stranger in a notification.
     pub(crate) request: String,
+    /// The item of the tray that opens the window.
     pub(crate) open: String,
+    /// The item of the tray that ends the program.
     pub(crate) quit: String,
 }
 
