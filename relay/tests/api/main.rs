@@ -27,5 +27,7 @@ mod wake;
 async fn a_store_in_postgresql_passes_the_tests() -> anyhow::Result<()> {
     let use_the_sqlite_file =
         ["a_stopped_relay_answers", "an_unauthorised_signer", "another_chain_of_manifests", "a_locked_store"];
-    posthouse_tests::postgres::run_again(&[], &use_the_sqlite_file).await
+    // The relays of one process share their metrics, and each owner that stops clears its gauges.
+    let reads_a_gauge = ["each_metric_of_another_relay_appears_once"];
+    posthouse_tests::postgres::run_again(&[], &[&use_the_sqlite_file[..], &reads_a_gauge].concat()).await
 }
