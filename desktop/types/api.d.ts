@@ -1489,7 +1489,7 @@ export interface Methods {
   /** Calls `setup.unlock` with the passphrase in `text`. */
   'desktop.unlock': {
     params: {
-      /** As the method describes. */
+      /** The argument that the description of the method names. */
       text: string;
     };
     result: Empty;
@@ -1497,13 +1497,19 @@ export interface Methods {
   /** Changes the given settings, and returns all. */
   'desktop.settings': {
     params: {
+      /** `system`, `light` or `dark`. */
       theme?: string | null;
+      /** Size of the text, percent. */
       text_size?: number | null;
       /** `null` selects the language of the browser. */
       language?: string | null;
+      /** What a notification shows. */
       notifications?: Notifications | null;
+      /** Whether the program starts with the desktop. */
       autostart?: boolean | null;
+      /** Minutes without a look at the window after which the vault is closed; 0: never. */
       lock_after?: number | null;
+      /** Texts of notifications and of the tray, in the language of the page. */
       texts?: Texts | null;
     };
     result: SettingValues;
@@ -1516,7 +1522,7 @@ export interface Methods {
   /** Returns the QR code of `text`. */
   'desktop.qr': {
     params: {
-      /** As the method describes. */
+      /** The argument that the description of the method names. */
       text: string;
     };
     result: QrModules;
@@ -1530,9 +1536,13 @@ export interface Methods {
       uploads: string[];
       /** The caption. */
       text?: string;
+      /** Sends the file as a voice message. */
       voice?: boolean;
+      /** Sends pictures as files, in their full size. */
       as_file?: boolean;
+      /** Sends the files unchanged, with their metadata. */
       original?: boolean;
+      /** The files can be viewed only once. */
       once?: boolean;
     };
     result: {
@@ -1544,7 +1554,7 @@ export interface Methods {
   /** Deletes the upload whose id is `text`. */
   'desktop.forget_upload': {
     params: {
-      /** As the method describes. */
+      /** The argument that the description of the method names. */
       text: string;
     };
     result: Empty;
@@ -1557,7 +1567,7 @@ export interface Methods {
   /** Derives the key for backups from the 24 words in `text`, after `no-backup-key`. */
   'desktop.learn_words': {
     params: {
-      /** As the method describes. */
+      /** The argument that the description of the method names. */
       text: string;
     };
     result: Empty;
@@ -1565,7 +1575,7 @@ export interface Methods {
   /** Opens the link in `text` with the default browser. */
   'desktop.open_link': {
     params: {
-      /** As the method describes. */
+      /** The argument that the description of the method names. */
       text: string;
     };
     result: LinkOpened;
@@ -3553,6 +3563,7 @@ export interface SettingValues {
   text_size: number;
   /** `en`, `de`, or that of the browser. */
   language: string | null;
+  /** What a notification shows. */
   notifications: Notifications;
   /** Whether the program starts with the desktop. */
   autostart: boolean;
@@ -3613,9 +3624,13 @@ export type SuiteName =
 
 /** Texts that are shown outside of the page. */
 export interface Texts {
+  /** Stands in a notification instead of the text of a message. */
   message: string;
+  /** Follows the name of a stranger in a notification. */
   request: string;
+  /** The item of the tray that opens the window. */
   open: string;
+  /** The item of the tray that ends the program. */
   quit: string;
 }
 
