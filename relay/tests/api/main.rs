@@ -22,12 +22,20 @@ mod socket;
 mod test_relay;
 mod wake;
 
+use posthouse_tests::postgres::run_again;
+
+const READS_A_GAUGE: &str = "each_metric_of_another_relay_appears_once";
+
 /// Requests and sockets then take the way through a node, too.
 #[tokio::test]
 async fn a_store_in_postgresql_passes_the_tests() -> anyhow::Result<()> {
     let use_the_sqlite_file =
         ["a_stopped_relay_answers", "an_unauthorised_signer", "another_chain_of_manifests", "a_locked_store"];
-    // The relays of one process share their metrics, and each owner that stops clears its gauges.
-    let reads_a_gauge = ["each_metric_of_another_relay_appears_once"];
-    posthouse_tests::postgres::run_again(&[], &[&use_the_sqlite_file[..], &reads_a_gauge].concat()).await
+    run_again(&[], &[&use_the_sqlite_file[..], &[READS_A_GAUGE]].concat()).await
+}
+
+/// The relays of one process share their metrics, and each owner that stops clears its gauges. So this test runs alone.
+#[tokio::test]
+async fn a_store_in_postgresql_reports_the_gauges_of_peers() -> anyhow::Result<()> {
+    run_again(&[READS_A_GAUGE], &[]).await
 }
