@@ -28,9 +28,8 @@ const ETHERNET_HEADER: u64 = 14;
 const ON_THE_WAY_MIB: u64 = 5;
 /// The part of these that may also arrive twice, in MiB.
 const ARRIVED_TWICE_MIB: u64 = 4;
-/// Maximum number of transfers until one stays within these bounds. A busy machine restarts a program late, with more on its
-/// way. A transfer that begins again exceeds the bounds every time.
-const MEASUREMENTS: usize = 3;
+/// The lowest value of `nice`.
+const HIGHEST_PRIORITY: i32 = -20;
 /// Maximum time without any progress.
 const PATIENCE: Duration = Duration::from_secs(120);
 /// Seconds for which a command tries to reach its relay.
@@ -154,20 +153,17 @@ async fn received(user: &CliUser, from: &CliUser, name: &str) -> Result<u64> {
     found().await?.context("a message has a number")
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn a_large_file_goes_on_after_every_restart() -> Result<()> {
-    let mut excesses = Vec::new();
-    for _ in 0..MEASUREMENTS {
-        let Some(internet) = Internet::open()? else { return Ok(()) };
-        let Some(excess) = transfer_with_restarts(internet).await? else { return Ok(()) };
-        excesses.push(excess);
-    }
-    bail!("{}", excesses.join("\n"))
+#[test]
+fn a_large_file_goes_on_after_every_restart() -> Result<()> {
+    // A wire or a relay that waits for a core makes QUIC repeat packets. So this thread goes before the other tests, and with it
+    // the threads and programs that it starts. Whoever may not do that may not make networks either.
+    rustix::process::setpriority_process(None, HIGHEST_PRIORITY).ok();
+    tokio::runtime::Runtime::new()?.block_on(transfer_with_restarts())
 }
 
-/// Fails unless the file arrives whole. Returns which bound the traffic has exceeded, if any.
 #[expect(clippy::print_stdout, reason = "the figures are part of the output of the test")]
-async fn transfer_with_restarts(mut internet: Internet) -> Result<Option<String>> {
+async fn transfer_with_restarts() -> Result<()> {
+    let Some(mut internet) = Internet::open()? else { return Ok(()) };
     let mib = size_mib()?;
     let mut a = start_relay(&mut internet, "a.example").await?;
     let mut b = start_relay(&mut internet, "b.example").await?;
@@ -211,9 +207,8 @@ async fn transfer_with_restarts(mut internet: Internet) -> Result<Option<String>
         println!("{what}: {bytes} bytes for {mib} MiB, {:.4} times the file", bytes as f64 / size);
     }
     let (share, most) = (packets as f64 / size, MOST * (1.0 + ON_THE_WAY_MIB as f64 / mib as f64));
-    if share > most {
-        return Ok(Some(format!("{share:.4} times the file was sent, instead of at most {most:.4}")));
-    }
+    ensure!(share <= most, "{share:.4} times the file was sent, instead of at most {most:.4}");
     let (share, most) = (arrived as f64 / size, MOST + ARRIVED_TWICE_MIB as f64 / mib as f64);
-    Ok((share > most).then(|| format!("{share:.4} times the file arrived, instead of at most {most:.4}")))
+    ensure!(share <= most, "{share:.4} times the file arrived, instead of at most {most:.4}");
+    Ok(())
 }
