@@ -147,7 +147,7 @@ async fn group_goes_on(server: Option<&PostgresServer>) -> Result<()> {
     Ok(())
 }
 
-/// Saves a file of 24d84ff3, which contains its name.
+/// Saves a file of a release, which contains its name.
 async fn has_file(network: &Network, person: &CliUser, from: &CliUser, name: &str) -> Result<()> {
     let original = network.folder().join(name);
     fs::write(&original, format!("{name}\n").repeat(3000))?;
@@ -156,8 +156,17 @@ async fn has_file(network: &Network, person: &CliUser, from: &CliUser, name: &st
 
 #[tokio::test]
 async fn files_and_a_database_of_24d84ff3_go_on() -> Result<()> {
+    files_and_a_database_go_on("24d84ff3").await
+}
+
+#[tokio::test]
+async fn files_and_a_database_of_0_2_0_go_on() -> Result<()> {
+    files_and_a_database_go_on("0.2.0").await
+}
+
+async fn files_and_a_database_go_on(release: &str) -> Result<()> {
     let Some(server) = PostgresServer::start().await? else { return Ok(()) };
-    let released = Programs::workspace().join("tests/released/24d84ff3");
+    let released = Programs::workspace().join("tests/released").join(release);
     server.load(&released.join("b.localhost.sql")).await?;
     let mut network = Network::new()?;
     for (domain, database) in [("a.localhost", String::new()), ("b.localhost", server.url())] {
@@ -178,7 +187,16 @@ async fn files_and_a_database_of_24d84ff3_go_on() -> Result<()> {
 
 #[tokio::test]
 async fn backups_of_24d84ff3_restore_a_relay_and_a_history() -> Result<()> {
-    let released = Programs::workspace().join("tests/released/24d84ff3");
+    backups_restore_a_relay_and_a_history("24d84ff3").await
+}
+
+#[tokio::test]
+async fn backups_of_0_2_0_restore_a_relay_and_a_history() -> Result<()> {
+    backups_restore_a_relay_and_a_history("0.2.0").await
+}
+
+async fn backups_restore_a_relay_and_a_history(release: &str) -> Result<()> {
+    let released = Programs::workspace().join("tests/released").join(release);
     let mut network = Network::new()?;
     let backup = network.folder().join("backup");
     copy(&released.join("a.localhost.backup"), &backup)?;
