@@ -127,7 +127,7 @@ impl Store {
 }
 
 impl Tx {
-    async fn receive_messages(
+    pub(crate) async fn receive_messages(
         &mut self,
         now: Millis,
         lane: &IncomingLaneId,

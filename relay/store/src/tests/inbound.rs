@@ -30,6 +30,17 @@ async fn receive(world: &World, first: u64, items: &[Item]) -> InboundOutcome {
     receive_on(world, from_b(), first, items).await
 }
 
+/// Receives the first items of a lane outside the fair queue, which holds up items for nobody for a long time.
+async fn receive_at_once(world: &World, items: Vec<InboundItem>) -> InboundOutcome {
+    let received = world.store.write(move |tx| {
+        Box::pin(async move {
+            let outcome = tx.receive_messages(NOW, &from_b(), LaneSeq(1), items).await?;
+            tx.flush_deferred().await.map(|()| outcome)
+        })
+    });
+    received.await.unwrap()
+}
+
 fn taken(next: u64) -> InboundOutcome {
     InboundOutcome::Received { next: LaneSeq(next), refused: Vec::new() }
 }
@@ -102,7 +113,11 @@ async fn items_ahead_of_the_room_wait_and_come_in_order_behind_the_decision() {
 async fn items_of_an_unknown_room_wait_within_a_bound() {
     let world = World::new().await;
     let items: Vec<Item> = (0..MAX_ASIDE + 1).map(|n| message(0, &n.to_string())).collect();
-    let outcome = receive(&world, 1, &items).await;
+    let (early, late) = items.split_at(items.len() - 200);
+    let next = early.len() as u64 + 1;
+    let early = early.iter().map(|item| InboundItem::read(&Bytes::from(item.to_cbor())).unwrap());
+    assert_eq!(receive_at_once(&world, early.collect()).await, taken(next));
+    let outcome = receive(&world, next, late).await;
     assert_eq!(reasons(&outcome), [(MAX_ASIDE + 1, ItemRefusal::UnknownRoom)]);
     // Another origin has its own limit.
     let other = IncomingLaneId { origin: domain("c.example"), ..from_b() };
@@ -188,15 +203,14 @@ fn refused_of(outcome: &InboundOutcome) -> Vec<posthouse_spec::peer::deliver::Re
 async fn refusals_of_mailbags_are_kept_up_to_a_limit() {
     let world = World::with_room().await;
     let garbage = || InboundItem::read(&Bytes::from_static(&[0xff])).unwrap();
-    let mut next = 1;
+    let mut next = MAX_REFUSALS - 1024 + 1;
+    receive_at_once(&world, (1..next).map(|_| garbage()).collect()).await;
     let mut more = async || {
         let items = (0..1024).map(|_| garbage()).collect();
         world.store.receive_messages(NOW, from_b(), LaneSeq(next), items).await.unwrap();
         next += 1024;
     };
-    for _ in 0..MAX_REFUSALS / 1024 {
-        more().await;
-    }
+    more().await;
     // The origin knows none of them: all items arrived in mailbags while it was down.
     assert_eq!(world.store.resume_at(&from_b(), LaneSeq(1)).await.unwrap(), LaneSeq(1));
     more().await;
