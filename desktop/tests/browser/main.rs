@@ -11,14 +11,18 @@ use posthouse_tests::{Network, tools};
 use serde_json::json;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::process::Command;
-use tokio::sync::Mutex;
+use tokio::sync::Semaphore;
 
 /// Maximum time for one script.
 const PATIENCE: Duration = Duration::from_secs(480);
 /// How to install what the tests need.
 const HOW: &str = "apt-get install nodejs npm chromium; then (cd desktop/tests/browser && npm ci)";
-/// A browser uses all cores, so one test runs at a time.
-static TURN: Mutex<()> = Mutex::const_new(());
+/// Maximum number of scripts that run at once. A browser uses about one core.
+const BROWSERS: u32 = 2;
+/// The script that measures times, and so runs alone.
+const MEASURE: &str = "measure.mjs";
+
+static TURNS: Semaphore = Semaphore::const_new(BROWSERS as usize);
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/browser")
@@ -48,7 +52,7 @@ async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
     if !folder().join("node_modules/playwright-core").exists() {
         return tools::missing("the package playwright-core for Node.js", HOW);
     }
-    let _turn = TURN.lock().await;
+    let _turn = TURNS.acquire_many(if script == MEASURE { BROWSERS } else { 1 }).await?;
     let mut network = Network::new()?;
     for domain in domains {
         network.start(domain).await?;
@@ -112,7 +116,7 @@ async fn everything_is_possible_by_keyboard_and_ear() -> Result<()> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_long_history_stays_in_its_place() -> Result<()> {
-    run_with("measure.mjs", &["a.localhost"]).await
+    run_with(MEASURE, &["a.localhost"]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
