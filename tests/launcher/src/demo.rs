@@ -10,7 +10,7 @@ use crate::programs::PROGRAMS;
 const DEMO: &str = "posthouse-demo";
 
 /// Processor time of a first build, minutes (docs/develop/building.md).
-const FIRST_BUILD_MINUTES: usize = 14;
+const FIRST_BUILD_MINUTES: usize = 13;
 /// Time of the crates that are built one after another, whatever the number of cores, minutes.
 const LONGEST_CHAIN_MINUTES: usize = 2;
 
