@@ -135,6 +135,36 @@ async fn a_recovery_says_how_many_files_the_backup_lacks() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn area_accounts() -> Result<()> {
+    run("accounts.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn area_chats() -> Result<()> {
+    run("chats.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn area_composer() -> Result<()> {
+    run("composer.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn area_media() -> Result<()> {
+    run("media.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn area_previews() -> Result<()> {
+    run("previews.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn area_timeline() -> Result<()> {
+    run("timeline.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn an_administrator_uses_the_page_of_the_relay() -> Result<()> {
     run_with("admin.mjs", &[]).await
 }

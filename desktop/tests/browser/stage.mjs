@@ -1,9 +1,11 @@
 /** People with a running desktop program and a browser window each. */
 
+import assert from 'node:assert/strict';
 import {spawn} from 'node:child_process';
 import {mkdirSync} from 'node:fs';
 import {join} from 'node:path';
 import {createInterface} from 'node:readline';
+import axe from 'axe-core';
 import {chromium} from 'playwright-core';
 
 export const setup = JSON.parse(process.env.SETUP);
@@ -49,7 +51,14 @@ export const ARGS = [
   ...(process.getuid() === 0 ? ['--no-sandbox'] : []),
 ];
 
-export const browser = await chromium.launch({executablePath: setup.chromium, args: ARGS});
+export const browser = await chromium.launch({
+  executablePath: setup.chromium,
+  args: ARGS,
+  ignoreDefaultArgs: ['--hide-scrollbars'],
+});
+
+/** Widths of the window in the pictures of a review, pixels. */
+const WIDTHS = (process.env.SIZES ?? '400,1200,1920').split(',').map(Number);
 
 /** Asks the test for something, such as `stop a.localhost`. */
 export async function ask(request) {
@@ -77,6 +86,59 @@ export function environment(name) {
 export async function picture(page, name) {
   if (process.env.PICTURES)
     await page.screenshot({path: join(process.env.PICTURES, `${name}.png`), animations: 'disabled'});
+}
+
+/** Runs a named part of a script. If `STEP` is set, only the parts with that word in their name run. */
+export async function step(name, body) {
+  if (!name.includes(process.env.STEP ?? '')) return;
+  console.log(name);
+  await body();
+}
+
+/** Fails if the page itself scrolls, or a dialog or panel scrolls sideways. */
+async function checkFit(page, name) {
+  const overflowing = await page.evaluate(() => {
+    const {documentElement: root} = document;
+    const isWider = (element) => element.scrollWidth > element.clientWidth + 1;
+    const boxes = [root, ...document.querySelectorAll('dialog[open], .dialog-body, .panel-body, .messages')];
+    const found = boxes.filter(isWider).concat(root.scrollHeight > root.clientHeight ? [root] : []);
+    return found.map((element) => element.className || element.tagName);
+  });
+  assert.deepEqual(overflowing, [], `${name}: too large at ${page.viewportSize().width} px`);
+}
+
+/** Fails on each serious or critical finding of axe-core. */
+async function checkAccessibility(page, name) {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
+  const findings = await page.evaluate(async () => {
+    // Colours count when their transitions are over.
+    for (const animation of document.getAnimations())
+      if (animation.effect.getComputedTiming().endTime !== Infinity) animation.finish();
+    const {violations} = await window.axe.run({resultTypes: ['violations'], preload: false});
+    return violations
+      .filter(({impact}) => ['serious', 'critical'].includes(impact))
+      .flatMap(({id, nodes}) => nodes.map(({target, failureSummary}) => `${id}: ${target}: ${failureSummary}`));
+  });
+  assert.deepEqual(findings, [], `${name}: ${findings.join('\n')}`);
+}
+
+/** Checks the screen that a page shows. With `PICTURES` it does so at each width, light and dark, and takes pictures. */
+export async function review(page, name) {
+  await checkFit(page, name);
+  await checkAccessibility(page, name);
+  if (!process.env.PICTURES) return;
+  const size = page.viewportSize();
+  for (const colorScheme of ['dark', 'light']) {
+    await page.emulateMedia({colorScheme});
+    for (const width of WIDTHS) {
+      await page.setViewportSize({width, height: width > 1200 ? 1080 : 800});
+      await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+      await picture(page, `${name.replaceAll(' ', '-')}-${width}-${colorScheme}`);
+      await checkFit(page, name);
+    }
+    await page.setViewportSize(size);
+    if (colorScheme === 'dark') await checkAccessibility(page, `${name}, dark`);
+  }
 }
 
 /** Runs `posthouse` for a person, and returns its JSON lines. */
@@ -112,7 +174,7 @@ export class Person {
 
   /** Starts the program and opens the page. */
   async start(options = {}, home = this.name) {
-    this.env = environment(home);
+    this.env = {...environment(home), ...options.env};
     this.program = spawn(setup.desktop, ['--no-window', ...(options.args ?? [])], {
       env: this.env,
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -131,6 +193,26 @@ export class Person {
       ...options.context,
     });
     this.page = await this.open();
+    return this;
+  }
+
+  /** Registers with the command line, which is quicker than `register`. */
+  async enrol(name) {
+    await does(this.name, 'register', this.alias, '--relay', this.relay);
+    if (name) await does(this.name, 'profile', 'set', '--name', name);
+    return this;
+  }
+
+  /** Makes somebody a contact, with the command line. */
+  async befriend(other) {
+    await does(other.name, 'send', this.alias, `Hello from ${other.name}`);
+    await does(this.name, 'accept', other.alias);
+  }
+
+  /** Opens the window of a person who has enrolled. */
+  async enter(options = {}) {
+    await this.start({...options, args: [...keyOf(this.name), ...(options.args ?? [])]});
+    await this.page.locator('html[data-ready=open]').waitFor();
     return this;
   }
 
@@ -229,6 +311,7 @@ export class Person {
 
   async end() {
     await this.context?.close();
+    if (!this.program) return;
     this.program.kill('SIGTERM');
     await new Promise((resolve) => (this.program.exitCode === null ? this.program.once('exit', resolve) : resolve()));
   }
