@@ -137,6 +137,10 @@ pub const MAX_FILES: usize = 30;
 pub const MAX_FILE_NAME: usize = 255;
 /// Largest preview of a file, bytes: a JPEG picture.
 pub const MAX_PREVIEW: usize = 8 * 1024;
+/// Maximum length of the URL in a link preview, bytes.
+pub const MAX_LINK: usize = 2048;
+/// Maximum length of the title, and of the description, in a link preview, bytes.
+pub const MAX_LINK_TEXT: usize = 512;
 /// Length of the content in one chunk of a blob, bytes. The last chunk may be shorter.
 pub const BLOB_CHUNK: usize = 1024 * 1024;
 /// Largest encrypted chunk of a blob, bytes: 16 segments with their tags, and the commitment.

@@ -72,6 +72,8 @@ impl MessageBody {
                 files => Some(List::new(files.iter().map(StoredFile::to_content).collect())?),
             },
             caption: (!self.details.files.is_empty()).then_some(self.text.len() as u64),
+            poll: None,
+            preview: None,
         };
         let seconds = |value: u64| u32::try_from(value).unwrap_or(u32::MAX);
         let expires = self.expiry.map(|expiry| match expiry {

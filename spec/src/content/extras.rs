@@ -1,7 +1,7 @@
 //! Fields that this protocol adds to a MIMI message. They are one entry of the extensions map,
 //! under a text key, as the draft specifies for private use. Other clients ignore it.
 
-use super::{Attachment, MimiContent};
+use super::{Attachment, LinkPreview, MimiContent};
 use crate::cbor::{Cbor, List, Malformed, Reader, Writer};
 use crate::ids::{AccountId, Millis};
 use crate::limits::{MAX_FILES, MAX_MENTIONS};
@@ -29,6 +29,10 @@ record! {
         /// Length of the caption at the beginning of the text, bytes. The rest of the text describes the
         /// files for clients that cannot show them. Absent if the whole text is the caption.
         -3 => caption: Option<u64>,
+        /// `true` if the text is a poll: a question, and numbered answers on the lines below it.
+        -4 => poll: Option<bool>,
+        /// The preview of a link in the text.
+        -5 => preview: Option<LinkPreview>,
     }
 }
 

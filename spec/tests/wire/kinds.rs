@@ -89,6 +89,7 @@ const PLAIN: &[Kind] = kinds!(recode {
     "join-answer" = card::JoinAnswer,
     "card" = Card,
     "attachment" = posthouse_spec::content::Attachment,
+    "link-preview" = posthouse_spec::content::LinkPreview,
     "extras" = posthouse_spec::content::Extras,
     "timer" = posthouse_spec::content::Timer,
     "pin" = posthouse_spec::content::Pin,

@@ -3,7 +3,7 @@
 use posthouse_spec::account::EventBody;
 use posthouse_spec::card::{JoinAnswer, JoinOutcome};
 use posthouse_spec::client::{Refusal, socket};
-use posthouse_spec::content::{OwnRecords, Pin, Profile, RoomInfo, Timer};
+use posthouse_spec::content::{Extras, OwnRecords, Pin, Profile, RoomInfo, Timer};
 use posthouse_spec::peer::{deliver, hello, room as peer_room};
 use posthouse_spec::room::{Departures, Role, RoomContext, RoomKind, Suite};
 use posthouse_spec::{Cbor, MessageId, Payload};
@@ -346,6 +346,11 @@ fn contents_of_messages(set: &mut VectorSet) {
     set.one("attachment", "a picture in a message", &attachment());
     set.one("extras", "what this protocol adds to a message", &extras());
     set.put("extras/file", "extras", "a text with a picture", extras_with_file().to_cbor());
+    let poll = Extras { poll: Some(true), ..Extras::default() };
+    set.put("extras/poll", "extras", "a poll", poll.to_cbor());
+    set.one("link-preview", "the preview of a link", &link_preview());
+    let previewed = Extras { preview: Some(link_preview()), ..Extras::default() };
+    set.put("extras/preview", "extras", "a text with the preview of a link", previewed.to_cbor());
     set.one("timer", "the timer for disappearing messages", &Timer { version: 2, seconds: Some(86_400) });
     let pin = Pin { version: 1, message: MessageId::new(fill(0x01)), pinned: true };
     set.one("pin", "a pinned message", &pin);

@@ -6,8 +6,8 @@ use posthouse_spec::blob::BlobUrl;
 use posthouse_spec::card::*;
 use posthouse_spec::cbor::{List, Octets, Text};
 use posthouse_spec::content::{
-    Again, Attachment, BLOB_ENCRYPTION, Disposition, ExternalPart, Extras, HistoryOffer, NestedPart,
-    OwnHistory, OwnRecord, PartBody, RoomInfo, Unread,
+    Again, Attachment, BLOB_ENCRYPTION, Disposition, ExternalPart, Extras, HistoryOffer, LinkPreview,
+    NestedPart, OwnHistory, OwnRecord, PartBody, RoomInfo, Unread,
 };
 use posthouse_spec::envelope::*;
 use posthouse_spec::manifest::{MailbagOffer, Manifest, Node};
@@ -276,12 +276,21 @@ pub(crate) fn room_info(picture: bool) -> RoomInfo {
 pub(crate) fn extras() -> Extras {
     let mentions = Some(list(vec![alice(), bob()]));
     let (revision, forwarded, written) = (Some(2), Some(true), Some(NOW));
-    Extras { revision, mentions, forwarded, written, files: None, caption: None }
+    Extras { revision, mentions, forwarded, written, ..Extras::default() }
 }
 
 /// Returns the fields of a message with a picture.
 pub(crate) fn extras_with_file() -> Extras {
     Extras { files: Some(list(vec![attachment()])), caption: Some(5), ..Extras::default() }
+}
+
+pub(crate) fn link_preview() -> LinkPreview {
+    LinkPreview {
+        url: text("https://a.example/roses"),
+        title: text("Roses"),
+        description: Some(text("When to cut them")),
+        picture: Some(octets(b"jpeg")),
+    }
 }
 
 pub(crate) fn attachment() -> Attachment {
