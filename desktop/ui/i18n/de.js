@@ -243,6 +243,8 @@ export default {
   'people.find': 'Name oder Adresse',
   'picture.add': 'Bild hinzufügen',
   'picture.change': 'Bild ändern',
+  'picture.copied': 'Das Bild wurde kopiert.',
+  'picture.copy.failed': 'Das Bild ließ sich nicht kopieren. Speichere es stattdessen.',
   'picture.loading': 'Die volle Größe wird geladen…',
   'picture.of': 'Bild von {name}',
   'picture.reduced': 'Dies ist eine kleine Fassung. Die volle Größe ist gerade nicht verfügbar.',

@@ -237,6 +237,8 @@ export default {
   'people.find': 'Name or address',
   'picture.add': 'Add a picture',
   'picture.change': 'Change the picture',
+  'picture.copied': 'The picture was copied.',
+  'picture.copy.failed': 'The picture could not be copied. Save it instead.',
   'picture.loading': 'Loading the full size…',
   'picture.of': 'Picture of {name}',
   'picture.reduced': 'This is a small version. The full size is not available now.',

@@ -70,11 +70,11 @@ export class FileError {
   }
 
   /**
-   * Handles a click on a download link. The browser starts the download only if the file is available.
-   * @param {Event} event
+   * Saves the file. The browser starts the download only if the file is available.
+   * @param {Event} [event] A click on a download link.
    */
   async download(event) {
-    event.preventDefault();
+    event?.preventDefault();
     if (this.#status?.isBusy) return;
     this.#update({text: t('file.loading'), isBusy: true});
     const error = await this.#check();
