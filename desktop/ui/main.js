@@ -12,12 +12,12 @@
  */
 
 import {codeOf} from './api/call-error.js';
-import {call, callQuietly, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
+import {call, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
 import {t} from './i18n/texts.js';
 import {closestTo, fill, h} from './lib/dom.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
 import {Shell} from './screens/shell.js';
-import {followAccount, me} from './state/account.js';
+import {followAccount, loadOwnName, me} from './state/account.js';
 import {errorText} from './state/error-text.js';
 import {button} from './widgets/controls.js';
 import {attempt, toast} from './widgets/toast.js';
@@ -63,7 +63,7 @@ async function showChats() {
     const showWords = () => attempt(() => call('setup.show_words_again').then(showPhase));
     toast(t('words.unseen'), {label: t('words.show'), run: showWords});
   }
-  if (firstRun?.profileName) callQuietly('profile_set', {name: firstRun.profileName});
+  if (firstRun?.profileName) void attempt(() => call('profile_set', {name: firstRun?.profileName}).then(loadOwnName));
   if (session.show) await shell.openTarget(session.show);
 }
 

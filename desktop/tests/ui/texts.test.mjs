@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 import {CallError} from '../../ui/api/call-error.js';
 import de from '../../ui/i18n/de.js';
@@ -7,7 +8,7 @@ import {formatDuration, formatSize} from '../../ui/i18n/format.js';
 import {loadLanguage, t} from '../../ui/i18n/texts.js';
 import {fromBase64url, toBase64url} from '../../ui/lib/base64url.js';
 import {lastMessageText} from '../../ui/state/chat-texts.js';
-import {errorText} from '../../ui/state/error-text.js';
+import {codeText, errorText, failureText} from '../../ui/state/error-text.js';
 import {eventText} from '../../ui/state/event-text.js';
 import {excerpt} from '../../ui/state/excerpt.js';
 import {sampleOffsets} from '../../ui/state/files.js';
@@ -45,6 +46,21 @@ test('durations and sizes are short', () => {
 test('an error is translated by its code, or keeps its message', () => {
   assert.equal(errorText(new CallError('wrong-passphrase', 'wrong')), en['error.passphrase']);
   assert.equal(errorText(new CallError('new-code', 'try later')), 'try later');
+});
+
+test('a failed message says why, by its code', () => {
+  assert.equal(failureText({failure: 'unknown-account', reason: 'no such alias'}), en['error.nobody']);
+  assert.equal(failureText({reason: 'of an earlier version'}), 'of an earlier version');
+  assert.equal(failureText({reason: null}), en['state.failed']);
+});
+
+test('every documented error code has a text, unless only the command line can meet it', () => {
+  const commandLineOnly = `bad-import bad-retention bad-time empty-policy export-failed input is-program man-failed
+    no-terminal not-a-group not-confirmed not-text output setup-not-served signals swapped terminal`;
+  const reference = readFileSync(new URL('../../../docs/integrate/json-output.md', import.meta.url), 'utf8');
+  const cells = reference.split('\n## Error codes')[1].match(/^\| `.*? \|/gm);
+  const codes = new Set(cells.flatMap((cell) => cell.match(/[a-z-]+/g)));
+  assert.deepEqual([...codes].filter((code) => !codeText(code, '')).sort(), commandLineOnly.split(/\s+/));
 });
 
 test('an event names its people, and the user as "you"', () => {

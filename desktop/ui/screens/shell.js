@@ -13,6 +13,7 @@ import {icon} from '../widgets/icons.js';
 import {attempt} from '../widgets/toast.js';
 import {ChatList} from './chat-list.js';
 import {Conversation} from './conversation.js';
+import {ownAddress, ownButton} from './own-button.js';
 import {requestScreen} from './request.js';
 import {openSearch} from './search.js';
 
@@ -78,6 +79,7 @@ export class Shell {
       h('img', {src: '/icon.svg', alt: ''}),
       h('p', {}, t(isFirst ? 'chat.first' : 'chat.choose')),
       isFirst && button(t('chat.new'), () => this.#newChat(), 'main'),
+      ownAddress(),
     ]);
     this.#show('', placeholder);
   }
@@ -148,6 +150,7 @@ export class Shell {
     onlineChanged.subscribe(() => (offline.hidden = isOnline));
     const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, 'Ctrl K')];
     const header = h('header.chats-head', {}, [
+      ownButton(this),
       plainButton('search-button', () => this.search(), {}, searchLabel),
       iconButton('add', t('chat.new'), () => this.#newChat(), {title: t('chat.new')}),
       iconButton('settings', t('settings'), openSettings, {title: t('settings')}),

@@ -14,8 +14,9 @@ const WIDE_CHANGES = /** @type {const} */ ([
   'listening',
 ]);
 
-/** The user. The fields are empty until `followAccount` has resolved. */
-export const me = {alias: '', account: '', domain: '', hasUnseenWords: false};
+/** The user. The fields are empty until `followAccount` has resolved. `name` is the one in the profile. */
+export const me = {alias: '', name: '', account: '', domain: '', hasUnseenWords: false};
+export const meChanged = new Signal();
 export const chats = new ChatStore(call);
 /** Whether the program is connected to the relay. */
 export let isOnline = false;
@@ -30,9 +31,15 @@ export async function followAccount() {
   on('marked', ({message}) => chats.invalidate(message.room));
   on('notice', ({code}) => code === 'events-missed' && chats.invalidate());
   for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());
-  const [{alias, account, domain, warnings}] = await Promise.all([call('whoami'), chats.load()]);
+  const [{alias, account, domain, warnings}] = await Promise.all([call('whoami'), chats.load(), loadOwnName()]);
   Object.assign(me, {alias, account, domain, hasUnseenWords: warnings.some(({code}) => code === 'words-unseen')});
   chats.ownAccount = account;
+}
+
+/** Reads the user's name again. No event reports a change of it. */
+export async function loadOwnName() {
+  me.name = (await call('profile_show')).name;
+  meChanged.emit();
 }
 
 /** @param {boolean} value */

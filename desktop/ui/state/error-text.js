@@ -1,41 +1,151 @@
-/** Errors in the user's language. */
+/** Errors in the user's language. The program words them for a terminal, in English, and gives each a stable code. */
 
 /** @import {Key} from '../i18n/texts.js' */
 
 import {codeOf} from '../api/call-error.js';
 import {t} from '../i18n/texts.js';
 
-/** @type {Record<string, Key | undefined>} */
-const TEXT_OF_CODE = {
-  'alias-taken': 'error.alias-taken',
-  'already-registered': 'error.used',
-  'bad-name': 'address.bad',
-  'file-damaged': 'error.file-damaged',
-  'file-gone': 'error.file-gone',
-  'file-incomplete': 'error.file-incomplete',
-  'interrupted': 'program.gone',
-  'invalid-invite': 'error.invite',
-  'link-expired': 'error.link',
-  'link-revoked': 'error.link',
-  'link-used-up': 'error.link',
-  'no-picture': 'picture.removed',
-  'quota-exceeded': 'error.quota',
-  'registration-closed': 'error.closed',
-  'relay-not-running': 'error.relay',
-  'relay-unreachable': 'error.other-relay',
-  'unknown-account': 'error.nobody',
-  'unknown-relay': 'error.nobody',
-  'upload-failed': 'error.upload',
-  'wrong-passphrase': 'error.passphrase',
-  'wrong-words': 'error.words',
+/** Faults of a program or of the protocol. The user can only report them, so their text keeps the program's words. */
+const INTERNAL = `
+  bad-parameters chain-conflict conflict desktop internal invalid-commit invalid-signature malformed no-home
+  no-ticket not-live not-registered not-sealed no-vault no-words number-gap number-reused room-failed runtime
+  socket stale-epoch unknown-method usage vault-file vault-not-encrypted vault-sql
+`;
+
+/** @type {Partial<Record<Key, string[]>>} */
+const CODES_OF_TEXT = {
+  'address.bad': ['bad-name'],
+  'error.account-changed': ['account-changed'],
+  'error.account-deleted': ['account-deleted'],
+  'error.alias-taken': ['alias-taken'],
+  'error.already-member': ['already-member'],
+  'error.ambiguous': ['ambiguous-device', 'ambiguous-person', 'ambiguous-room'],
+  'error.answered': ['no-applicant', 'no-request'],
+  'error.backup': ['backup-damaged', 'no-backup'],
+  'error.bad-link': ['bad-link'],
+  'error.banned': ['banned-from-room'],
+  'error.blocked': ['blocked'],
+  'error.busy': ['busy', 'rate-limited', 'shutting-down', 'sync-running', 'waiting'],
+  'error.clock': ['clock-skew'],
+  'error.closed': ['registration-closed'],
+  'error.code': ['bad-code', 'nobody-waits', 'wrong-code'],
+  'error.declined': ['declined', 'link-declined'],
+  'error.device-link': ['link-impostor', 'link-unreadable', 'no-link'],
+  'error.device-refused': ['device-revoked', 'not-enrolled', 'rolled-back', 'superseded', 'unauthenticated'],
+  'error.disk-full': ['vault-full'],
+  'error.empty-list': ['empty-list'],
+  'error.empty-text': ['empty-text'],
+  'error.expired': ['expired'],
+  'error.file-damaged': ['file-damaged'],
+  'error.file-gone': ['file-gone'],
+  'error.file-incomplete': ['file-incomplete'],
+  'error.file-name': ['bad-file-name'],
+  'error.file-place': ['file-may-tell-place'],
+  'error.file-too-large': ['file-too-large'],
+  'error.file-unsuitable': ['file-unsuitable'],
+  'error.file-unwritable': ['file-exists', 'file-failed', 'file-unwritable'],
+  'error.folder': ['file-is-folder'],
+  'error.gone': [
+    'not-found',
+    'not-on-list',
+    'unknown-conversation',
+    'unknown-device',
+    'unknown-file',
+    'unknown-link',
+    'unknown-list',
+    'unknown-message',
+    'unknown-room',
+  ],
+  'error.group-full': ['room-full'],
+  'error.group-over': ['not-a-member', 'room-over'],
+  'error.info-too-long': ['room-info-too-long'],
+  'error.invite': ['bad-invitation', 'invalid-invite'],
+  'error.join-refused': ['join-refused', 'link-failed'],
+  'error.key': [
+    'key-file-exposed',
+    'key-file-unreadable',
+    'keyring-entry-missing',
+    'no-keyring',
+    'other-unlock',
+    'vault-key',
+    'wrong-key-file',
+  ],
+  'error.last-device': ['last-device'],
+  'error.last-owner': ['last-owner'],
+  'error.link': ['link-closed', 'link-expired', 'link-revoked', 'link-used-up'],
+  'error.list-exists': ['list-exists'],
+  'error.lost': ['lost'],
+  'error.message': [
+    'bad-reaction',
+    'no-option',
+    'no-reaction',
+    'no-text',
+    'not-failed',
+    'not-own-message',
+    'not-theirs',
+    'not-yours',
+    'view-once',
+  ],
+  'error.name': ['bad-device-name', 'bad-list-name', 'bad-profile-name', 'empty-name'],
+  'error.name-is-address': ['name-is-address'],
+  'error.newer': ['backup-newer', 'unsupported-version', 'vault-newer'],
+  'error.no-relay': ['bad-relay-url', 'other-relay', 'wrong-answer'],
+  'error.nobody': ['unknown-account', 'unknown-person', 'unknown-relay'],
+  'error.not-allowed': ['change-refused', 'has-more', 'not-allowed', 'policy'],
+  'error.not-in-group': ['not-in-room'],
+  'error.not-sent-yet': ['not-sent-yet'],
+  'error.other-relay': ['relay-unreachable'],
+  'error.own-address': ['own-alias'],
+  'error.own-link': ['own-link'],
+  'error.passphrase': ['wrong-passphrase'],
+  'error.passphrase-needed': ['no-passphrase', 'passphrase-needed'],
+  'error.picture': ['bad-picture'],
+  'error.poll': ['bad-poll'],
+  'error.proof': ['proof-required'],
+  'error.quota': ['quota-exceeded'],
+  'error.refused': ['refused'],
+  'error.relay': ['relay-not-running'],
+  'error.search': ['bad-search'],
+  'error.too-large': ['too-large'],
+  'error.too-many': ['list-full', 'too-many-links', 'too-many-lists'],
+  'error.too-many-files': ['too-many-files'],
+  'error.untrusted': ['untrusted-account', 'untrusted-relay'],
+  'error.upload': ['file-changed', 'file-missing', 'file-unreadable', 'upload-failed'],
+  'error.used': ['already-registered', 'other-registration', 'vault-exists'],
+  'error.vault-busy': ['vault-busy'],
+  'error.vault-damaged': ['vault-content', 'vault-damaged', 'vault-database-missing', 'vault-header-damaged'],
+  'error.words': ['wrong-words'],
+  'error.words-needed': ['backup-of-other-vault', 'no-backup-key', 'words-needed'],
+  'locked': ['vault-closed'],
+  'passphrase.differs': ['passphrases-differ'],
+  'picture.removed': ['no-picture'],
+  'program.gone': ['interrupted', 'listener-gone'],
+  'text.long': ['text-too-long'],
+  'error.internal': INTERNAL.trim().split(/\s+/),
 };
 
+const TEXT_OF_CODE = new Map(
+  Object.entries(CODES_OF_TEXT).flatMap(([key, codes]) => codes.map((code) => [code, /** @type {Key} */ (key)])),
+);
+
 /**
- * Returns the translation of an error, or its own message if there is none.
+ * Returns the text for a code, or the program's own words if there is none.
+ * @param {string | null | undefined} code
+ * @param {string} detail The program's own words.
+ */
+export function codeText(code, detail) {
+  const key = TEXT_OF_CODE.get(code ?? '');
+  return key ? t(key, {detail}) : detail;
+}
+
+/**
+ * Returns the text for something that was thrown.
  * @param {unknown} error
  */
-export function errorText(error) {
-  const key = TEXT_OF_CODE[codeOf(error)];
-  if (key) return t(key);
-  return error instanceof Error ? error.message : String(error);
-}
+export const errorText = (error) => codeText(codeOf(error), error instanceof Error ? error.message : String(error));
+
+/**
+ * Says why a message was not sent.
+ * @param {{failure?: string | null, reason: string | null}} message
+ */
+export const failureText = ({failure, reason}) => codeText(failure, reason ?? t('state.failed'));

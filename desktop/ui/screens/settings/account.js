@@ -5,7 +5,7 @@ import {call} from '../../api/connection.js';
 import {formatDateTime} from '../../i18n/format.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
-import {me} from '../../state/account.js';
+import {loadOwnName, me} from '../../state/account.js';
 import {avatarEditor} from '../../widgets/avatar-editor.js';
 import {button, buttonRow, choice, field, form, submitButton} from '../../widgets/controls.js';
 import {promptDialog} from '../../widgets/dialog.js';
@@ -22,6 +22,7 @@ export async function profilePage() {
     call('profile_set', {picture, no_picture: !picture});
   const saveTexts = async () => {
     await call('profile_set', {name: name.value, status: status.value});
+    await loadOwnName();
     toast(t('saved'));
   };
   const owner = {
