@@ -10,7 +10,7 @@ import {fromBase64url, toBase64url} from '../../ui/lib/base64url.js';
 import {lastMessageText} from '../../ui/state/chat-texts.js';
 import {codeText, errorText, failureText} from '../../ui/state/error-text.js';
 import {eventText} from '../../ui/state/event-text.js';
-import {excerpt} from '../../ui/state/excerpt.js';
+import {excerpt, isSearchable} from '../../ui/state/excerpt.js';
 import {sampleOffsets} from '../../ui/state/files.js';
 import {initials} from '../../ui/state/names.js';
 import {isOnlyEmoji, tokenize} from '../../ui/state/rich-text.js';
@@ -103,6 +103,14 @@ test('an excerpt begins shortly before the first match, and takes the query lite
     {text: 'C++', isMatch: true},
     {text: ' or ccc', isMatch: false},
   ]);
+});
+
+test('an excerpt without a match is the beginning of the text', () => {
+  assert.deepEqual(excerpt(`café ${'a'.repeat(100)}`, 'cafe'), [{text: `café ${'a'.repeat(100)}`, isMatch: false}]);
+});
+
+test('one character is searched for only if it can be a word', () => {
+  assert.deepEqual(['', 'a', 'ä', 'ab', '玻', '집', '❤', '🌹'].filter(isSearchable), ['ab', '玻', '집', '❤', '🌹']);
 });
 
 test('initials come from the first and the last word', () => {

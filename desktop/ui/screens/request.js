@@ -7,34 +7,49 @@ import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
 import {chats} from '../state/account.js';
 import {avatar} from '../widgets/avatar.js';
-import {button, buttonRow} from '../widgets/controls.js';
+import {button, buttonRow, iconButton} from '../widgets/controls.js';
+import {confirmDialog} from '../widgets/dialog.js';
 import {attempt} from '../widgets/toast.js';
+
+/** Time for which an answer waits for the relay, milliseconds. */
+const TIMEOUT = 8000;
 
 /**
  * @param {Request} request
  * @param {{openChat: (key: string) => void, closeChat: () => void}} host
  */
 export function requestScreen({alias, kind, room, verified}, host) {
-  const answer = (/** @type {'accept' | 'reject' | 'block'} */ method) => () =>
+  /** @param {'accept' | 'reject' | 'block'} method */
+  const answer = (method) =>
     attempt(async () => {
-      await call(method, {alias, timeout_ms: 8000});
+      await call(method, {alias, timeout_ms: TIMEOUT});
       await chats.load();
       // The user may have opened another chat meanwhile.
       if (!screen.isConnected) return;
       if (method === 'accept') host.openChat(kind === 'direct' ? alias : room);
       else host.closeChat();
     });
+
+  /** @type {(method: 'reject' | 'block', key: 'request.reject' | 'block') => Promise<void>} */
+  const decline = async (method, key) => {
+    const question = {title: t(`${key}.question`, {name: alias}), text: t(`${key}.about`), action: t(key)};
+    if (await confirmDialog({...question, dangerous: true})) await answer(method);
+  };
+
   /** @type {HTMLElement} */
-  const screen = h('main.nothing', {}, [
-    avatar(alias, alias, 'huge'),
-    h('h2', {}, h('bdi', {}, alias)),
-    h('p', {}, t(kind === 'direct' ? 'request.about' : 'request.group')),
-    !verified && h('p.error', {}, t('request.unverified')),
-    buttonRow(
-      button(t('block'), answer('block'), 'danger'),
-      button(t('request.reject'), answer('reject')),
-      button(t('request.accept'), answer('accept'), 'main'),
-    ),
+  const screen = h('main.request-screen', {'aria-label': t('request.title')}, [
+    iconButton('back', t('chats'), () => host.closeChat(), {class: 'back'}),
+    h('div.nothing', {}, [
+      avatar(alias, alias, 'huge'),
+      h('h2', {}, h('bdi', {}, alias)),
+      h('p', {}, t(kind === 'direct' ? 'request.about' : 'request.group')),
+      !verified && h('p.error', {}, t('request.unverified')),
+      buttonRow(
+        button(t('block'), () => decline('block', 'block'), 'danger'),
+        button(t('request.reject'), () => decline('reject', 'request.reject')),
+        button(t('request.accept'), () => answer('accept'), 'main'),
+      ),
+    ]),
   ]);
   return screen;
 }

@@ -11,11 +11,12 @@ import {t} from '../i18n/texts.js';
 import {fill, focused, h} from '../lib/dom.js';
 import {debounce} from '../lib/timing.js';
 import {chats} from '../state/account.js';
-import {excerpt} from '../state/excerpt.js';
+import {excerpt, isSearchable} from '../state/excerpt.js';
 import {isAddress, plainName, senderOf} from '../state/names.js';
 import {avatar} from '../widgets/avatar.js';
 import {plainButton} from '../widgets/controls.js';
 import {openDialog} from '../widgets/dialog.js';
+import {icon} from '../widgets/icons.js';
 import {nameElement} from '../widgets/name.js';
 
 const MAX_CHATS = 8;
@@ -30,6 +31,7 @@ const DELAY = 120;
  * @param {Chat} [scope] Limits the search to this chat.
  */
 export function openSearch(host, scope) {
+  const searchSoon = debounce(search, DELAY);
   const input = h('input', {
     'type': 'text',
     'role': 'searchbox',
@@ -38,7 +40,7 @@ export function openSearch(host, scope) {
     'placeholder': scope ? t('search.in', {name: scope.title}) : t('search.all'),
     'aria-label': t('search'),
     'aria-controls': 'results',
-    'oninput': debounce(search, DELAY),
+    'oninput': searchSoon,
   });
   const date = h('input', {
     'type': 'date',
@@ -46,10 +48,17 @@ export function openSearch(host, scope) {
     'title': t('search.date'),
     'onchange': search,
   });
-  const list = h('div.results', {id: 'results', role: 'listbox'});
+  const list = h('div.results', {
+    'id': 'results',
+    'role': 'listbox',
+    'aria-label': t('search.results'),
+    'hidden': true,
+  });
+  const status = h('p.search-status', {role: 'status'});
   let latestSearch = 0;
 
   async function search() {
+    searchSoon.cancel();
     const current = ++latestSearch;
     const query = input.value.trim();
     // A date with a time, but without an offset, is parsed as local time.
@@ -57,11 +66,18 @@ export function openSearch(host, scope) {
     const people = scope ? [] : findChats(query);
     const messages = (await findMessages(query, day, scope)).map((message) => messageResult(message, query, scope));
     if (current !== latestSearch) return;
-    fill(list, [
-      people.length > 0 && [h('h3', {}, t('search.chats')), people.map(option)],
-      messages.length > 0 && [h('h3', {}, t('messages')), messages.map(option)],
-      query !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')),
-    ]);
+    fill(list, group(t('search.chats'), people), group(t('messages'), messages));
+    list.hidden = list.childElementCount === 0;
+    status.textContent = list.hidden && query ? t('search.nothing') : '';
+  }
+
+  /**
+   * @param {string} title
+   * @param {Result[]} results
+   */
+  function group(title, results) {
+    const heading = h('div.results-title', {'aria-hidden': 'true'}, title);
+    return results.length > 0 && h('div', {'role': 'group', 'aria-label': title}, heading, results.map(option));
   }
 
   /** @param {Result} result */
@@ -73,7 +89,7 @@ export function openSearch(host, scope) {
     return plainButton(local ? 'result message-result' : 'result', open, {role: 'option'}, content);
   }
 
-  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, date), list);
+  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, date), list, status);
   dialog.classList.add('search');
   dialog.addEventListener('keydown', (event) => {
     const options = [...list.querySelectorAll('button')];
@@ -111,7 +127,7 @@ function findChats(query) {
  */
 async function findMessages(text, since, scope) {
   const limit = MAX_MESSAGES;
-  if (text.length > 1) {
+  if (isSearchable(text)) {
     const request = call('search', {text, limit, with: scope?.key, since, until: since && since + DAY});
     return (await request.catch(() => undefined))?.messages ?? [];
   }
@@ -127,15 +143,31 @@ async function findMessages(text, since, scope) {
 function messageResult(message, query, scope) {
   const key = message.chat ?? '';
   const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? key);
-  const parts = excerpt(message.text ?? message.files?.[0]?.name ?? '', query);
+  const text = message.text ?? '';
+  const file = fileToName(message, query);
   const time = h('time', {}, formatShort(message.time));
   const content = [
     h('span.result-head', {}, nameElement(scope ? senderOf(message) : chatName), time),
-    h(
-      'span.result-text',
-      {dir: 'auto'},
-      parts.map(({text, isMatch}) => (isMatch ? h('mark', {}, text) : text)),
-    ),
+    file && h('span.result-file', {}, icon('file'), markedText(file.name, query)),
+    text && markedText(text, query),
   ];
   return {key, local: message.local, content};
+}
+
+/**
+ * Returns the file whose name matches a query, or else the first one.
+ * @param {MessageView} message
+ * @param {string} query
+ */
+function fileToName({files = []}, query) {
+  return files.find(({name}) => excerpt(name, query).some(({isMatch}) => isMatch)) ?? files.at(0);
+}
+
+/**
+ * @param {string} text
+ * @param {string} query
+ */
+function markedText(text, query) {
+  const parts = excerpt(text, query).map((part) => (part.isMatch ? h('mark', {}, part.text) : part.text));
+  return h('span.result-text', {dir: 'auto'}, parts);
 }

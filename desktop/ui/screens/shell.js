@@ -128,7 +128,7 @@ export class Shell {
     else if (isCommand && key === 'f' && conversation) this.search(conversation.chat);
     else if (altKey && arrowStep(event)) this.#list.openNeighbour(arrowStep(event));
     else if (key === 'Escape' && !this.#panel.hidden) this.closeDetails();
-    else if (key === 'Escape' && conversation && !event.defaultPrevented) this.closeChat();
+    else if (key === 'Escape' && this.#root.matches('.in-chat') && !event.defaultPrevented) this.closeChat();
     else if (isCharacter && conversation && focused() === document.body) conversation.type(key);
     else return;
     event.preventDefault();
@@ -148,7 +148,7 @@ export class Shell {
   #sidebar() {
     const offline = h('p.offline', {role: 'status', hidden: isOnline}, t('offline'));
     onlineChanged.subscribe(() => (offline.hidden = isOnline));
-    const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, 'Ctrl K')];
+    const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, t('search.keys'))];
     const header = h('header.chats-head', {}, [
       ownButton(this),
       plainButton('search-button', () => this.search(), {}, searchLabel),

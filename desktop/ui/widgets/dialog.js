@@ -43,8 +43,11 @@ export function showModal(dialog) {
  * @returns {Promise<boolean>}
  */
 export function confirmDialog({title, text, details, action, dangerous}) {
-  const cancel = button(t('cancel'), () => dialog.close());
-  const confirm = button(action, () => dialog.close('confirmed'), dangerous ? 'danger' : 'main', {autofocus: true});
+  // The Enter that has opened the question must not answer it too, if the step cannot be undone.
+  const cancel = button(t('cancel'), () => dialog.close(), '', {autofocus: dangerous});
+  const confirm = button(action, () => dialog.close('confirmed'), dangerous ? 'danger' : 'main', {
+    autofocus: !dangerous,
+  });
   const dialog = openDialog(title, text && h('p', {}, text), details, buttonRow(cancel, confirm));
   return isConfirmed(dialog);
 }
