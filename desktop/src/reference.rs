@@ -19,6 +19,8 @@ const HEAD: &str = "\
 The page of `posthouse-desktop` speaks [JSON-RPC](json-rpc.md) with its program, as `posthouse rpc --setup` does. It also has the
 methods below, and the event `close-window`: a new window takes the place of this one. An error of these methods has the code
 -32001, and its stable name in `data.code`. An *upload* is a file that the page has sent with `POST /upload`, which returns its id.
+With the header `X-Chat` it belongs to the draft of that chat, and stays if sending fails. `POST /upload/ID` adds to it, and
+`GET /upload/ID` returns it.
 
 `desktop.NAME` is an alias of [`setup.NAME`](json-rpc-methods.md#setupstatus) for these names:
 ";

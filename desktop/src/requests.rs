@@ -17,7 +17,8 @@ use zeroize::Zeroizing;
 
 use crate::app::App;
 use crate::settings::{LastBackup, SettingChanges, SettingValues};
-use crate::{launcher, window};
+use crate::uploads::Decrypted;
+use crate::{drafts, emoji, launcher, window};
 
 /// Beginning of the names of these methods.
 pub(crate) const PREFIX: &str = "desktop.";
@@ -55,10 +56,18 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
         TypedMethod::new("desktop.qr", qr, "Returns the QR code of `text`."),
         TypedMethod::new(
             "desktop.send_files",
-            send_files,
+            drafts::send_files,
             "Sends uploads as one message, and deletes them. The other parameters are those of `send`.",
         ),
         TypedMethod::new("desktop.forget_upload", forget_upload, "Deletes the upload whose id is `text`."),
+        TypedMethod::new("desktop.draft_files", drafts::list, "Returns the uploads that belong to drafts."),
+        TypedMethod::new(
+            "desktop.draft_options",
+            drafts::set_options,
+            "Notes how the uploads in the draft of a chat are to be sent.",
+        ),
+        TypedMethod::new("desktop.emoji", emoji::list, "Returns all emoji, or searches them."),
+        TypedMethod::new("desktop.choose_emoji", emoji::choose, "Remembers an emoji or a skin tone."),
         TypedMethod::new(
             "desktop.backup",
             back_up,
@@ -190,7 +199,11 @@ async fn call<R: DeserializeOwned>(app: &App, method: &str, params: Value) -> Re
 
 async fn recover(app: App, mut params: RecoverParams) -> Result<RecoveryLosses, Failure> {
     let upload = params.backup.take().map(|id| id.display().to_string());
-    params.backup = upload.as_ref().and_then(|id| app.uploads.find(id)).map(|(path, _)| path);
+    let backup = match upload.as_ref().and_then(|id| app.uploads.find(id)) {
+        Some(upload) => Some(drafts::decrypt(&app, &upload).await?),
+        None => None,
+    };
+    params.backup = backup.as_ref().map(Decrypted::path);
     let losses = setup::recover(app.account().clone(), params).await?;
     app.uploads.forget(upload.as_slice());
     Ok(losses)
@@ -227,47 +240,6 @@ async fn qr(_: App, Text { text }: Text) -> Result<QrModules, Failure> {
     let modules =
         code.to_colors().iter().map(|color| if *color == Color::Dark { '1' } else { '0' }).collect();
     Ok(QrModules { width: code.width(), modules })
-}
-
-#[derive(Deserialize)]
-struct SendFilesParams {
-    /// The recipient.
-    to: String,
-    /// The ids of the uploads.
-    uploads: Vec<String>,
-    /// The caption.
-    #[serde(default)]
-    text: String,
-    /// Sends the file as a voice message.
-    #[serde(default)]
-    voice: bool,
-    /// Sends pictures as files, in their full size.
-    #[serde(default)]
-    as_file: bool,
-    /// Sends the files unchanged, with their metadata.
-    #[serde(default)]
-    original: bool,
-    /// The files can be viewed only once.
-    #[serde(default)]
-    once: bool,
-}
-
-/// Returns the result of `send`.
-async fn send_files(app: App, wanted: SendFilesParams) -> Result<Value, Failure> {
-    let found: Option<Vec<_>> = wanted.uploads.iter().map(|id| app.uploads.find(id)).collect();
-    let found = found.ok_or_else(|| failed("a file is not there any more: choose it again"))?;
-    let (files, names): (Vec<_>, Vec<_>) = found.into_iter().unzip();
-    let mut params = json!({
-        "to": wanted.to, "files": files, "names": names, "voice": wanted.voice, "as_file": wanted.as_file,
-        "original": wanted.original, "once": wanted.once, "timeout_ms": 1,
-    });
-    if !wanted.text.trim().is_empty() {
-        params["texts"] = json!([wanted.text]);
-    }
-    let sent = app.service.call("send", params).await;
-    // The page uploads them again if it tries again.
-    app.uploads.forget(&wanted.uploads);
-    sent
 }
 
 async fn forget_upload(app: App, Text { text }: Text) -> Result<Empty, Failure> {

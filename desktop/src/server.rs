@@ -1,9 +1,8 @@
 //! The server of the page, on loopback.
 
 use anyhow::{Context as _, Result};
-use axum::body::Body;
 use axum::extract::{DefaultBodyLimit, Json, Request, State};
-use axum::http::header::{CONTENT_LENGTH, CONTENT_TYPE};
+use axum::http::header::CONTENT_TYPE;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
@@ -14,7 +13,7 @@ use rust_embed::Embed;
 use crate::app::App;
 use crate::connections::OwnConnections;
 use crate::instance::Wanted;
-use crate::{files, instance, socket};
+use crate::{drafts, files, instance, socket};
 
 /// The page loads nothing from elsewhere, and text of others never becomes code.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; \
@@ -44,9 +43,9 @@ pub(crate) struct Page;
 pub(crate) async fn serve(listener: OwnConnections, app: App) -> Result<()> {
     let page = Router::new()
         .route("/socket", get(socket::connect))
-        .route("/upload", post(upload).layer(DefaultBodyLimit::disable()))
+        .route("/upload", post(drafts::upload).layer(DefaultBodyLimit::disable()))
+        .route("/upload/{id}", get(drafts::content).post(drafts::append))
         .route("/files/{files}/{message}/{file}", get(files::file))
-        .route("/emoji.json", get(emoji))
         .fallback(get(asset))
         .layer(middleware::from_fn_with_state(app.clone(), guard));
     let router = Router::new()
@@ -87,32 +86,6 @@ async fn asset(uri: Uri) -> Response {
         _ => "application/octet-stream",
     };
     ([(CONTENT_TYPE, media_type)], file.data.into_owned()).into_response()
-}
-
-/// Returns all emoji with their names: what a person types to find them.
-async fn emoji() -> Response {
-    let all: Vec<_> = emojis::iter()
-        .map(|emoji| {
-            (emoji.as_str(), emoji.name(), emoji.shortcodes().collect::<Vec<_>>(), emoji.group() as u8)
-        })
-        .collect();
-    Json(all).into_response()
-}
-
-/// Takes a file that is to be sent. Its name is in a header, because addresses end up in logs.
-async fn upload(State(app): State<App>, headers: HeaderMap, body: Body) -> Response {
-    if !app.access.has_session(&headers) {
-        return StatusCode::FORBIDDEN.into_response();
-    }
-    let text = |name: &HeaderName| headers.get(name).and_then(|value| value.to_str().ok());
-    let name = text(&HeaderName::from_static("x-file-name")).map(files::percent_decoded).unwrap_or_default();
-    let size = text(&CONTENT_LENGTH).and_then(|size| size.parse().ok());
-    // What a page has recorded is nowhere else.
-    let is_recording = text(&CONTENT_TYPE) == Some("audio/wav");
-    match app.uploads.store(name, is_recording, size, body).await {
-        Ok(id) => Json(id).into_response(),
-        Err(error) => (StatusCode::INSUFFICIENT_STORAGE, format!("{error:#}")).into_response(),
-    }
 }
 
 /// Answers a second start of the program: opens a window, or returns an address.

@@ -7,6 +7,7 @@ use parking_lot::Mutex;
 use posthouse_client::Profile;
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::emoji::EmojiChoices;
 use crate::instance::{folder, write_private};
 
 /// What a notification shows.
@@ -44,6 +45,8 @@ pub(crate) struct SettingValues {
     pub(crate) texts: Texts,
     /// The last backup: the file, and when it was written.
     pub(crate) backup: Option<LastBackup>,
+    /// Recent emoji, and the skin tone.
+    pub(crate) emoji: EmojiChoices,
 }
 
 /// Settings to change. The others stay as they are.
@@ -133,6 +136,7 @@ impl Default for SettingValues {
             lock_after: 0,
             texts: Texts::default(),
             backup: None,
+            emoji: EmojiChoices::default(),
         }
     }
 }

@@ -158,6 +158,8 @@ async fn strangers_are_refused() -> Result<()> {
         (get.clone(), "/files/guess/1/1", vec![], StatusCode::NOT_FOUND),
         (get, "/files//1/1", vec![], StatusCode::NOT_FOUND),
         (Method::POST, "/upload", vec![], StatusCode::FORBIDDEN),
+        (Method::GET, "/upload/id", vec![], StatusCode::FORBIDDEN),
+        (Method::POST, "/upload/id", vec![(ORIGIN, origin.as_str())], StatusCode::FORBIDDEN),
         (Method::POST, "/upload", vec![(ORIGIN, origin.as_str())], StatusCode::FORBIDDEN),
         (
             Method::POST,

@@ -1,0 +1,140 @@
+//! What a page does with its uploads: it keeps them in the drafts of its chats, and sends them.
+//!
+//! The text and the quote of a draft are in the vault. Its files are here, and end with the program.
+
+use axum::body::Body;
+use axum::extract::{Json, Path, State};
+use axum::http::header::CONTENT_TYPE;
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::{IntoResponse, Response};
+use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::rpc::typed::Empty;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::app::App;
+use crate::files::percent_decoded;
+use crate::uploads::{Decrypted, FileOptions, Upload, UploadLabel};
+
+/// Takes a file that is to be sent. Its name and its chat are in headers, because addresses end up in logs.
+pub(crate) async fn upload(State(app): State<App>, headers: HeaderMap, body: Body) -> Response {
+    if !app.access.has_session(&headers) {
+        return StatusCode::FORBIDDEN.into_response();
+    }
+    let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok()).map(percent_decoded);
+    let label = UploadLabel {
+        name: text("x-file-name").unwrap_or_default(),
+        media_type: text(CONTENT_TYPE.as_str()).unwrap_or_default(),
+        chat: text("x-chat"),
+        is_recording: headers.contains_key("x-recording"),
+    };
+    respond(app.uploads.store(label, body).await.map(Json))
+}
+
+/// Takes the next piece of an upload.
+pub(crate) async fn append(
+    State(app): State<App>,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    body: Body,
+) -> Response {
+    if !app.access.has_session(&headers) {
+        return StatusCode::FORBIDDEN.into_response();
+    }
+    respond(app.uploads.append(&id, body).await.map(|()| Json(id)))
+}
+
+/// Returns an upload as bytes of no known type, unless the vault is locked.
+pub(crate) async fn content(State(app): State<App>, Path(id): Path<String>, headers: HeaderMap) -> Response {
+    if !app.access.has_session(&headers) || !app.account().is_open() {
+        return StatusCode::FORBIDDEN.into_response();
+    }
+    match app.uploads.find(&id) {
+        Some(upload) => respond(upload.read().await),
+        None => StatusCode::NOT_FOUND.into_response(),
+    }
+}
+
+fn respond(result: anyhow::Result<impl IntoResponse>) -> Response {
+    result.map_err(|error| (StatusCode::INSUFFICIENT_STORAGE, format!("{error:#}"))).into_response()
+}
+
+#[derive(Serialize)]
+pub(crate) struct DraftFiles {
+    /// The files, oldest first.
+    files: Vec<Upload>,
+}
+
+pub(crate) async fn list(app: App, _: Empty) -> Result<DraftFiles, Failure> {
+    Ok(DraftFiles { files: if app.account().is_open() { app.uploads.of_drafts() } else { Vec::new() } })
+}
+
+#[derive(Deserialize)]
+pub(crate) struct DraftOptionsParams {
+    /// The key of the chat.
+    chat: String,
+    #[serde(flatten)]
+    options: FileOptions,
+}
+
+pub(crate) async fn set_options(app: App, params: DraftOptionsParams) -> Result<Empty, Failure> {
+    app.uploads.set_options(&params.chat, params.options);
+    Ok(Empty {})
+}
+
+#[derive(Deserialize)]
+pub(crate) struct SendFilesParams {
+    /// The recipient.
+    to: String,
+    /// The ids of the uploads.
+    uploads: Vec<String>,
+    /// The caption.
+    #[serde(default)]
+    text: String,
+    /// The message that this one answers.
+    reply_to: Option<u64>,
+    /// Sends the file as a voice message.
+    #[serde(default)]
+    voice: bool,
+    #[serde(flatten)]
+    options: FileOptions,
+}
+
+/// Returns the result of `send`.
+pub(crate) async fn send_files(app: App, wanted: SendFilesParams) -> Result<Value, Failure> {
+    let gone =
+        || Failure::new(Exit::NotFound, "upload-gone", "a file is not there any more: choose it again");
+    let uploads = app.uploads.take(&wanted.uploads).ok_or_else(gone)?;
+    let sent = send(&app, &uploads, wanted).await;
+    if sent.is_err() {
+        app.uploads.put_back(uploads);
+    }
+    sent
+}
+
+async fn send(app: &App, uploads: &[Upload], wanted: SendFilesParams) -> Result<Value, Failure> {
+    let mut files = Vec::new();
+    for upload in uploads {
+        files.push(decrypt(app, upload).await?);
+    }
+    let paths: Vec<_> = files.iter().map(Decrypted::path).collect();
+    let names: Vec<_> = uploads.iter().map(|upload| &upload.label.name).collect();
+    let FileOptions { as_file, original, once } = wanted.options;
+    let mut params = json!({
+        "to": wanted.to, "files": paths, "names": names, "voice": wanted.voice, "as_file": as_file,
+        "original": original, "once": once, "timeout_ms": 1,
+    });
+    if !wanted.text.trim().is_empty() {
+        params["texts"] = json!([wanted.text]);
+    }
+    if let Some(message) = wanted.reply_to {
+        params["reply_to"] = json!(message);
+    }
+    app.service.call("send", params).await
+}
+
+/// Decrypts an upload for a method of the service.
+pub(crate) async fn decrypt(app: &App, upload: &Upload) -> Result<Decrypted, Failure> {
+    let decrypted = app.uploads.decrypt(upload).await;
+    decrypted.map_err(|error| Failure::new(Exit::Other, "upload-failed", format!("{error:#}")))
+}
