@@ -47,7 +47,7 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
     let stop = on_signal()?;
     match command {
         // These end in their own way when they are stopped.
-        Command::Vault(Request::History(HistoryCommand::Listen)) => {
+        Command::Vault(Request::History(HistoryCommand::Listen { .. })) => {
             listen::run(&global, &profile, output, stop).await
         }
         Command::Chat(args) => chat::run(args, &global, &profile, output, stop).await,

@@ -94,7 +94,7 @@ async fn people(alice: &mut Checked, bob: &mut Checked) -> Result<()> {
     alice.call("accept", json!({ "alias": BOB })).await?;
     alice.until("inbox", json!({}), "/messages/0").await?;
     alice.call("contact_note", json!({ "alias": BOB, "note": "has a map" })).await?;
-    alice.each(&["verify", "presence", "report"], json!({ "alias": BOB })).await?;
+    alice.each(&["lookup", "verify", "presence", "report"], json!({ "alias": BOB })).await?;
     alice.call("contact_list", json!({})).await?;
     alice.call("list_create", json!({ "list": "Friends" })).await?;
     alice.each(&["list_add", "list_remove"], json!({ "list": "Friends", "people": [BOB] })).await?;
@@ -124,7 +124,12 @@ async fn messages(alice: &mut Checked, network: &Network) -> Result<()> {
     alice.call("delete", json!({ "message": message })).await?;
     alice.call("delete", json!({ "message": poll, "here": true })).await?;
     alice.call("disappear", json!({ "with": BOB, "after": "7d" })).await?;
-    alice.each(&["typing", "draft", "retention", "mute", "unread", "archive"], json!({ "with": BOB })).await
+    alice
+        .each(
+            &["typing", "draft", "retention", "mute", "unread", "pin_chat", "archive"],
+            json!({ "with": BOB }),
+        )
+        .await
 }
 
 /// A message to Dave fails until he has registered.
@@ -181,7 +186,8 @@ async fn groups(alice: &mut Checked, carol: &mut Checked, dave: &mut Checked) ->
     alice.call("room_unban", json!({ "room": room, "member": CAROL })).await?;
     alice.call("room_transfer", json!({ "room": room, "member": BOB })).await?;
     alice.call("history", json!({ "with": room })).await?;
-    alice.call("room_leave", json!({ "room": room })).await.map(drop)
+    alice.call("room_leave", json!({ "room": room })).await?;
+    alice.call("clear", json!({ "with": room, "remove": true })).await.map(drop)
 }
 
 async fn wake_ups(alice: &mut Checked) -> Result<()> {

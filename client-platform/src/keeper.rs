@@ -120,7 +120,8 @@ impl ConnectionKeeper {
 
     async fn follow(&self, mut stream: BufReader<UnixStream>) -> Result<(), Failure> {
         self.channels.publish.send_replace(Some(Arc::new(RemoteVault(self.profile.clone()))));
-        let request = TimedRequest::new(Request::History(HistoryCommand::Listen), self.timeout);
+        let request =
+            TimedRequest::new(Request::History(HistoryCommand::Listen { chats: true }), self.timeout);
         forward(&mut stream, &request, &self.channels.events).await
     }
 }

@@ -63,12 +63,13 @@ impl LiveVault {
         let tasks = TaskTracker::new();
         let (sender, events) = OutputSender::channel();
         tasks.spawn({
-            let stop = stop.clone();
+            let (client, stop) = (client.clone(), stop.clone());
             let report = async move {
+                let chats = client.chat_changes().await?;
                 sender.line(Line::Listening { owner: true }).await?;
-                events::report(&mut received, transfers, &sender).await
+                events::report(&mut received, transfers, Some(chats), &sender).await
             };
-            // Fails only if the output is closed, which ends the output as well.
+            // Fails only if the output is closed, or if the vault fails, which the sync reports.
             async move { drop(stop.run_until_cancelled(report).await) }
         });
         let sync = tasks.spawn({

@@ -59,8 +59,8 @@ mod vault;
 
 pub use backup::{BackupFiles, Contents, Report};
 pub use client::{
-    AbuseReport, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson, Picture, Recovered,
-    Recovery, Registered, StoredFiles,
+    AbuseReport, ChatChanges, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson,
+    Picture, Recovered, Recovery, Registered, StoredFiles,
 };
 pub use enrol::recovery::OldDevices;
 pub use error::device::DeviceFault;
@@ -76,6 +76,7 @@ pub use history::import::Imported;
 pub use history::search::{Found, Search};
 pub use model::address::{address, new_address};
 pub use model::broadcast_list::{BroadcastList, ListFault};
+pub use model::chat::{ChangedChats, ChatRoom, UnsentInChat};
 pub use model::device::{AddedDevices, Device, RevokedDevice};
 pub use model::event::{
     Event, HistoryProgress, MessageUpdate, MessageUpdateKind, Notice, SyncReport, UnsentMessage, Until,

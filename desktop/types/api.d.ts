@@ -275,7 +275,7 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Lists the rooms, the last used first. */
+  /** Lists the rooms: pinned ones first, then the last used. */
   rooms: {
     params: {
       /** Shows what the vault holds without asking the relay first. */
@@ -291,7 +291,7 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Lists the chats as a client shows them: groups, and one chat for all direct rooms with a person. */
+  /** Lists the chats: groups, people, your notes, and what waits for you in each. */
   chats: {
     params: {
       /** Shows what the vault holds without asking the relay first. */
@@ -458,6 +458,8 @@ export interface Methods {
     params: {
       /** The conversation: a person, or a room (name, id, or the beginning of the id). */
       with: string;
+      /** The message that the draft answers: its number in `history`. A text without it answers none. */
+      reply_to?: number | null;
       /** The draft. An empty text deletes it; without a text it is shown. */
       text?: string | null;
       /** How long to try to reach the relay, milliseconds. */
@@ -478,6 +480,20 @@ export interface Methods {
       timeout_ms?: number | null;
     };
     result: (Lines['room'] | object) & {
+      warnings: Warning[];
+    };
+  };
+  /** Pins a chat to the top of the list. */
+  pin_chat: {
+    params: {
+      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      with: string;
+      /** Removes the pin. */
+      off?: boolean | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: (Lines['chat'] | object) & {
       warnings: Warning[];
     };
   };
@@ -506,6 +522,32 @@ export interface Methods {
       timeout_ms?: number | null;
     };
     result: (Lines['room'] | object) & {
+      warnings: Warning[];
+    };
+  };
+  /** Deletes all messages and files of a chat, on all your devices. */
+  clear: {
+    params: {
+      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      with: string;
+      /** Also removes it from the list, until its next message. A group must be left first. */
+      remove?: boolean | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['cleared'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Asks whether an address exists. Its owner is not notified. */
+  lookup: {
+    params: {
+      /** The address. */
+      alias: Alias;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['lookup'] & {
       warnings: Warning[];
     };
   };
@@ -1689,6 +1731,8 @@ export interface Events {
   presence: Lines['presence'];
   /** A room was created or joined, or its members changed. */
   'room-changed': Lines['room-changed'];
+  /** Another device or a command has changed entries of the list of chats. */
+  'chats-changed': Lines['chats-changed'];
   /** A requested change of a room was done or refused, or waits for another reason than before. */
   change: Lines['change'];
   /** Somebody asks to be let into a room by an invite link. */
@@ -1828,6 +1872,28 @@ export interface Lines {
     with: string;
     /** The text, if there is one. */
     text: string | null;
+    /** The `local` of the message that it answers. */
+    reply_to?: number;
+  };
+  /** The messages of a chat were deleted. Printed by `clear`. */
+  cleared: {
+    type: 'cleared';
+    /** The conversation, as the command named it. */
+    with: string;
+    /** Number of deleted messages. */
+    messages: number;
+    /** Whether the chat was also removed from the list. */
+    removed: boolean;
+  };
+  /** Whether an address exists. Printed by `lookup`. */
+  lookup: {
+    type: 'lookup';
+    /** The address. */
+    alias: Alias;
+    /** Whether somebody has it. */
+    exists: boolean;
+    /** Their account. */
+    account: AccountId | null;
   };
   /** A person, with the name and note that this account gave them. Printed by `contact`. */
   person: {
@@ -1845,10 +1911,21 @@ export interface Lines {
   room: {
     type: 'room';
   } & RoomSummary;
-  /** An entry of the list of chats. Returned by the method `chats`. */
+  /** An entry of the list of chats. Printed by `chats` and `pin-chat`. */
   chat: {
     type: 'chat';
   } & Chat;
+  /**
+   * Entries of the list of chats have changed, on another device or by any command. A message that arrives is
+   * reported as `message` instead. Printed by `listen`.
+   */
+  'chats-changed': {
+    type: 'chats-changed';
+    /** The `key` of each chat to read again, with `chats` and `only`. If it is empty, read the whole list again. */
+    chats: string[];
+    /** The `key` of each chat that has lost messages. Read its history again. */
+    erased: string[];
+  };
   /** A new room. Printed by `room create`. */
   'room-created': {
     type: 'room-created';
@@ -2205,13 +2282,13 @@ export type ChangeStatus = RoomChange & {
   reason: string | null;
 };
 
-/** A group, or all direct rooms with one person. */
+/** A group, all direct rooms with one person, or the notes to self. */
 export interface Chat {
   /** Identifies it. Methods take it as `with` and `to`. */
   key: Conversation;
   /**
-   * Sort key: the list is in ascending order of these strings. The last used chat is first, archived ones are last.
-   * Chats without messages have equal keys, and keep their order.
+   * Sort key: the list is in ascending order of these strings. Pinned chats are first and archived ones last;
+   * within each part the last used one is first. Chats without messages have equal keys, and keep their order.
    */
   order: string;
   /** What it is called; `null` for a group without a name. */
@@ -2228,7 +2305,7 @@ export interface Chat {
   state: RoomState;
   /** Reason of the state. */
   reason: string | null;
-  /** Actions on its messages that its state rules out. */
+  /** Actions on its messages that its state, its rules or the user's role rule out. */
   disabled: MessageAction[];
   /** Number of members. */
   members: number;
@@ -2236,16 +2313,42 @@ export interface Chat {
   unread: number;
   /** Whether it was marked as unread. */
   marked_unread: boolean;
-  /** The last message. */
+  /** The last message, also if it waits to be sent or has failed. */
   last: MessageView | null;
   /** Time at which the other person of a direct chat was connected last. */
   last_seen: Millis | null;
-  /** Time until which it is muted. */
+  /** Time until which it is muted; `null` if that is over. */
   muted_until: Millis | null;
   /** Whether it is archived. */
   archived: boolean;
   /** The unfinished text, or an empty one. */
   draft: string;
+  /** The `local` of the message that the draft answers. */
+  draft_reply_to?: number;
+  /**
+   * Whether it belongs in the list. `chats` with `only` also returns the chat with a person that was removed, or
+   * has not begun.
+   */
+  listed: boolean;
+  /** Whether it is pinned to the top of the list. */
+  pinned: boolean;
+  /** Whether these are the notes to self. Their `key` is the own alias. */
+  is_self: boolean;
+  /** The user's role in a group: `member`, `admin` or `owner`. */
+  role?: GroupRole;
+  /**
+   * Whether the user can send a message. Not to a person who is blocked or deleted, not in a group that is over,
+   * and not where the rules need a higher role.
+   */
+  may_write: boolean;
+  /** Number of unread messages that mention the user. They count even if the chat is muted. */
+  mentions: number;
+  /** Number of people who wait for the user to let them in. Only the device that made the invite link has them. */
+  applicants: number;
+  /** Number of own messages that have failed. */
+  failed: number;
+  /** Whether the other person has neither accepted nor answered the first message, as far as this device knows. */
+  awaits_acceptance: boolean;
 }
 
 /** Why a vault is closed. */
@@ -2403,6 +2506,15 @@ export interface FilePartLine {
   /** The content from `offset` on. Empty at the end of the file. */
   bytes: Base64;
 }
+
+/** A role in a group. */
+export type GroupRole =
+  /** An ordinary member. */
+  | 'member'
+  /** May remove people, and delete the messages of others. */
+  | 'admin'
+  /** May also change roles. */
+  | 'owner';
 
 /** Progress of a history transfer between two devices of the account. */
 export interface HistoryProgress {
@@ -2735,6 +2847,12 @@ export interface Method {
 
 /** A time, milliseconds since 1970. */
 export type Millis = number;
+
+/** A person with the name to show. */
+export type NamedPerson = PeerRef & {
+  /** Their name; `null` while this device knows neither a name nor the address. */
+  shown: ShownName | null;
+};
 
 /** Information or a warning for the user. */
 export interface Notice {
@@ -3253,6 +3371,10 @@ export type RoomDetails = RoomSummary & {
   people: RoomMember[];
   /** Changes that wait, oldest first. */
   changes: ChangeStatus[];
+  /** The banned people of `rules`, with their names. */
+  banned: NamedPerson[];
+  /** The people who wait for this device to let them in, in the order in which they asked. */
+  applicants: NamedPerson[];
 };
 
 /** Event in a room, as it is stored in the history. */

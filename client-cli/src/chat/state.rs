@@ -301,7 +301,7 @@ impl State {
         }));
         self.mode = Mode::Write;
         // Another device or window may have changed the draft.
-        let draft = ConversationCommand::Draft { with: address, text: None };
+        let draft = ConversationCommand::Draft { with: address, text: None, reply_to: None };
         if let Some(with) = self.chat().map(|chat| chat.with.clone()) {
             self.run(Purpose::ReadDraft(with), Request::Conversation(draft));
         }
@@ -360,7 +360,7 @@ impl State {
             listed.draft.clone_from(&text);
         }
         self.unsaved.insert(address.clone(), text.clone());
-        let draft = ConversationCommand::Draft { with: address, text: Some(text) };
+        let draft = ConversationCommand::Draft { with: address, text: Some(text), reply_to: None };
         self.run(Purpose::Draft(with), Request::Conversation(draft));
     }
 

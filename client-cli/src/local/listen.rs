@@ -42,7 +42,7 @@ pub(crate) async fn run(
                 is_renewed = true;
             }
             mut daemon => {
-                let request = global.timed(Request::History(HistoryCommand::Listen));
+                let request = global.timed(Request::History(HistoryCommand::Listen { chats: true }));
                 let follow = daemon.run(request, output, |item, output| output.live(item));
                 match stop.run_until_cancelled(follow).await {
                     // The other process has ended, and this one takes its place.

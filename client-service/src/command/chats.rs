@@ -1,58 +1,121 @@
-//! `chats`: reads the list of chats, or some of its entries.
+//! The list of chats: reading it or some of its entries, and `clear`.
 
-use posthouse_client::{Client, ClientError, Conversation, Message, RoomFault, RoomSummary};
-use posthouse_spec::{Alias, RoomId};
+use posthouse_client::{
+    Client, ClientError, Conversation, RoomState, RoomSummary, UnsentInChat, legible_line,
+};
+use posthouse_spec::room::RoomKind;
 
 use crate::failure::Failure;
-use crate::view::Chat;
+use crate::output::channel::OutputSender;
+use crate::output::line::Line;
+use crate::session::resolve;
+use crate::session::vault_session::{RequestOptions, VaultSession};
+use crate::view::{Chat, chat_key};
 
 /// Returns all chats, or those of `only` if it is not empty, in the order of the list.
 pub(super) async fn read(client: &Client, only: &[String]) -> Result<Vec<Chat>, Failure> {
     // Before the rooms: a message that gets its room in between is then in both, not in neither.
-    let queued = client.last_queued().await?;
+    let unsent = client.unsent_in_chats().await?;
     if only.is_empty() {
-        return Ok(Chat::list(client.rooms().await?, queued, &client.contacts().await?));
+        let mut chats = Chat::list(client.chat_rooms(None).await?, unsent, &client.contacts().await?);
+        chats.retain(|chat| chat.listed);
+        return Ok(chats);
     }
     let mut chats: Vec<Chat> = Vec::new();
     for wanted in only {
         let wanted: Conversation = wanted.parse()?;
-        if chats.iter().any(|chat| chat.is(&wanted)) {
-            continue;
-        }
-        match wanted {
-            Conversation::With(alias) => chats.push(with_person(client, alias, &queued).await?),
-            Conversation::Room(room) => chats.extend(of_room(client, &room, &queued).await?),
+        if !chats.iter().any(|chat| chat.is(&wanted)) {
+            chats.extend(one(client, &wanted, &unsent).await?);
         }
     }
     chats.sort_by(|one, other| one.order.cmp(&other.order));
     Ok(chats)
 }
 
-async fn with_person(client: &Client, alias: Alias, queued: &[Message]) -> Result<Chat, ClientError> {
-    let mut rooms = Vec::new();
-    for room in client.direct_rooms(&alias).await? {
-        rooms.extend(summary(client, &room).await?);
-    }
-    let person = client.contact(&alias).await?;
-    let queued = queued.iter().filter(|message| message.peer.as_ref() == Some(&alias)).cloned().collect();
-    let chat = Chat::list(rooms, queued, person.as_slice()).pop();
-    Ok(chat.unwrap_or_else(|| Chat::empty(alias, person.as_ref())))
+/// Returns the chat of a conversation. A person always has one; a group only while it is listed.
+async fn one(
+    client: &Client,
+    of: &Conversation,
+    unsent: &[UnsentInChat],
+) -> Result<Option<Chat>, ClientError> {
+    let mut rooms = client.chat_rooms(Some(of)).await?;
+    let peer = rooms.first().and_then(|room| room.summary.peer.clone());
+    let alias = match of {
+        Conversation::With(alias) => Some(alias.clone()),
+        Conversation::Room(_) => peer.as_ref().and_then(|peer| peer.alias.clone()),
+    };
+    let person = match (&peer, &alias) {
+        (_, Some(alias)) => client.contact(alias).await?,
+        (Some(peer), None) => client.known_person(&peer.account).await?,
+        (None, None) => None,
+    };
+    // Without an alias, each room is a chat.
+    rooms.retain(|room| alias.is_some() || *of == Conversation::Room(room.summary.room));
+    let is_meant = |unsent: &&UnsentInChat| match &alias {
+        Some(alias) => unsent.last.peer.as_ref() == Some(alias),
+        None => unsent.last.room.map(Conversation::Room).as_ref() == Some(of),
+    };
+    let chat = Chat::list(rooms, unsent.iter().filter(is_meant).cloned().collect(), person.as_slice()).pop();
+    Ok(match (chat, alias) {
+        (Some(chat), Some(_)) => Some(chat),
+        (chat, None) => chat.filter(|chat| chat.listed),
+        (None, Some(alias)) => {
+            let own = client.whoami().await?;
+            Some(if own.alias == alias {
+                Chat::without_notes(alias, own.account)
+            } else {
+                Chat::empty(alias, person.as_ref())
+            })
+        }
+    })
 }
 
-async fn of_room(client: &Client, room: &RoomId, queued: &[Message]) -> Result<Option<Chat>, ClientError> {
-    let Some(room) = summary(client, room).await? else { return Ok(None) };
-    match room.peer.as_ref().map(|peer| peer.alias.clone()) {
-        Some(Some(alias)) => Ok(Some(with_person(client, alias, queued).await?)),
-        // A person whose alias is unknown is found only in the whole list.
-        Some(None) => Ok(Chat::list(vec![room], Vec::new(), &client.contacts().await?).pop()),
-        None => Ok(Chat::list(vec![room], Vec::new(), &[]).pop()),
-    }
+/// Returns the entry of a conversation.
+pub(super) async fn entry(client: &Client, of: &Conversation) -> Result<Option<Chat>, ClientError> {
+    one(client, of, &client.unsent_in_chats().await?).await
 }
 
-/// Returns a room, unless the vault does not list it.
-async fn summary(client: &Client, room: &RoomId) -> Result<Option<RoomSummary>, ClientError> {
-    match client.room(room).await {
-        Err(ClientError::RoomFault(RoomFault::Unknown(_))) => Ok(None),
-        found => found.map(Some),
+/// Returns the rooms as the list of chats has them: pinned ones first, and without those that were removed.
+pub(super) async fn rooms(client: &Client) -> Result<Vec<RoomSummary>, ClientError> {
+    let mut rooms = client.chat_rooms(None).await?;
+    rooms.retain(|room| !room.stands_in && (!room.removed || room.summary.draft.is_some()));
+    rooms.sort_by_key(|room| {
+        let used = room.summary.last.as_ref().map(|last| last.sent).or(room.cleared);
+        (room.summary.archived, !room.pinned, std::cmp::Reverse(used))
+    });
+    Ok(rooms.into_iter().map(|room| room.summary).collect())
+}
+
+/// Deletes the messages of a chat, and with `remove` its entry in the list.
+pub(super) async fn clear(
+    session: &VaultSession,
+    with: String,
+    remove: bool,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let client = session.client();
+    let conversation = resolve::conversation(session, &with, options.offline(true), output).await?;
+    let chat = entry(client, &conversation).await?;
+    let name = match &chat {
+        Some(chat) if chat.is_self => "your notes".to_owned(),
+        Some(Chat { name: Some(name), .. }) => format!("the chat {}", legible_line(&name.to_string())),
+        _ => format!("the chat {}", chat_key(&conversation)),
+    };
+    let is_member = |chat: &Chat| {
+        chat.kind != RoomKind::Direct
+            && matches!(chat.state, RoomState::Founding | RoomState::Active | RoomState::Waiting)
+    };
+    if remove && chat.as_ref().is_some_and(is_member) {
+        let message = format!("you are a member of {name}: leave it with `room leave` before you remove it");
+        return Err(Failure::usage("not-left", message));
     }
+    let what = if remove {
+        format!("Delete {name} with all messages")
+    } else {
+        format!("Delete all messages of {name}")
+    };
+    options.confirm(output, format!("{what} and files, on all your devices? This cannot be undone.")).await?;
+    let messages = client.clear_chat(&conversation, remove).await?;
+    output.line(Line::Cleared { with, messages, removed: remove }).await
 }

@@ -1,16 +1,17 @@
-//! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `archive`, `unread`, `retention`, `privacy`,
-//! `picture`.
+//! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `pin-chat`, `archive`, `unread`, `clear`,
+//! `lookup`, `retention`, `privacy`, `picture`.
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use posthouse_client::{Conversation, ConversationFlag, PrivacyChange, RoomSummary};
+use posthouse_client::{Conversation, ConversationFlag, PrivacyChange, RoomSummary, address};
+use posthouse_spec::Alias;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::values::{Retention, retention, switch};
-use super::{duration, files, picture};
+use super::values::{Retention, message_number, retention, switch};
+use super::{chats, duration, files, picture};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, PrivacyLine};
@@ -84,6 +85,10 @@ A dishonest program may keep the message."
         /// The draft. An empty text deletes it; without a text it is shown.
         #[arg(allow_hyphen_values = true)]
         text: Option<String>,
+        /// The message that the draft answers: its number in `history`. A text without it answers none.
+        #[arg(long, value_name = "MESSAGE", value_parser = message_number)]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        reply_to: Option<u64>,
     },
     /// Stops showing a conversation's messages as they arrive.
     #[command(
@@ -98,6 +103,20 @@ A dishonest program may keep the message."
         /// A duration such as 8h or 1w, or `off`. Without it the conversation is muted until you end it.
         #[arg(value_name = "TIME|off")]
         until: Option<String>,
+    },
+    /// Pins a chat to the top of the list.
+    #[command(
+        after_help = "Examples:\n  posthouse pin-chat Garden\n  posthouse pin-chat me\n  posthouse pin-chat Garden --off"
+    )]
+    #[schema(title = "chat | nothing")]
+    PinChat {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// Removes the pin.
+        #[arg(long)]
+        #[serde(default)]
+        off: bool,
     },
     /// Archives a conversation: it is listed after the others.
     #[command(after_help = "Examples:\n  posthouse archive Garden\n  posthouse archive Garden --off")]
@@ -122,6 +141,31 @@ A dishonest program may keep the message."
         #[arg(long)]
         #[serde(default)]
         off: bool,
+    },
+    /// Deletes all messages and files of a chat, on all your devices.
+    #[command(
+        after_help = "Examples:\n  posthouse clear bob@b.example\n  posthouse clear bob@b.example --remove\n\n\
+Other people keep theirs. Messages that wait to be sent stay."
+    )]
+    #[schema(title = "cleared")]
+    Clear {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// Also removes it from the list, until its next message. A group must be left first.
+        #[arg(long)]
+        #[serde(default)]
+        remove: bool,
+    },
+    /// Asks whether an address exists. Its owner is not notified.
+    #[command(
+        after_help = "Examples:\n  posthouse lookup bob@b.example\n  posthouse --json lookup bob@b.example | jq .exists"
+    )]
+    #[schema(title = "lookup")]
+    Lookup {
+        /// The address.
+        #[arg(value_parser = address)]
+        alias: Alias,
     },
     /// Shows or sets after how many days a conversation's messages are deleted from this vault.
     #[command(
@@ -218,12 +262,12 @@ impl ConversationCommand {
                 send_and_report(session, to, &[OutgoingAction::Send(&text)], options, output).await
             }
             Self::Disappear { with, after } => disappear(session, with, after, options, output).await,
-            Self::Draft { with, text } => {
-                let conversation = resolve::conversation(session, &with, local, output).await?;
-                if let Some(text) = &text {
-                    client.set_draft(&conversation, text).await?;
-                }
-                output.line(Line::Draft { text: client.draft(&conversation).await?, with }).await
+            Self::Draft { with, text, reply_to } => draft(session, with, text, reply_to, local, output).await,
+            Self::PinChat { with, off } => pin_chat(session, &with, !off, local, output).await,
+            Self::Clear { with, remove } => chats::clear(session, with, remove, options, output).await,
+            Self::Lookup { alias } => {
+                let account = client.look_up(&alias).await?;
+                output.line(Line::Lookup { alias, exists: account.is_some(), account }).await
             }
             Self::Mute { with, until } => {
                 let time = until.as_deref().map(duration::seconds).transpose()?;
@@ -270,6 +314,44 @@ impl ConversationCommand {
                 Box::pin(picture::run(session, with.as_deref(), to, local, output)).await
             }
         }
+    }
+}
+
+/// Shows a draft, after replacing its text or the message that it answers.
+async fn draft(
+    session: &VaultSession,
+    with: String,
+    text: Option<String>,
+    reply_to: Option<u64>,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let client = session.client();
+    let conversation = resolve::conversation(session, &with, options, output).await?;
+    // The text comes first, so that it is kept if the message was deleted meanwhile.
+    if let Some(text) = &text {
+        client.set_draft(&conversation, text).await?;
+    }
+    if text.is_some() || reply_to.is_some() {
+        client.set_draft_reply(&conversation, reply_to).await?;
+    }
+    let text = client.draft(&conversation).await?;
+    let reply_to = client.draft_reply(&conversation).await?;
+    output.line(Line::Draft { with, text, reply_to }).await
+}
+
+async fn pin_chat(
+    session: &VaultSession,
+    with: &str,
+    is_on: bool,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let conversation = resolve::conversation(session, with, options, output).await?;
+    session.client().pin_chat(&conversation, is_on).await?;
+    match chats::entry(session.client(), &conversation).await? {
+        Some(chat) => output.line(Line::Chat(Box::new(chat))).await,
+        None => Ok(()),
     }
 }
 

@@ -28,7 +28,12 @@ pub enum HistoryCommand {
     #[command(
         after_help = "Examples:\n  posthouse listen\n  posthouse --json listen | jq 'select(.type == \"message\")'"
     )]
-    Listen,
+    Listen {
+        /// Whether the reader knows the line `chats-changed`. An earlier version that follows this one does not.
+        #[arg(skip = true)]
+        #[serde(default)]
+        chats: bool,
+    },
     /// Shows unread messages.
     #[command(after_help = "Examples:\n  posthouse inbox\n  posthouse --json inbox --offline")]
     #[schema(title = "messages: [message]")]
@@ -53,7 +58,7 @@ pub enum HistoryCommand {
         /// The `local` of each message.
         locals: Vec<u64>,
     },
-    /// Lists the rooms, the last used first.
+    /// Lists the rooms: pinned ones first, then the last used.
     #[command(after_help = "Examples:\n  posthouse rooms\n  posthouse --json rooms | jq .unread")]
     #[schema(title = "rooms: [room]")]
     Rooms {
@@ -66,17 +71,22 @@ pub enum HistoryCommand {
         #[serde(default)]
         offline: bool,
     },
-    /// Lists the chats as a client shows them: groups, and one chat for all direct rooms with a person.
-    #[command(skip)]
+    /// Lists the chats: groups, people, your notes, and what waits for you in each.
+    #[command(
+        after_help = "Examples:\n  posthouse chats\n  posthouse --json chats | jq 'select(.failed > 0).key'"
+    )]
     #[schema(title = "chats: [chat]")]
     Chats {
         /// Only these chats, each named by its `key` or by the id of one of its rooms.
+        #[arg(skip)]
         #[serde(default)]
         only: Vec<String>,
         /// Leaves out this many chats, which an earlier page had.
+        #[arg(skip)]
         #[serde(default)]
         skip: usize,
         /// Shows what the vault holds without asking the relay first.
+        #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
@@ -236,14 +246,14 @@ impl HistoryCommand {
         output: &OutputSender,
     ) -> Result<(), Failure> {
         match self {
-            Self::Listen => events::follow(session, output).await,
+            Self::Listen { chats } => events::follow(session, chats, output).await,
             Self::Inbox { offline, mark_read, limit: _ } => {
                 inbox(session, mark_read, options.offline(offline), output).await
             }
             Self::MarkRead { locals } => Ok(session.client().mark_read(&locals).await?),
             Self::Rooms { offline, skip } => {
                 session.refresh(options.offline(offline), output).await?;
-                for room in session.client().rooms().await?.into_iter().skip(skip) {
+                for room in chats::rooms(session.client()).await?.into_iter().skip(skip) {
                     output.line(Line::Room(Box::new(room))).await?;
                 }
                 show_requests(session, options, output).await

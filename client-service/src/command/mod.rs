@@ -140,7 +140,7 @@ impl Request {
     pub fn nothing(&self) -> Option<&'static str> {
         Some(match self {
             Self::History(HistoryCommand::Inbox { .. }) => "Nothing new.",
-            Self::History(HistoryCommand::Rooms { .. }) => {
+            Self::History(HistoryCommand::Rooms { .. } | HistoryCommand::Chats { .. }) => {
                 "No chats yet. Write to somebody: `posthouse send bob@b.example Hello`"
             }
             Self::History(HistoryCommand::History { .. }) => "No messages.",
@@ -188,7 +188,7 @@ impl TimedRequest {
     /// The command fails. Output that was sent before stays valid.
     pub(crate) async fn run(self, session: &VaultSession, output: &OutputSender) -> Result<(), Failure> {
         // Events begin with `listening`.
-        let is_listen = matches!(self.request, Request::History(HistoryCommand::Listen));
+        let is_listen = matches!(self.request, Request::History(HistoryCommand::Listen { .. }));
         if let Some(warning) = recovery_code_warning(session.client()).await?.filter(|_| !is_listen) {
             output.line(warning).await?;
         }

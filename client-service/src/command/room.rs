@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Subcommand};
 use posthouse_client::{
-    ChangeState, ChangeStatus, Client, ClientError, NewRoom, PictureChange, ProfileChange, RoomChange, Who,
-    address,
+    ChangeState, ChangeStatus, Client, ClientError, NewRoom, PeerRef, PictureChange, ProfileChange,
+    RoomChange, ShownName, Who, address,
 };
 use posthouse_spec::client::http::Base64;
 use posthouse_spec::room::{Role, RoomKind};
@@ -17,7 +17,7 @@ use super::invite_link::InviteLinkCommand;
 use super::values::{Person, RoleName, SuiteName, read_picture};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
-use crate::output::line::{Line, RoomCreated, RoomDetails, RoomProfileLine};
+use crate::output::line::{Line, NamedPerson, RoomCreated, RoomDetails, RoomProfileLine};
 use crate::session::resolve;
 use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions};
 use crate::session::vault_session::{RequestOptions, VaultSession};
@@ -383,16 +383,34 @@ async fn show(
     let profile = client.room_profile(&id).await?;
     let mut changes = client.changes(&id).await?;
     changes.retain(|change| matches!(change.state, ChangeState::Waiting | ChangeState::Deciding));
+    let rules = client.room_rules(&id).await?;
+    let banned = rules.as_ref().map(|rules| rules.banned.clone()).unwrap_or_default();
+    let applicants = client.applicants(&id).await?.into_iter();
+    let applicants = applicants.map(|it| PeerRef { alias: Some(it.alias), account: it.account }).collect();
     let details = RoomDetails {
         description: profile.description,
         has_picture: profile.picture.is_some(),
         picture: profile.picture,
-        rules: client.room_rules(&id).await?,
+        rules,
+        banned: with_names(client, banned).await?,
+        applicants: with_names(client, applicants).await?,
         people: client.members(&id).await?,
         changes,
         room,
     };
     output.line(Line::RoomDetails(Box::new(details))).await
+}
+
+async fn with_names(client: &Client, people: Vec<PeerRef>) -> Result<Vec<NamedPerson>, ClientError> {
+    let mut named = Vec::with_capacity(people.len());
+    for peer in people {
+        let known = client.known_person(&peer.account).await?;
+        let known = known.filter(|known| known.alias.is_some() || known.name.is_some());
+        let address =
+            || peer.alias.as_ref().map(|alias| ShownName { name: alias.to_string(), address: None });
+        named.push(NamedPerson { shown: known.and_then(|known| known.shown).or_else(address), peer });
+    }
+    Ok(named)
 }
 
 /// Leaves a room. The client of another member commits the removal.

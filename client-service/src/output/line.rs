@@ -7,7 +7,7 @@ use posthouse_client::{
     AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, HistoryProgress, Join, Message,
     MessageReceipts, MessageState, MessageUpdate, Notice, PeerRef, Person, PersonProfile, Presence, Privacy,
     ReceiptUpdate, Report, Request, RevokedDevice, RoomLink, RoomMember, RoomProfile, RoomRules, RoomSummary,
-    SafetyNumber, Transfer, TypingUpdate, Whoami,
+    SafetyNumber, ShownName, Transfer, TypingUpdate, Whoami,
 };
 use posthouse_spec::client::http::{Base64, QuietTime, WakeHop};
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, Millis, RoomId};
@@ -88,6 +88,27 @@ pub enum Line {
         with: String,
         /// The text, if there is one.
         text: Option<String>,
+        /// The `local` of the message that it answers.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        reply_to: Option<u64>,
+    },
+    /// The messages of a chat were deleted. Printed by `clear`.
+    Cleared {
+        /// The conversation, as the command named it.
+        with: String,
+        /// Number of deleted messages.
+        messages: u64,
+        /// Whether the chat was also removed from the list.
+        removed: bool,
+    },
+    /// Whether an address exists. Printed by `lookup`.
+    Lookup {
+        /// The address.
+        alias: Alias,
+        /// Whether somebody has it.
+        exists: bool,
+        /// Their account.
+        account: Option<AccountId>,
     },
     /// A person, with the name and note that this account gave them. Printed by `contact`.
     Person(Box<Person>),
@@ -97,8 +118,16 @@ pub enum Line {
     Report(Box<AbuseReport>),
     /// A room. Printed by `rooms`, `mute`, `archive` and `unread`.
     Room(Box<RoomSummary>),
-    /// An entry of the list of chats. Returned by the method `chats`.
+    /// An entry of the list of chats. Printed by `chats` and `pin-chat`.
     Chat(Box<Chat>),
+    /// Entries of the list of chats have changed, on another device or by any command. A message that arrives is reported
+    /// as `message` instead. Printed by `listen`.
+    ChatsChanged {
+        /// The `key` of each chat to read again, with `chats` and `only`. If it is empty, read the whole list again.
+        chats: Vec<String>,
+        /// The `key` of each chat that has lost messages. Read its history again.
+        erased: Vec<String>,
+    },
     /// A new room. Printed by `room create`.
     RoomCreated(RoomCreated),
     /// A room with its rules and members. Printed by `room show`.
@@ -377,6 +406,22 @@ pub struct RoomDetails {
     pub people: Vec<RoomMember>,
     /// Changes that wait, oldest first.
     pub changes: Vec<ChangeStatus>,
+    /// The banned people of `rules`, with their names.
+    #[serde(default)]
+    pub banned: Vec<NamedPerson>,
+    /// The people who wait for this device to let them in, in the order in which they asked.
+    #[serde(default)]
+    pub applicants: Vec<NamedPerson>,
+}
+
+/// A person with the name to show.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamedPerson {
+    /// The person.
+    #[serde(flatten)]
+    pub peer: PeerRef,
+    /// Their name; `null` while this device knows neither a name nor the address.
+    pub shown: Option<ShownName>,
 }
 
 /// The profile of a room.

@@ -30,6 +30,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("typing", "Somebody types, or has stopped."),
     ("presence", "A contact was connected."),
     ("room-changed", "A room was created or joined, or its members changed."),
+    ("chats-changed", "Another device or a command has changed entries of the list of chats."),
     ("change", "A requested change of a room was done or refused, or waits for another reason than before."),
     ("applicant", "Somebody asks to be let into a room by an invite link."),
     ("join", "The state of a followed invite link has changed."),

@@ -218,6 +218,13 @@ impl Delivery<'_> {
         if matches!(self.to, Recipient::List(_)) {
             self.report_blocked().await?;
         }
+        // A note to self is complete at once if the account has no other device.
+        if matches!(&self.to, Recipient::Person(alias) if *alias == self.session.client().whoami().await?.alias)
+        {
+            for local in self.pending.clone() {
+                self.report_if_final(local).await?;
+            }
+        }
         Ok(())
     }
 

@@ -1,6 +1,6 @@
 //! Events of a live sync as output lines: for the `listen` that owns the vault, and for those that follow it.
 
-use posthouse_client::{Event, MessageState, Notice, Transfer};
+use posthouse_client::{ChangedChats, ChatChanges, Conversation, Event, MessageState, Notice, Transfer};
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 
@@ -9,13 +9,23 @@ use super::vault_session::{ConnectionState, VaultSession};
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
 use crate::output::line::{DeliveryLine, Line};
+use crate::view::chat_key;
 
-/// Reports the state of the connection, and every event until the receiver of the output is dropped.
-pub(crate) async fn follow(session: &VaultSession, output: &OutputSender) -> Result<(), Failure> {
+/// Maximum number of chats that `chats-changed` names. Reading the whole list is quicker than reading more one by one.
+const MAX_NAMED_CHATS: usize = 32;
+
+/// Reports the state of the connection, and every event until the receiver of the output is dropped. `chats` adds the changes
+/// of the list of chats.
+pub(crate) async fn follow(
+    session: &VaultSession,
+    chats: bool,
+    output: &OutputSender,
+) -> Result<(), Failure> {
     let live = session
         .live()
         .ok_or_else(|| Failure::new(Exit::Other, "not-live", "nothing is live here: run `listen` again"))?;
     let (mut events, transfers) = (live.events(), session.client().transfers());
+    let chats = if chats { Some(session.client().chat_changes().await?) } else { None };
     output.line(Line::Listening { owner: false }).await?;
     let state = live.state().borrow().clone();
     if let ConnectionState::Up { relay_url, caught_up } = state {
@@ -25,20 +35,34 @@ pub(crate) async fn follow(session: &VaultSession, output: &OutputSender) -> Res
         }
     }
     tokio::select! {
-        reported = report(&mut events, transfers, output) => reported,
+        reported = report(&mut events, transfers, chats, output) => reported,
         () = output.closed() => Ok(()),
     }
 }
 
-/// Reports every event, and the progress of transfers, until the live sync ends.
+/// Reports every event, the progress of transfers and the changes of chats, until the live sync ends.
 pub(crate) async fn report(
     events: &mut Receiver<Event>,
     transfers: Receiver<Transfer>,
+    chats: Option<ChatChanges>,
     output: &OutputSender,
 ) -> Result<(), Failure> {
     tokio::select! {
         reported = report_events(events, output) => reported,
         closed = transfers::report(transfers, output) => Err(closed),
+        reported = report_chats(chats, output) => reported,
+    }
+}
+
+async fn report_chats(changes: Option<ChatChanges>, output: &OutputSender) -> Result<(), Failure> {
+    let Some(mut changes) = changes else { return std::future::pending().await };
+    let keys = |chats: &[Conversation]| chats.iter().map(chat_key).collect::<Vec<_>>();
+    loop {
+        let ChangedChats { chats, erased, .. } = changes.next().await?;
+        // A chat that has lost its messages may have left the list.
+        let are_named = erased.is_empty() && chats.len() <= MAX_NAMED_CHATS;
+        let chats = if are_named { keys(&chats) } else { Vec::new() };
+        output.line(Line::ChatsChanged { chats, erased: keys(&erased) }).await?;
     }
 }
 

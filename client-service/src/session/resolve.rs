@@ -22,6 +22,9 @@ const FEWEST_LETTERS: usize = 3;
 /// Minimum length of the beginning of a room id, digits.
 const FEWEST_DIGITS: usize = 8;
 
+/// The name of the notes to self.
+const ME: &str = "me";
+
 /// Result of a search for a typed name.
 #[derive(Debug)]
 pub(crate) enum Named {
@@ -42,17 +45,38 @@ pub(crate) fn check_name(name: &str) -> Result<(), Failure> {
     Err(Failure::usage("name-is-address", message))
 }
 
-/// Returns the typed address, if it is one. An invalid one fails here, before the relay is asked.
+/// Returns the typed address, if it is one, and the own one for `me`. An invalid one fails here, before the relay is asked.
 ///
 /// # Errors
 /// The text has an `@`, is not an address, and is not the name of a room.
 pub(crate) async fn person(session: &VaultSession, named: &str) -> Result<Option<Alias>, Failure> {
+    if is_called(ME, named) {
+        return own_alias(session, named).await.map(Some);
+    }
     match address(named) {
         Ok(alias) => Ok(Some(alias)),
         Err(fault) if named.contains('@') && !fits_something(session, named).await? => {
             Err(ClientError::from(fault).into())
         }
         Err(_) => Ok(None),
+    }
+}
+
+/// Returns the own alias, unless a chat is called `me` too: anybody can give a group that name, and must not get the notes.
+async fn own_alias(session: &VaultSession, named: &str) -> Result<Alias, Failure> {
+    let client = session.client();
+    let own = client.whoami().await?.alias;
+    let mut others: Vec<String> = people(session, named).await?.iter().map(ToString::to_string).collect();
+    let rooms = client.rooms().await?;
+    others.extend(
+        rooms.iter().filter(|room| room.peer.is_none() && is_called(&label(room), named)).map(describe),
+    );
+    let lists = client.lists().await?.into_iter().filter(|list| is_called(&list.name, named));
+    others.extend(lists.map(|list| format!("the list {}", list.name)));
+    if others.is_empty() {
+        Ok(own)
+    } else {
+        Err(ambiguous(named, [own.to_string()].into_iter().chain(others)))
     }
 }
 

@@ -2,22 +2,26 @@
 
 use std::collections::HashMap;
 
-use posthouse_client::{Conversation, Message, Person, RoomState, RoomSummary, ShownName, legible_line};
-use posthouse_spec::room::RoomKind;
+use posthouse_client::{
+    ChatRoom, Conversation, Direction, MessageKind, MessageState, Person, RoomState, ShownName, UnsentInChat,
+    legible_line,
+};
+use posthouse_spec::room::{Role, RoomKind};
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
 use super::message::{MessageAction, MessageView};
 use super::serde_names::{self, chat_key};
 
-/// A group, or all direct rooms with one person.
+/// A group, all direct rooms with one person, or the notes to self.
+// A field with a default is absent if an earlier version has the vault open.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chat {
     /// Identifies it. Methods take it as `with` and `to`.
     #[serde(rename = "key", with = "serde_names::conversation")]
     pub with: Conversation,
-    /// Sort key: the list is in ascending order of these strings. The last used chat is first, archived ones are last.
-    /// Chats without messages have equal keys, and keep their order.
+    /// Sort key: the list is in ascending order of these strings. Pinned chats are first and archived ones last; within
+    /// each part the last used one is first. Chats without messages have equal keys, and keep their order.
     pub order: String,
     /// What it is called; `null` for a group without a name.
     pub name: Option<ShownName>,
@@ -34,7 +38,7 @@ pub struct Chat {
     pub state: RoomState,
     /// Reason of the state.
     pub reason: Option<String>,
-    /// Actions on its messages that its state rules out.
+    /// Actions on its messages that its state, its rules or the user's role rule out.
     pub disabled: Vec<MessageAction>,
     /// Number of members.
     pub members: u64,
@@ -42,57 +46,124 @@ pub struct Chat {
     pub unread: u64,
     /// Whether it was marked as unread.
     pub marked_unread: bool,
-    /// The last message.
+    /// The last message, also if it waits to be sent or has failed.
     pub last: Option<MessageView>,
     /// Time at which the other person of a direct chat was connected last.
     pub last_seen: Option<Millis>,
-    /// Time until which it is muted.
+    /// Time until which it is muted; `null` if that is over.
     pub muted_until: Option<Millis>,
     /// Whether it is archived.
     pub archived: bool,
     /// The unfinished text, or an empty one.
     pub draft: String,
+    /// The `local` of the message that the draft answers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub draft_reply_to: Option<u64>,
+    /// Whether it belongs in the list. `chats` with `only` also returns the chat with a person that was removed, or has
+    /// not begun.
+    #[serde(default = "yes")]
+    pub listed: bool,
+    /// Whether it is pinned to the top of the list.
+    #[serde(default)]
+    pub pinned: bool,
+    /// Whether these are the notes to self. Their `key` is the own alias.
+    #[serde(default)]
+    pub is_self: bool,
+    /// The user's role in a group: `member`, `admin` or `owner`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub role: Option<GroupRole>,
+    /// Whether the user can send a message. Not to a person who is blocked or deleted, not in a group that is over, and
+    /// not where the rules need a higher role.
+    #[serde(default = "yes")]
+    pub may_write: bool,
+    /// Number of unread messages that mention the user. They count even if the chat is muted.
+    #[serde(default)]
+    pub mentions: u64,
+    /// Number of people who wait for the user to let them in. Only the device that made the invite link has them.
+    #[serde(default)]
+    pub applicants: u64,
+    /// Number of own messages that have failed.
+    #[serde(default)]
+    pub failed: u64,
+    /// Whether the other person has neither accepted nor answered the first message, as far as this device knows.
+    #[serde(default)]
+    pub awaits_acceptance: bool,
+}
+
+/// A role in a group.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum GroupRole {
+    /// An ordinary member.
+    Member,
+    /// May remove people, and delete the messages of others.
+    Admin,
+    /// May also change roles.
+    Owner,
+}
+
+impl From<Role> for GroupRole {
+    fn from(role: Role) -> Self {
+        match role {
+            Role::Member => Self::Member,
+            Role::Admin => Self::Admin,
+            Role::Owner => Self::Owner,
+        }
+    }
+}
+
+/// A chat while its rooms are put together.
+struct Entry {
+    chat: Chat,
+    /// Time of its last message, even if that was cleared.
+    used: Option<Millis>,
+    /// Whether anything has come from the other person.
+    answered: bool,
 }
 
 impl Chat {
-    /// Returns the chats of these rooms, in the order of the list. `queued` are direct messages that have no room yet, and
-    /// `people` have the names.
+    /// Returns the chats of these rooms and unsent messages, in the order of the list. `people` have the names. Chats that
+    /// were removed are among them, but not `listed`.
     #[must_use]
-    pub fn list(rooms: Vec<RoomSummary>, queued: Vec<Message>, people: &[Person]) -> Vec<Self> {
+    pub fn list(rooms: Vec<ChatRoom>, unsent: Vec<UnsentInChat>, people: &[Person]) -> Vec<Self> {
         let people: HashMap<_, _> = people.iter().map(|person| (person.account, person)).collect();
         let person = |account: Option<AccountId>| people.get(&account?).copied();
-        let (mut chats, mut positions) = (Vec::<Self>::new(), HashMap::<String, usize>::new());
+        let (mut entries, mut positions) = (Vec::<Entry>::new(), HashMap::<String, usize>::new());
         for room in rooms {
-            let peer = person(room.peer.as_ref().map(|peer| peer.account));
-            let chat = Self::of_room(room, peer);
-            let position = *positions.entry(chat_key(&chat.with)).or_insert(chats.len());
-            match chats.get_mut(position) {
-                Some(known) => known.merge(chat),
-                None => chats.push(chat),
+            let peer = person(room.summary.peer.as_ref().map(|peer| peer.account));
+            let entry = Entry::of_room(room, peer);
+            let position = *positions.entry(chat_key(&entry.chat.with)).or_insert(entries.len());
+            match entries.get_mut(position) {
+                Some(known) => known.merge(entry),
+                None => entries.push(entry),
             }
         }
-        for message in queued {
-            let Some(alias) = message.peer.clone() else { continue };
-            let position = positions.get(&alias.to_string()).copied().unwrap_or_else(|| {
-                chats.push(Self::empty(alias, person(message.peer_account)));
-                chats.len() - 1
-            });
-            let chat = &mut chats[position];
-            let used = order(chat.archived, Some(message.sent));
-            if chat.rooms.is_empty() || used < chat.order {
-                (chat.order, chat.last) = (used, Some(message.into()));
-            }
+        for UnsentInChat { last, failed, .. } in unsent {
+            let last = MessageView::from(last);
+            let known = last.chat.as_ref().and_then(|with| positions.get(&chat_key(with)).copied());
+            let position = match (known, &last.peer) {
+                (Some(position), _) => position,
+                (None, Some(alias)) => {
+                    let chat = Self::empty(alias.clone(), person(last.peer_account));
+                    positions.insert(alias.to_string(), entries.len());
+                    entries.push(Entry { chat, used: None, answered: false });
+                    entries.len() - 1
+                }
+                (None, None) => continue,
+            };
+            entries[position].add_unsent(last, failed);
         }
+        let mut chats: Vec<Self> = entries.into_iter().map(Entry::finish).collect();
         chats.sort_by(|one, other| one.order.cmp(&other.order));
         chats
     }
 
-    /// Returns the chat with a person before its first message. It sorts before all others.
+    /// Returns the chat with a person before its first message. It sorts before all others that are not pinned.
     #[must_use]
     pub fn empty(alias: Alias, person: Option<&Person>) -> Self {
         Self {
             with: Conversation::With(alias.clone()),
-            order: order(false, Some(Millis(u64::MAX))),
+            order: order(Shelf::Ordinary, Some(Millis(u64::MAX))),
             name: person.and_then(|person| person.shown.clone()).or_else(|| Some(plain(alias.to_string()))),
             kind: RoomKind::Direct,
             alias: Some(alias),
@@ -109,6 +180,16 @@ impl Chat {
             muted_until: None,
             archived: false,
             draft: String::new(),
+            draft_reply_to: None,
+            listed: false,
+            pinned: false,
+            is_self: false,
+            role: None,
+            may_write: true,
+            mentions: 0,
+            applicants: 0,
+            failed: 0,
+            awaits_acceptance: false,
         }
     }
 
@@ -127,48 +208,114 @@ impl Chat {
         message.actions.contains(&action) && !self.disabled.contains(&action)
     }
 
-    fn of_room(room: RoomSummary, person: Option<&Person>) -> Self {
+    /// Returns the chat of the notes to self before the first one.
+    #[must_use]
+    pub fn without_notes(alias: Alias, account: AccountId) -> Self {
+        let disabled = vec![MessageAction::Receipts];
+        Self { account: Some(account), members: 1, is_self: true, disabled, ..Self::empty(alias, None) }
+    }
+
+    /// Returns the number of unread messages that ask for attention: in a muted chat only those that mention the user.
+    #[must_use]
+    pub fn attention(&self) -> u64 {
+        if self.muted_until.is_some() { self.mentions } else { self.unread }
+    }
+}
+
+impl Entry {
+    fn of_room(listed: ChatRoom, person: Option<&Person>) -> Self {
+        let (may_write, disabled) = (may_write(&listed), disabled(&listed));
+        let room = listed.summary;
         let account = room.peer.as_ref().map(|peer| peer.account);
         let alias = room.peer.and_then(|peer| peer.alias);
         let address = alias.as_ref().map(ToString::to_string);
         let given = room.name.map(|name| legible_line(name.trim())).filter(|name| !name.trim().is_empty());
         let name = given.or(address).or_else(|| account.map(|account| account.to_string()));
-        Self {
+        let used = room.last.as_ref().map(|last| last.sent).or(listed.cleared);
+        let draft = room.draft.unwrap_or_default();
+        let chat = Chat {
             with: alias.clone().map_or(Conversation::Room(room.room), Conversation::With),
-            order: order(room.archived, room.last.as_ref().map(|last| last.sent)),
+            order: String::new(),
             name: person.and_then(|person| person.shown.clone()).or_else(|| name.map(plain)),
             kind: room.kind,
             alias,
             account,
-            rooms: vec![room.room],
+            // Messages and events of the notes name their room.
+            rooms: if listed.stands_in && !listed.is_self { Vec::new() } else { vec![room.room] },
             state: room.state,
             reason: room.reason,
-            disabled: if is_in_use(room.state) { Vec::new() } else { MessageAction::WRITING.to_vec() },
-            members: room.members,
+            disabled,
+            members: if listed.stands_in { 2 - u64::from(listed.is_self) } else { room.members },
             unread: room.unread,
             marked_unread: room.marked_unread,
             last: room.last.map(MessageView::from),
             last_seen: room.last_seen,
             muted_until: room.muted_until,
             archived: room.archived,
-            draft: room.draft.unwrap_or_default(),
-        }
+            listed: !listed.removed || !draft.is_empty(),
+            draft,
+            draft_reply_to: listed.draft_reply_to,
+            pinned: listed.pinned && !room.archived,
+            is_self: listed.is_self,
+            role: listed.role.map(GroupRole::from),
+            may_write,
+            mentions: listed.mentions,
+            applicants: if is_in_use(room.state) { listed.applicants } else { 0 },
+            failed: 0,
+            awaits_acceptance: false,
+        };
+        Self { chat, used, answered: listed.answered }
     }
 
     /// Adds another direct room with the same person. Settings belong to the person, so both have the same.
-    fn merge(&mut self, other: Self) {
-        if (!is_in_use(other.state), &other.order) < (!is_in_use(self.state), &self.order) {
-            (self.state, self.reason, self.disabled) = (other.state, other.reason, other.disabled);
-            self.members = other.members;
+    fn merge(&mut self, Self { chat: other, used, answered }: Self) {
+        let chat = &mut self.chat;
+        if (is_in_use(other.state), used) > (is_in_use(chat.state), self.used) {
+            (chat.state, chat.reason, chat.disabled) = (other.state, other.reason, other.disabled);
+            (chat.members, chat.may_write) = (other.members, other.may_write);
         }
-        if other.last.as_ref().map(|last| &last.order) > self.last.as_ref().map(|last| &last.order) {
-            self.last = other.last;
+        chat.unread += other.unread;
+        chat.mentions += other.mentions;
+        chat.listed |= other.listed;
+        chat.rooms.extend(other.rooms);
+        self.answered |= answered;
+        self.used = self.used.max(used);
+        self.offer_last(other.last);
+    }
+
+    fn add_unsent(&mut self, last: MessageView, failed: u64) {
+        self.chat.failed += failed;
+        self.chat.listed = true;
+        self.used = self.used.max(Some(last.sent));
+        self.offer_last(Some(last));
+    }
+
+    fn offer_last(&mut self, message: Option<MessageView>) {
+        if message.as_ref().map(|last| &last.order) > self.chat.last.as_ref().map(|last| &last.order) {
+            self.chat.last = message;
         }
-        if other.order < self.order {
-            self.order = other.order;
+    }
+
+    fn finish(self) -> Chat {
+        let Self { chat, used, answered } = self;
+        let shelf = match (chat.archived, chat.pinned) {
+            (true, _) => Shelf::Archived,
+            (false, true) => Shelf::Pinned,
+            (false, false) => Shelf::Ordinary,
+        };
+        let has_written = chat.last.as_ref().is_some_and(|last| {
+            last.direction == Direction::Out
+                && last.kind == MessageKind::Text
+                && last.state != MessageState::Failed
+        });
+        let is_with_another = chat.kind == RoomKind::Direct && !chat.is_self;
+        // A chat that so far has only a draft is being written in.
+        let is_new = chat.rooms.is_empty() && !chat.draft.is_empty();
+        Chat {
+            order: order(shelf, used.or(is_new.then_some(Millis(u64::MAX)))),
+            awaits_acceptance: is_with_another && chat.may_write && has_written && !answered,
+            ..chat
         }
-        self.unread += other.unread;
-        self.rooms.extend(other.rooms);
     }
 }
 
@@ -176,11 +323,52 @@ fn is_in_use(state: RoomState) -> bool {
     matches!(state, RoomState::Active | RoomState::Founding)
 }
 
+fn may_write(room: &ChatRoom) -> bool {
+    let is_open = match room.summary.state {
+        // The message waits until this device is let in.
+        RoomState::Active | RoomState::Founding | RoomState::Waiting => true,
+        // The next message to a person makes a new room.
+        RoomState::Broken => room.summary.kind == RoomKind::Direct,
+        RoomState::Left | RoomState::Removed => false,
+    };
+    is_open && !room.unreachable && room.rules.as_ref().is_none_or(|rules| room.role >= Some(rules.write))
+}
+
+fn disabled(room: &ChatRoom) -> Vec<MessageAction> {
+    if !is_in_use(room.summary.state) || room.unreachable {
+        return MessageAction::WRITING.to_vec();
+    }
+    if room.is_self {
+        return vec![MessageAction::Receipts];
+    }
+    let (Some(role), Some(rules)) = (room.role, &room.rules) else { return Vec::new() };
+    let least = [
+        (MessageAction::Reply, rules.write),
+        (MessageAction::Edit, rules.write),
+        (MessageAction::Retry, rules.write),
+        (MessageAction::Pin, rules.change),
+        (MessageAction::Moderate, Role::Admin),
+    ];
+    least.into_iter().filter_map(|(action, least)| (role < least).then_some(action)).collect()
+}
+
 /// Returns a name that needs no address beside it.
 fn plain(name: String) -> ShownName {
     ShownName { name, address: None }
 }
 
-fn order(is_archived: bool, last_used: Option<Millis>) -> String {
-    format!("{}{:016x}", u8::from(is_archived), u64::MAX - last_used.map_or(0, |time| time.0))
+fn yes() -> bool {
+    true
+}
+
+/// A part of the list, in its order.
+#[derive(Clone, Copy)]
+enum Shelf {
+    Pinned,
+    Ordinary,
+    Archived,
+}
+
+fn order(shelf: Shelf, last_used: Option<Millis>) -> String {
+    format!("{}{:016x}", shelf as u8, u64::MAX - last_used.map_or(0, |time| time.0))
 }

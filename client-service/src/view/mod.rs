@@ -10,7 +10,7 @@ mod serde_names;
 #[cfg(test)]
 mod tests;
 
-pub use chat::Chat;
+pub use chat::{Chat, GroupRole};
 pub use message::{MessageAction, MessageContent, MessageView, Progress, ReactionGroup};
 pub use poll::{Poll, PollAnswer};
 pub use serde_names::chat_key;

@@ -1,6 +1,6 @@
 //! Tests of the views, on rooms and messages as the vault returns them.
 
-use posthouse_client::{Message, Person, RoomState, RoomSummary};
+use posthouse_client::{ChatRoom, Message, Person, RoomState};
 use serde_json::{Value, json};
 
 use super::MessageAction::{
@@ -39,7 +39,7 @@ fn file(once: bool) -> Value {
     json!([{ "number": 1, "name": "rose.jpg", "media_type": "image/jpeg", "size": 9, "once": once }])
 }
 
-fn room(number: u64, fields: &Value) -> RoomSummary {
+fn room(number: u64, fields: &Value) -> ChatRoom {
     let room = json!({
         "room": id(number), "kind": "group", "state": "active", "members": 3, "epoch": 1, "suite": "0x004e",
         "hub": "a.example", "unread": 0
@@ -47,12 +47,12 @@ fn room(number: u64, fields: &Value) -> RoomSummary {
     serde_json::from_value(with(room, fields)).unwrap()
 }
 
-fn with_bob(number: u64, fields: &Value) -> RoomSummary {
+fn with_bob(number: u64, fields: &Value) -> ChatRoom {
     let direct = json!({ "kind": "direct", "peer": { "alias": "bob@b.example", "account": id(2) } });
     room(number, &with(direct, fields))
 }
 
-fn list(rooms: Vec<RoomSummary>) -> Vec<Chat> {
+fn list(rooms: Vec<ChatRoom>) -> Vec<Chat> {
     Chat::list(rooms, Vec::new(), &[])
 }
 
@@ -193,7 +193,9 @@ fn the_last_used_chat_is_first_and_archived_ones_are_last() {
 #[test]
 fn a_queued_message_counts_before_it_has_a_room() {
     let queued = |peer: &str, sent: u64| {
-        own(&json!({ "peer": peer, "room": null, "state": "queued", "local": sent, "sent": sent })).message
+        let last =
+            own(&json!({ "peer": peer, "room": null, "state": "queued", "local": sent, "sent": sent }));
+        serde_json::from_value(json!({ "last": last.message, "failed": 0 })).unwrap()
     };
     let rooms = vec![room(1, &json!({ "last": last(20) })), with_bob(2, &json!({ "last": last(10) }))];
     let chats = Chat::list(rooms, vec![queued("bob@b.example", 30), queued("new@b.example", 15)], &[]);

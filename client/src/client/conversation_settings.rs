@@ -17,10 +17,12 @@ use crate::error::{ClientError, VaultError};
 use crate::model::message::Conversation;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::facts::settle;
+use crate::rooms::notes;
 use crate::rooms::room_events::OwnChange;
 use crate::vault::account::records;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing};
+use crate::vault::messages::actions;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::people::contacts;
 use crate::vault::rooms::facts::Subject;
@@ -94,6 +96,53 @@ impl Client {
         self.set_record(&name, (!text.is_empty()).then(|| serde_json::Value::from(text).to_string())).await
     }
 
+    /// Returns the local number of the message that the draft of a conversation answers.
+    ///
+    /// # Errors
+    /// There is no such conversation, or the vault cannot be read.
+    pub async fn draft_reply(&self, of: &Conversation) -> Result<Option<u64>, ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        let within = conversation_key(reader.db()?, of).await?;
+        let record = records::find(reader.db()?, &format!("draft-reply/{within}")).await?;
+        let id = record.and_then(|record| serde_json::from_str(&record.value?).ok());
+        let Some(id) = id else { return Ok(None) };
+        let answered = actions::target(reader.db()?, &within, &id).await?;
+        Ok(answered.filter(|answered| answered.is_text && !answered.deleted).map(|answered| answered.local))
+    }
+
+    /// Sets the message that the draft of a conversation answers, by its local number, or removes it.
+    ///
+    /// # Errors
+    /// There is no such conversation, it has no such message, the message cannot be answered, or the vault cannot be
+    /// written.
+    pub async fn set_draft_reply(&self, of: &Conversation, local: Option<u64>) -> Result<(), ClientError> {
+        let within = conversation_key(self.0.vault.read().await?.db()?, of).await?;
+        let name = format!("draft-reply/{within}");
+        let Some(local) = local else { return self.clear_record(&name).await };
+        let (message, id, _) = self.sent_message(local).await?;
+        let found = message.peer_account.map(ConversationId::Peer).or(message.room.map(ConversationId::Room));
+        if found != Some(within) {
+            return Err(ClientError::UnknownMessage(local));
+        }
+        let value = Some(format!("\"{id}\""));
+        let stored = records::find(self.0.vault.read().await?.db()?, &name).await?;
+        if stored.and_then(|record| record.value) == value {
+            Ok(())
+        } else {
+            self.set_record(&name, value).await
+        }
+    }
+
+    /// Deletes a record that all devices of this account share, if it has a value.
+    async fn clear_record(&self, name: &str) -> Result<(), ClientError> {
+        let stored = records::find(self.0.vault.read().await?.db()?, name).await?;
+        if stored.is_some_and(|record| record.value.is_some()) {
+            self.set_record(name, None).await
+        } else {
+            Ok(())
+        }
+    }
+
     /// Sets a record that all devices of this account share.
     pub(super) async fn set_record(&self, name: &str, value: Option<String>) -> Result<(), ClientError> {
         let mut tx = self.0.vault.begin().await?;
@@ -114,6 +163,9 @@ impl Client {
         let mut tx = ClientTx::begin(&self.0).await?;
         let within = conversation_key(tx.vault.db()?, of).await?;
         let (to, room) = match within {
+            ConversationId::Peer(peer) if peer == tx.owner.account.id() => {
+                (To::Person(tx.owner.alias.clone()), notes::room_of(tx.owner))
+            }
             ConversationId::Peer(peer) => {
                 let to = alias_of(tx.vault.db()?, of, &peer).await?;
                 if let To::Person(alias) = &to {
@@ -167,7 +219,7 @@ fn draft_of(within: &ConversationId) -> String {
 pub enum ConversationFlag {
     /// Muted for a number of seconds, or permanently if none is given.
     Muted(Option<u64>),
-    /// Archived: listed after the other conversations.
+    /// Archived: listed after the other conversations, and no longer pinned.
     Archived,
     /// Marked as unread.
     Unread,
@@ -207,6 +259,9 @@ impl Client {
             ConversationFlag::Muted(None) => NEVER.0.to_string(),
             ConversationFlag::Archived | ConversationFlag::Unread => "true".to_owned(),
         };
+        if on && shelf == ConversationFlag::Archived {
+            self.clear_record(&format!("pinned/{within}")).await?;
+        }
         self.set_record(&shelf.record(&within), on.then_some(value)).await
     }
 

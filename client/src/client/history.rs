@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::BufReader;
 use std::path::Path;
 
-use posthouse_spec::{AccountId, Millis, RoomId};
+use posthouse_spec::{AccountId, Alias, Millis, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
@@ -18,6 +18,7 @@ use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;
 use crate::text::encoding::Utf8Reader;
+use crate::vault::account::owner;
 use crate::vault::delivery::receipts;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;
@@ -252,6 +253,7 @@ impl Client {
     /// Returns the title of a conversation.
     async fn title(&self, scope: &Scope) -> Result<String, ClientError> {
         Ok(match scope {
+            Scope::Peer(account) if *account == self.0.owner.account.id() => "Note to self".to_owned(),
             Scope::Peer(account) => {
                 let (alias, _) =
                     contacts::alias_and_standing(self.0.vault.read().await?.db()?, account).await?;
@@ -366,7 +368,7 @@ async fn scope_of(db: &mut SqliteConnection, of: &Conversation) -> Result<(Scope
     Ok(match of {
         Conversation::Room(room) => (Scope::Room(*room), room::by_id(db, room).await?.is_some()),
         Conversation::With(alias) => {
-            let peer = contacts::by_alias(db, alias).await?.map(|contact| contact.account.id());
+            let peer = account_of(db, alias).await?;
             (pages::with(db, alias, peer).await?, peer.is_some())
         }
     })
@@ -380,11 +382,17 @@ pub(super) async fn conversation_key(
 ) -> Result<ConversationId, ClientError> {
     let found = match of {
         Conversation::Room(room) => room::by_id(db, room).await?.map(|row| row.conversation()),
-        Conversation::With(alias) => {
-            contacts::by_alias(db, alias).await?.map(|contact| ConversationId::Peer(contact.account.id()))
-        }
+        Conversation::With(alias) => account_of(db, alias).await?.map(ConversationId::Peer),
     };
     found.ok_or_else(|| unknown(of))
+}
+
+/// Returns the account of a known person, or this account for its own alias.
+async fn account_of(db: &mut SqliteConnection, alias: &Alias) -> Result<Option<AccountId>, VaultError> {
+    match contacts::named(db, alias).await? {
+        Some((account, _)) => Ok(Some(account)),
+        None => owner::account_of(db, alias).await,
+    }
 }
 
 /// Returns the peer's account of an imported message.

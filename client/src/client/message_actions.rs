@@ -22,9 +22,9 @@ use crate::rooms::message_actions::do_own;
 use crate::vault::account::records;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing};
-use crate::vault::messages::actions;
 use crate::vault::messages::actions::{ActionKind, ActionRow};
 use crate::vault::messages::retention::ConversationId;
+use crate::vault::messages::{actions, notes};
 use crate::vault::rooms::room;
 
 impl Client {
@@ -272,6 +272,7 @@ async fn apply_and_queue(
     let within = conversation(message)?;
     let room = match &within {
         ConversationId::Room(room) => Some(*room),
+        ConversationId::Peer(peer) if *peer == own => Some(notes::room_id(&own)),
         ConversationId::Peer(peer) => room::direct(tx.vault.db()?, peer).await?.map(|row| row.room),
     };
     let content = content.to_cbor();

@@ -8,6 +8,7 @@ mod abuse_report;
 mod account_deletion;
 mod backup;
 mod broadcast_lists;
+mod chats;
 mod consent;
 mod contacts;
 mod conversation_settings;
@@ -38,6 +39,7 @@ use tokio::sync::{Mutex, mpsc};
 use zeroize::Zeroizing;
 
 pub use self::abuse_report::AbuseReport;
+pub use self::chats::ChatChanges;
 pub use self::conversation_settings::ConversationFlag;
 pub use self::enrolment::{NewDevice, Recovered, Recovery};
 pub use self::files::{FileToSend, StoredFiles};
@@ -497,7 +499,7 @@ fn summary(listed: ListedRoom, last: Option<Message>) -> RoomSummary {
         reason: row.reason,
         retention_days: listed.retention_days,
         last_seen: listed.last_seen,
-        muted_until: listed.muted_until,
+        muted_until: listed.muted_until.filter(|until| *until > clock::now()),
         archived: listed.archived,
         marked_unread: listed.marked_unread,
         draft: listed.draft,

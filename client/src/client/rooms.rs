@@ -15,6 +15,7 @@ use crate::model::room_summary::RoomRules;
 use crate::model::room_summary::RoomState;
 use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
+use crate::rooms::notes::keep_if_alone;
 use crate::rooms::{after_commit, closed, create, decisions, leaving, profile};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
@@ -238,7 +239,8 @@ impl Client {
         self.finish(tx).await
     }
 
-    pub(super) async fn finish(&self, tx: ClientTx<'_>) -> Result<(), ClientError> {
+    pub(super) async fn finish(&self, mut tx: ClientTx<'_>) -> Result<(), ClientError> {
+        keep_if_alone(&mut tx).await?;
         // The events are dropped: the caller knows what it did.
         tx.commit().await?;
         self.0.signals.connection.notify_one();

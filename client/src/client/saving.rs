@@ -23,7 +23,7 @@ use crate::rooms::undecrypted::ask_for_file;
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::uploads;
 use crate::vault::messages::message;
-use crate::vault::rooms::members;
+use crate::vault::rooms::{members, room};
 
 impl Client {
     /// Downloads a file of a message, if it is not on this device, and saves it. Files of a message have
@@ -137,8 +137,10 @@ impl Client {
     /// There is no such file, or the vault cannot be written.
     pub async fn request_file(&self, local: u64, number: u64) -> Result<(), ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
-        let Some(room) = message.room else { return Ok(()) };
         let mut tx = ClientTx::begin(&self.0).await?;
+        let is_note = message.peer_account == Some(tx.owner.account.id());
+        let room = if is_note { room::device_room(tx.vault.db()?).await? } else { message.room };
+        let Some(room) = room else { return self.finish(tx).await };
         ask_for_file(&mut tx, &room, file.blob).await?;
         self.finish(tx).await
     }

@@ -37,11 +37,11 @@ use crate::vault::rooms::{facts, members, room};
 const NOT_LET_IN: &str = "waiting for a member to let this device in";
 
 impl Client {
-    /// Queues a text for a person. A sync sends it, and creates the direct room if there is none.
+    /// Queues a text for a person. A sync sends it, and creates the direct room if there is none. A text for the
+    /// own alias is a note to self, which only the account's other devices get.
     ///
     /// # Errors
-    /// The text is too long, the person is blocked, deleted or this account itself, or the vault cannot be
-    /// written.
+    /// The text is too long, the person is blocked or deleted, or the vault cannot be written.
     ///
     /// # Examples
     /// ```
@@ -205,6 +205,9 @@ impl Client {
             let room = message.room.ok_or(ClientError::UnknownMessage(message.local))?;
             return Ok(To::Room(room));
         };
+        if *peer == self.0.owner.account.id() {
+            return Ok(To::Person(self.0.owner.alias.clone()));
+        }
         let mut reader = self.0.vault.read().await?;
         alias_of(reader.db()?, peer).await
     }
@@ -237,6 +240,9 @@ pub(super) async fn store_outgoing(
         let timer = facts::find(db, within, &Subject::Timer).await?.and_then(|fact| fact.value);
         body.expiry = timer.map(Expiry::AfterReading);
         finish_draft(db, within, &body.text, now).await?;
+        if let Some(answered) = &body.in_reply_to {
+            finish_draft_reply(db, within, answered, now).await?;
+        }
     }
     body.mentions = mentions(tx, to, &body.text).await?;
     let (own, now) = (tx.owner.account.id(), tx.now);
@@ -267,6 +273,18 @@ async fn finish_draft(
     Ok(())
 }
 
+/// Deletes the draft's reference to a message that is being answered.
+async fn finish_draft_reply(
+    db: &mut SqliteConnection,
+    within: &ConversationId,
+    answered: &MessageId,
+    now: Millis,
+) -> Result<(), VaultError> {
+    let name = format!("draft-reply/{within}");
+    let stored = records::find(&mut *db, &name).await?.and_then(|record| record.value);
+    if stored == Some(format!("\"{answered}\"")) { records::clear(db, &name, now).await } else { Ok(()) }
+}
+
 /// Returns an account's current alias. An alias that has passed to another account does not count.
 async fn alias_of(db: &mut SqliteConnection, peer: &AccountId) -> Result<To, ClientError> {
     let (alias, _) = contacts::alias_and_standing(db, peer).await?;
@@ -283,7 +301,7 @@ pub(super) fn check_length(text: &str) -> Result<(), ClientError> {
 /// Checks that this account may write to a person.
 pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
     if *alias == tx.owner.alias {
-        return Err(ClientError::OwnAlias(alias.clone()));
+        return Ok(());
     }
     match contacts::named(tx.vault.db()?, alias).await? {
         Some((_, Relationship::Blocked)) => Err(ClientError::Blocked(alias.clone())),
@@ -316,6 +334,7 @@ async fn introduce(
     within: Option<&ConversationId>,
 ) -> Result<(), ClientError> {
     match within {
+        Some(ConversationId::Peer(peer)) if *peer == tx.owner.account.id() => return Ok(()),
         Some(ConversationId::Peer(peer)) if !message::has_written(tx.vault.db()?, peer).await? => {
             return Ok(());
         }
@@ -340,6 +359,7 @@ async fn introduce(
 async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
     Ok(match to {
         To::Room(room) => Some(ConversationId::Room(*room)),
+        To::Person(alias) if *alias == tx.owner.alias => Some(ConversationId::Peer(tx.owner.account.id())),
         To::Person(alias) => {
             contacts::named(tx.vault.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
         }

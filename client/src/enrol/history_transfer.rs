@@ -28,7 +28,7 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::message_actions;
+use crate::rooms::{clearing, message_actions};
 use crate::vault::account::history_transfers;
 use crate::vault::account::history_transfers::{IncomingHistory, OutgoingHistory, Wanted};
 
@@ -141,6 +141,7 @@ async fn store_chunk(
     let (above, below) = (chunk.below.unwrap_or_default(), taken.wanted.below);
     history_transfers::settle(tx.vault.db()?, above, below).await?;
     message_actions::catch_up_between(&mut tx, above, below).await?;
+    clearing::catch_up_between(&mut tx, above, below).await?;
     let next = history_chunk::remaining(&taken.wanted, chunk);
     match &next {
         Some(wanted) => history_transfers::set_progress(tx.vault.db()?, wanted).await?,

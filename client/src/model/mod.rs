@@ -4,6 +4,7 @@
 pub(crate) mod address;
 pub(crate) mod body;
 pub(crate) mod broadcast_list;
+pub(crate) mod chat;
 pub(crate) mod device;
 pub(crate) mod event;
 pub(crate) mod file;

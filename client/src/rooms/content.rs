@@ -13,8 +13,8 @@ use super::authorship::Authorship;
 use super::client_tx::ClientTx;
 use super::undecrypted::ResendOutcome;
 use super::{
-    authorship, device_room, device_room_history, facts, leaving, message_actions, profile, room_events,
-    slots, timers, undecrypted,
+    authorship, clearing, device_room, device_room_history, facts, leaving, message_actions, notes, profile,
+    room_events, slots, timers, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -107,6 +107,11 @@ async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed
     if room.kind == RoomKind::Own {
         return match content.as_own_history() {
             Some(Ok(said)) => device_room_history::take(tx, message, said).await,
+            None if *sender == tx.owner.account.id() && notes::is_note(&content) => {
+                let mut notes = notes::room_of(tx.owner);
+                let note = Unattributed { room: notes.room, ..message.clone() };
+                Box::pin(store(tx, &mut notes, &note)).await
+            }
             _ => device_room::take(tx, message, &content).await,
         };
     }
@@ -230,6 +235,9 @@ async fn put(
     let now = tx.now;
     // The same id again is a message that its sender sealed twice, because it could not know of the first.
     let Some(local) = message::insert_incoming(tx.vault.db()?, &stored, now).await? else { return Ok(()) };
+    if !clearing::catch_up(tx, &room.conversation(), local).await? {
+        return Ok(());
+    }
     if !theirs {
         return Ok(tx.emit_message(local).await?);
     }

@@ -13,6 +13,7 @@ use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, Millis, RoomId};
 use serde::de::DeserializeOwned;
 
+use super::clearing;
 use super::client_tx::ClientTx;
 use super::create::create_local;
 use super::devices;
@@ -165,6 +166,12 @@ pub(crate) async fn hear(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), C
         tracing::info!(kind, "received an invalid record from another own device");
         return Ok(());
     }
+    // Of two devices that have cleared a chat at once, both count. Records are sent again when a device joins.
+    if record.name.starts_with(clearing::PREFIX)
+        && records::find(tx.vault.db()?, &record.name).await?.as_ref() != Some(record)
+    {
+        clearing::follow(tx, record, clearing::EVERYTHING).await?;
+    }
     // Of two devices that have read a message, the first one counts, although its record is older.
     if records::merge(tx.vault.db()?, record).await? || record.name.starts_with("expiry/") {
         apply(tx, record).await?;
@@ -179,10 +186,11 @@ fn is_valid(record: &Record) -> bool {
     let fits = match record.name.split_once('/').map_or(record.name.as_str(), |(kind, _)| kind) {
         "contact" => json::<[u8; 2]>(value).is_some_and(|said| said.iter().all(|said| *said <= 1)),
         "privacy" => json::<[Option<u8>; 3]>(value).is_some(),
-        "name" | "note" | "draft" | "device" => json::<String>(value).is_some(),
+        "name" | "note" | "draft" | "draft-reply" | "device" => json::<String>(value).is_some(),
         "muted" | "read" | "expiry" | "retention" => {
             json::<u64>(value).is_some_and(|said| Millis(said) <= LATEST)
         }
+        "cleared" => clearing::read(record).is_some(),
         "list" => json::<Vec<Alias>>(value).is_some(),
         "profile" => json::<PersonProfile>(value).is_some(),
         _ => json::<serde_json::Value>(value).is_some(),

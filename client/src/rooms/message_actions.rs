@@ -9,6 +9,7 @@ use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, MessageId};
 
 use super::client_tx::ClientTx;
+use super::notes;
 use crate::error::ClientError;
 use crate::model::event::{Event, MessageUpdate, MessageUpdateKind};
 use crate::vault::messages::actions::{ActionKind, ActionRow};
@@ -16,7 +17,6 @@ use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{actions, message};
 use crate::vault::people::contacts;
-use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
 
 /// Maximum number of actions in one conversation whose target is missing.
@@ -112,7 +112,7 @@ pub(crate) async fn catch_up_between(
     below: u64,
 ) -> Result<(), ClientError> {
     for (room, id) in actions::targets_between(tx.vault.db()?, above, below).await? {
-        if let Some(room) = room::by_id(tx.vault.db()?, &room).await? {
+        if let Some(room) = notes::or_room(tx, &room).await? {
             catch_up(tx, &room, &id).await?;
         }
     }

@@ -9,11 +9,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use posthouse_crypto::message_id;
-use posthouse_spec::Number;
 use posthouse_spec::cbor::{Cbor as _, Octets};
 use posthouse_spec::client::socket::{Refused, Submit};
 use posthouse_spec::client::{Refusal, Up};
 use posthouse_spec::limits::SUBMIT_WINDOW;
+use posthouse_spec::{Number, RoomId};
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
@@ -23,13 +23,15 @@ use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
 use crate::model::message::MessageState;
+use crate::rooms::client_tx::ClientTx;
 use crate::rooms::desync;
+use crate::rooms::notes::keep_if_alone;
 use crate::vault::Tx;
 use crate::vault::account::owner;
 use crate::vault::delivery::outbox::{Outgoing, PendingMessage};
 use crate::vault::delivery::{outbox, sent_ciphertexts};
 use crate::vault::messages::message::EncryptedForm;
-use crate::vault::messages::{expiry, message, order};
+use crate::vault::messages::{expiry, message, notes, order};
 use crate::vault::rooms::{rejoins, room};
 
 /// How long the decision that ended an epoch may take through the mailbox before the relay is asked for it, milliseconds.
@@ -282,6 +284,7 @@ pub(super) async fn seal(
     emitter: &Emitter,
     limit: u32,
 ) -> Result<Vec<Outgoing>, ClientError> {
+    keep_notes(context, emitter).await?;
     if outbox::sealable(context.vault.read().await?.db()?, 1).await?.is_empty() {
         return Ok(Vec::new());
     }
@@ -305,7 +308,7 @@ pub(super) async fn seal(
             Ok(outgoing) => {
                 last = outgoing.number;
                 if item.shown {
-                    events.push(Event::Sealed { local: item.local, room: item.room });
+                    events.push(Event::Sealed { local: item.local, room: shown_in(context, &item) });
                 }
                 sealed.push(outgoing);
             }
@@ -316,6 +319,27 @@ pub(super) async fn seal(
     tx.commit().await?;
     emitter.emit_all(events).await;
     Ok(sealed)
+}
+
+/// Completes the notes that have waited for their files, or for a device that has left the account.
+async fn keep_notes(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+    if has_notes_to_keep(context).await? {
+        let mut tx = ClientTx::begin(context).await?;
+        keep_if_alone(&mut tx).await?;
+        emitter.emit_all(tx.commit().await?.0).await;
+    }
+    Ok(())
+}
+
+async fn has_notes_to_keep(context: &Context) -> Result<bool, ClientError> {
+    let account = context.owner.account.now();
+    Ok(account.devices().len() < 2
+        && !outbox::waiting_notes(context.vault.read().await?.db()?, &account.id()).await?.is_empty())
+}
+
+/// Returns the room to which a message belongs.
+fn shown_in(context: &Context, item: &PendingMessage) -> RoomId {
+    if item.is_note { notes::room_id(&context.owner.account.id()) } else { item.room }
 }
 
 /// Seals one message; the inner error is the room's, and concerns this message alone.
@@ -343,7 +367,8 @@ async fn seal_one(
             (content.to_cbor(), Some(at))
         }
     };
-    let id = message_id(&own, &item.room, &content);
+    let shown_in = shown_in(context, item);
+    let id = message_id(&own, &shown_in, &content);
     let (room, keys) = tx.room(&item.room)?;
     let body = match room.seal(keys, &content) {
         Ok(body) => body,
@@ -353,7 +378,7 @@ async fn seal_one(
     let outgoing = Outgoing { number, room: item.room, epoch, body, local: item.local };
     let sealed = EncryptedForm {
         local: item.local,
-        room: &item.room,
+        room: &shown_in,
         peer: item.peer.as_ref(),
         id: &id,
         content: &content,
@@ -379,6 +404,9 @@ async fn give_up(tx: &mut Tx<'_>, item: &PendingMessage, error: &str) -> Result<
 
 /// Whether anything waits that could be sent now.
 pub(crate) async fn nothing_to_send(context: &Context) -> Result<bool, ClientError> {
+    if has_notes_to_keep(context).await? {
+        return Ok(false);
+    }
     let mut reader = context.vault.read().await?;
     Ok(outbox::count(reader.db()?).await? == 0 && outbox::sealable(reader.db()?, 1).await?.is_empty())
 }

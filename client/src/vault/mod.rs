@@ -21,7 +21,7 @@ use posthouse_crypto::room::member::{Keys, Room};
 use posthouse_spec::RoomId;
 use sqlx::Connection as _;
 use sqlx::sqlite::SqliteConnection;
-use tokio::sync::{Mutex, MutexGuard};
+use tokio::sync::{Mutex, MutexGuard, watch};
 
 use crate::error::{ClientError, VaultError};
 use crate::profile::{Profile, Unlock};
@@ -37,6 +37,8 @@ pub(crate) struct Vault {
     files: ChunkFolder,
     /// Decrypted copies of files.
     copies: CopyFolders,
+    /// Changes with each commit.
+    commits: watch::Sender<()>,
     /// Lock on the folder.
     _lock: VaultLock,
 }
@@ -114,7 +116,8 @@ impl Vault {
         };
         open.reload().await?;
         let files = ChunkFolder::new(profile.files());
-        Ok(Self { open: Mutex::new(open), key, files, copies: CopyFolders::of(profile), _lock: lock })
+        let (copies, commits) = (CopyFolders::of(profile), watch::Sender::new(()));
+        Ok(Self { open: Mutex::new(open), key, files, copies, commits, _lock: lock })
     }
 
     /// Returns the folder for the encrypted chunks of files.
@@ -131,6 +134,11 @@ impl Vault {
         &self.key
     }
 
+    /// Subscribes to commits.
+    pub(crate) fn commits(&self) -> watch::Receiver<()> {
+        self.commits.subscribe()
+    }
+
     /// Waits for the lock on the vault, for reading.
     pub(crate) async fn read(&self) -> Result<Reader<'_>, VaultError> {
         let mut open = self.open.lock().await;
@@ -144,7 +152,7 @@ impl Vault {
         open.reload().await?;
         open.dirty = true;
         sqlx::query("BEGIN IMMEDIATE").execute(open.connection()?).await?;
-        Ok(Tx { open })
+        Ok(Tx { open, commits: &self.commits })
     }
 
     /// Closes the database. All later operations return an error.
@@ -230,6 +238,7 @@ impl Reader<'_> {
 /// vault.
 pub(crate) struct Tx<'a> {
     open: MutexGuard<'a, OpenVault>,
+    commits: &'a watch::Sender<()>,
 }
 
 impl Tx<'_> {
@@ -284,6 +293,7 @@ impl Tx<'_> {
         db::mls::apply(connection, writes).await?;
         sqlx::query("COMMIT").execute(connection).await?;
         open.dirty = false;
+        self.commits.send_replace(());
         Ok(())
     }
 }

@@ -90,7 +90,7 @@ async fn a_mistyped_command_is_a_usage_error() -> Result<()> {
     // An argument without @ is the name of a room.
     fails_with(&alice.run(&["send", "bob", "x"]).await?, 6, "unknown-room", &["bob@b.example"])?;
     fails_with(&alice.run(&["--profile", "../x", "whoami"]).await?, 2, "bad-profile-name", &["profile"])?;
-    fails_with(&alice.run(&["send", "alice@a.localhost", "x"]).await?, 2, "own-alias", &["another person"])
+    fails_with(&alice.run(&["verify", "alice@a.localhost"]).await?, 2, "own-alias", &["another person"])
 }
 
 #[tokio::test]

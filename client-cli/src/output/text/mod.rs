@@ -3,6 +3,7 @@
 //! Text of other people is printed without control characters, which could manipulate the terminal.
 
 mod broadcast_list;
+mod chat;
 mod devices;
 pub(crate) mod files;
 mod history;
@@ -41,7 +42,7 @@ pub(crate) fn is_housekeeping(line: &Line) -> bool {
     match line {
         Line::Delivery(delivery) => delivery.reason.is_none(),
         Line::Change(change) => matches!(change.change, RoomChange::Devices { .. }),
-        Line::Transfer(_) => true,
+        Line::Transfer(_) | Line::ChatsChanged { .. } => true,
         // The history says what has changed.
         Line::RoomChanged { .. } => true,
         _ => false,
@@ -71,7 +72,10 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             format!("messages go {} after they are read", posthouse_client::lasting(*seconds))
         }
         Line::Disappear { seconds: None, .. } => "messages stay".to_owned(),
-        Line::Draft { text, .. } => text.as_deref().map_or_else(|| style.dim("no draft"), indented),
+        Line::Draft { text, reply_to, .. } => chat::draft(text.as_deref(), *reply_to, style),
+        Line::Cleared { messages, removed, .. } => chat::cleared(*messages, *removed),
+        Line::Lookup { alias, exists, .. } => chat::lookup(alias, *exists, style),
+        Line::Chat(chat) => chat::entry(chat, style),
         Line::Person(person) => people::person(person, style),
         Line::Profile(profile) => people::profile(profile, style),
         Line::Report(report) => people::report(report),
@@ -79,8 +83,8 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             let numbers: Vec<String> = messages.iter().map(|local| local.to_string()).collect();
             style.dim(&format!("gone: {}", numbers.join(", ")))
         }
-        // Only methods return these.
-        Line::Chat(_) | Line::FilePart(_) => String::new(),
+        // Only programs read these.
+        Line::ChatsChanged { .. } | Line::FilePart(_) => String::new(),
         // A terminal gets the picture itself.
         Line::Preview(_) => String::new(),
         Line::Picture(picture) => files::picture(picture, style),

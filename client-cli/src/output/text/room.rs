@@ -15,7 +15,7 @@ pub(crate) fn name(peer: &PeerRef) -> String {
 }
 
 /// Width of the name of a room in a list, columns.
-const NAME_WIDTH: usize = 28;
+pub(super) const NAME_WIDTH: usize = 28;
 
 /// Formats a room for a list, on one line. `room show` has its id and the rest.
 pub(crate) fn room(room: &RoomSummary, style: Style) -> String {
@@ -90,6 +90,9 @@ pub(crate) fn details(details: &RoomDetails, style: Style) -> String {
     for banned in details.rules.iter().flat_map(|rules| &rules.banned) {
         lines.push(format!("  {:8}{}", "banned", name(banned)));
     }
+    lines.extend(
+        details.applicants.iter().map(|applicant| format!("  {:8}{}", "asks", name(&applicant.peer))),
+    );
     lines.extend(details.changes.iter().map(|change| format!("  {}", super::room::change(change, style))));
     lines.join("\n")
 }

@@ -269,3 +269,16 @@ impl OwnAccount {
         }
     }
 }
+
+/// Returns this account, if the alias is its own.
+pub(crate) async fn account_of(
+    db: &mut SqliteConnection,
+    alias: &Alias,
+) -> Result<Option<AccountId>, VaultError> {
+    let is_own = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM owner WHERE alias = ?)");
+    let is_own: bool = is_own.bind(alias.to_string()).fetch_one(&mut *db).await?;
+    if !is_own {
+        return Ok(None);
+    }
+    Ok(load(db).await?.map(|owner| owner.account.id()))
+}

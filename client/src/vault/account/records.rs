@@ -13,6 +13,9 @@
 //! | `hidden/MESSAGE` | `true`: the user deleted the message from the own history |
 //! | `expiry/MESSAGE` | time at which a disappearing message that was read expires, by the relay's clock |
 //! | `draft/CONVERSATION` | text that is not sent yet |
+//! | `draft-reply/CONVERSATION` | id of the message that the draft answers |
+//! | `cleared/CONVERSATION` | [how far](crate::vault::messages::clearing::Cleared) its messages were deleted |
+//! | `pinned/CONVERSATION`, `removed/CONVERSATION` | `true` |
 //! | `muted/CONVERSATION` | end of the mute, milliseconds since 1970 |
 //! | `archived/CONVERSATION`, `unread/CONVERSATION` | `true` |
 //! | `read/CONVERSATION` | time up to which everything is read, by the relay's clock, milliseconds since 1970 |
@@ -80,6 +83,16 @@ pub(crate) async fn forget_expired(db: &mut SqliteConnection, before: Millis) ->
 pub(crate) async fn find(db: &mut SqliteConnection, name: &str) -> Result<Option<Record>, VaultError> {
     let row = sqlx::query("SELECT * FROM records WHERE name = ?").bind(name).fetch_optional(db).await?;
     row.map(|row| read(&row)).transpose()
+}
+
+/// Returns the records with a value whose names begin with a prefix.
+pub(crate) async fn beginning_with(
+    db: &mut SqliteConnection,
+    prefix: &str,
+) -> Result<Vec<Record>, VaultError> {
+    let rows =
+        sqlx::query("SELECT * FROM records WHERE name > ?1 AND name < ?1 || '~' AND value IS NOT NULL");
+    rows.bind(prefix).fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Stores a record of another device, if it is newer than the stored one. Returns whether it is.

@@ -31,6 +31,8 @@ pub(crate) struct PendingMessage {
     pub(crate) shown: bool,
     /// Whether it needs the permission to write in the room.
     pub(crate) speaks: bool,
+    /// Whether it belongs to the notes to self, which `room` only carries.
+    pub(crate) is_note: bool,
 }
 
 /// An encrypted message that the relay has not accepted yet.
@@ -94,46 +96,89 @@ pub(crate) async fn withdraw(db: &mut SqliteConnection, local: u64) -> Result<()
     Ok(())
 }
 
+/// Selects the columns of a [`PendingMessage`] from an intent `i` and its message `m`.
+macro_rules! pending {
+    ($rest:literal) => {
+        concat!(
+            "SELECT i.local AS local, m.text AS text, m.content AS content, m.kind <> 'control' AS shown,
+             m.kind = 'text' AS speaks, m.about AS about, m.mentions AS mentions, m.details AS details, m.timer AS timer,
+             m.sent AS sent, m.room IS m.account AS is_note, ",
+            $rest
+        )
+    };
+}
+
 /// Returns the intents whose rooms are ready, in order. An intent that names a room stays in it; the others go
 /// to the direct room in which the peer wrote last, or else to that with the lowest id. A room that was left
 /// gets only the announcement of that. A person whose domain contradicts this account's relay gets nothing.
+/// A note goes to the device room, as soon as that has another device.
 pub(crate) async fn sealable(
     db: &mut SqliteConnection,
     limit: u32,
 ) -> Result<Vec<PendingMessage>, VaultError> {
-    let rows = sqlx::query(
-        "SELECT i.local AS local, m.text AS text, m.content AS content, m.kind <> 'control' AS shown,
-             m.kind = 'text' AS speaks, m.about AS about, m.mentions AS mentions, m.details AS details, m.timer AS timer,
-             m.sent AS sent,
-             r.room AS room, r.peer AS peer
+    let rows = sqlx::query(pending!(
+        "r.room AS room, r.peer AS peer
          FROM intents i
          JOIN messages m ON m.local = i.local
          LEFT JOIN contacts c ON c.alias = i.alias
-         JOIN rooms r ON r.room = coalesce(m.room,
-             (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active'
-                 ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1))
+         JOIN rooms r ON r.room = CASE WHEN m.room = m.account THEN
+             (SELECT o.room FROM members n JOIN rooms o ON o.room = n.room
+                 WHERE n.account = m.account AND n.devices > 1 AND o.kind = 4 AND o.state = 'active' ORDER BY o.room LIMIT 1)
+             ELSE coalesce(m.room, (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active'
+                 ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1)) END
          WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
              AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
-         ORDER BY i.local LIMIT ?",
-    )
+         ORDER BY i.local LIMIT ?"
+    ))
     .bind(limit)
     .fetch_all(db)
     .await?;
-    rows.iter()
-        .map(|row| {
-            Ok(PendingMessage {
-                local: number(row, "local")?,
-                room: id(row, "room", RoomId::from_slice)?,
-                peer: optional_id(row, "peer", AccountId::from_slice)?,
-                sent: Millis(number(row, "sent")?),
-                body: body(row)?,
-                content: row.try_get("content")?,
-                shown: number(row, "shown")? == 1,
-                speaks: number(row, "speaks")? == 1,
-            })
-        })
-        .collect()
+    rows.iter().map(read_pending).collect()
+}
+
+/// Returns the intents for the notes to self whose files are uploaded, in order.
+pub(crate) async fn waiting_notes(
+    db: &mut SqliteConnection,
+    own: &AccountId,
+) -> Result<Vec<PendingMessage>, VaultError> {
+    let rows = sqlx::query(pending!(
+        "m.room AS room, m.peer AS peer FROM intents i CROSS JOIN messages m ON m.local = i.local
+         WHERE i.alias = (SELECT alias FROM owner) AND m.room = ? AND i.local NOT IN (SELECT local FROM uploads)
+         ORDER BY i.local"
+    ));
+    rows.bind(own.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read_pending).collect()
+}
+
+/// Ends the intent of a note that no other device needs, and gives it its id.
+pub(crate) async fn keep_here(
+    db: &mut SqliteConnection,
+    local: u64,
+    id: &MessageId,
+) -> Result<(), VaultError> {
+    forget_intent(&mut *db, local).await?;
+    sqlx::query(
+        "UPDATE messages SET state = 'accepted', reason = NULL, content = NULL, id = ? WHERE local = ?",
+    )
+    .bind(id.as_bytes().as_slice())
+    .bind(int(local))
+    .execute(db)
+    .await?;
+    Ok(())
+}
+
+fn read_pending(row: &SqliteRow) -> Result<PendingMessage, VaultError> {
+    Ok(PendingMessage {
+        local: number(row, "local")?,
+        room: id(row, "room", RoomId::from_slice)?,
+        peer: optional_id(row, "peer", AccountId::from_slice)?,
+        sent: Millis(number(row, "sent")?),
+        body: body(row)?,
+        content: row.try_get("content")?,
+        shown: number(row, "shown")? == 1,
+        speaks: number(row, "speaks")? == 1,
+        is_note: number(row, "is_note")? == 1,
+    })
 }
 
 fn body(row: &SqliteRow) -> Result<MessageBody, VaultError> {
@@ -321,7 +366,7 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
     .execute(&mut *db)
     .await?;
     let rows = sqlx::query(
-        "SELECT o.local AS local, o.room AS room FROM outbox o JOIN messages m ON m.local = o.local
+        "SELECT o.local AS local, iif(m.room = m.account, m.room, o.room) AS room FROM outbox o JOIN messages m ON m.local = o.local
          WHERE o.number <= ? AND m.kind <> 'control' ORDER BY o.number",
     )
     .bind(int(through.0))

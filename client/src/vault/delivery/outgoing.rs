@@ -45,7 +45,7 @@ impl To {
     }
 }
 
-/// Stores an outgoing message. Returns its local number.
+/// Stores an outgoing message; one to the own alias as a [note](crate::vault::messages::notes). Returns its local number.
 pub(crate) async fn insert(
     db: &mut SqliteConnection,
     to: &To,
@@ -59,7 +59,8 @@ pub(crate) async fn insert(
     };
     let row = sqlx::query(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, text, state, about, mentions, details, timer)
-         VALUES (?1, (SELECT account FROM contacts WHERE alias = ?1), ?2, ?3, 1, ?4, ?5, 'queued', ?6, ?7, ?8, ?9)
+         VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
+             iif(?1 = (SELECT alias FROM owner), ?3, ?2), ?3, 1, ?4, ?5, 'queued', ?6, ?7, ?8, ?9)
          RETURNING local",
     )
     .bind(to.alias())
@@ -101,7 +102,8 @@ pub(crate) async fn insert_mark(
 ) -> Result<u64, VaultError> {
     let row = sqlx::query(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, content, state, kind, about, id)
-         VALUES (?1, (SELECT account FROM contacts WHERE alias = ?1), ?2, ?3, 1, ?4, ?5, 'queued', ?8, ?6, ?7)
+         VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
+             iif(?1 = (SELECT alias FROM owner), ?3, ?2), ?3, 1, ?4, ?5, 'queued', ?8, ?6, ?7)
          RETURNING local",
     )
     .bind(mark.to.alias())

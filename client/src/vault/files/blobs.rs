@@ -80,8 +80,17 @@ pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName
     Ok(blobs.into_iter().flat_map(|blob| blob.chunks).collect())
 }
 
+/// Condition for a blob that is not a file which this device has added to the notes to self.
+macro_rules! not_noted {
+    () => {
+        "NOT EXISTS (SELECT 1 FROM file_references f CROSS JOIN messages n ON n.local = f.local
+             WHERE f.blob = blobs.blob AND n.room = n.peer AND n.received IS NULL)"
+    };
+}
+
 /// Deletes and returns the blobs of deleted messages, and others until the rest has at most `limit` bytes.
 /// Those that wait to be uploaded stay, those of failed messages, and downloads that were used since `recent`.
+/// Files that were added to the notes to self here stay, too, and do not count: nobody else may have them.
 pub(crate) async fn take_unused(
     db: &mut SqliteConnection,
     limit: u64,
@@ -94,16 +103,19 @@ pub(crate) async fn take_unused(
     .await?;
     let mut taken: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
     loop {
-        let bytes: i64 =
-            sqlx::query_scalar("SELECT coalesce(sum(bytes), 0) FROM blobs").fetch_one(&mut *db).await?;
+        let bytes =
+            sqlx::query_scalar(concat!("SELECT coalesce(sum(bytes), 0) FROM blobs WHERE ", not_noted!()));
+        let bytes: i64 = bytes.fetch_one(&mut *db).await?;
         if bytes.unsigned_abs() <= limit {
             return Ok(taken);
         }
-        let row = sqlx::query(
-            "DELETE FROM blobs WHERE id = (SELECT id FROM blobs WHERE blob NOT IN (SELECT blob FROM uploads)
+        let row = sqlx::query(concat!(
+            "DELETE FROM blobs WHERE id = (SELECT id FROM blobs WHERE ",
+            not_noted!(),
+            " AND blob NOT IN (SELECT blob FROM uploads)
                  AND blob NOT IN (SELECT blob FROM file_references JOIN messages m USING (local) WHERE m.state = 'failed')
-                 AND (complete = 1 OR used < ?) ORDER BY used LIMIT 1) RETURNING *",
-        )
+                 AND (complete = 1 OR used < ?) ORDER BY used LIMIT 1) RETURNING *"
+        ))
         .bind(int(recent.0))
         .fetch_optional(&mut *db)
         .await?;

@@ -24,7 +24,8 @@ const LIVE: u64 = 1 << 62;
 macro_rules! select {
     ($rest:literal) => {
         concat!(
-            "SELECT m.local, m.id, m.room, coalesce(p.alias, m.to_alias) AS peer_alias, m.peer, m.account, m.outgoing,
+            "SELECT m.local, m.id, m.room, iif(m.peer = m.room, (SELECT alias FROM owner), coalesce(p.alias, m.to_alias)) AS peer_alias,
+                 m.peer, m.account, m.outgoing,
                  CASE WHEN m.outgoing = 1 THEN (SELECT alias FROM owner)
                      ELSE coalesce(s.alias, m.by_alias) END AS sender_alias,
                  m.sent, m.received, m.text, m.state, m.reason, m.unread, m.rank, m.moment, m.kind, m.news, i.name AS room_name,

@@ -1,10 +1,12 @@
 //! Tables of messages, and of everything that changes, hides or deletes them.
 
 pub(crate) mod actions;
+pub(crate) mod clearing;
 pub(crate) mod deferred;
 pub(crate) mod expiry;
 pub(crate) mod imports;
 pub(crate) mod message;
+pub(crate) mod notes;
 pub(crate) mod order;
 pub(crate) mod pages;
 pub(crate) mod retention;

@@ -52,7 +52,7 @@ pub(crate) async fn insert(
     let news = written(Some(line.news))?;
     let row = sqlx::query(
         "INSERT INTO messages (room, peer, account, outgoing, sent, received, text, state, kind, news)
-         VALUES (?1, (SELECT peer FROM rooms WHERE room = ?1), ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9) RETURNING local",
+         VALUES (?1, iif(?1 = ?2, ?2, (SELECT peer FROM rooms WHERE room = ?1)), ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9) RETURNING local",
     )
     .bind(line.room.as_bytes().as_slice())
     .bind(line.by.map(|by| by.as_bytes().as_slice()))

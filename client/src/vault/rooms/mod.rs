@@ -3,6 +3,8 @@
 pub(crate) mod applicants;
 pub(crate) mod cards;
 pub(crate) mod changes;
+pub(crate) mod chat_log;
+pub(crate) mod chats;
 pub(crate) mod contexts;
 pub(crate) mod direct_rooms;
 pub(crate) mod epochs;

@@ -272,12 +272,11 @@ pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(
     Ok(())
 }
 
-/// Selects rooms except the device room, the last used one first. Only the user names a direct room: a name that the other
+/// The columns of a [`ListedRoom`], from `rooms` and `contacts`. Only the user names a direct room: a name that the other
 /// person sends would look like one that the user gave them.
-macro_rules! listed {
-    ($condition:literal) => {
-        concat!(
-            "SELECT rooms.*, contacts.alias AS alias,
+macro_rules! listed_columns {
+    () => {
+        "rooms.*, contacts.alias AS alias,
              coalesce((SELECT name FROM room_infos i WHERE i.room = rooms.room AND rooms.peer IS NULL),
                  (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(rooms.peer)))) AS name,
              (SELECT json_extract(value, '$') FROM records
@@ -295,8 +294,18 @@ macro_rules! listed {
              (SELECT count(*) FROM members n WHERE n.room = rooms.room) AS members,
              (SELECT count(*) FROM messages m WHERE m.room = rooms.room AND m.unread = 1) AS unread,
              coalesce((SELECT local FROM messages m WHERE m.room = rooms.room AND m.kind NOT IN ('control', 'mark')
-                 ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT 1), 0) AS last
-         FROM rooms LEFT JOIN contacts ON contacts.account = rooms.peer WHERE rooms.kind <> 4 AND ",
+                 ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT 1), 0) AS last"
+    };
+}
+pub(super) use listed_columns;
+
+/// Selects rooms except the device room, the last used one first.
+macro_rules! listed {
+    ($condition:literal) => {
+        concat!(
+            "SELECT ",
+            listed_columns!(),
+            " FROM rooms LEFT JOIN contacts ON contacts.account = rooms.peer WHERE rooms.kind <> 4 AND ",
             $condition,
             " ORDER BY (SELECT m.sent FROM messages m WHERE m.local = last) DESC, rooms.created DESC"
         )
@@ -318,7 +327,7 @@ pub(crate) async fn listed(
     row.as_ref().map(read_listed).transpose()
 }
 
-fn read_listed(row: &SqliteRow) -> Result<ListedRoom, VaultError> {
+pub(super) fn read_listed(row: &SqliteRow) -> Result<ListedRoom, VaultError> {
     Ok(ListedRoom {
         row: read(row)?,
         awaited: optional_number(row, "awaited")?.is_some_and(|awaited| awaited > 0),

@@ -1,0 +1,281 @@
+//! The list of chats: reading it, following its changes, pinning and clearing.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use posthouse_spec::client::Refusal;
+use posthouse_spec::{AccountId, Alias};
+use sqlx::sqlite::SqliteConnection;
+use tokio::sync::watch;
+
+use super::history::conversation_key;
+use super::{Client, summary};
+use crate::error::{ClientError, VaultError};
+use crate::files::kept::delete_unused;
+use crate::identity::verification;
+use crate::model::chat::{ChangedChats, ChatRoom, UnsentInChat};
+use crate::model::message::{Conversation, Message};
+use crate::model::person::Person;
+use crate::model::room_summary::RoomRules;
+use crate::rooms::clearing as cleared_record;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::key_packages::DEFAULT_SUITE;
+use crate::vault::account::records;
+use crate::vault::messages::clearing::Cleared;
+use crate::vault::messages::retention::ConversationId;
+use crate::vault::messages::{clearing, message, notes};
+use crate::vault::people::{contacts, person};
+use crate::vault::rooms::chats::ChatRow;
+use crate::vault::rooms::{chat_log, chats};
+
+/// Time for which changes are gathered into one report.
+const GATHER_FOR: Duration = Duration::from_millis(100);
+
+/// Changes of the list of chats, whoever makes them: another device, or any user of this [`Client`]. A message that arrives
+/// or expires is reported as an [`Event`](crate::Event) instead.
+pub struct ChatChanges {
+    client: Client,
+    commits: watch::Receiver<()>,
+    position: u64,
+}
+
+impl ChatChanges {
+    /// Waits for changes. A slow reader misses none: it gets them together. A cancelled call loses none either.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn next(&mut self) -> Result<ChangedChats, ClientError> {
+        let (vault, own) = (&self.client.0.vault, self.client.0.owner.account.id());
+        loop {
+            self.commits.mark_unchanged();
+            let (changed, position) = chat_log::after(vault.read().await?.db()?, &own, self.position).await?;
+            self.position = position;
+            if !changed.chats.is_empty() {
+                return Ok(changed);
+            }
+            // The sender is part of the vault, which `client` keeps alive.
+            let _ = self.commits.changed().await;
+            tokio::time::sleep(GATHER_FOR).await;
+        }
+    }
+}
+
+impl Client {
+    /// Returns the rooms of all chats, or of one, with what a list of chats shows. Together with
+    /// [`Client::unsent_in_chats`] that is the whole list. The number of queries does not depend on the number of chats.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn chat_rooms(&self, only: Option<&Conversation>) -> Result<Vec<ChatRoom>, ClientError> {
+        let own = self.0.owner.account.id();
+        let mut reader = self.0.vault.read().await?;
+        let db = reader.db()?;
+        let (within, mut rows) = match only {
+            None => (None, chats::all(db).await?),
+            Some(Conversation::Room(room)) if *room == notes::room_id(&own) => {
+                (Some(ConversationId::Peer(own)), Vec::new())
+            }
+            Some(of) => match key_if_known(db, of).await? {
+                Some(within) => (Some(within), chats::of(db, within.id()).await?),
+                None => return Ok(Vec::new()),
+            },
+        };
+        let real = rows.len();
+        if within.is_none() || rows.is_empty() {
+            let others = chats::without_room(db, &own, DEFAULT_SUITE.code()).await?;
+            let is_meant =
+                |row: &ChatRow| within.is_none_or(|within| row.listed.row.conversation() == within);
+            rows.extend(others.into_iter().filter(is_meant));
+        }
+        let last: Vec<u64> = rows.iter().filter_map(|row| row.listed.last).collect();
+        let last = message::by_locals(db, &last).await?;
+        let mut last: HashMap<u64, Message> = last.into_iter().map(|last| (last.local, last)).collect();
+        let rooms = rows.into_iter().enumerate().map(|(index, row)| {
+            let last = row.listed.last.and_then(|local| last.remove(&local));
+            self.chat_room(row, last, index >= real)
+        });
+        Ok(rooms.collect())
+    }
+
+    fn chat_room(&self, mut row: ChatRow, last: Option<Message>, stands_in: bool) -> ChatRoom {
+        let own = self.0.owner.account.id();
+        let is_self = row.listed.row.peer == Some(own);
+        if is_self {
+            row.listed.alias = Some(self.0.owner.alias.clone());
+        }
+        let context = row.context.filter(|_| !row.listed.row.is_over());
+        ChatRoom {
+            summary: summary(row.listed, last),
+            stands_in,
+            is_self,
+            pinned: row.pinned,
+            removed: row.removed,
+            cleared: row.cleared,
+            role: context.as_ref().map(|context| context.role(&own)),
+            rules: context.map(|context| context.policy).map(|policy| RoomRules {
+                write: policy.write,
+                add: policy.add,
+                change: policy.change,
+                banned: Vec::new(),
+            }),
+            unreachable: row.unreachable,
+            answered: row.answered,
+            mentions: row.mentions,
+            applicants: row.applicants,
+            draft_reply_to: row.draft_reply_to,
+        }
+    }
+
+    /// Returns the own messages that wait or have failed, by conversation. Some have no room, so no room shows them.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn unsent_in_chats(&self) -> Result<Vec<UnsentInChat>, ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        let failed = chats::unsent(reader.db()?).await?;
+        let locals: Vec<u64> = failed.keys().copied().collect();
+        let unsent = message::by_locals(reader.db()?, &locals)
+            .await?
+            .into_iter()
+            .map(|last| UnsentInChat { failed: failed.get(&last.local).copied().unwrap_or_default(), last });
+        Ok(unsent.collect())
+    }
+
+    /// Subscribes to the changes of the list of chats from now on.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn chat_changes(&self) -> Result<ChatChanges, ClientError> {
+        let mut tx = self.0.vault.begin().await?;
+        let position = chat_log::start(tx.db()?).await?;
+        tx.commit().await?;
+        Ok(ChatChanges { client: self.clone(), commits: self.0.vault.commits(), position })
+    }
+
+    /// Pins a chat to the top of the list, or ends that, on all devices of the account. Pinning takes it out of the archive.
+    ///
+    /// # Errors
+    /// There is no such conversation, or the vault cannot be written.
+    pub async fn pin_chat(&self, of: &Conversation, pinned: bool) -> Result<(), ClientError> {
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let within = conversation_key(tx.vault.db()?, of).await?;
+        set_flag(&mut tx, "pinned", &within, pinned).await?;
+        if pinned {
+            set_flag(&mut tx, "archived", &within, false).await?;
+            set_flag(&mut tx, "removed", &within, false).await?;
+        }
+        tx.commit().await?;
+        self.share_changes();
+        Ok(())
+    }
+
+    /// Deletes the messages of a chat with their files, on all devices of the account. Other people keep theirs. Messages
+    /// that wait to be sent stay, and so does everything that arrives later. Returns the number of deleted messages.
+    ///
+    /// With `remove`, the chat also loses its draft and its pin, and leaves the list until its next message. That does not
+    /// leave a group: call [`Client::leave`] first.
+    ///
+    /// # Errors
+    /// There is no such conversation, or the vault cannot be written.
+    pub async fn clear_chat(&self, of: &Conversation, remove: bool) -> Result<u64, ClientError> {
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let alias = if let Conversation::With(alias) = of { Some(alias) } else { None };
+        let deleted = match conversation_key(tx.vault.db()?, of).await {
+            Ok(within) => clear_everywhere(&mut tx, &within, alias, remove).await?,
+            // Messages to an address that does not exist are only on this device.
+            Err(unknown @ ClientError::UnknownConversation(_)) => {
+                match clearing::all(tx.vault.db()?, None, alias, Cleared::default()).await? {
+                    (0, _) => return Err(unknown),
+                    (deleted, _) => deleted,
+                }
+            }
+            Err(error) => return Err(error),
+        };
+        tx.commit().await?;
+        self.share_changes();
+        delete_unused(&self.0.vault).await?;
+        Ok(deleted)
+    }
+
+    /// Returns the account of an address, or `None` if there is none. Asks the relay unless the vault knows it. The person is
+    /// not notified, and does not become a contact. Afterwards the chat with them can have a draft and settings.
+    ///
+    /// # Errors
+    /// The relay, or that of the address, cannot be reached or does not answer, or the vault cannot be written.
+    pub async fn look_up(&self, alias: &Alias) -> Result<Option<AccountId>, ClientError> {
+        if *alias == self.0.owner.alias {
+            return Ok(Some(self.0.owner.account.id()));
+        }
+        let known = contacts::named(self.0.vault.read().await?.db()?, alias).await?;
+        if let Some((account, _)) = known {
+            return Ok(Some(account));
+        }
+        let known = match verification::look_up(&self.0, alias).await {
+            Err(ClientError::Refused {
+                reason: Refusal::UnknownAccount | Refusal::AccountDeleted | Refusal::NotFound,
+                ..
+            }) => return Ok(None),
+            known => known?,
+        };
+        let mut tx = self.0.vault.begin().await?;
+        let recognised = verification::update_contact(tx.db()?, &known).await;
+        tx.commit().await?;
+        recognised?;
+        Ok(Some(known.account.id()))
+    }
+
+    /// Returns what the vault knows of an account, also if it is not a contact.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn known_person(&self, account: &AccountId) -> Result<Option<Person>, ClientError> {
+        Ok(person::find(self.0.vault.read().await?.db()?, account).await?)
+    }
+}
+
+async fn key_if_known(
+    db: &mut SqliteConnection,
+    of: &Conversation,
+) -> Result<Option<ConversationId>, ClientError> {
+    match conversation_key(db, of).await {
+        Err(ClientError::UnknownConversation(_)) => Ok(None),
+        key => key.map(Some),
+    }
+}
+
+/// Deletes the messages here, and writes the records by which the other devices follow.
+async fn clear_everywhere(
+    tx: &mut ClientTx<'_>,
+    within: &ConversationId,
+    alias: Option<&Alias>,
+    remove: bool,
+) -> Result<u64, ClientError> {
+    let (name, now) = (cleared_record::record(within), tx.now);
+    let before = records::find(tx.vault.db()?, &name).await?.as_ref().and_then(cleared_record::read);
+    let before = Cleared { at: tx.time(), ..before.unwrap_or_default() };
+    let (deleted, cleared) = clearing::all(tx.vault.db()?, Some(within.id()), alias, before).await?;
+    let value = serde_json::to_string(&cleared).map_err(|error| VaultError::Content(error.to_string()))?;
+    records::set(tx.vault.db()?, &name, Some(value), now).await?;
+    set_flag(tx, "removed", within, remove).await?;
+    let ended: &[&str] =
+        if remove { &["unread", "pinned", "archived", "draft", "draft-reply"] } else { &["unread"] };
+    for kind in ended {
+        set_flag(tx, kind, within, false).await?;
+    }
+    Ok(deleted)
+}
+
+/// Sets the record `kind/CONVERSATION` to `true`, or deletes it.
+async fn set_flag(
+    tx: &mut ClientTx<'_>,
+    kind: &str,
+    within: &ConversationId,
+    on: bool,
+) -> Result<(), VaultError> {
+    let (name, now) = (format!("{kind}/{within}"), tx.now);
+    if on {
+        records::set(tx.vault.db()?, &name, Some("true".to_owned()), now).await
+    } else {
+        records::clear(tx.vault.db()?, &name, now).await
+    }
+}

@@ -1,0 +1,99 @@
+//! Deletes the messages of a conversation, here and in the same way on the account's other devices.
+
+use posthouse_spec::{Alias, Millis};
+use serde::{Deserialize, Serialize};
+use sqlx::sqlite::SqliteConnection;
+
+use super::{actions, order};
+use crate::error::VaultError;
+use crate::vault::db::columns::{int, number, optional_number};
+
+/// How far a conversation was cleared: the value of the record `cleared/CONVERSATION`.
+///
+/// No single time will do. A message of somebody else may wait at the relay while the user clears, and an own one may wait
+/// on a device. Both are older than the clearing, and must stay.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub(crate) struct Cleared {
+    /// Messages of others are gone if the account's relay stored them until this time.
+    pub(crate) received: Millis,
+    /// Events, and own messages, are gone if they were written until this time.
+    pub(crate) written: Millis,
+    /// Time of the clearing, by the relay's clock. Own messages that were sent later stay.
+    pub(crate) at: Millis,
+}
+
+/// Selects the visible messages of the conversation `?1`, except those that wait to be sent. Before its first room, a
+/// message to a person has only their alias `?2`.
+macro_rules! settled {
+    ($columns:literal, $rest:literal) => {
+        concat!(
+            "SELECT ",
+            $columns,
+            " FROM messages WHERE (peer = ?1 OR (room = ?1 AND peer IS NULL) OR (peer IS NULL AND to_alias = ?2))
+                 AND kind IN ('text', 'room') AND state NOT IN ('queued', 'sealed') ",
+            $rest
+        )
+    };
+}
+
+/// Deletes all messages that do not wait to be sent. Returns their number, and `before` moved past them.
+pub(crate) async fn all(
+    db: &mut SqliteConnection,
+    conversation: Option<&[u8]>,
+    alias: Option<&Alias>,
+    before: Cleared,
+) -> Result<(u64, Cleared), VaultError> {
+    let alias = alias.map(ToString::to_string);
+    let last = sqlx::query(settled!(
+        "max(iif(kind = 'text' AND outgoing = 0, sent, NULL)) AS received,
+         max(iif(kind = 'room' OR outgoing = 1, moment, NULL)) AS written",
+        "AND rank = 4611686018427387904 AND state <> 'failed'"
+    ));
+    let last = last.bind(conversation).bind(&alias).fetch_one(&mut *db).await?;
+    let cleared = Cleared {
+        received: before.received.max(Millis(optional_number(&last, "received")?.unwrap_or_default())),
+        written: before.written.max(order::time(optional_number(&last, "written")?.unwrap_or_default())),
+        at: before.at,
+    };
+    let rows = sqlx::query(settled!("local", "")).bind(conversation).bind(&alias).fetch_all(&mut *db).await?;
+    for row in &rows {
+        actions::hide(&mut *db, number(row, "local")?).await?;
+    }
+    Ok((rows.len() as u64, cleared))
+}
+
+/// Deletes the messages that another device has cleared, among the local numbers from `first` to `last`. `at_here` is the
+/// time of the clearing by this device's clock. Returns whether there were any.
+///
+/// A failed message stays: the user could not see it on the other device.
+pub(crate) async fn follow(
+    db: &mut SqliteConnection,
+    conversation: &[u8],
+    cleared: &Cleared,
+    at_here: Millis,
+    (first, last): (u64, u64),
+) -> Result<bool, VaultError> {
+    let rows = sqlx::query(
+        "SELECT local FROM messages WHERE local BETWEEN ?6 AND ?7 AND coalesce(peer, room) = ?1
+             AND kind IN ('text', 'room') AND state NOT IN ('queued', 'sealed', 'failed') AND CASE
+                 WHEN rank < 4611686018427387904 THEN sent <= ?4
+                 WHEN kind = 'text' AND outgoing = 0 THEN sent <= ?2
+                 WHEN moment >> 20 > ?3 THEN FALSE
+                 WHEN kind = 'room' THEN TRUE
+                 WHEN received IS NOT NULL THEN sent <= ?4
+                 ELSE local NOT IN (SELECT local FROM seals WHERE sealed > ?5) END",
+    )
+    .bind(conversation)
+    .bind(int(cleared.received.0))
+    .bind(int(cleared.written.0))
+    .bind(int(cleared.at.0))
+    .bind(int(at_here.0))
+    .bind(int(first))
+    .bind(int(last))
+    .fetch_all(&mut *db)
+    .await?;
+    for row in &rows {
+        actions::hide(&mut *db, number(row, "local")?).await?;
+    }
+    Ok(!rows.is_empty())
+}
