@@ -40,6 +40,9 @@ impl Api {
             }
             (Type::Named(name), _) => self.check(&self.source.definitions[name].value, value),
             (Type::List(item), Value::Array(items)) => items.iter().try_for_each(|it| self.check(item, it)),
+            (Type::Map(_, item), Value::Object(items)) => {
+                items.values().try_for_each(|it| self.check(item, it))
+            }
             (Type::OneOf(types), _) => any(types.iter().map(|one| self.check(one, value))),
             (
                 Type::Object(_) | Type::AllOf(_) | Type::Tagged { .. } | Type::Line(_),

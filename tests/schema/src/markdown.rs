@@ -169,6 +169,7 @@ impl<'a> Page<'a> {
             Type::Object(_) | Type::AllOf(_) | Type::Tagged { .. } => "object".to_owned(),
             Type::Literal(text) => format!("`\"{text}\"`"),
             Type::List(item) => format!("list of {}", self.words(item)),
+            Type::Map(key, item) => format!("{} by {}", self.words(item), self.words(key)),
             Type::OneOf(types) => types.iter().map(|one| self.words(one)).collect::<Vec<_>>().join(" or "),
             Type::Line(name) => link(self.lines_page, name),
             Type::Named(name) => match self.home(name) {
@@ -195,7 +196,7 @@ struct Parts {
 fn uses(value: &Type, name: &str) -> usize {
     match value {
         Type::Named(named) => usize::from(named == name),
-        Type::List(item) => uses(item, name),
+        Type::List(item) | Type::Map(_, item) => uses(item, name),
         Type::Object(fields) => fields.iter().map(|field| uses(&field.value, name)).sum(),
         Type::AllOf(types) | Type::OneOf(types) => types.iter().map(|one| uses(one, name)).sum(),
         Type::Tagged { variants, .. } => variants.iter().map(|variant| uses(&variant.content, name)).sum(),

@@ -17,6 +17,8 @@ pub enum Type {
     Literal(String),
     /// An array.
     List(Box<Type>),
+    /// An object whose keys have the first type, and whose values the second.
+    Map(Box<Type>, Box<Type>),
     /// An object with these fields and no others.
     Object(Vec<Field>),
     /// An object with the fields of all parts.

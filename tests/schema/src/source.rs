@@ -204,6 +204,9 @@ impl Source {
         if let Some(inner) = argument_of("Vec", rust) {
             return Ok(self.value(file, inner)?.list());
         }
+        if let [key, item] = arguments_of("BTreeMap", rust)[..] {
+            return Ok(Type::Map(Box::new(self.value(file, key)?), Box::new(self.value(file, item)?)));
+        }
         if let Some(inner) = ["Box", "Arc", "Zeroizing"].iter().find_map(|wrapper| argument_of(wrapper, rust))
         {
             return self.value(file, inner);
@@ -304,13 +307,21 @@ fn null_for_absent(doc: &str) -> String {
 
 /// Returns `T` if the type is `Generic<T>`.
 fn argument_of<'a>(generic: &str, rust: &'a syn::Type) -> Option<&'a syn::Type> {
-    let syn::Type::Path(path) = rust else { return None };
-    let last = path.path.segments.last().filter(|last| last.ident == generic)?;
-    let PathArguments::AngleBracketed(arguments) = &last.arguments else { return None };
-    match arguments.args.first()? {
+    arguments_of(generic, rust).first().copied()
+}
+
+/// Returns the types in `Generic<…>`, or none if it is another type.
+fn arguments_of<'a>(generic: &str, rust: &'a syn::Type) -> Vec<&'a syn::Type> {
+    let syn::Type::Path(path) = rust else { return Vec::new() };
+    let last = path.path.segments.last().filter(|last| last.ident == generic);
+    let Some(PathArguments::AngleBracketed(arguments)) = last.map(|last| &last.arguments) else {
+        return Vec::new();
+    };
+    let as_type = |argument: &'a GenericArgument| match argument {
         GenericArgument::Type(inner) => Some(inner),
         _ => None,
-    }
+    };
+    arguments.args.iter().filter_map(as_type).collect()
 }
 
 #[cfg(test)]

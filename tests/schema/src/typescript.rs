@@ -64,6 +64,7 @@ pub(crate) fn expression(value: &Type, depth: usize) -> String {
         Type::Line(name) => format!("Lines['{name}']"),
         Type::List(item) if matches!(**item, Type::AllOf(_)) => format!("({})[]", expression(item, depth)),
         Type::List(item) => format!("{}[]", operand(item, depth)),
+        Type::Map(key, item) => format!("Record<{}, {}>", expression(key, depth), expression(item, depth)),
         // `{}` would admit any fields.
         Type::Object(fields) if fields.is_empty() => "Record<string, never>".to_owned(),
         Type::Object(fields) => {
