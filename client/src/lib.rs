@@ -62,6 +62,7 @@ pub use client::{
     AbuseReport, ChatChanges, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson,
     Picture, Recovered, Recovery, Registered, StoredFiles,
 };
+pub use client::{BadPoll, NewMessage, QueuedMessage};
 pub use enrol::recovery::OldDevices;
 pub use error::device::DeviceFault;
 pub use error::file::FileFault;
@@ -85,6 +86,7 @@ pub use model::file::{Attachment, size_in_words};
 pub use model::invite_link::{Applicant, Join, JoinState, LinkFault, LinkTerms, RoomLink};
 pub use model::message::Conversation;
 pub use model::message::Direction;
+pub use model::message::Mention;
 pub use model::message::Message;
 pub use model::message::MessageState;
 pub use model::message::Page;
@@ -115,6 +117,7 @@ pub use posthouse_media::Treatment;
 pub use profile::{Profile, Unlock};
 pub use text::encoding::{NotText, decoded, is_utf16};
 pub use text::folding::{folded, folded_name};
+pub use text::mention::mentions_in;
 pub use text::printable::{legible, legible_line};
 pub use text::recovery_words::recovery_words;
 

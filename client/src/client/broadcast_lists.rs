@@ -128,8 +128,16 @@ impl Client {
     /// # Errors
     /// There is no such list, it is empty, the text is too long, or the vault cannot be written.
     pub async fn send_to_list(&self, name: &str, text: &str) -> Result<Vec<Sent>, ClientError> {
-        let (mut tx, people) = self.begin_list_message(name, text).await?;
-        let sent = store_for_each(&mut tx, people, &MessageBody::of(text)).await?;
+        self.queue_for_list(name, &MessageBody::of(text)).await
+    }
+
+    pub(super) async fn queue_for_list(
+        &self,
+        name: &str,
+        body: &MessageBody,
+    ) -> Result<Vec<Sent>, ClientError> {
+        let (mut tx, people) = self.begin_list_message(name, &body.text).await?;
+        let sent = store_for_each(&mut tx, people, body).await?;
         self.finish(tx).await?;
         Ok(sent)
     }
@@ -202,9 +210,8 @@ async fn send_one(tx: &mut ClientTx<'_>, alias: Alias, body: &MessageBody) -> Re
         Err(error @ ClientError::Blocked(_)) => {
             let (own, now) = (tx.owner.account.id(), tx.now);
             let local = outgoing::insert(tx.vault.db()?, &to, &own, body, now).await?;
-            let (state, why) = (MessageState::Failed, error.to_string());
-            message::set_state(tx.vault.db()?, local, state, Some(&why)).await?;
-            (local, state)
+            message::set_failed(tx.vault.db()?, local, error.code(), &error.to_string()).await?;
+            (local, MessageState::Failed)
         }
         Err(error) => return Err(error),
     };

@@ -23,7 +23,7 @@ use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::kept::delete_unused;
 use crate::files::seal::{SealedFile, seal};
-use crate::model::body::{Details, MessageBody};
+use crate::model::body::MessageBody;
 use crate::model::file::StoredFile;
 use crate::model::message::Conversation;
 use crate::model::transfer::{Transfer, TransferStep};
@@ -120,12 +120,21 @@ impl Client {
             Conversation::With(alias) => To::Person(alias.clone()),
             Conversation::Room(room) => To::Room(*room),
         };
+        self.queue_with_files(&to, MessageBody::of(text), files).await
+    }
+
+    pub(super) async fn queue_with_files(
+        &self,
+        to: &To,
+        body: MessageBody,
+        files: Vec<FileToSend>,
+    ) -> Result<StoredFiles, ClientError> {
         // Refused before a large file is read.
-        drop(self.begin_message(&to, text).await?);
-        let mut message = Box::pin(self.seal_message(files, text)).await?;
-        let mut tx = self.begin_message(&to, text).await?;
+        drop(self.begin_message(to, &body.text).await?);
+        let mut message = Box::pin(self.seal_message(files, body)).await?;
+        let mut tx = self.begin_message(to, &message.body.text).await?;
         self.store_blobs(&mut tx, &mut message).await?;
-        let local = store_or_hold(&mut tx, &to, message.body.clone()).await?;
+        let local = store_or_hold(&mut tx, to, message.body.clone()).await?;
         Box::pin(self.finish_with_files(tx, &mut message, &[local])).await?;
         Ok(StoredFiles { local, notes: message.notes })
     }
@@ -141,10 +150,19 @@ impl Client {
         files: Vec<FileToSend>,
         text: &str,
     ) -> Result<Vec<StoredFiles>, ClientError> {
+        self.queue_for_list_with_files(name, MessageBody::of(text), files).await
+    }
+
+    pub(super) async fn queue_for_list_with_files(
+        &self,
+        name: &str,
+        body: MessageBody,
+        files: Vec<FileToSend>,
+    ) -> Result<Vec<StoredFiles>, ClientError> {
         // Refused before a large file is read.
-        drop(self.begin_list_message(name, text).await?);
-        let mut message = Box::pin(self.seal_message(files, text)).await?;
-        let (mut tx, people) = self.begin_list_message(name, text).await?;
+        drop(self.begin_list_message(name, &body.text).await?);
+        let mut message = Box::pin(self.seal_message(files, body)).await?;
+        let (mut tx, people) = self.begin_list_message(name, &message.body.text).await?;
         self.store_blobs(&mut tx, &mut message).await?;
         let sent = store_for_each(&mut tx, people, &message.body).await?;
         Box::pin(self.finish_with_files(tx, &mut message, &queued(&sent))).await?;
@@ -152,7 +170,11 @@ impl Client {
     }
 
     /// Prepares and encrypts the files of a message.
-    async fn seal_message(&self, files: Vec<FileToSend>, text: &str) -> Result<SealedMessage, ClientError> {
+    async fn seal_message(
+        &self,
+        files: Vec<FileToSend>,
+        mut body: MessageBody,
+    ) -> Result<SealedMessage, ClientError> {
         if files.len() > MAX_FILES {
             return Err(FileFault::TooMany { limit: MAX_FILES }.into());
         }
@@ -171,8 +193,7 @@ impl Client {
             stored.push(about);
             sealed.push(file);
         }
-        let mut body = MessageBody::of(text);
-        body.details = Details { files: stored, ..Details::default() };
+        body.details.files = stored;
         let len = body.to_content(Millis(0)).map(|content| content.to_cbor().len());
         if len.map_or(true, |len| len > MAX_CONTENT) {
             return Err(FileFault::CaptionTooLong.into());

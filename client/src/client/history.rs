@@ -22,7 +22,7 @@ use crate::vault::account::owner;
 use crate::vault::delivery::receipts;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;
-use crate::vault::messages::{expiry, imports, message, pages, retention, search_forms};
+use crate::vault::messages::{expiry, imports, message, pages, retention, search_forms, threads};
 use crate::vault::people::contacts;
 use crate::vault::rooms::{profiles, room};
 
@@ -61,6 +61,17 @@ impl Client {
         // Other pages may have messages, even if this one is empty.
         let known = known || !messages.is_empty() || !pages::page(db, &scope, ONE).await?.is_empty();
         if known { Ok(messages) } else { Err(unknown(of)) }
+    }
+
+    /// Returns the thread that a message belongs to: its first message and all replies, also those to replies, in order.
+    ///
+    /// # Errors
+    /// There is no such message, or the vault cannot be read.
+    pub async fn thread(&self, local: u64) -> Result<Vec<Message>, ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        let mut messages = threads::of(reader.db()?, local).await?;
+        receipts::count(reader.db()?, &self.0.owner.account.id(), &mut messages).await?;
+        if messages.is_empty() { Err(ClientError::UnknownMessage(local)) } else { Ok(messages) }
     }
 
     /// Returns the number of the first message of a conversation that was sent at this time or later.
@@ -111,7 +122,7 @@ impl Client {
             let page = if terms.are_indexed() { limit + 1 } else { u64::from(PAGE) };
             let candidates = pages::read(db, &scope, filter, order, page).await?;
             let (count, mut last) = (candidates.len() as u64, None);
-            for message in candidates {
+            for mut message in candidates {
                 if found.messages.len() as u64 == limit {
                     found.more = found.messages.last().map(|message| message.local);
                     return Ok(newest_first(found, order));
@@ -119,6 +130,7 @@ impl Client {
                 last = Some(message.local);
                 let names = message.files.iter().map(|file| file.name.as_str());
                 if terms.match_rest(message.text.as_deref().into_iter().chain(names)) {
+                    message.matched_file = terms.matched_file(&message).map(str::to_owned);
                     found.messages.push(message);
                 }
             }

@@ -1,5 +1,7 @@
 //! Reactions, votes, edits and deletions.
 
+use std::collections::BTreeSet;
+
 use posthouse_crypto::message_id;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{Extras, MimiContent};
@@ -88,12 +90,7 @@ impl Client {
         if !message.text.ok_or(MarkFault::NoText(local))?.lines().any(is_choice) {
             return Err(MarkFault::NoOption(local, option).into());
         }
-        let before = actions::own_reactions(self.0.vault.read().await?.db()?, &id).await?;
-        let votes: Vec<String> = before
-            .into_iter()
-            .filter_map(|reaction| reaction.text)
-            .filter(|text| text.parse::<u64>().is_ok())
-            .collect();
+        let votes = self.own_votes(&id).await?;
         let mut queued = Vec::new();
         for vote in votes.iter().filter(|vote| **vote != choice) {
             queued.extend(self.take_back(local, Some(vote)).await?);
@@ -104,12 +101,32 @@ impl Client {
         Ok(queued)
     }
 
+    /// Removes this account's vote from a poll. Returns the local numbers of the notifications.
+    ///
+    /// # Errors
+    /// There is no such message or vote, or the vault cannot be written.
+    pub async fn take_back_vote(&self, local: u64) -> Result<Vec<u64>, ClientError> {
+        let (_, id, _) = self.sent_message(local).await?;
+        let mut queued = Vec::new();
+        for vote in self.own_votes(&id).await? {
+            queued.extend(self.take_back(local, Some(&vote)).await?);
+        }
+        if queued.is_empty() { Err(MarkFault::NoReaction(local).into()) } else { Ok(queued) }
+    }
+
+    /// Returns this account's votes in a poll. Two devices may have cast one each.
+    async fn own_votes(&self, poll: &MessageId) -> Result<BTreeSet<String>, ClientError> {
+        let reactions = actions::own_reactions(self.0.vault.read().await?.db()?, poll).await?;
+        let texts = reactions.into_iter().filter_map(|reaction| reaction.text);
+        Ok(texts.filter(|text| text.parse::<u64>().is_ok()).collect())
+    }
+
     /// Changes the text of one of this account's messages for all members. Returns the local number of the
     /// notification.
     ///
     /// # Errors
-    /// There is no such message, it has another author or no text, the new text is too long, or the
-    /// vault cannot be written.
+    /// There is no such message, it has another author or no text, the new text is too long or has other
+    /// answers than the poll, or the vault cannot be written.
     pub async fn edit(&self, local: u64, text: &str) -> Result<u64, ClientError> {
         check_length(text)?;
         let message = self.message(local).await?;
@@ -118,6 +135,11 @@ impl Client {
         }
         if message.text.is_none() || message.kind != MessageKind::Text {
             return Err(MarkFault::NoText(local).into());
+        }
+        if !message.admits_edit(text) {
+            let before = message.text.as_deref().unwrap_or_default().lines();
+            let same = before.zip(text.lines()).skip(1).take_while(|(before, now)| before == now).count();
+            return Err(MarkFault::NoOption(local, same as u64 + 1).into());
         }
         let to = self.recipient_of(&message).await?;
         let mut tx = self.begin_at(&to).await?;

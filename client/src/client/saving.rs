@@ -9,6 +9,7 @@ use posthouse_spec::Domain;
 use zeroize::Zeroizing;
 
 use super::Client;
+use crate::clock;
 use crate::error::ClientError;
 use crate::error::file::FileFault;
 use crate::files::download::{Download, blocking};
@@ -20,15 +21,16 @@ use crate::model::transfer::{Transfer, TransferStep};
 use crate::profile::Profile;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::undecrypted::ask_for_file;
+use crate::vault::account::records;
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::uploads;
-use crate::vault::messages::message;
+use crate::vault::messages::{actions, message};
 use crate::vault::rooms::{members, room};
 
 impl Client {
     /// Downloads a file of a message, if it is not on this device, and saves it. Files of a message have
-    /// numbers from 1. After an interruption another call continues the download. A received message with
-    /// view-once files is deleted when all of them were saved.
+    /// numbers from 1. After an interruption another call continues the download. The view-once files of a received
+    /// message are deleted, with its text, when all of them were saved.
     ///
     /// # Errors
     /// There is no such file, it has expired, the relay cannot be reached, or the file cannot be written.
@@ -110,7 +112,7 @@ impl Client {
         Ok(relays)
     }
 
-    /// Deletes a received message when the last of its view-once files was opened. If that was saved as a copy, the
+    /// Erases a received message when the last of its view-once files was opened. If that was saved as a copy, the
     /// copies of the message stay until a program has had time to open them.
     async fn opened(
         &self,
@@ -124,10 +126,23 @@ impl Client {
             tx.commit().await?;
             if all {
                 saved.map(|saved| self.0.vault.copies().mark_once(saved)).transpose()?;
-                self.delete_here(message.local).await?;
+                self.erase_opened(message).await?;
             }
         }
         Ok(())
+    }
+
+    /// Leaves only a note of a view-once message, here and on this account's other devices.
+    async fn erase_opened(&self, message: &Message) -> Result<(), ClientError> {
+        let mut tx = self.0.vault.begin().await?;
+        actions::set_opened(tx.db()?, message.local).await?;
+        if let Some(id) = message.id {
+            records::set(tx.db()?, &format!("hidden/{id}"), Some(actions::OPENED.to_owned()), clock::now())
+                .await?;
+        }
+        tx.commit().await?;
+        self.share_changes();
+        delete_unused(&self.0.vault).await
     }
 
     /// Asks the other members to upload a file again that no relay has any more. Their clients do so when they

@@ -108,14 +108,17 @@ impl Client {
     /// Returns a message as it is forwarded.
     pub(super) async fn forwarded_body(&self, local: u64) -> Result<MessageBody, ClientError> {
         let text = self.message(local).await?.text.ok_or(MarkFault::NoText(local))?;
-        let files = message::details(self.0.vault.read().await?.db()?, local).await?.files;
-        if files.iter().any(|file| file.once) {
+        let details = message::details(self.0.vault.read().await?.db()?, local).await?;
+        if details.files.iter().any(|file| file.once) {
             return Err(MarkFault::ViewOnce(local).into());
         }
-        if text.is_empty() && files.is_empty() {
+        if text.is_empty() && details.files.is_empty() {
             return Err(MarkFault::NoText(local).into());
         }
-        Ok(MessageBody { details: Details { forwarded: true, files }, ..MessageBody::of(&text) })
+        Ok(MessageBody {
+            details: Details { forwarded: true, failure: None, ..details },
+            ..MessageBody::of(&text)
+        })
     }
 
     /// Stores that the own relay is to keep the files of `body` for each of these messages, and commits.
@@ -151,7 +154,7 @@ impl Client {
         }
         let text =
             failed.text.filter(|_| failed.kind == MessageKind::Text).ok_or(MarkFault::NoText(local))?;
-        let details = message::details(tx.vault.db()?, local).await?;
+        let details = Details { failure: None, ..message::details(tx.vault.db()?, local).await? };
         let blobs: Vec<_> = details.files.iter().map(|file| file.blob).collect();
         let in_reply_to = failed.answers.map(|answered| answered.id);
         let body = MessageBody { in_reply_to, details, ..MessageBody::of(&text) };
@@ -171,7 +174,7 @@ impl Client {
         Ok(new)
     }
 
-    async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
+    pub(super) async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
         let mut tx = self.begin_message(to, &body.text).await?;
         let local = store_or_hold(&mut tx, to, body).await?;
         self.finish(tx).await?;

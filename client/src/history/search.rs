@@ -64,6 +64,8 @@ pub(crate) struct Terms {
     pub(crate) indexed: Option<String>,
     /// Terms that are too short for the index.
     short: Vec<String>,
+    /// All terms.
+    all: Vec<String>,
 }
 
 impl Terms {
@@ -90,15 +92,27 @@ impl Terms {
         }
         // The index reads its query up to a zero byte. No typed text contains one.
         let (indexed, short): (Vec<_>, Vec<_>) =
-            terms.into_iter().partition(|term| term.chars().count() >= INDEXED && !term.contains('\0'));
+            terms.iter().cloned().partition(|term| term.chars().count() >= INDEXED && !term.contains('\0'));
         let quoted: Vec<String> =
             indexed.iter().map(|term| format!("\"{}\"", term.replace('"', "\"\""))).collect();
-        Ok(Self { indexed: (!quoted.is_empty()).then(|| quoted.join(" ")), short })
+        Ok(Self { indexed: (!quoted.is_empty()).then(|| quoted.join(" ")), short, all: terms })
     }
 
     /// Returns true if the index alone can find all terms.
     pub(crate) fn are_indexed(&self) -> bool {
         self.short.is_empty()
+    }
+
+    /// Returns the name of the first file that contains a term which the text of its message lacks.
+    pub(crate) fn matched_file<'a>(&self, message: &'a Message) -> Option<&'a str> {
+        if message.files.is_empty() {
+            return None;
+        }
+        let text = folded(message.text.as_deref().unwrap_or_default());
+        let lacking: Vec<&str> =
+            self.all.iter().map(String::as_str).filter(|term| !text.contains(term)).collect();
+        let mut names = message.files.iter().map(|file| file.name.as_str());
+        names.find(|name| lacking.iter().any(|term| folded(name).contains(term)))
     }
 
     /// Returns true if a message from the index also contains the short terms, in its text or

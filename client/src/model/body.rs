@@ -49,6 +49,15 @@ pub(crate) struct Details {
     /// Files that belong to the text.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) files: Vec<StoredFile>,
+    /// Whether the text was sent as a poll.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) poll: bool,
+    /// Whether its view-once files were opened. This is not sent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) opened: bool,
+    /// Stable code of the reason why it has failed. This is not sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) failure: Option<String>,
 }
 
 impl MessageBody {
@@ -72,7 +81,7 @@ impl MessageBody {
                 files => Some(List::new(files.iter().map(StoredFile::to_content).collect())?),
             },
             caption: (!self.details.files.is_empty()).then_some(self.text.len() as u64),
-            poll: None,
+            poll: self.details.poll.then_some(true),
             preview: None,
         };
         let seconds = |value: u64| u32::try_from(value).unwrap_or(u32::MAX);
@@ -116,7 +125,12 @@ impl MessageBody {
                 true => Expiry::AfterReading(u64::from(seconds)),
                 false => Expiry::At(Millis(u64::from(seconds) * 1000)),
             }),
-            details: Details { forwarded: extras.forwarded == Some(true), files },
+            details: Details {
+                forwarded: extras.forwarded == Some(true),
+                files,
+                poll: extras.poll == Some(true),
+                ..Details::default()
+            },
         }))
     }
 }
@@ -133,7 +147,7 @@ mod tests {
             in_reply_to: Some(MessageId::new([7; 32])),
             mentions: List::new(vec![AccountId::new([1; 32])]).unwrap(),
             expiry: Some(Expiry::AfterReading(30)),
-            details: Details { forwarded: true, files: vec![] },
+            details: Details { forwarded: true, poll: true, ..Details::default() },
         };
         for expiry in [None, body.expiry, Some(Expiry::At(Millis(1_790_000_000_000)))] {
             let body = MessageBody { expiry, ..body.clone() };
@@ -141,7 +155,7 @@ mod tests {
             assert_eq!(MessageBody::from_content(&content).unwrap(), Some(body));
         }
         for text in ["", "The roses"] {
-            let details = Details { forwarded: false, files: vec![roses(), roses()] };
+            let details = Details { files: vec![roses(), roses()], ..Details::default() };
             let body = MessageBody { text: text.to_owned(), details, ..MessageBody::default() };
             let content = body.to_content(Millis(1)).unwrap();
             assert_eq!(MessageBody::from_content(&content).unwrap(), Some(body));
@@ -150,7 +164,7 @@ mod tests {
 
     #[test]
     fn a_client_without_files_reads_that_there_are_some() {
-        let details = Details { forwarded: false, files: vec![roses()] };
+        let details = Details { files: vec![roses()], ..Details::default() };
         let body = MessageBody { details, ..MessageBody::of("Look!") };
         let content = body.to_content(Millis(1)).unwrap();
         let expected = "Look!\n\n[roses.jpg, 2.4 MB. Update Posthouse to open it.]";
@@ -160,7 +174,7 @@ mod tests {
     #[test]
     fn details_of_other_versions_are_read() {
         for (stored, forwarded) in [("{}", false), (r#"{"forwarded":true,"later":1}"#, true)] {
-            let expected = Details { forwarded, files: vec![] };
+            let expected = Details { forwarded, ..Details::default() };
             assert_eq!(serde_json::from_str::<Details>(stored).unwrap(), expected, "{stored}");
         }
     }

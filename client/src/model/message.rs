@@ -1,5 +1,6 @@
 //! Messages. The field names are stable: they appear in the JSON output of the `posthouse` program.
 
+use std::collections::BTreeMap;
 use std::str::FromStr;
 
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
@@ -163,6 +164,42 @@ pub struct Message {
     /// Time at which it disappears, once that is known.
     #[serde(default)]
     pub expires: Option<Millis>,
+    /// Whether it was sent as a poll. Then its text is a question, with a numbered answer on each line below it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_poll: bool,
+    /// Number of messages that reply to it directly.
+    #[serde(default)]
+    pub replies: u64,
+    /// Stable code of `reason`, if it has failed. Absent if an earlier version or an import has stored the failure.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub failure: Option<String>,
+    /// Whether its view-once files were opened. They are gone then, and so is its text.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub opened: bool,
+    /// The known people whom its text or its quote mentions with `@`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentions: Vec<Mention>,
+    /// Display names of the people in its event, quote, reactions, votes and mentions, by account. A person whose address
+    /// is not known yet has none: call them "somebody".
+    #[serde(default)]
+    pub names: BTreeMap<AccountId, ShownName>,
+    /// In the result of a search: the name of the file by which it was found, if its text alone does not match.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub matched_file: Option<String>,
+}
+
+/// A person whom a text mentions.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Mention {
+    /// The word in the text, in lower case: `@bob`, or `@bob@b.example`.
+    pub text: String,
+    /// Their account.
+    pub account: AccountId,
+    /// Their alias.
+    pub alias: Alias,
+    /// Whether it is this account.
+    pub own: bool,
 }
 
 impl Message {
@@ -173,6 +210,13 @@ impl Message {
         let (alias, account) = (self.sender.as_ref(), self.account.as_ref());
         let names = Names { given: None, chosen: self.sender_name.as_deref(), alias, account };
         self.sender_shown.clone().or_else(|| names.shown())
+    }
+
+    /// Returns whether its author may change its text to this one. Votes refer to the answers of a poll, so those stay.
+    #[must_use]
+    pub fn admits_edit(&self, text: &str) -> bool {
+        let answers = |text: &str| text.split_once('\n').map(|(_, answers)| answers.to_owned());
+        !self.is_poll || self.text.as_deref().and_then(answers) == answers(text)
     }
 
     /// Returns the time to display: when it was written, or else when it arrived.

@@ -6,7 +6,6 @@ use posthouse_spec::room::RoomKind;
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::event::Event;
-use crate::model::message::MessageState;
 use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
@@ -62,7 +61,7 @@ pub(crate) async fn fail_waiting(
     for local in outbox::intents_of_room(tx.vault.db()?, room).await? {
         outbox::forget_intent(tx.vault.db()?, local).await?;
         uploads::stop(tx.vault.db()?, local).await?;
-        message::set_state(tx.vault.db()?, local, MessageState::Failed, Some(reason)).await?;
+        message::set_failed(tx.vault.db()?, local, code, reason).await?;
         if outbox::is_shown(tx.vault.db()?, local).await? {
             tx.emit(Event::Failed { local, code: code.to_owned(), reason: reason.to_owned() });
         }

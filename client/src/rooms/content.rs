@@ -244,7 +244,7 @@ async fn put(
     slots::hear(tx, &room.room, (&message.device, &message.account), local).await?;
     let disappears = body.is_ok_and(|body| body.expiry.is_some());
     if message_actions::catch_up(tx, room, &id).await?
-        && device_room::catch_up(tx, &id, local).await?
+        && device_room::catch_up(tx, &id).await?
         && (!disappears || timers::catch_up(tx, &stored, local).await?)
     {
         tx.emit_message(local).await?;

@@ -207,9 +207,10 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
     let Some((kind, of)) = record.name.split_once('/') else { return Ok(()) };
     let (value, now) = (record.value.as_deref(), tx.now);
     match kind {
-        "hidden" if value.is_some() => {
-            if let Some(id) = MessageId::from_slice(&decode_hex(of)) {
-                actions::hide_named(tx.vault.db()?, &id).await?;
+        "hidden" => {
+            if let (Some(id), Some(how)) = (MessageId::from_slice(&decode_hex(of)), value) {
+                actions::hide_named(tx.vault.db()?, &id, how).await?;
+                tx.files = true;
             }
         }
         "expiry" => {
@@ -346,14 +347,12 @@ async fn set_contact(
 }
 
 /// Hides a new message that another device has already hidden. Returns `false` if it did.
-pub(super) async fn catch_up(tx: &mut ClientTx<'_>, id: &MessageId, local: u64) -> Result<bool, ClientError> {
+pub(super) async fn catch_up(tx: &mut ClientTx<'_>, id: &MessageId) -> Result<bool, ClientError> {
     if tx.owner.account.now().devices().len() < 2 {
         return Ok(true);
     }
     let hidden = records::find(tx.vault.db()?, &format!("hidden/{id}")).await?;
-    if hidden.is_none_or(|hidden| hidden.value.is_none()) {
-        return Ok(true);
-    }
-    actions::hide(tx.vault.db()?, local).await?;
+    let Some(how) = hidden.and_then(|hidden| hidden.value) else { return Ok(true) };
+    actions::hide_named(tx.vault.db()?, id, &how).await?;
     Ok(false)
 }

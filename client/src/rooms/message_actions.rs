@@ -177,6 +177,11 @@ async fn apply_action(
                 && target.account == Some(mark.account)
                 && (mark.revision, Some(mark.id)) > target.revision =>
         {
+            let (stored, text) = (message::by_local(&mut *db, target.local).await?, mark.text.as_deref());
+            // An earlier version does not know that it edits a poll.
+            if stored.is_some_and(|stored| stored.opened || !stored.admits_edit(text.unwrap_or_default())) {
+                return Ok(None);
+            }
             actions::apply_edit(db, target.local, mark).await?;
             effect(MessageUpdateKind::Edited, None)
         }

@@ -1,10 +1,10 @@
 //! Writes system messages into a room's history, such as "alice added bob", from the user's point
 //! of view.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_spec::content::{Extras, MimiContent};
-use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
+use posthouse_spec::{AccountId, Domain, MessageId, Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
@@ -13,10 +13,11 @@ use crate::vault::messages::order::{self, EventTime};
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::system_messages;
 use crate::vault::messages::system_messages::SystemMessage;
-use crate::vault::people::contacts;
+use crate::vault::people::{contacts, wanted_chains};
+use crate::vault::rooms::members;
 
-/// Number of digits of an account id that are shown if the alias is unknown.
-const DIGITS: usize = 8;
+/// Maximum number of requests for the aliases of the people in one event.
+const MAX_ALIAS_REQUESTS: usize = 32;
 
 /// Adds a system message to the history of a room.
 pub(crate) async fn put(
@@ -26,6 +27,9 @@ pub(crate) async fn put(
     news: &RoomEvent,
     time: EventTime,
 ) -> Result<(), ClientError> {
+    if let RoomEvent::Banned { accounts, .. } | RoomEvent::Unbanned { accounts, .. } = news {
+        want_aliases(tx, room, accounts).await?;
+    }
     let text = describe(tx, news).await?;
     let own = by == Some(tx.owner.account.id());
     let live = own || tx.is_live();
@@ -33,6 +37,28 @@ pub(crate) async fn put(
     let now = tx.time();
     let local = system_messages::insert(tx.vault.db()?, &line, now).await?;
     Ok(tx.emit_message(local).await?)
+}
+
+/// Asks the relays of a room for accounts that this device has never seen in it. A ban names only the account, not its relay.
+async fn want_aliases(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    accounts: &[AccountId],
+) -> Result<(), ClientError> {
+    let (own, mut unknown) = (tx.owner.account.id(), Vec::new());
+    for account in accounts {
+        if *account != own && contacts::seq(tx.vault.db()?, account).await?.is_none() {
+            unknown.push(account);
+        }
+    }
+    let members = members::list(tx.vault.db()?, room).await?;
+    let homes: BTreeSet<Domain> = members.into_iter().map(|member| member.row.home).collect();
+    let requests = unknown.iter().flat_map(|account| homes.iter().map(move |home| (**account, home.clone())));
+    for (account, home) in requests.take(MAX_ALIAS_REQUESTS).collect::<Vec<_>>() {
+        wanted_chains::want(tx.vault.db()?, &account, &home).await?;
+        tx.work = true;
+    }
+    Ok(())
 }
 
 /// Version and time of an own change of a setting, such as the timer or the name of a room.
@@ -101,11 +127,5 @@ pub(crate) async fn name(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<S
         return Ok("you".to_owned());
     }
     let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
-    Ok(alias.map_or_else(
-        || {
-            let digits: String = account.to_string().chars().take(DIGITS).collect();
-            format!("somebody ({digits}\u{2026})")
-        },
-        |alias| alias.to_string(),
-    ))
+    Ok(alias.map_or_else(|| "somebody".to_owned(), |alias| alias.to_string()))
 }

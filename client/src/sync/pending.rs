@@ -12,7 +12,6 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::{manifest_chain, verification};
 use crate::model::event::Event;
-use crate::model::message::MessageState;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
@@ -184,7 +183,7 @@ async fn fail(
     for local in outbox::intents_for(tx.db()?, alias).await? {
         outbox::forget_intent(tx.db()?, local).await?;
         uploads::stop(tx.db()?, local).await?;
-        message::set_state(tx.db()?, local, MessageState::Failed, Some(&reason)).await?;
+        message::set_failed(tx.db()?, local, error.code(), &reason).await?;
         events.push(Event::Failed { local, code: error.code().to_owned(), reason: reason.clone() });
     }
     tx.commit().await?;

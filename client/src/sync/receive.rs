@@ -12,7 +12,7 @@ use super::expiry;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::event::Event;
-use crate::model::message::{Message, MessageState};
+use crate::model::message::Message;
 use crate::rooms::client_tx::{ClientTx, ItemOutcome};
 use crate::rooms::devices::Urgency;
 use crate::rooms::{cards, decrypt, desync, devices, welcome};
@@ -212,7 +212,7 @@ async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(
         return Ok(());
     };
     let reason = format!("not delivered at {} ({}): {}", notice.relay, notice.failure, notice.detail);
-    message::set_state(tx.vault.db()?, local, MessageState::Failed, Some(&reason)).await?;
+    message::set_failed(tx.vault.db()?, local, notice.failure.name(), &reason).await?;
     tx.emit(Event::Failed { local, code: notice.failure.name().to_owned(), reason });
     // The recipient's account may have been deleted before this vault knew it.
     if let Some(peer) = room::by_id(tx.vault.db()?, &notice.room).await?.and_then(|room| room.peer) {

@@ -22,7 +22,6 @@ use crate::clock;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
-use crate::model::message::MessageState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::desync;
 use crate::rooms::notes::keep_if_alone;
@@ -232,7 +231,7 @@ impl Submitter {
 async fn fail(tx: &mut Tx<'_>, item: &Outgoing, refused: &Refused) -> Result<Option<Event>, ClientError> {
     let reason = format!("the relay refused it ({}): {}", refused.reason, refused.detail);
     outbox::remove(tx.db()?, item.number).await?;
-    message::set_state(tx.db()?, item.local, MessageState::Failed, Some(&reason)).await?;
+    message::set_failed(tx.db()?, item.local, refused.reason.name(), &reason).await?;
     message::set_number(tx.db()?, item.local, None).await?;
     let shown = outbox::is_shown(tx.db()?, item.local).await?;
     Ok(shown.then(|| Event::Failed { local: item.local, code: refused.reason.name().to_owned(), reason }))
@@ -398,7 +397,7 @@ async fn seal_one(
 async fn give_up(tx: &mut Tx<'_>, item: &PendingMessage, error: &str) -> Result<Option<Event>, ClientError> {
     let reason = format!("it could not be sealed: {error}");
     outbox::forget_intent(tx.db()?, item.local).await?;
-    message::set_state(tx.db()?, item.local, MessageState::Failed, Some(&reason)).await?;
+    message::set_failed(tx.db()?, item.local, "not-sealed", &reason).await?;
     Ok(item.shown.then(|| Event::Failed { local: item.local, code: "not-sealed".to_owned(), reason }))
 }
 

@@ -339,7 +339,7 @@ async fn give_up(
     let mut tx = context.vault.begin().await?;
     uploads::give_up(tx.db()?, local).await?;
     outbox::forget_intent(tx.db()?, local).await?;
-    message::set_state(tx.db()?, local, MessageState::Failed, Some(&reason)).await?;
+    message::set_failed(tx.db()?, local, &code, &reason).await?;
     tx.commit().await?;
     emitter.emit(Event::Failed { local, code, reason }).await;
     Ok(())

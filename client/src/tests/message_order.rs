@@ -8,8 +8,8 @@ use crate::clock;
 use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;
-use crate::vault::messages::pages;
 use crate::vault::messages::pages::{Order, Scope};
+use crate::vault::messages::{pages, threads};
 
 /// Waits until the clock shows a later time than that of the last message.
 pub(super) fn a_moment_later() {
@@ -127,4 +127,16 @@ async fn a_page_of_a_long_history_is_read_from_an_index() {
             }
         }
     }
+}
+
+#[tokio::test]
+async fn a_thread_and_the_number_of_replies_are_read_from_an_index() {
+    let world = World::new();
+    let (_, bob, _) = friends(&world).await;
+    let plan = threads::plan(bob.context().vault.read().await.expect("a turn").db().expect("db")).await;
+    let plan = plan.expect("a plan");
+    let uses = |table: &str, index: &str| plan.iter().any(|it| it.starts_with(table) && it.contains(index));
+    assert!(uses("SEARCH a ", "messages_answers") && uses("SEARCH t ", "messages_answers"), "{plan:#?}");
+    let scans = |table| plan.iter().any(|step| step.split(' ').take(2).eq(["SCAN", table]));
+    assert!(!["m", "a", "t", "messages"].into_iter().any(scans), "{plan:#?}");
 }

@@ -10,7 +10,7 @@
 //! | name | value |
 //! | --- | --- |
 //! | `star/MESSAGE` | `true`: the user starred the message |
-//! | `hidden/MESSAGE` | `true`: the user deleted the message from the own history |
+//! | `hidden/MESSAGE` | `true`: the user deleted the message from the own history. `"opened"`: its view-once files were opened |
 //! | `expiry/MESSAGE` | time at which a disappearing message that was read expires, by the relay's clock |
 //! | `draft/CONVERSATION` | text that is not sent yet |
 //! | `draft-reply/CONVERSATION` | id of the message that the draft answers |

@@ -40,6 +40,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (23, "file names", include_str!("../../../migrations/0023_file_names.sql")),
     (24, "large pictures", include_str!("../../../migrations/0024_large_pictures.sql")),
     (25, "revocations", include_str!("../../../migrations/0025_revocations.sql")),
+    (26, "answers", include_str!("../../../migrations/0026_answers.sql")),
     (27, "chats", include_str!("../../../migrations/0027_chats.sql")),
 ];
 

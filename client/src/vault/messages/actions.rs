@@ -11,6 +11,9 @@ use crate::error::VaultError;
 use crate::vault::db::columns::{enum_by_name, id, int, number, optional_id};
 use crate::vault::files::uploads;
 
+/// Value of the record `hidden` for a view-once message that was opened. Earlier versions delete the message.
+pub(crate) const OPENED: &str = "\"opened\"";
+
 /// Kind of an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
@@ -307,14 +310,33 @@ pub(crate) async fn hide(db: &mut SqliteConnection, local: u64) -> Result<(), Va
     Ok(())
 }
 
-/// Deletes the message with an id on this device only.
-pub(crate) async fn hide_named(db: &mut SqliteConnection, named: &MessageId) -> Result<(), VaultError> {
+/// Erases the files and the text of a view-once message. It stays in the history, as one that was opened.
+pub(crate) async fn set_opened(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
+    for change in [
+        // The files are deleted when the details become NULL.
+        "UPDATE messages SET text = NULL, content = NULL, details = NULL, unread = 0 WHERE local = ? AND outgoing = 0",
+        "UPDATE messages SET details = '{\"opened\":true}' WHERE local = ? AND outgoing = 0 AND deleted IS NULL",
+    ] {
+        sqlx::query(change).bind(int(local)).execute(&mut *db).await?;
+    }
+    Ok(())
+}
+
+/// Does to the message with an id what another device has done: `how` is the value of its record `hidden`.
+pub(crate) async fn hide_named(
+    db: &mut SqliteConnection,
+    named: &MessageId,
+    how: &str,
+) -> Result<(), VaultError> {
     let rows = sqlx::query("SELECT local FROM messages WHERE id = ? AND kind = 'text'")
         .bind(named.as_bytes().as_slice())
         .fetch_all(&mut *db)
         .await?;
     for row in &rows {
-        hide(&mut *db, number(row, "local")?).await?;
+        match (how, number(row, "local")?) {
+            (OPENED, local) => set_opened(&mut *db, local).await?,
+            (_, local) => hide(&mut *db, local).await?,
+        }
     }
     Ok(())
 }

@@ -68,7 +68,13 @@ pub(crate) async fn insert(
         state => (state, message.reason.as_deref()),
     };
     let (text, files) = text_and_files(message);
-    let details = Details { forwarded: message.forwarded, files };
+    let details = Details {
+        forwarded: message.forwarded,
+        files,
+        poll: message.is_poll,
+        opened: message.opened,
+        ..Details::default()
+    };
     let written = message.written.unwrap_or(message.sent);
     sqlx::query(
         "INSERT INTO messages (room, peer, to_alias, by_alias, id, account, outgoing, sent, received, text, state, reason,

@@ -1,10 +1,12 @@
 //! The table of messages: storing, reading, and their states.
 
+use std::collections::BTreeMap;
+
 use posthouse_spec::{AccountId, MessageId, Millis, Number, RoomId};
 use sqlx::Row as _;
 use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
-use super::{actions, order, system_messages, undecrypted};
+use super::{actions, names, order, system_messages, undecrypted};
 use crate::error::VaultError;
 use crate::model::body::{Details, Expiry, MessageBody};
 use crate::model::message::Direction;
@@ -42,13 +44,15 @@ macro_rules! select {
                      SELECT json_object('local', q.local, 'account', nullif(lower(hex(q.account)), ''),
                          'sender', CASE WHEN q.outgoing = 1 THEN (SELECT alias FROM owner)
                              ELSE coalesce((SELECT alias FROM contacts c WHERE c.account = q.account), q.by_alias) END,
-                         'text', substr(CASE WHEN q.text = '' THEN coalesce((
+                         'text', substr(CASE WHEN q.details ->> 'opened' THEN 'file to be seen once' WHEN q.text = '' THEN coalesce((
                              SELECT group_concat(CASE WHEN file.value ->> 'once' THEN 'file to be seen once'
                                  WHEN file.value ->> 'voice' THEN 'voice message' ELSE file.value ->> 'name' END, ', ')
                              FROM json_each(q.details, '$.files') AS file), '') ELSE q.text END, 1, 160),
                          'deleted', json(iif(q.deleted IS NULL, 'false', 'true')))
                      FROM messages q WHERE q.id = m.about AND q.kind = 'text'
                          AND coalesce(q.peer, q.room) = coalesce(m.peer, m.room) ORDER BY q.rank DESC LIMIT 1) END AS quoted,
+                 (SELECT count(*) FROM messages a WHERE a.about = m.id AND a.kind = 'text'
+                     AND coalesce(a.peer, a.room) = coalesce(m.peer, m.room)) AS replies,
                  CASE WHEN m.id IS NOT NULL THEN (
                      SELECT json_group_array(json_object('reaction', r.text, 'account', lower(hex(r.account)),
                          'alias', CASE WHEN r.own = 1 THEN (SELECT alias FROM owner)
@@ -65,8 +69,17 @@ macro_rules! select {
 /// The query without a condition, for other files to add theirs.
 pub(crate) const SELECT: &str = select!("");
 
-/// Reads a row of [`SELECT`].
-pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
+/// Reads rows of [`SELECT`], with the names of the people in them.
+pub(crate) async fn read_all(
+    db: &mut SqliteConnection,
+    rows: &[SqliteRow],
+) -> Result<Vec<Message>, VaultError> {
+    let mut messages = rows.iter().map(read).collect::<Result<Vec<_>, _>>()?;
+    names::fill(db, &mut messages).await?;
+    Ok(messages)
+}
+
+fn read(row: &SqliteRow) -> Result<Message, VaultError> {
     let outgoing = number(row, "outgoing")? == 1;
     let rank = number(row, "rank")?;
     let details: Details = json(row, "details")?.unwrap_or_default();
@@ -74,6 +87,7 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
     let account = optional_id(row, "account", AccountId::from_slice)?;
     let (given, chosen) = (row.try_get("given_name")?, row.try_get("chosen_name")?);
     let sender_shown = Names { given, chosen, alias: sender.as_ref(), account: account.as_ref() }.shown();
+    let state = enum_by_name(row, "state", MessageState::from_name)?;
     Ok(Message {
         local: number(row, "local")?,
         id: optional_id(row, "id", MessageId::from_slice)?,
@@ -87,7 +101,7 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         sent: Millis(number(row, "sent")?),
         received: optional_number(row, "received")?.map(Millis),
         text: row.try_get("text")?,
-        state: enum_by_name(row, "state", MessageState::from_name)?,
+        state,
         reason: row.try_get("reason")?,
         unread: number(row, "unread")? == 1,
         written: Some(if rank < LIVE { Millis(rank) } else { order::time(number(row, "moment")?) }),
@@ -110,6 +124,13 @@ pub(crate) fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         starred: number(row, "starred")? == 1,
         timer: optional_number(row, "timer")?,
         expires: optional_number(row, "expires")?.map(Millis),
+        is_poll: details.poll,
+        replies: number(row, "replies")?,
+        failure: details.failure.filter(|_| state == MessageState::Failed),
+        opened: details.opened,
+        mentions: Vec::new(),
+        names: BTreeMap::new(),
+        matched_file: None,
     })
 }
 
@@ -264,6 +285,25 @@ pub(crate) async fn set_state(
     Ok(())
 }
 
+/// Records that an outgoing message has failed, with the stable code of the reason.
+pub(crate) async fn set_failed(
+    db: &mut SqliteConnection,
+    local: u64,
+    code: &str,
+    reason: &str,
+) -> Result<(), VaultError> {
+    sqlx::query(
+        "UPDATE messages SET state = 'failed', reason = ?, details = json_set(coalesce(details, '{}'), '$.failure', ?)
+         WHERE local = ?",
+    )
+    .bind(reason)
+    .bind(code)
+    .bind(int(local))
+    .execute(db)
+    .await?;
+    Ok(())
+}
+
 /// Sets the number under which an outgoing message is submitted; `None` while it waits to be encrypted again.
 pub(crate) async fn set_number(
     db: &mut SqliteConnection,
@@ -294,12 +334,11 @@ pub(crate) async fn by_number(
 
 /// Returns a message or an outgoing mark by its local number.
 pub(crate) async fn by_local(db: &mut SqliteConnection, local: u64) -> Result<Option<Message>, VaultError> {
-    sqlx::query(select!("WHERE m.local = ? AND m.kind <> 'control'"))
+    let row = sqlx::query(select!("WHERE m.local = ? AND m.kind <> 'control'"))
         .bind(int(local))
-        .fetch_optional(db)
-        .await?
-        .map(|row| read(&row))
-        .transpose()
+        .fetch_optional(&mut *db)
+        .await?;
+    Ok(read_all(db, row.as_slice()).await?.pop())
 }
 
 /// Returns the last own message to each person that is queued, and has no room yet.
@@ -308,9 +347,9 @@ pub(crate) async fn last_queued(db: &mut SqliteConnection) -> Result<Vec<Message
         "WHERE m.local IN (SELECT max(q.local) FROM intents t CROSS JOIN messages q ON q.local = t.local
              WHERE q.room IS NULL AND q.kind = 'text' GROUP BY q.to_alias)"
     ))
-    .fetch_all(db)
+    .fetch_all(&mut *db)
     .await?;
-    rows.iter().map(read).collect()
+    read_all(db, &rows).await
 }
 
 /// Returns the messages with these numbers.
@@ -318,9 +357,9 @@ pub(crate) async fn by_locals(db: &mut SqliteConnection, locals: &[u64]) -> Resu
     let locals = serde_json::to_string(locals).map_err(|error| VaultError::Content(error.to_string()))?;
     let rows = sqlx::query(select!("WHERE m.local IN (SELECT value FROM json_each(?))"))
         .bind(locals)
-        .fetch_all(db)
+        .fetch_all(&mut *db)
         .await?;
-    rows.iter().map(read).collect()
+    read_all(db, &rows).await
 }
 
 /// Returns the messages of all conversations after a local number, oldest first.
@@ -334,15 +373,15 @@ pub(crate) async fn behind(
     ))
     .bind(int(after))
     .bind(limit)
-    .fetch_all(db)
+    .fetch_all(&mut *db)
     .await?;
-    rows.iter().map(read).collect()
+    read_all(db, &rows).await
 }
 
 /// Returns all unread messages, oldest first.
 pub(crate) async fn unread(db: &mut SqliteConnection) -> Result<Vec<Message>, VaultError> {
-    let rows = sqlx::query(select!("WHERE m.unread = 1 ORDER BY m.local")).fetch_all(db).await?;
-    rows.iter().map(read).collect()
+    let rows = sqlx::query(select!("WHERE m.unread = 1 ORDER BY m.local")).fetch_all(&mut *db).await?;
+    read_all(db, &rows).await
 }
 
 /// Returns true if a person has ever sent a direct message to this account.

@@ -145,9 +145,9 @@ pub(crate) async fn read(
         .bind(filter.until.map_or(i64::MAX, |until| int(until.0)))
         .bind(filter.indexed)
         .bind(int(limit))
-        .fetch_all(db)
+        .fetch_all(&mut *db)
         .await?;
-    rows.iter().map(message::read).collect()
+    message::read_all(db, &rows).await
 }
 
 /// Returns the SQL statement. [`read`] binds its parameters.

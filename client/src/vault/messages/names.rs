@@ -1,0 +1,150 @@
+//! The names of the people whom messages name. They are looked up whenever messages are read, so that an old message
+//! calls a person as a new one does.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use posthouse_spec::account::AliasClaim;
+use posthouse_spec::limits::MAX_MENTIONS;
+use posthouse_spec::{AccountId, Alias, Signed};
+use sqlx::Row as _;
+use sqlx::sqlite::SqliteConnection;
+
+use crate::error::VaultError;
+use crate::model::message::{Mention, Message};
+use crate::model::room::RoomEvent;
+use crate::model::shown_name::{Names, ShownName};
+use crate::text::mention::mentions_in;
+use crate::vault::db::columns::{cbor, id, name, optional_name};
+
+/// The account of this vault.
+struct Own {
+    account: AccountId,
+    alias: Alias,
+    name: Option<ShownName>,
+}
+
+/// Fills in `mentions` and `names`, and words events with these names. Most messages name nobody, and need no query.
+pub(super) async fn fill(db: &mut SqliteConnection, messages: &mut [Message]) -> Result<(), VaultError> {
+    if messages.iter().all(|message| named(message).is_empty() && typed_mentions(message).is_empty()) {
+        return Ok(());
+    }
+    let own = own(&mut *db).await?;
+    for message in &mut *messages {
+        message.mentions = mentions(&mut *db, message, &own).await?;
+    }
+    let mut known = look_up(db, &messages.iter().flat_map(named).collect()).await?;
+    known.extend(own.name.map(|name| (own.account, name)));
+    for message in messages {
+        let with_name = |account| Some((account, known.get(&account)?.clone()));
+        message.names = named(message).into_iter().filter_map(with_name).collect();
+        if let Some(text) = message.news.as_ref().and_then(|news| worded(news, &known, &own.account)) {
+            message.text = Some(text);
+        }
+    }
+    Ok(())
+}
+
+/// Returns the accounts that a message names.
+fn named(message: &Message) -> Vec<AccountId> {
+    let mut accounts = message.news.as_ref().map(RoomEvent::accounts).unwrap_or_default();
+    accounts.extend(message.answers.as_ref().and_then(|quote| quote.message.as_ref()?.account));
+    accounts.extend(message.reactions.iter().map(|reaction| reaction.account));
+    accounts.extend(message.mentions.iter().map(|mention| mention.account));
+    accounts
+}
+
+/// Returns what follows the `@` of each mention in the text and the quote of a message.
+fn typed_mentions(message: &Message) -> BTreeSet<String> {
+    let quoted = message.answers.as_ref().and_then(|quote| quote.message.as_ref()?.text.as_deref());
+    let mut typed = BTreeSet::new();
+    for text in message.text.as_deref().filter(|_| message.news.is_none()).into_iter().chain(quoted) {
+        typed.extend(mentions_in(text).take(MAX_MENTIONS).map(|range| text[range][1..].to_ascii_lowercase()));
+    }
+    typed
+}
+
+/// Returns an event in words, if the names of all its people are known.
+fn worded(news: &RoomEvent, known: &BTreeMap<AccountId, ShownName>, own: &AccountId) -> Option<String> {
+    let name = |account: &AccountId| match known.get(account) {
+        Some(name) if account != own => name.to_string(),
+        _ => "you".to_owned(),
+    };
+    news.accounts().iter().all(|account| known.contains_key(account)).then(|| news.line(&name))
+}
+
+/// Returns the people who are mentioned: by their alias, or by its first part if only one member has that.
+async fn mentions(
+    db: &mut SqliteConnection,
+    message: &Message,
+    own: &Own,
+) -> Result<Vec<Mention>, VaultError> {
+    let typed = typed_mentions(message);
+    if typed.is_empty() {
+        return Ok(Vec::new());
+    }
+    let rows = sqlx::query(
+        "SELECT c.account, c.alias FROM json_each(?1) t CROSS JOIN contacts c ON c.alias = t.value
+         UNION SELECT c.account, c.alias FROM json_each(?1) t
+             CROSS JOIN contacts c ON c.alias > t.value || '@' AND c.alias < t.value || 'A'
+         WHERE c.account = ?2 OR EXISTS (SELECT 1 FROM members m WHERE m.room = ?3 AND m.account = c.account)",
+    )
+    .bind(json_list(&typed)?)
+    .bind(message.peer_account.as_ref().map(|peer| peer.as_bytes().as_slice()))
+    .bind(message.room.as_ref().map(|room| room.as_bytes().as_slice()))
+    .fetch_all(db)
+    .await?;
+    let mut people = BTreeMap::from([(own.account, own.alias.clone())]);
+    for row in &rows {
+        people.insert(id(row, "account", AccountId::from_slice)?, name(row, "alias")?);
+    }
+    let mention = |typed: String| {
+        let mut called = people.iter().filter(|(_, it)| it.name.as_str() == typed || it.to_string() == typed);
+        let (account, alias) = called.next().filter(|_| called.next().is_none())?;
+        let text = format!("@{typed}");
+        Some(Mention { text, account: *account, alias: alias.clone(), own: *account == own.account })
+    };
+    Ok(typed.into_iter().filter_map(mention).collect())
+}
+
+/// Returns the names of those accounts that have an alias, or a name that the user gave them.
+async fn look_up(
+    db: &mut SqliteConnection,
+    accounts: &BTreeSet<AccountId>,
+) -> Result<BTreeMap<AccountId, ShownName>, VaultError> {
+    let rows = sqlx::query(
+        "SELECT c.account, c.alias,
+             (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || a.value) AS given,
+             (SELECT nullif(name, '') FROM profiles WHERE account = c.account) AS chosen
+         FROM json_each(?) a CROSS JOIN contacts c ON c.account = unhex(a.value)",
+    )
+    .bind(json_list(accounts)?)
+    .fetch_all(db)
+    .await?;
+    let mut known = BTreeMap::new();
+    for row in &rows {
+        let (account, alias) = (id(row, "account", AccountId::from_slice)?, optional_name(row, "alias")?);
+        let (given, chosen): (Option<&str>, _) = (row.try_get("given")?, row.try_get("chosen")?);
+        let names = Names { given, chosen, alias: alias.as_ref(), account: given.and(Some(&account)) };
+        known.extend(names.shown().map(|name| (account, name)));
+    }
+    Ok(known)
+}
+
+async fn own(db: &mut SqliteConnection) -> Result<Own, VaultError> {
+    let row = sqlx::query(
+        "SELECT alias, claim, (SELECT value ->> 'name' FROM records WHERE name = 'profile') AS chosen FROM owner",
+    )
+    .fetch_one(db)
+    .await?;
+    // The claim names the account. The chain does too, but is slow to validate.
+    let claim: Signed<AliasClaim> = cbor(&row, "claim")?;
+    let claim = claim.peek().map_err(|fault| VaultError::Content(format!("the own claim: {fault}")))?;
+    let alias: Alias = name(&row, "alias")?;
+    let name =
+        Names { given: None, chosen: row.try_get("chosen")?, alias: Some(&alias), account: None }.shown();
+    Ok(Own { account: claim.account, alias, name })
+}
+
+fn json_list(values: &BTreeSet<impl serde::Serialize>) -> Result<String, VaultError> {
+    serde_json::to_string(values).map_err(|error| VaultError::Content(error.to_string()))
+}
