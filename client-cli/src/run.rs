@@ -120,9 +120,9 @@ async fn dispatch(
         Request::Message(MessageCommand::Send { ref files, .. }) if !files.is_empty() => {
             send::run_files(request, global, profile, output).await
         }
-        Request::Message(MessageCommand::Send { to, text, lines, is_literal, .. }) => {
+        Request::Message(MessageCommand::Send { to, text, lines, is_literal, reply_to, .. }) => {
             let text = text.unwrap_or_default();
-            let typed = TypedText { text: &text, is_literal, lines };
+            let typed = TypedText { text: &text, is_literal, lines, reply_to };
             send::run(&to, typed, global, profile, output).await
         }
         Request::History(HistoryCommand::Export { file: Some(ref mut name), .. }) => {
@@ -131,9 +131,9 @@ async fn dispatch(
             *name = path.display().to_string().into();
             export::run(request, &path, global, profile, output).await
         }
-        Request::History(HistoryCommand::History { .. } | HistoryCommand::Search { .. }) => {
-            read_messages(request, global, profile, output).await
-        }
+        Request::History(
+            HistoryCommand::History { .. } | HistoryCommand::Thread { .. } | HistoryCommand::Search { .. },
+        ) => read_messages(request, global, profile, output).await,
         Request::Device(DeviceCommand::Link { code }) => {
             devices::link_other(code, global, profile, output).await
         }
@@ -157,7 +157,8 @@ async fn read_messages(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let is_history = matches!(request, Request::History(HistoryCommand::History { .. }));
+    let is_history =
+        matches!(request, Request::History(HistoryCommand::History { .. } | HistoryCommand::Thread { .. }));
     let mut limit = None;
     if let Request::History(HistoryCommand::History { limit: wanted, .. }) = &mut request
         && output.is_on_screen()

@@ -118,6 +118,7 @@ async fn messages(alice: &mut Checked, network: &Network) -> Result<()> {
         alice.call("poll", json!({ "to": BOB, "question": "When?", "options": ["now", "later"] })).await?;
     let poll = &poll["sent"][0]["local"];
     alice.call("vote", json!({ "message": poll, "option": 2 })).await?;
+    alice.call("thread", json!({ "message": message })).await?;
     alice.call("history", json!({ "with": BOB, "previews": true })).await?;
     alice.call("search", json!({ "text": "dot", "limit": 1 })).await?;
     alice.call("export", json!({})).await?;

@@ -39,6 +39,11 @@ export interface Methods {
       once?: boolean | null;
       /** Changes nothing, so that also the metadata is sent, such as the place where a picture was taken. */
       original?: boolean | null;
+      /**
+       * Sends it as a reply to this message of the same conversation: its number in `history`, which is `local` in
+       * JSON.
+       */
+      reply_to?: number | null;
       /** Texts, each a message of its own, sent in this order. With files, the first one is their caption. */
       texts?: string[] | null;
       /** Sends a recording as a voice message. */
@@ -110,8 +115,13 @@ export interface Methods {
     params: {
       /** The message: its number in `history`, which is `local` in JSON. */
       message: number;
-      /** The reply. */
-      text: string;
+      /**
+       * Files that belong to the reply. On the command line, each has a --file of its own. `send` has more options
+       * for them.
+       */
+      files?: string[] | null;
+      /** The reply. With files, it is their caption. */
+      text?: string | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
     };
@@ -237,7 +247,9 @@ export interface Methods {
       /** The poll: its number in `history`, which is `local` in JSON. */
       message: number;
       /** The number of the answer. */
-      option: number;
+      option?: number | null;
+      /** Removes your vote. */
+      take_back?: boolean | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
     };
@@ -340,6 +352,20 @@ export interface Methods {
     };
     result: {
       messages: (Lines['message'] | Lines['preview'])[];
+      more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /** Shows the thread of a message: its first message and all replies, also those to replies. */
+  thread: {
+    params: {
+      /** Any message of the thread: its number in `history`, which is `local` in JSON. */
+      message: number;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      messages: Lines['message'][];
       more: boolean;
       warnings: Warning[];
     };
@@ -1586,6 +1612,8 @@ export interface Methods {
       original?: boolean;
       /** The files can be viewed only once. */
       once?: boolean;
+      /** The `local` of the message that it replies to. */
+      reply_to?: number | null;
     };
     result: {
       sent: Lines['sent'][];
@@ -1809,8 +1837,8 @@ export interface Lines {
     type: 'sent';
   } & SentLine;
   /**
-   * A message. Printed by `history`, `inbox`, `search`, `star` and `listen`. One that could not be decrypted is
-   * printed again with the same `local` when it arrives again.
+   * A message. Printed by `history`, `thread`, `inbox`, `search`, `star` and `listen`. One that could not be
+   * decrypted is printed again with the same `local` when it arrives again.
    */
   message: {
     type: 'message';
@@ -2251,6 +2279,31 @@ export type BackupLine = Report & {
 /** Bytes, as base64url without padding. */
 export type Base64 = string;
 
+/** One or more whole lines of a formatted text. Blocks do not nest. */
+export interface Block {
+  /** What it is. */
+  kind: BlockKind;
+  /** Number of quotes that it is in. */
+  quote: number;
+  /** Number of lists that it is in: 1 for an item of the outermost list, 0 for all that is no item. */
+  level: number;
+  /** What stands before an item: `•`, or its number as typed, such as `3.`. */
+  marker?: string;
+  /** The language that the author named for a block of code. */
+  language?: string;
+  /** Its text. A paragraph without spans is an empty line. */
+  spans: Span[];
+}
+
+/** Kind of a block. */
+export type BlockKind =
+  /** Ordinary lines. */
+  | 'paragraph'
+  /** Code, in one span. */
+  | 'code'
+  /** An item of a list. */
+  | 'item';
+
 /** People who get the same message, each in a direct chat. */
 export interface BroadcastList {
   /** Name of the list, known to this account's devices only. */
@@ -2619,6 +2672,18 @@ export interface Listing {
   events: ListedEvent[];
 }
 
+/** A person whom a text mentions. */
+export interface Mention {
+  /** The word in the text, in lower case: `@bob`, or `@bob@b.example`. */
+  text: string;
+  /** Their account. */
+  account: AccountId;
+  /** Their alias. */
+  alias: Alias;
+  /** Whether it is this account. */
+  own: boolean;
+}
+
 /** An entry in the history of a conversation. */
 export interface Message {
   /** Number in this vault, increasing across all conversations. */
@@ -2697,6 +2762,23 @@ export interface Message {
   timer: number | null;
   /** Time at which it disappears, once that is known. */
   expires: Millis | null;
+  /** Whether it was sent as a poll. Then its text is a question, with a numbered answer on each line below it. */
+  is_poll?: boolean;
+  /** Number of messages that reply to it directly. */
+  replies: number;
+  /** Stable code of `reason`, if it has failed. Absent if an earlier version or an import has stored the failure. */
+  failure?: string;
+  /** Whether its view-once files were opened. They are gone then, and so is its text. */
+  opened?: boolean;
+  /** The known people whom its text or its quote mentions with `@`. */
+  mentions?: Mention[];
+  /**
+   * Display names of the people in its event, quote, reactions, votes and mentions, by account. A person whose
+   * address is not known yet has none: call them "somebody".
+   */
+  names: Record<AccountId, ShownName>;
+  /** In the result of a search: the name of the file by which it was found, if its text alone does not match. */
+  matched_file?: string;
 }
 
 /** An action on a message. The rules of a group may still refuse it. */
@@ -2732,7 +2814,7 @@ export type MessageAction =
 export type MessageContent =
   /** Its `text`, and its `files` if it has any. */
   | 'text'
-  /** Its `files`, which have no caption. */
+  /** Its `files`, which have no caption. If it is `opened`, a note that they are gone. */
   | 'files'
   /** Its `poll`. */
   | 'poll'
@@ -2823,6 +2905,15 @@ export type MessageView = Message & {
   time: Millis;
   /** What it shows. */
   content: MessageContent;
+  /** Its `text` with formatting, links and mentions. Absent if it has none: then show `text`. */
+  blocks?: Block[];
+  /**
+   * Its `text` for rows and notifications: without markup, with names for mentions, and with spoilers masked.
+   * Absent if that is `text`.
+   */
+  plain?: string;
+  /** The same as `plain`, for the quoted text in `answers`. */
+  quote_plain?: string;
   /** Question, answers and votes, if `content` is `poll`. */
   poll: Poll | null;
   /** The reactions by kind, without the votes of a poll. */
@@ -3724,6 +3815,39 @@ export interface SignInResponse {
 export interface SignInStatus {
   /** Whether the person has signed in. The account can be registered then. */
   signed_in: boolean;
+}
+
+/** A piece of text in one style. */
+export interface Span {
+  /** The text to show. A line break is a line feed. */
+  text: string;
+  /** Whether it is bold. */
+  bold?: boolean;
+  /** Whether it is italic. */
+  italic?: boolean;
+  /** Whether it is struck through. */
+  struck?: boolean;
+  /** Whether it is code within a line. */
+  code?: boolean;
+  /** Whether it is hidden until the reader asks for it. */
+  spoiler?: boolean;
+  /**
+   * Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:join/` link. If `text` does not say so,
+   * the next span does.
+   */
+  link?: string;
+  /** The person whom it mentions. Then `text` is `@` and their name. */
+  mention?: SpanMention;
+}
+
+/** A person whom a span mentions. */
+export interface SpanMention {
+  /** Their address. */
+  alias: Alias;
+  /** Their name. */
+  name: ShownName;
+  /** Whether it is this account. */
+  own: boolean;
 }
 
 /** The last event of an `rpc` that ends with an error. */

@@ -28,7 +28,7 @@ const TOPICS: &[Topic] = &[
     },
     Topic {
         title: "Read messages",
-        commands: &["inbox", "listen", "history", "search", "open", "save"],
+        commands: &["inbox", "listen", "history", "thread", "search", "open", "save"],
         family: Some(HistoryCommand::has_subcommand),
     },
     Topic {

@@ -295,7 +295,11 @@ impl State {
             }
             KeyCode::Char(digit @ '1'..='9') => {
                 let option = u64::from(digit).saturating_sub(u64::from('0'));
-                self.run_task(act(MessageCommand::Vote { message: local, option }));
+                self.run_task(act(MessageCommand::Vote {
+                    message: local,
+                    option: Some(option),
+                    take_back: false,
+                }));
                 self.leave_selection();
             }
             _ => self.mode = Mode::Select,

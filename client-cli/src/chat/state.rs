@@ -422,7 +422,9 @@ impl State {
         let about = chat.about.take();
         let command = match &about {
             None => MessageCommand::send(to, vec![text.clone()]),
-            Some(About::Reply(message)) => MessageCommand::Reply { message: *message, text: text.clone() },
+            Some(About::Reply(message)) => {
+                MessageCommand::Reply { message: *message, text: Some(text.clone()), files: Vec::new() }
+            }
             Some(About::Edit { message, before }) => {
                 chat.input = Editor::new(before.clone());
                 MessageCommand::Edit { message: *message, text: text.clone() }

@@ -24,6 +24,8 @@ pub(crate) struct TypedText<'a> {
     pub(crate) is_literal: bool,
     /// Whether each line is a message.
     pub(crate) lines: bool,
+    /// The message that it replies to.
+    pub(crate) reply_to: Option<u64>,
 }
 
 /// Sends a typed text, or texts from standard input.
@@ -37,7 +39,7 @@ pub(crate) async fn run(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let TypedText { text, is_literal, lines } = typed;
+    let TypedText { text, is_literal, lines, reply_to } = typed;
     let is_stdin = text == "-" && !is_literal;
     if lines && !is_stdin {
         return Err(Failure::usage("usage", "--lines reads standard input: write - in place of the text"));
@@ -50,7 +52,7 @@ pub(crate) async fn run(
     if text.trim().is_empty() {
         return Err(Failure::usage("empty-text", "there is nothing to send: write a text, or - to read one"));
     }
-    run_one(send(to, vec![text]), global, profile, output).await
+    run_one(send(to, vec![text], reply_to), global, profile, output).await
 }
 
 /// Sends files, one of which may be standard input.
@@ -142,7 +144,7 @@ async fn send_lines(
                     is_reported |= matches!(item, OutputItem::Line(Line::Sent(_)));
                     output.item(item)
                 };
-                let sent = vault.run(global.timed(send(to, batch.texts)), output, print).await;
+                let sent = vault.run(global.timed(send(to, batch.texts, None)), output, print).await;
                 match (sent, single) {
                     (Ok(()), _) => {}
                     // A script has to know which text was not stored.
@@ -161,6 +163,6 @@ async fn send_lines(
     done.and(vault.close().await)
 }
 
-fn send(to: &str, texts: Vec<String>) -> Request {
-    Request::Message(MessageCommand::send(to.to_owned(), texts))
+fn send(to: &str, texts: Vec<String>, reply_to: Option<u64>) -> Request {
+    Request::Message(MessageCommand::send(to.to_owned(), texts).replying_to(reply_to))
 }

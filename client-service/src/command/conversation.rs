@@ -1,11 +1,10 @@
 //! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `pin-chat`, `archive`, `unread`, `clear`,
 //! `lookup`, `retention`, `privacy`, `picture`.
 
-use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use posthouse_client::{Conversation, ConversationFlag, PrivacyChange, RoomSummary, address};
+use posthouse_client::{Conversation, ConversationFlag, NewMessage, PrivacyChange, RoomSummary, address};
 use posthouse_spec::Alias;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -19,9 +18,6 @@ use crate::session::delivery::{OutgoingAction, send_and_report};
 use crate::session::recipient::Recipient;
 use crate::session::resolve;
 use crate::session::vault_session::{RequestOptions, VaultSession};
-
-/// Maximum number of answers of a poll.
-const MAX_ANSWERS: usize = 20;
 
 /// A command on one conversation.
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
@@ -257,9 +253,10 @@ impl ConversationCommand {
                 Ok(())
             }
             Self::Poll { to, question, options: answers } => {
-                let text = poll(&question, &answers)?;
+                let poll = NewMessage::poll(&question, &answers);
+                let poll = poll.map_err(|why| Failure::usage("bad-poll", why.to_string()))?;
                 let to = Recipient::find(session, &to, options, output).await?;
-                send_and_report(session, to, &[OutgoingAction::Send(&text)], options, output).await
+                send_and_report(session, to, &[OutgoingAction::Send(&poll)], options, output).await
             }
             Self::Disappear { with, after } => disappear(session, with, after, options, output).await,
             Self::Draft { with, text, reply_to } => draft(session, with, text, reply_to, local, output).await,
@@ -393,32 +390,4 @@ async fn disappear(
         send_and_report(session, to, &[action], options, output).await?;
     }
     output.line(Line::Disappear { seconds: session.client().timer(&conversation).await?, with }).await
-}
-
-/// Returns a poll as text: every client shows it, and a vote is a reaction with the number of the answer.
-fn poll(question: &str, answers: &[String]) -> Result<String, Failure> {
-    let is_blank = question.trim().is_empty() || answers.iter().any(|answer| answer.trim().is_empty());
-    if is_blank || !(2..=MAX_ANSWERS).contains(&answers.len()) {
-        let message = format!("a poll has a question and 2 to {MAX_ANSWERS} answers, none of them empty");
-        return Err(Failure::usage("bad-poll", message));
-    }
-    let mut text = question.to_owned();
-    for (number, answer) in (1..).zip(answers) {
-        // Writing to a string cannot fail.
-        let _ = write!(text, "\n{number}. {answer}");
-    }
-    Ok(text)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_poll_is_a_text_that_people_can_read() {
-        let answers = ["Monday".to_owned(), "Tuesday".to_owned()];
-        assert_eq!(poll("When?", &answers).unwrap(), "When?\n1. Monday\n2. Tuesday");
-        assert_eq!(poll("When?", &answers[..1]).unwrap_err().code, "bad-poll");
-        assert_eq!(poll(" ", &answers).unwrap_err().code, "bad-poll");
-    }
 }

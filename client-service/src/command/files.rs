@@ -105,7 +105,7 @@ pub(super) async fn save(
             Err(failure) => return Err(failure),
         }
     }
-    if message.files.iter().any(|file| file.once) && client.message(local).await.is_err() {
+    if message.files.iter().any(|file| file.once) && client.message(local).await.is_ok_and(|it| it.opened) {
         // The account's other devices delete the message, too. If this fails, the next command tells them.
         let _ = timeout(ONCE_SYNC_TIMEOUT, send_pending(session, options, output)).await;
     }

@@ -1,9 +1,9 @@
-//! Commands that read messages: `listen`, `inbox`, `rooms`, `chats`, `history`, `search`, `receipts`, `export`, `import`.
+//! Commands that read messages: `listen`, `inbox`, `rooms`, `chats`, `history`, `thread`, `search`, `receipts`, `export`, `import`.
 
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use posthouse_client::{Page, Search};
+use posthouse_client::{Message, Page, Search};
 use posthouse_spec::Millis;
 use posthouse_spec::client::http::Base64;
 use serde::{Deserialize, Serialize};
@@ -136,6 +136,21 @@ pub enum HistoryCommand {
         #[arg(skip = true)]
         #[serde(default = "yes")]
         #[schema(required = false)]
+        mark_read: bool,
+    },
+    /// Shows the thread of a message: its first message and all replies, also those to replies.
+    #[command(
+        after_help = "Examples:\n  posthouse thread 120\n\nIt shows what the vault holds. `history` and `inbox` fetch new messages."
+    )]
+    #[schema(title = "messages: [message]")]
+    Thread {
+        /// Any message of the thread: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// Whether the timers of the messages start. Programs use `mark_read`.
+        #[arg(skip = true)]
+        #[serde(default)]
+        #[schema(ignore)]
         mark_read: bool,
     },
     /// Searches the text of all messages, newest first.
@@ -282,6 +297,12 @@ impl HistoryCommand {
                 let how = Shown { since, mark_read, previews };
                 history(session, &with, page, how, options.offline(offline), output).await
             }
+            Self::Thread { message, mark_read } => {
+                let messages = session.client().thread(message).await?;
+                show(session, messages, Shown { since: None, mark_read, previews: false }, output)
+                    .await
+                    .map(drop)
+            }
             Self::Search { text, with, before, after, since, until, limit } => {
                 let within = match with {
                     Some(with) => {
@@ -378,24 +399,40 @@ async fn history(
     session: &VaultSession,
     with: &str,
     mut page: Page,
-    Shown { since, mark_read, previews }: Shown,
+    how: Shown,
     options: RequestOptions,
     output: &OutputSender,
 ) -> Result<(), Failure> {
     resolve::person(session, with).await?;
     let is_connected = session.refresh(options, output).await?;
     let conversation = resolve::conversation(session, with, options.offline(true), output).await?;
-    if mark_read {
+    if how.mark_read {
         session.client().clear_unread_mark(&conversation).await?;
     }
-    if let Some(since) = since {
+    if let Some(since) = how.since {
         match session.client().first_since(&conversation, since).await? {
             Some(first) => page.after = Some(first.saturating_sub(1)),
             None => return Ok(()),
         }
     }
+    let messages = session.client().history(&conversation, page).await?;
+    let has_started_timers = show(session, messages, how, output).await?;
+    // The account's other devices must learn now when the messages disappear.
+    if has_started_timers && is_connected && session.live().is_none() {
+        session.refresh(options, output).await?;
+    }
+    Ok(())
+}
+
+/// Shows messages. Returns whether that has started the timer of one.
+async fn show(
+    session: &VaultSession,
+    messages: Vec<Message>,
+    Shown { mark_read, previews, .. }: Shown,
+    output: &OutputSender,
+) -> Result<bool, Failure> {
     let mut disappearing = Vec::new();
-    for message in session.client().history(&conversation, page).await? {
+    for message in messages {
         if message.unread && message.timer.is_some() {
             disappearing.push(message.local);
         }
@@ -411,16 +448,12 @@ async fn history(
         }
     }
     if disappearing.is_empty() || !mark_read {
-        return Ok(());
+        return Ok(false);
     }
     // The timer of a disappearing message starts when it has been seen.
     output.shown().await?;
     session.client().mark_read(&disappearing).await?;
-    // The account's other devices must learn now when the messages disappear.
-    if is_connected && session.live().is_none() {
-        session.refresh(options, output).await?;
-    }
-    Ok(())
+    Ok(true)
 }
 
 async fn search(session: &VaultSession, search: &Search, output: &OutputSender) -> Result<(), Failure> {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use posthouse_client::{Direction, FileToSend, Treatment, address, legible_line};
+use posthouse_client::{Direction, FileToSend, NewMessage, Treatment, address, legible_line};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -82,6 +82,10 @@ pub enum MessageCommand {
         #[arg(long, requires = "files")]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         once: bool,
+        /// Sends it as a reply to this message of the same conversation: its number in `history`, which is `local` in JSON.
+        #[arg(long, value_name = "MESSAGE", value_parser = message_number, conflicts_with = "lines")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        reply_to: Option<u64>,
     },
     /// Saves the files of a message.
     #[command(
@@ -132,16 +136,21 @@ pub enum MessageCommand {
     },
     /// Replies to a message.
     #[command(
-        after_help = "Examples:\n  posthouse reply 120 'So do I'\n  posthouse reply 120 '@bob@b.example knows'"
+        after_help = "Examples:\n  posthouse reply 120 'So do I'\n  posthouse reply 120 '@bob@b.example knows'\n  posthouse reply 120 'Like this' --file roses.jpg"
     )]
     #[schema(title = "sent: [sent]")]
     Reply {
         /// The message: its number in `history`, which is `local` in JSON.
         #[arg(value_parser = message_number)]
         message: u64,
-        /// The reply.
-        #[arg(allow_hyphen_values = true)]
-        text: String,
+        /// The reply. With files, it is their caption.
+        #[arg(allow_hyphen_values = true, required_unless_present = "files")]
+        text: Option<String>,
+        /// Files that belong to the reply. On the command line, each has a --file of its own. `send` has more options for them.
+        #[arg(long = "file", value_name = "FILE")]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        #[schema(value_type = Vec<String>)]
+        files: Vec<PathBuf>,
     },
     /// Reacts to a message, or removes reactions.
     #[command(
@@ -162,7 +171,7 @@ pub enum MessageCommand {
     },
     /// Changes the text of a message of yours, for everybody.
     #[command(
-        after_help = "Examples:\n  posthouse edit 120 'Dear Bob, at eight'\n\nEverybody sees the new text, and that it was changed."
+        after_help = "Examples:\n  posthouse edit 120 'Dear Bob, at eight'\n\nEverybody sees the new text, and that it was changed. Of a poll, only the question can be changed."
     )]
     #[schema(title = "sent: [sent]")]
     Edit {
@@ -236,14 +245,19 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         off: bool,
     },
     /// Votes in a poll. Another vote replaces the one before.
-    #[command(after_help = "Examples:\n  posthouse vote 120 2")]
+    #[command(after_help = "Examples:\n  posthouse vote 120 2\n  posthouse vote 120 --take-back")]
     #[schema(title = "sent: [sent]")]
     Vote {
         /// The poll: its number in `history`, which is `local` in JSON.
         #[arg(value_parser = message_number)]
         message: u64,
         /// The number of the answer.
-        option: u64,
+        #[arg(required_unless_present = "take_back")]
+        option: Option<u64>,
+        /// Removes your vote.
+        #[arg(long)]
+        #[serde(default)]
+        take_back: bool,
     },
 }
 
@@ -264,7 +278,17 @@ impl MessageCommand {
             original: false,
             voice: false,
             once: false,
+            reply_to: None,
         }
+    }
+
+    /// Makes a `send` a reply to a message, if one is given.
+    #[must_use]
+    pub fn replying_to(mut self, message: Option<u64>) -> Self {
+        if let Self::Send { reply_to, .. } = &mut self {
+            *reply_to = message;
+        }
+        self
     }
 
     /// Replaces the name of an emoji by the emoji. Programs send what they mean.
@@ -284,17 +308,31 @@ impl MessageCommand {
                     *file = files::existing(file)?;
                 }
             }
+            Self::Reply { files, .. } => {
+                for file in files {
+                    *file = files::existing(file)?;
+                }
+            }
             Self::Save { to, .. } => *to = Some(files::full(to.as_deref().unwrap_or(Path::new(".")))?),
             _ => {}
         }
         Ok(())
     }
 
-    /// Returns the files of a `send`.
-    fn files_to_send(&self) -> Vec<FileToSend> {
-        let Self::Send { files, name, names, as_file, original, voice, once, .. } = self else {
+    /// Returns the messages of a `send`. Only the first one is a reply.
+    fn new_messages(&self) -> Vec<NewMessage> {
+        let Self::Send { texts, files, name, names, as_file, original, voice, once, reply_to, .. } = self
+        else {
             return Vec::new();
         };
+        if files.is_empty() {
+            let quotes = std::iter::once(*reply_to).chain(std::iter::repeat(None));
+            return texts
+                .iter()
+                .zip(quotes)
+                .map(|(text, quote)| NewMessage::new(text).reply_to(quote))
+                .collect();
+        }
         let treatment = match (as_file, original) {
             (_, true) => Treatment::Original,
             (true, _) => Treatment::AsFile,
@@ -307,7 +345,8 @@ impl MessageCommand {
             voice: *voice,
             once: *once,
         };
-        files.iter().enumerate().map(file).collect()
+        let caption = texts.first().map_or("", String::as_str);
+        vec![NewMessage::new(caption).files(files.iter().enumerate().map(file).collect()).reply_to(*reply_to)]
     }
 
     pub(super) async fn run(
@@ -332,14 +371,11 @@ impl MessageCommand {
                         None => failure,
                     }
                 })?;
-                let files = self.files_to_send();
-                let actions: Vec<_> = match (files.as_slice(), texts.as_slice()) {
-                    ([], []) => return Err(Failure::usage("empty-text", "there is nothing to send")),
-                    ([], texts) => texts.iter().map(|text| OutgoingAction::Send(text)).collect(),
-                    (files, texts) => {
-                        vec![OutgoingAction::SendFiles(files, texts.first().map_or("", String::as_str))]
-                    }
-                };
+                let messages = self.new_messages();
+                if messages.is_empty() {
+                    return Err(nothing_to_send());
+                }
+                let actions: Vec<_> = messages.iter().map(OutgoingAction::Send).collect();
                 return send_and_report(session, to, &actions, options, output).await;
             }
             Self::Save { message, file, to } => {
@@ -372,11 +408,26 @@ impl MessageCommand {
                 options.confirm(output, format!("Delete this message for everybody?\n{shown}\n")).await?;
                 (*message, OutgoingAction::Delete(*message))
             }
-            Self::Reply { message, text } => (*message, OutgoingAction::Reply(*message, text)),
-            Self::Edit { message, text } => (*message, OutgoingAction::Edit(*message, text)),
+            Self::Reply { message, text, files } => {
+                let to = Recipient::of(session, *message).await?;
+                let reply = reply(text.as_deref(), files)?.reply_to(*message);
+                return send_and_report(session, to, &[OutgoingAction::Send(&reply)], options, output).await;
+            }
+            Self::Edit { message, text } => {
+                if !client.message(*message).await?.admits_edit(text) {
+                    let why =
+                        "votes refer to the answers of a poll, so those cannot be changed: send a new poll";
+                    return Err(Failure::usage("bad-poll", why));
+                }
+                (*message, OutgoingAction::Edit(*message, text))
+            }
             Self::Retry { message } => (*message, OutgoingAction::Retry(*message)),
             Self::Pin { message, off } => (*message, OutgoingAction::Pin(*message, !off)),
-            Self::Vote { message, option } => (*message, OutgoingAction::Vote(*message, *option)),
+            Self::Vote { message, take_back: true, .. } => (*message, OutgoingAction::RemoveVote(*message)),
+            Self::Vote { message, option, .. } => {
+                let missing = || Failure::usage("no-option", "name the number of an answer");
+                (*message, OutgoingAction::Vote(*message, option.ok_or_else(missing)?))
+            }
             Self::React { message, reaction: Some(typed), take_back: true } => {
                 // Reactions of version 0.1.0 may be words, such as `heart`.
                 let is_there = client.message(*message).await.is_ok_and(|message| {
@@ -400,6 +451,24 @@ impl MessageCommand {
             matches!(action, OutgoingAction::Delete(_)) && client.message(message).await.is_err();
         if is_withdrawn { output.line(Line::Deleted { message }).await } else { Ok(()) }
     }
+}
+
+fn reply(text: Option<&str>, paths: &[PathBuf]) -> Result<NewMessage, Failure> {
+    if text.is_none() && paths.is_empty() {
+        return Err(nothing_to_send());
+    }
+    let file = |path: &PathBuf| FileToSend {
+        path: path.clone(),
+        name: None,
+        treatment: Treatment::Standard,
+        voice: false,
+        once: false,
+    };
+    Ok(NewMessage::new(text.unwrap_or_default()).files(paths.iter().map(file).collect()))
+}
+
+fn nothing_to_send() -> Failure {
+    Failure::usage("empty-text", "there is nothing to send")
 }
 
 fn first_file() -> u64 {

@@ -48,7 +48,7 @@ pub enum Line {
     /// The outcome of sending: one for each message, in order. Printed by `send`, `reply`, `react`, `edit`, `delete`,
     /// `forward`, `retry`, `pin`, `poll`, `vote` and `disappear`.
     Sent(SentLine),
-    /// A message. Printed by `history`, `inbox`, `search`, `star` and `listen`. One that could not be decrypted is
+    /// A message. Printed by `history`, `thread`, `inbox`, `search`, `star` and `listen`. One that could not be decrypted is
     /// printed again with the same `local` when it arrives again.
     Message(Box<MessageView>),
     /// A reaction to a message, an edit, or a deletion for everybody. Printed by `listen`.

@@ -7,7 +7,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::time::Duration;
 
 use posthouse_client::{
-    Category, Client, ClientError, Conversation, DeviceFault, Event, FileToSend, Message, MessageState,
+    Category, Client, ClientError, Conversation, DeviceFault, Event, Message, MessageState, NewMessage,
     Transfer, Until,
 };
 use tokio::sync::broadcast::Receiver;
@@ -30,12 +30,8 @@ const MIN_UPLOAD_TIMEOUT: Duration = Duration::from_secs(1);
 /// An action that sends something to others.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum OutgoingAction<'a> {
-    /// Sends a text.
-    Send(&'a str),
-    /// Sends files with a text.
-    SendFiles(&'a [FileToSend], &'a str),
-    /// Replies to a message.
-    Reply(u64, &'a str),
+    /// Sends a new message.
+    Send(&'a NewMessage),
     /// Reacts to a message.
     React(u64, &'a str),
     /// Removes one own reaction, or all.
@@ -52,6 +48,8 @@ pub(crate) enum OutgoingAction<'a> {
     Pin(u64, bool),
     /// Votes in a poll.
     Vote(u64, u64),
+    /// Removes the own vote from a poll.
+    RemoveVote(u64),
     /// Sets the timer of disappearing messages, seconds.
     SetTimer(&'a Conversation, Option<u64>),
 }
@@ -65,28 +63,20 @@ impl OutgoingAction<'_> {
         notes: &mut Vec<String>,
     ) -> Result<Vec<u64>, ClientError> {
         Ok(match self {
-            Self::SendFiles(files, text) => {
-                let files = files.to_vec();
-                let stored = match to {
+            Self::Send(message) => {
+                let message = message.clone();
+                let queued = match to {
                     Recipient::Person(alias) => {
-                        vec![client.send_files(&Conversation::With(alias.clone()), files, text).await?]
+                        vec![client.send_message(&Conversation::With(alias.clone()), message).await?]
                     }
                     Recipient::Room(room) => {
-                        vec![client.send_files(&Conversation::Room(*room), files, text).await?]
+                        vec![client.send_message(&Conversation::Room(*room), message).await?]
                     }
-                    Recipient::List(list) => client.send_files_to_list(list, files, text).await?,
+                    Recipient::List(list) => client.send_message_to_list(list, message).await?,
                 };
-                *notes = stored.first().map(|stored| stored.notes.clone()).unwrap_or_default();
-                stored.iter().map(|stored| stored.local).collect()
+                *notes = queued.first().map(|queued| queued.notes.clone()).unwrap_or_default();
+                queued.iter().map(|queued| queued.local).collect()
             }
-            Self::Send(text) => match to {
-                Recipient::Person(alias) => vec![client.send(alias, text).await?.local],
-                Recipient::Room(room) => vec![client.send_to_room(room, text).await?.local],
-                Recipient::List(list) => {
-                    client.send_to_list(list, text).await?.into_iter().map(|sent| sent.local).collect()
-                }
-            },
-            Self::Reply(message, text) => vec![client.reply(message, text).await?],
             Self::React(message, reaction) => vec![client.react(message, reaction).await?],
             Self::RemoveReaction(message, reaction) => client.take_back(message, reaction).await?,
             Self::Edit(message, text) => vec![client.edit(message, text).await?],
@@ -97,6 +87,7 @@ impl OutgoingAction<'_> {
             }
             Self::Pin(message, is_pinned) => vec![client.pin(message, is_pinned).await?],
             Self::Vote(message, answer) => client.vote(message, answer).await?,
+            Self::RemoveVote(message) => client.take_back_vote(message).await?,
             Self::SetTimer(conversation, seconds) => vec![client.set_timer(conversation, seconds).await?],
             Self::Forward(message) => match to {
                 Recipient::Person(alias) => {
@@ -200,16 +191,14 @@ impl Delivery<'_> {
         for (index, action) in actions.iter().enumerate() {
             let locals = match (self.store_one(*action, options).await, action) {
                 // A script that sends many texts has to know where to continue.
-                (Err(failure), OutgoingAction::Send(text)) if actions.len() > 1 => {
-                    return Err(failure.at_text(text, actions.len() - index - 1));
+                (Err(failure), OutgoingAction::Send(message)) if actions.len() > 1 => {
+                    return Err(failure.at_text(message.text(), actions.len() - index - 1));
                 }
                 (locals, _) => locals?,
             };
+            self.sends_files |= matches!(action, OutgoingAction::Send(message) if message.has_files());
             if let Some(local) = locals.first()
-                && matches!(
-                    action,
-                    OutgoingAction::SendFiles(..) | OutgoingAction::Forward(_) | OutgoingAction::Retry(_)
-                )
+                && matches!(action, OutgoingAction::Forward(_) | OutgoingAction::Retry(_))
             {
                 self.sends_files |= !self.session.client().message(*local).await?.files.is_empty();
             }

@@ -6,8 +6,12 @@ use posthouse_client::{Conversation, Direction, Message, MessageKind, MessageSta
 use posthouse_spec::Millis;
 use serde::{Deserialize, Serialize};
 
+use super::formatting::{Block, Formatted, People};
 use super::poll::{Poll, author};
 use super::serde_names;
+
+/// Length at which the SDK cuts off a quoted text, characters.
+const QUOTED: usize = 160;
 
 /// A message, with what a timeline shows of it.
 // Reading it computes the view again. So it is complete even if an earlier version has the vault open.
@@ -26,6 +30,16 @@ pub struct MessageView {
     pub time: Millis,
     /// What it shows.
     pub content: MessageContent,
+    /// Its `text` with formatting, links and mentions. Absent if it has none: then show `text`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub blocks: Option<Vec<Block>>,
+    /// Its `text` for rows and notifications: without markup, with names for mentions, and with spoilers masked. Absent if
+    /// that is `text`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub plain: Option<String>,
+    /// The same as `plain`, for the quoted text in `answers`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quote_plain: Option<String>,
     /// Question, answers and votes, if `content` is `poll`.
     pub poll: Option<Poll>,
     /// The reactions by kind, without the votes of a poll.
@@ -42,7 +56,7 @@ pub struct MessageView {
 pub enum MessageContent {
     /// Its `text`, and its `files` if it has any.
     Text,
-    /// Its `files`, which have no caption.
+    /// Its `files`, which have no caption. If it is `opened`, a note that they are gone.
     Files,
     /// Its `poll`.
     Poll,
@@ -131,17 +145,30 @@ impl From<Message> for MessageView {
     fn from(message: Message) -> Self {
         let poll = Poll::of(&message).filter(|_| message.kind == MessageKind::Text);
         let content = content(&message, poll.is_some());
+        let text = message.text.as_deref().filter(|_| content == MessageContent::Text);
+        let Formatted { blocks, plain } = Formatted::of(text.unwrap_or_default(), People::of(&message));
         Self {
             chat: message.peer.clone().map(Conversation::With).or(message.room.map(Conversation::Room)),
             order: order(&message),
             time: message.time(),
             content,
+            blocks,
+            plain,
+            quote_plain: quote_plain(&message),
             reaction_groups: reaction_groups(&message, poll.is_some()),
             poll,
             progress: progress(&message),
             actions: actions(&message, content),
             message,
         }
+    }
+}
+
+impl MessageView {
+    /// Returns its text for a row or a notification: `plain`, or else `text`.
+    #[must_use]
+    pub fn plain_text(&self) -> Option<&str> {
+        self.plain.as_deref().or(self.message.text.as_deref())
     }
 }
 
@@ -164,11 +191,17 @@ fn content(message: &Message, is_poll: bool) -> MessageContent {
         _ if message.kind == MessageKind::Room => MessageContent::Event,
         _ if message.deleted.is_some() => MessageContent::Deleted,
         _ if message.state == MessageState::Undecryptable => MessageContent::Undecryptable,
-        None | Some("") if !message.files.is_empty() => MessageContent::Files,
+        None | Some("") if message.opened || !message.files.is_empty() => MessageContent::Files,
         None => MessageContent::Unsupported,
         Some(_) if is_poll => MessageContent::Poll,
         Some(_) => MessageContent::Text,
     }
+}
+
+fn quote_plain(message: &Message) -> Option<String> {
+    let text = message.answers.as_ref()?.message.as_ref()?.text.as_deref()?;
+    let parse = if text.chars().count() < QUOTED { Formatted::of } else { Formatted::of_beginning };
+    parse(text, People::of(message)).plain
 }
 
 fn reaction_groups(message: &Message, is_poll: bool) -> Vec<ReactionGroup> {
@@ -203,8 +236,9 @@ fn progress(message: &Message) -> Option<Progress> {
 /// Returns the actions that the SDK does not refuse for this message.
 fn actions(message: &Message, content: MessageContent) -> Vec<MessageAction> {
     let is_own = message.direction == Direction::Out;
-    let is_readable = matches!(content, MessageContent::Text | MessageContent::Files | MessageContent::Poll);
-    let is_deletable = is_readable || content == MessageContent::Unsupported;
+    let has_content = matches!(content, MessageContent::Text | MessageContent::Files | MessageContent::Poll);
+    let is_readable = has_content && !message.opened;
+    let is_deletable = has_content || content == MessageContent::Unsupported;
     let has_failed = message.state == MessageState::Failed;
     // Others can refer only to a message that has an id.
     let has_id = message.id.is_some();
@@ -213,7 +247,7 @@ fn actions(message: &Message, content: MessageContent) -> Vec<MessageAction> {
         (MessageAction::Reply, is_readable && has_id),
         (MessageAction::React, is_readable && has_id),
         (MessageAction::Vote, content == MessageContent::Poll && has_id),
-        (MessageAction::Edit, is_readable && is_own && (has_id || !has_failed)),
+        (MessageAction::Edit, is_readable && is_own && !message.is_poll && (has_id || !has_failed)),
         (MessageAction::Forward, is_readable && !message.files.iter().any(|file| file.once)),
         (MessageAction::Pin, is_readable && has_id),
         (MessageAction::Star, has_id),

@@ -4,6 +4,7 @@
 //! own language.
 
 mod chat;
+mod formatting;
 mod message;
 mod poll;
 mod serde_names;
@@ -11,6 +12,7 @@ mod serde_names;
 mod tests;
 
 pub use chat::{Chat, GroupRole};
+pub use formatting::{Block, BlockKind, Span, SpanMention};
 pub use message::{MessageAction, MessageContent, MessageView, Progress, ReactionGroup};
 pub use poll::{Poll, PollAnswer};
 pub use serde_names::chat_key;

@@ -1,4 +1,4 @@
-//! Polls. A poll is a text that every client can show, and a vote is a reaction with the number of an answer.
+//! Polls. A poll is a marked text that every client can show, and a vote is a reaction with the number of an answer.
 
 use posthouse_client::{Message, PeerRef, Reaction};
 use serde::Serialize;
@@ -27,10 +27,10 @@ pub struct PollAnswer {
 }
 
 impl Poll {
-    /// Returns the poll of a message whose first line is a question, and whose other lines are numbered answers.
+    /// Returns the poll of a message that was sent as one. Its first line is the question, and the others are numbered answers.
     #[must_use]
     pub fn of(message: &Message) -> Option<Self> {
-        let mut lines = message.text.as_deref()?.lines();
+        let mut lines = message.text.as_deref().filter(|_| message.is_poll)?.lines();
         let question = lines.next()?.to_owned();
         let answer = |(number, line): (u64, &str)| {
             let vote = number.to_string();

@@ -80,9 +80,11 @@ fn the_content_says_what_to_show() {
         (json!({}), MessageContent::Text),
         (json!({ "files": file(false) }), MessageContent::Text),
         (json!({ "text": "", "files": file(false) }), MessageContent::Files),
-        (json!({ "text": "When?\n1. Monday\n2. Tuesday" }), MessageContent::Poll),
-        (json!({ "text": "When?\n1. Monday" }), MessageContent::Text),
-        (json!({ "text": "When?\n1. Monday\n3. Tuesday" }), MessageContent::Text),
+        (json!({ "text": null, "opened": true }), MessageContent::Files),
+        (json!({ "text": "When?\n1. Monday\n2. Tuesday", "is_poll": true }), MessageContent::Poll),
+        (json!({ "text": "To install:\n1. Download the file\n2. Run it" }), MessageContent::Text),
+        (json!({ "text": "When?\n1. Monday", "is_poll": true }), MessageContent::Text),
+        (json!({ "text": "When?\n1. Monday\n3. Tuesday", "is_poll": true }), MessageContent::Text),
         (json!({ "kind": "room", "text": "named\n1. a\n2. b" }), MessageContent::Event),
         (json!({ "text": null, "deleted": 5 }), MessageContent::Deleted),
         (json!({ "text": null, "state": "undecryptable" }), MessageContent::Undecryptable),
@@ -104,7 +106,8 @@ fn votes_belong_to_answers_and_other_reactions_to_groups() {
     let counts = |view: &MessageView| -> Vec<(String, usize)> {
         view.reaction_groups.iter().map(|group| (group.reaction.clone(), group.people.len())).collect()
     };
-    let asked = view(&json!({ "text": "When?\n1. Monday\n2. Tuesday", "reactions": reactions }));
+    let asked =
+        view(&json!({ "text": "When?\n1. Monday\n2. Tuesday", "is_poll": true, "reactions": reactions }));
     let poll = asked.poll.as_ref().unwrap();
     let answers: Vec<_> =
         poll.answers.iter().map(|it| (it.number, it.text.as_str(), it.voters.len())).collect();
@@ -146,7 +149,9 @@ fn actions_are_those_that_can_succeed() {
     assert_eq!(own(&json!({ "id": null, "state": "failed" })).actions, [Forward, Retry, Delete, DeleteHere]);
     assert_eq!(view(&json!({ "text": null, "deleted": 5 })).actions, [Star, DeleteHere]);
     assert_eq!(view(&json!({ "kind": "room", "id": null })).actions, [DeleteHere]);
-    assert!(view(&json!({ "text": "When?\n1. Monday\n2. Tuesday" })).actions.contains(&Vote));
+    assert_eq!(view(&json!({ "text": null, "opened": true })).actions, [Star, Moderate, DeleteHere]);
+    let poll = own(&json!({ "text": "When?\n1. Monday\n2. Tuesday", "is_poll": true })).actions;
+    assert!(poll.contains(&Vote) && !poll.contains(&Edit));
     let [photo, once] = [false, true].map(|once| view(&json!({ "text": "", "files": file(once) })).actions);
     assert!(photo.contains(&Forward) && !once.contains(&Forward) && once.contains(&Save));
 }

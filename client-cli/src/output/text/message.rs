@@ -141,6 +141,7 @@ fn said(message: &Message, style: Style) -> String {
         (Some(text), _) => {
             indented(&Poll::of(message).map_or_else(|| text.clone(), |poll| with_votes(&poll)))
         }
+        (None, _) if message.opened => style.dim("(opened: it was to be seen once)"),
         (None, _) if message.deleted.is_some() => style.dim("(deleted)"),
         (None, MessageState::Undecryptable) => style.yellow("(could not be opened)"),
         (None, _) => style.dim("(of a kind that this version does not show)"),
@@ -224,12 +225,15 @@ mod tests {
             { "reaction": "2", "alias": "ben@b.example", "account": "11".repeat(32) },
             { "reaction": "👍", "alias": "eva@b.example", "account": "22".repeat(32) },
         ]);
-        let line = told(json!({ "text": "When?\n1. Monday\n2. Tuesday", "reactions": votes }));
+        let line =
+            told(json!({ "text": "When?\n1. Monday\n2. Tuesday", "is_poll": true, "reactions": votes }));
         assert!(
             line.ends_with("When?\n    1. Monday\n    2. Tuesday   1: ben@b.example\n    👍 eva@b.example"),
             "{line}"
         );
-        assert!(told(json!({ "text": "1. one\n2. two", "reactions": votes })).contains("2 ben@b.example"));
+        assert!(
+            told(json!({ "text": "Steps\n1. one\n2. two", "reactions": votes })).contains("2 ben@b.example")
+        );
     }
 
     #[test]

@@ -1,0 +1,96 @@
+//! Targets of links. A reader always sees where a link leads.
+
+use linkify::{LinkFinder, LinkKind};
+use url::Url;
+
+use super::block::Span;
+
+/// Maximum length of a link, bytes.
+const MAX_LINK: usize = 8 * 1024;
+
+const WWW: &str = "www.";
+const MAIL: &str = "mailto:";
+const INVITE: &str = "posthouse:join/";
+/// How a link may begin.
+const BEGINNINGS: [&str; 5] = ["https://", "http://", WWW, MAIL, INVITE];
+
+/// A target that is safe to open.
+pub(super) struct Link {
+    /// The whole target, in ASCII.
+    target: String,
+    /// Where it leads, in ASCII: a host, an e-mail address, or the maker of an invitation.
+    place: String,
+}
+
+impl Link {
+    /// Returns the link to a typed target, if that is of a permitted kind.
+    pub(super) fn to(typed: &str) -> Option<Self> {
+        let beginning = beginning(typed).filter(|_| typed.len() <= MAX_LINK)?;
+        if beginning == INVITE {
+            let (place, secret) = typed.strip_prefix(INVITE)?.rsplit_once('/')?;
+            let is_whole = !secret.is_empty() && typed.chars().all(is_in_invite);
+            return is_whole.then(|| Self { target: typed.to_owned(), place: format!("{INVITE}{place}") });
+        }
+        let url = Url::parse(&with_scheme(typed)).ok()?;
+        let place = match beginning {
+            MAIL => Some(url.path()).filter(|address| address.contains('@'))?,
+            _ => url.host_str()?,
+        };
+        Some(Self { place: place.to_owned(), target: url.into() })
+    }
+
+    /// Returns the link with which a word begins, and its length there.
+    pub(super) fn at(word: &str) -> Option<(Self, usize)> {
+        let first = |kind: LinkKind, text: &str| {
+            let link = LinkFinder::new().kinds(&[kind]).links(text).next()?;
+            (link.start() == 0).then(|| link.end())
+        };
+        let length = match beginning(word).filter(|_| word.len() <= MAX_LINK)? {
+            INVITE => word.split(|c| !is_in_invite(c)).next()?.trim_end_matches(['.', ':']).len(),
+            MAIL => MAIL.len() + first(LinkKind::Email, &word[MAIL.len()..])?,
+            _ => {
+                let url = with_scheme(word);
+                first(LinkKind::Url, &url)?.checked_sub(url.len() - word.len())?
+            }
+        };
+        Some((Self::to(word.get(..length)?)?, length))
+    }
+
+    /// Appends a span that leads here, and the place after it unless the span says it.
+    pub(super) fn append(&self, label: Span, spans: &mut Vec<Span>) {
+        let place = (!self.is_named_by(&label.text)).then(|| label.with_text(&format!(" ({})", self.place)));
+        spans.push(Span { link: Some(self.target.clone()), ..label });
+        spans.extend(place.map(|place| Span { code: false, ..place }));
+    }
+
+    /// Returns whether a label begins with the place, and nothing makes that look like a part of another.
+    fn is_named_by(&self, label: &str) -> bool {
+        let label = label.to_ascii_lowercase();
+        let named = ["https://", "http://", MAIL].iter().find_map(|scheme| label.strip_prefix(scheme));
+        let Some(rest) = named.unwrap_or(&label).strip_prefix(&self.place.to_ascii_lowercase()) else {
+            return false;
+        };
+        let rest =
+            rest.strip_prefix(':').map_or(rest, |port| port.trim_start_matches(|c: char| c.is_ascii_digit()));
+        (rest.is_empty() || rest.starts_with(['/', '?', '#'])) && !rest.contains(char::is_whitespace)
+    }
+}
+
+/// Returns whether a text begins as links do.
+pub(super) fn begins_link(text: &str) -> bool {
+    beginning(text).is_some()
+}
+
+fn beginning(text: &str) -> Option<&'static str> {
+    BEGINNINGS
+        .into_iter()
+        .find(|start| text.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start)))
+}
+
+fn with_scheme(typed: &str) -> String {
+    if beginning(typed) == Some(WWW) { format!("https://{typed}") } else { typed.to_owned() }
+}
+
+fn is_in_invite(c: char) -> bool {
+    c.is_ascii_alphanumeric() || "@._:/-".contains(c)
+}

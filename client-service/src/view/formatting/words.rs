@@ -1,0 +1,74 @@
+//! Words that need no markup: bare links, and mentions.
+
+use std::collections::BTreeMap;
+
+use posthouse_client::{Mention, Message, ShownName, mentions_in};
+use posthouse_spec::AccountId;
+
+use super::block::{Span, SpanMention};
+use super::link::{Link, begins_link};
+
+/// The people whom a text can mention.
+#[derive(Clone, Copy)]
+pub(in crate::view) struct People<'a> {
+    mentions: &'a [Mention],
+    names: &'a BTreeMap<AccountId, ShownName>,
+}
+
+impl<'a> People<'a> {
+    pub(super) const NOBODY: People<'static> = People { mentions: &[], names: &BTreeMap::new() };
+
+    /// Returns those of a message and its quote.
+    pub(in crate::view) fn of(message: &'a Message) -> Self {
+        Self { mentions: &message.mentions, names: &message.names }
+    }
+
+    fn called(self, typed: &str) -> Option<SpanMention> {
+        let found = self.mentions.iter().find(|mention| mention.text.eq_ignore_ascii_case(typed))?;
+        let name = self.names.get(&found.account)?.clone();
+        Some(SpanMention { alias: found.alias.clone(), name, own: found.own })
+    }
+}
+
+/// Appends a span, with its links and mentions as spans of their own.
+pub(super) fn read(span: &Span, people: People<'_>, spans: &mut Vec<Span>) {
+    let text = span.text.as_str();
+    let (mut done, mut end) = (0, 0);
+    for word in text.split_inclusive(is_separator) {
+        let mut at = end;
+        end += word.len();
+        let word_end = at + word.trim_end_matches(is_separator).len();
+        while let Some((start, link, length)) = first_link(&text[at..word_end]) {
+            with_mentions(span, &text[done..at + start], people, spans);
+            link.append(span.with_text(&text[at + start..][..length]), spans);
+            at += start + length;
+            done = at;
+        }
+    }
+    with_mentions(span, &text[done..], people, spans);
+}
+
+/// Returns whether a character ends a word, and so a link: a space, a quotation mark, or a full-width stop or bracket.
+pub(super) fn is_separator(c: char) -> bool {
+    c.is_whitespace() || (!c.is_ascii() && "“”„«»…、。，！？：；（）「」『』【】《》".contains(c))
+}
+
+/// Returns the first link in a word, with its position and length.
+fn first_link(word: &str) -> Option<(usize, Link, usize)> {
+    let goes_on = |before: &str| before.ends_with(|c: char| c.is_ascii_alphanumeric() || "@/\\".contains(c));
+    let is_start = |at: &usize| begins_link(&word[*at..]) && !goes_on(&word[..*at]);
+    let start = word.char_indices().map(|(at, _)| at).find(is_start)?;
+    Link::at(&word[start..]).map(|(link, length)| (start, link, length))
+}
+
+fn with_mentions(style: &Span, text: &str, people: People<'_>, spans: &mut Vec<Span>) {
+    let mut done = 0;
+    for range in mentions_in(text) {
+        let Some(mention) = people.called(&text[range.clone()]) else { continue };
+        style.with_text(&text[done..range.start]).append_to(spans);
+        let shown = style.with_text(&format!("@{}", mention.name.name));
+        spans.push(Span { mention: Some(mention), ..shown });
+        done = range.end;
+    }
+    style.with_text(&text[done..]).append_to(spans);
+}
