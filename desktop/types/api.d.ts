@@ -1597,23 +1597,17 @@ export interface Methods {
   };
   /** Sends uploads as one message, and deletes them. The other parameters are those of `send`. */
   'desktop.send_files': {
-    params: {
+    params: FileOptions & {
       /** The recipient. */
       to: string;
       /** The ids of the uploads. */
       uploads: string[];
       /** The caption. */
       text?: string;
+      /** The message that this one answers. */
+      reply_to?: number | null;
       /** Sends the file as a voice message. */
       voice?: boolean;
-      /** Sends pictures as files, in their full size. */
-      as_file?: boolean;
-      /** Sends the files unchanged, with their metadata. */
-      original?: boolean;
-      /** The files can be viewed only once. */
-      once?: boolean;
-      /** The `local` of the message that it replies to. */
-      reply_to?: number | null;
     };
     result: {
       sent: Lines['sent'][];
@@ -1628,6 +1622,41 @@ export interface Methods {
       text: string;
     };
     result: Empty;
+  };
+  /** Returns the uploads that belong to drafts. */
+  'desktop.draft_files': {
+    params: Record<string, never>;
+    result: DraftFiles;
+  };
+  /** Notes how the uploads in the draft of a chat are to be sent. */
+  'desktop.draft_options': {
+    params: FileOptions & {
+      /** The key of the chat. */
+      chat: string;
+    };
+    result: Empty;
+  };
+  /** Returns all emoji, or searches them. */
+  'desktop.emoji': {
+    params: {
+      /** The language of names and keywords, such as `de`. */
+      language: string;
+      /** Words to search for. Without them, all emoji are returned in the order of Unicode. */
+      query?: string | null;
+      /** Maximum number of emoji. */
+      limit?: number | null;
+    };
+    result: EmojiList;
+  };
+  /** Remembers an emoji or a skin tone. */
+  'desktop.choose_emoji': {
+    params: {
+      /** An emoji that was just used. */
+      used?: string | null;
+      /** From 1, light, to 5, dark; 0: none. */
+      skin_tone?: number | null;
+    };
+    result: EmojiChoices;
   };
   /** Writes a backup into the folder for documents, and checks it. */
   'desktop.backup': {
@@ -2522,6 +2551,61 @@ export type Direction =
 /** Domain of a relay, such as `a.example`. */
 export type Domain = string;
 
+export interface DraftFiles {
+  /** The files, oldest first. */
+  files: Upload[];
+}
+
+/** An emoji with its name in a language. */
+export interface Emoji {
+  /** The emoji itself, without a skin tone. */
+  emoji: string;
+  /** Its name, such as "red heart". */
+  name: string;
+  /** Its short names, such as `heart`. They are the same in all languages. */
+  short_names: string[];
+  /** Where a picker lists it. */
+  category: EmojiCategory;
+  /** The version of Unicode Emoji that has added it, times ten. Older fonts cannot draw it. */
+  version: number;
+  /** The emoji in the five skin tones from light to dark, if it has them. */
+  skin_tones: string[];
+}
+
+/** A category of emoji. */
+export type EmojiCategory =
+  /** Smileys and emotion. */
+  | 'smileys'
+  /** People and body. */
+  | 'people'
+  /** Animals and nature. */
+  | 'nature'
+  /** Food and drink. */
+  | 'food'
+  /** Travel and places. */
+  | 'travel'
+  /** Activities. */
+  | 'activities'
+  /** Objects. */
+  | 'objects'
+  /** Symbols. */
+  | 'symbols'
+  /** Flags. */
+  | 'flags';
+
+/** What the user has chosen in the emoji picker. */
+export interface EmojiChoices {
+  /** The emoji that were used last, newest first. */
+  recent: string[];
+  /** From 1, light, to 5, dark; 0: none. */
+  skin_tone: number;
+}
+
+export interface EmojiList {
+  /** The emoji. The best match is the first. */
+  emoji: Emoji[];
+}
+
 /** An object without fields. */
 export type Empty = Record<string, never>;
 
@@ -2541,6 +2625,16 @@ export interface Enrolled {
 
 /** Number of the last change of a room's members or keys. */
 export type Epoch = number;
+
+/** How the files of a message are sent. */
+export interface FileOptions {
+  /** Sends pictures as files, in their full size. */
+  as_file: boolean;
+  /** Sends the files unchanged, with their metadata. */
+  original: boolean;
+  /** The files can be viewed only once. */
+  once: boolean;
+}
 
 /** A part of a file. */
 export interface FilePartLine {
@@ -3786,6 +3880,8 @@ export interface SettingValues {
   texts: Texts;
   /** The last backup: the file, and when it was written. */
   backup: LastBackup | null;
+  /** Recent emoji, and the skin tone. */
+  emoji: EmojiChoices;
 }
 
 /** Display name of a person. */
@@ -3919,6 +4015,28 @@ export interface TypingUpdate {
   typing: boolean;
   /** Validity of this state unless it is repeated, milliseconds. */
   for_ms: number;
+}
+
+/** A file of a page. */
+export type Upload = UploadLabel & {
+  /** The id by which methods take it. */
+  id: string;
+  /** Its length, bytes. */
+  size: number;
+  /** What `desktop.draft_options` has set. */
+  options: FileOptions;
+};
+
+/** What a page says about a file. */
+export interface UploadLabel {
+  /** The name of the file. */
+  name: string;
+  /** Its media type, as the browser knows it. */
+  media_type: string;
+  /** The key of the chat to whose draft it belongs. */
+  chat: string | null;
+  /** Whether the page has recorded it. */
+  is_recording: boolean;
 }
 
 /** The object `backup` of `posthouse backup verify`. */
