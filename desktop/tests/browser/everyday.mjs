@@ -64,6 +64,7 @@ async function chatList(alice) {
   await page.getByRole('button', {name: 'Mark as unread'}).click();
   await page.waitForFunction(() => document.title === '(1) Posthouse');
   await page.getByRole('button', {name: 'Mute'}).click();
+  await page.getByRole('menuitem', {name: 'Always'}).click();
   await page.getByRole('button', {name: 'Unmute'}).waitFor();
   assert.equal(await page.title(), 'Posthouse');
   await page.getByRole('button', {name: 'Archive'}).click();
@@ -76,10 +77,9 @@ async function chatList(alice) {
   await page.locator('.chat-row.selected:not(.unread)').waitFor();
 }
 
-/** No event tells the page what another program has changed. */
+/** The page follows what another program has changed. */
 async function changesElsewhere({page}) {
   await does('alice', 'unread', 'Garden');
-  await page.evaluate("dispatchEvent(new Event('focus'))");
   await page.waitForFunction(() => document.title === '(1) Posthouse');
 }
 

@@ -45,7 +45,7 @@ await play(async (cast) => {
   assert.equal(await page.evaluate(() => history.length), steps, 'a window with a history cannot close itself');
   assert.deepEqual(await texts(page.locator('.bubble > .who')), SHOWN);
   await page.getByRole('button', {name: 'Details'}).click();
-  assert.deepEqual(await texts(page.locator('.panel section .choice:enabled > :nth-child(2)')), SHOWN);
+  assert.deepEqual(await texts(page.locator('.panel .member:enabled > :nth-child(2)')), SHOWN);
   await page.locator('.chat-name', {hasText: 'Bob Miller'}).nth(1).waitFor();
   assert.deepEqual(await texts(page.locator('.chat-name', {hasNotText: 'Garden'})), SHOWN);
   await picture(page, 'names in a group');
@@ -62,7 +62,7 @@ await play(async (cast) => {
 
   console.log('a name that Alice gives stands alone');
   await page.getByRole('button', {name: 'Details'}).click();
-  await page.locator('.panel .choice').nth(1).click();
+  await page.getByRole('button', {name: 'Nickname'}).click();
   await page.getByRole('dialog').getByRole('textbox').fill('Not Bob');
   await page.keyboard.press('Enter');
   await page.locator('.head .name', {hasText: /^Not Bob$/}).waitFor();

@@ -100,7 +100,7 @@ await play(async (cast) => {
   await alice.page.getByRole('button', {name: 'Details'}).click();
   await alice.page.getByText('Leave the group').waitFor();
   await shoot('group');
-  await alice.page.getByRole('button', {name: 'Invite links'}).click();
+  await alice.page.getByRole('button', {name: 'Invite', exact: true}).click();
   await alice.page.getByRole('button', {name: 'New link'}).click();
   await alice.page.locator('.qr-code').waitFor();
   await shoot('invite link');
@@ -109,7 +109,6 @@ await play(async (cast) => {
   await alice.choose('Bob Birke');
   await alice.page.getByRole('button', {name: 'Details'}).click();
   await alice.page.getByText('Safety number').waitFor();
-  await alice.page.getByText('Pictures and files').click();
   await shoot('person');
   await alice.page.getByRole('button', {name: 'Safety number'}).click();
   await alice.page.locator('.safety-number').waitFor();

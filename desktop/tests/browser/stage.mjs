@@ -270,8 +270,8 @@ export class Person {
   /** Begins a chat with an address. */
   async write(alias) {
     await this.page.getByRole('button', {name: 'New chat'}).first().click();
-    await this.page.getByLabel('Address', {exact: true}).fill(alias);
-    await this.page.getByRole('button', {name: 'Start'}).click();
+    await this.page.getByLabel('Name, address or invite link').fill(alias);
+    await this.page.keyboard.press('Enter');
   }
 
   async say(text) {

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import {afterEach, beforeEach, mock, test} from 'node:test';
+import {CallError} from '../../ui/api/call-error.js';
 import {ChatRows} from '../../ui/state/chat-rows.js';
 import {ChatStore, allows} from '../../ui/state/chats.js';
+import {addressProblem, findPeople} from '../../ui/state/people.js';
 import {chat, deferred, message, settled} from './fixtures.mjs';
 
 const [BOB, CAROL, DAVE] = ['bob@b.example', 'carol@b.example', 'dave@b.example'];
@@ -19,7 +21,11 @@ async function setUp(...chats) {
     await service.delay;
     if (!only) return {chats: all.slice(skip, skip + 2), more: skip + 2 < all.length};
     if (only.length > 2) return {chats: all.slice(0, 2), more: true};
-    return {chats: only.map((key) => all.find((chat) => chat.key === key) ?? chat(key, {order: '', rooms: []}))};
+    return {
+      chats: only.map(
+        (key) => all.find((chat) => chat.key === key) ?? chat(key, {order: '', rooms: [], listed: false}),
+      ),
+    };
   });
   await store.load();
   service.reads = [];
@@ -113,6 +119,78 @@ test('the unread count leaves out muted chats, and falls as soon as messages are
   await marking;
 });
 
+test('a muted chat counts only with a mention, and another also with an applicant', async () => {
+  const muted_until = Date.now() + 60_000;
+  const count = async (fields) => (await setUp(chat(BOB, fields))).store.unreadCount;
+  assert.equal(await count({muted_until, unread: 3, mentions: 1}), 1);
+  assert.equal(await count({muted_until, applicants: 1}), 0);
+  assert.equal(await count({applicants: 1}), 1);
+});
+
+test('the chats are read again when a mute ends', async () => {
+  const {service} = await setUp(chat(BOB, {muted_until: Date.now() + 60_000}));
+  mock.timers.tick(50_000);
+  await nextBatch();
+  assert.deepEqual(service.reads, []);
+  mock.timers.tick(10_000);
+  await nextBatch();
+  assert.deepEqual(service.reads, ['all']);
+});
+
+test('the open chat stays although the service does not list it, and an unsent one that was deleted goes', async () => {
+  const {service, store} = await setUp(chat(BOB), chat(CAROL, {rooms: [], last: message(1)}));
+  store.openKey = BOB;
+  service.chats = [];
+  await store.load();
+  assert.deepEqual(keys(store.all), [BOB]);
+});
+
+test('a change elsewhere reads the chats that it names, and drops one that is no longer listed', async () => {
+  const {service, store} = await setUp(chat(BOB), chat(CAROL), chat(DAVE));
+  service.chats[1].listed = false;
+  store.onChanged({chats: [BOB, CAROL], erased: [CAROL]});
+  await nextBatch();
+  assert.deepEqual([service.reads, keys(store.all)], [[[BOB, CAROL]], [BOB, DAVE]]);
+});
+
+test('marking a chat as read finds its unread messages on all pages', async () => {
+  const messages = Array.from({length: 1700}, (_, at) => message(at + 1, {type: 'message', unread: at >= 600}));
+  const marked = [];
+  const store = new ChatStore(async (method, {before = Infinity, limit, locals}) => {
+    if (method === 'mark_read') return marked.push(...locals);
+    return {messages: messages.filter(({local}) => local < before).slice(-limit)};
+  });
+  await store.markAllRead(chat(BOB, {unread: 1100}));
+  assert.deepEqual([marked.length, Math.min(...marked)], [1100, 601]);
+});
+
+test('the people to choose from are those of the chats and the other contacts, without the user', async () => {
+  const {service, store} = await setUp(chat('alice@a.example', {is_self: true}), chat(BOB));
+  const person = (alias, standing) => ({alias, account: alias, standing, shown: null});
+  service.people = [person(BOB, 'contact'), person(CAROL, 'contact'), person(DAVE, 'blocked')];
+  await store.load();
+  assert.deepEqual(
+    store.people.map(({alias}) => alias),
+    [BOB, CAROL],
+  );
+  assert.equal(store.all[0].title, 'Note to self');
+});
+
+test('a whole address comes before similar ones, unless it is the beginning of one', () => {
+  const known = [`jim${BOB}`, CAROL].map((alias) => ({alias, shown: {name: alias}}));
+  const found = (text) => findPeople(known, text).map(({alias, isNew}) => (isNew ? `new ${alias}` : alias));
+  assert.deepEqual(found(' Bob@b.example'), [`new ${BOB}`, `jim${BOB}`]);
+  assert.deepEqual(found('carol@b'), [CAROL, 'new carol@b']);
+  assert.deepEqual([found(CAROL), found('dave')], [[CAROL], []]);
+});
+
+test('an address is ruled out only by an answer, not by an outage', async () => {
+  const problem = (code) => addressProblem(() => Promise.reject(new CallError(code)), BOB);
+  assert.match(await addressProblem(async () => ({exists: false}), BOB), /nobody with this address/);
+  assert.match(await problem('unknown-relay'), /nobody with this address/);
+  assert.equal(await problem('relay-unreachable'), '');
+});
+
 test('typing ends with a message, or when it is not repeated', async () => {
   const {store} = await setUp(chat(BOB));
   const type = () => store.onTyping({room: `room of ${BOB}`, account: 'bob', alias: BOB, typing: true, for_ms: 5000});
@@ -132,7 +210,7 @@ test('an action needs both the message and its chat to allow it', () => {
 });
 
 function rowsOf(...all) {
-  const rows = new ChatRows({all, requests: [{room: 'r'}]});
+  const rows = new ChatRows({all, requests: [{room: 'r', kind: 'direct'}]});
   rows.update();
   return rows;
 }
@@ -143,7 +221,23 @@ test('the list has requests first, and archived chats behind one row', () => {
   list.select(CAROL);
   assert.deepEqual(keys(list.rows), ['archive', CAROL]);
   list.toggleArchive();
-  assert.deepEqual(list.rows.at(-1), {kind: 'open-archive', key: 'archive', count: 1});
+  assert.deepEqual(list.rows.at(-1), {kind: 'open-archive', key: 'archive', count: 1, unread: 0, failed: 0});
+});
+
+test('the archive comes first while something in it needs the user', () => {
+  const first = (fields) => rowsOf(chat(BOB), chat(CAROL, {archived: true, ...fields})).rows[0].key;
+  const cases = [{unread: 1}, {failed: 1}, {unread: 1, muted_until: Infinity}];
+  assert.deepEqual(cases.map(first), ['archive', 'archive', 'request r']);
+});
+
+test('the filters show unread chats with the open one, or groups', () => {
+  const list = rowsOf(chat(BOB), chat('garden', {kind: 'group'}), chat(CAROL, {archived: true, unread: 1}));
+  list.setFilter('unread');
+  assert.deepEqual(keys(list.rows), ['request r', CAROL]);
+  list.select(BOB);
+  assert.deepEqual(keys(list.rows), ['request r', BOB, CAROL]);
+  list.setFilter('groups');
+  assert.deepEqual(keys(list.rows), ['garden']);
 });
 
 test('the cursor starts at the open chat and stops at the ends', () => {

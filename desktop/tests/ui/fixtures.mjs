@@ -29,6 +29,10 @@ export const chat = (key, fields = {}) => ({
   marked_unread: false,
   muted_until: null,
   archived: false,
+  listed: true,
+  mentions: 0,
+  applicants: 0,
+  failed: 0,
   ...fields,
 });
 

@@ -7,16 +7,16 @@ import en from '../../ui/i18n/en.js';
 import {formatDuration, formatSize} from '../../ui/i18n/format.js';
 import {loadLanguage, t} from '../../ui/i18n/texts.js';
 import {fromBase64url, toBase64url} from '../../ui/lib/base64url.js';
-import {lastMessageText} from '../../ui/state/chat-texts.js';
+import {lastMessageText, mutedText} from '../../ui/state/chat-texts.js';
 import {codeText, errorText, failureText} from '../../ui/state/error-text.js';
-import {eventText} from '../../ui/state/event-text.js';
+import {eventText, spanText} from '../../ui/state/event-text.js';
 import {excerpt, isSearchable} from '../../ui/state/excerpt.js';
 import {sampleOffsets} from '../../ui/state/files.js';
 import {initials} from '../../ui/state/names.js';
 import {isOnlyEmoji, tokenize} from '../../ui/state/rich-text.js';
 import {chat, message, plain} from './fixtures.mjs';
 
-const PEOPLE = {ownAccount: 'alice', nameOfAccount: (account) => account.toUpperCase()};
+const PEOPLE = {ownAccount: 'alice'};
 
 test('a translation has the placeholders of the English text', () => {
   const placeholders = (text) => new Set((text.other ?? text).match(/\{\w+\}/g));
@@ -64,19 +64,39 @@ test('every documented error code has a text, unless only the command line can m
 });
 
 test('an event names its people, and the user as "you"', () => {
-  const text = (news) => plain(eventText({news, text: 'in English'}, PEOPLE));
+  const names = {bob: {name: 'BOB', address: null}, carol: {name: 'CAROL', address: null}};
+  const text = (news) => plain(eventText({news, names, text: 'in English'}, PEOPLE));
   assert.equal(text({news: 'added', by: 'bob', accounts: ['alice', 'carol']}), 'BOB added you and CAROL');
   assert.equal(text({news: 'banned', by: 'alice', accounts: ['bob']}), 'You banned BOB');
   assert.equal(text({news: 'left', accounts: ['alice']}), 'You left');
-  assert.equal(text({news: 'role', by: 'alice', account: 'bob', role: 'admin'}), 'BOB: now an admin');
+  assert.equal(text({news: 'role', by: 'alice', account: 'bob', role: 'admin'}), 'BOB is now an admin');
+  assert.equal(text({news: 'role', by: 'bob', account: 'alice', role: 'admin'}), 'You are now an admin');
+  assert.equal(text({news: 'removed', by: 'cb5ebda3', accounts: ['06972433']}), 'Somebody removed Unknown person');
+  assert.equal(
+    text({news: 'timer', by: 'bob', seconds: 86_400}),
+    'BOB set messages to disappear 1 day after they were read',
+  );
+  assert.equal(text({news: 'timer', by: 'alice', seconds: null}), 'You turned off disappearing messages');
+  assert.equal(text({news: 'returned', account: 'alice', here: true}), en['event.returned.here']);
+  assert.equal(text({news: 'deleted', account: 'bob'}), 'The account of BOB was deleted');
   assert.equal(text({news: 'pinned', by: null, pinned: false}), 'Somebody unpinned a message');
-  assert.equal(text({news: 'returned', account: 'bob'}), 'in English');
+  assert.equal(text({news: 'of a later version'}), 'in English');
+});
+
+test('a span of time has the longest unit that is exact', () => {
+  assert.deepEqual([45, 5400, 7200, 2_419_200].map(spanText), ['45 seconds', '90 minutes', '2 hours', '4 weeks']);
+});
+
+test('a mute names its end, if it has one', () => {
+  assert.match(mutedText({muted_until: Date.now() + 60_000}), /^Muted until .*\d:\d\d/);
+  assert.equal(mutedText({muted_until: Number.MAX_SAFE_INTEGER}), 'Muted');
 });
 
 test('the last message of a chat is one line, with its sender where that is not obvious', () => {
   const line = (kind, fields) => lastMessageText(chat('key', {kind, last: message(1, fields)}), PEOPLE);
   assert.equal(line('direct', {text: ' one\ntwo', files: [{media_type: 'image/png'}]}), 'Picture · one');
   assert.equal(line('direct', {direction: 'out', content: 'deleted'}), 'You: Message deleted');
+  assert.equal(line('direct', {text: '||He did it||', plain: '▒▒▒'}), '▒▒▒');
   assert.equal(line('group', {}), 'bob@b.example: text 1');
 });
 

@@ -1,39 +1,34 @@
 /** The list of chats. Only the visible rows are in the document, so it stays fast with ten thousand chats. */
 
 /** @import {Request} from '#api' */
-/** @import {Row} from '../state/chat-rows.js' */
-/** @import {Chat} from '../state/chats.js' */
+/** @import {Filter, Row} from '../state/chat-rows.js' */
+/** @import {Anchor} from '../widgets/menu.js' */
 
-import {formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
-import {childrenOf, classes, h} from '../lib/dom.js';
+import {childrenOf, classes, closestTo, h} from '../lib/dom.js';
 import {reconcile} from '../lib/reconcile.js';
 import {chats} from '../state/account.js';
-import {ChatRows} from '../state/chat-rows.js';
-import {lastMessageText, typingText} from '../state/chat-texts.js';
-import {isMuted, isUnread} from '../state/chats.js';
-import {avatar} from '../widgets/avatar.js';
-import {icon} from '../widgets/icons.js';
-import {nameElement} from '../widgets/name.js';
+import {ChatRows, FILTERS} from '../state/chat-rows.js';
+import {isUnread} from '../state/chats.js';
+import {openChatMenu} from '../widgets/chat-actions.js';
+import {plainButton} from '../widgets/controls.js';
+import {rowContent, rowSignature} from './chat-row.js';
 
-/** Maximum number that a badge shows. */
-const MAX_BADGE = 999;
 /**
  * By how many rows a key moves the cursor.
  * @type {Record<string, number | undefined>}
  */
 const STEPS = {ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, Home: -Infinity, End: Infinity};
 
-/** @typedef {{openChat: (key: string) => void, openRequest: (request: Request) => void}} Host */
+/** @typedef {{openChat: (key: string) => void, closeChat: () => void, openRequest: (request: Request) => void}} Host */
 
 export class ChatList {
   #container = h('div.rows');
-  element = h('div.chat-list', {
-    'role': 'listbox',
-    'tabindex': 0,
-    'aria-label': t('chats'),
-    'data-empty': t('chats.none'),
-  });
+  element = h('div.chat-list', {'role': 'listbox', 'tabindex': 0, 'aria-label': t('chats')});
+  #filterButtons = FILTERS.map((filter) =>
+    plainButton('filter', () => this.#setFilter(filter), {}, t(`chats.filter.${filter}`)),
+  );
+  filters = h('div.filters', {'role': 'group', 'aria-label': t('chats.filter')}, this.#filterButtons);
   #state = new ChatRows(chats);
   /** Pixels. It depends on the size of the text, and is 0 until it is measured. */
   #rowHeight = 0;
@@ -45,8 +40,9 @@ export class ChatList {
     this.element.append(this.#container);
     this.element.addEventListener('scroll', () => this.#render(), {passive: true});
     this.element.addEventListener('keydown', (event) => this.#onKey(event));
+    this.element.addEventListener('contextmenu', (event) => this.#onContextMenu(event));
     new ResizeObserver(() => this.#remeasure()).observe(this.element);
-    this.#state.update();
+    this.#setFilter('all');
     chats.changed.subscribe(() => {
       this.#state.update();
       this.#render();
@@ -76,6 +72,48 @@ export class ChatList {
     else if (step && !event.altKey) this.#moveCursor(step);
     else return;
     event.preventDefault();
+  }
+
+  /** @param {MouseEvent} event A right click on a row, or the menu key in the list. */
+  #onContextMenu(event) {
+    event.preventDefault();
+    const clicked = closestTo(event, '.chat-row');
+    if (clicked instanceof HTMLElement)
+      return this.#openMenu(clicked.dataset.key, {x: event.clientX, y: event.clientY});
+    // The right button on the space below the rows.
+    if (event.button === 2) return;
+    this.#moveCursor(0);
+    this.#openMenu(this.#state.active, cornerOf(this.#container.querySelector('.active') ?? this.element));
+  }
+
+  /**
+   * @param {MouseEvent} event
+   * @param {Row} row
+   */
+  #onClick(event, row) {
+    const more = closestTo(event, '.chat-more');
+    if (more) this.#openMenu(row.key, cornerOf(more));
+    else this.#open(row);
+  }
+
+  /**
+   * @param {string | undefined} key Of a row. Only a chat has a menu.
+   * @param {Anchor} anchor
+   */
+  #openMenu(key, anchor) {
+    const chat = chats.find(key ?? '');
+    if (chat) openChatMenu(anchor, chat, this.#host);
+  }
+
+  /** @param {Filter} filter */
+  #setFilter(filter) {
+    this.#state.setFilter(filter);
+    this.#filterButtons.forEach((button, index) =>
+      button.setAttribute('aria-pressed', String(FILTERS[index] === filter)),
+    );
+    this.element.dataset.empty = t(filter === 'all' ? 'chats.none' : `chats.none.${filter}`);
+    this.element.scrollTop = 0;
+    this.#render();
   }
 
   /** @param {number} step */
@@ -123,14 +161,15 @@ export class ChatList {
     const {start, end} = this.#state.visibleRange(this.element, height);
     reconcile(this.#container, rows.slice(start, end), {
       key: (row) => row.key,
-      signature: (row, index) => JSON.stringify([this.#rowProps(row, start + index), signature(row)]),
+      signature: (row, index) => JSON.stringify([this.#rowProps(row, start + index), rowSignature(row)]),
       render: (row, index) => h('div.chat-row', this.#rowProps(row, start + index), rowContent(row)),
     });
     childrenOf(this.#container).forEach((row, index) => {
       row.style.transform = `translateY(${(start + index) * height}px)`;
     });
     this.element.classList.toggle('empty', rows.length === 0);
-    this.element.setAttribute('aria-activedescendant', activeIndex < 0 ? '' : `chat-${activeIndex}`);
+    const isRendered = activeIndex >= start && activeIndex < end;
+    this.element.setAttribute('aria-activedescendant', isRendered ? `chat-${activeIndex}` : '');
   }
 
   /**
@@ -152,60 +191,16 @@ export class ChatList {
       'aria-selected': String(row.key === selected),
       'aria-setsize': rows.length,
       'aria-posinset': index + 1,
-      'onclick': () => this.#open(row),
+      'onclick': (/** @type {MouseEvent} */ event) => this.#onClick(event, row),
     };
   }
 }
 
 /**
- * Returns what the content of a row depends on.
- * @param {Row} row
+ * Returns the place below an element. A row is no anchor itself, because any change of its chat replaces it.
+ * @param {Element} element
  */
-function signature(row) {
-  if (row.kind !== 'chat') return row;
-  const {last, ...chat} = row.chat;
-  return [chat, last?.local, last?.text, last?.deleted, last?.state, chats.typingIn(row.chat), isMuted(row.chat)];
-}
-
-/** @param {Row} row */
-function rowContent(row) {
-  switch (row.kind) {
-    case 'chat':
-      return chatContent(row.chat);
-    case 'request':
-      return [
-        avatar(row.request.alias, row.request.alias),
-        h('span.chat-name', {}, h('bdi', {}, row.request.alias)),
-        h('span.chat-preview', {}, t('request.short')),
-      ];
-    case 'open-archive':
-      return [icon('archive'), t('chats.archived', {n: row.count})];
-    case 'close-archive':
-      return [icon('back'), t('chats.back')];
-  }
-}
-
-/** @param {Chat} chat */
-function chatContent(chat) {
-  return [
-    avatar(chat.key, chat.shown.name),
-    h('span.chat-name', {}, nameElement(chat.shown)),
-    chat.last && h('time.chat-time', {}, formatShort(chat.last.time)),
-    h('span.chat-preview', {dir: 'auto'}, preview(chat)),
-    h('span.chat-marks', {}, isMuted(chat) && icon('bell-off'), isUnread(chat) && badge(chat)),
-  ];
-}
-
-/** @param {Chat} chat */
-function preview(chat) {
-  const typing = typingText(chat, chats.typingIn(chat));
-  if (typing) return h('span.typing', {}, typing);
-  if (chat.draft.trim()) return [h('span.draft', {}, t('chats.draft')), ' ', chat.draft];
-  return lastMessageText(chat, chats);
-}
-
-/** @param {Chat} chat */
-function badge(chat) {
-  const props = {'class': classes({quiet: isMuted(chat)}), 'aria-label': t('chats.unread', {n: chat.unread})};
-  return h('span.badge', props, chat.unread > MAX_BADGE ? `${MAX_BADGE}+` : chat.unread || '');
+function cornerOf(element) {
+  const {left, bottom} = element.getBoundingClientRect();
+  return {x: left, y: bottom};
 }

@@ -15,6 +15,7 @@ import {MessageList} from '../timeline/message-list.js';
 import {avatar} from '../widgets/avatar.js';
 import {iconButton, plainButton} from '../widgets/controls.js';
 import {nameElement} from '../widgets/name.js';
+import {applicantBar} from './details/applicants.js';
 
 /**
  * @typedef {object} Host
@@ -70,10 +71,12 @@ export class Conversation {
     this.#composer = new Composer(chat, {onSent, lastEditable: () => this.#list.lastEditable()});
     const dropHint = h('div.drop', {'aria-hidden': 'true'}, t('drop'));
     this.element.append(header, this.#warning, this.#list.element, this.#composer.element, dropHint);
+    this.#warning.after(applicantBar(chat, host));
     acceptDrops(this.element, (files) => this.#composer.attach(files));
     this.#subscriptions = [
       chats.changed.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
+      on('chats-changed', ({erased}) => erased.includes(chat.key) && this.#list.refresh()),
       on('message', (message) => this.#announce(message)),
     ];
     this.#renderHeader();

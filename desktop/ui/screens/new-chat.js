@@ -1,55 +1,84 @@
 /** Dialogs that begin a chat, a group or a broadcast list, and the way into a group by an invite link. */
 
+/** @import {Candidate} from '../state/people.js' */
 /** @import {IconName} from '../widgets/icons.js' */
 
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
-import {h} from '../lib/dom.js';
-import {isAddress} from '../state/names.js';
-import {buttonRow, choice, field, form, submitButton} from '../widgets/controls.js';
+import {arrowStep, fill, focused, h} from '../lib/dom.js';
+import {chats, isOnline, me} from '../state/account.js';
+import {codeText} from '../state/error-text.js';
+import {plainName} from '../state/names.js';
+import {addressProblem, findPeople} from '../state/people.js';
+import {buttonRow, choice, field, form, searchField, submitButton} from '../widgets/controls.js';
 import {openDialog, promptDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
-import {PeoplePicker} from '../widgets/people-picker.js';
+import {PeoplePicker, personChoice} from '../widgets/people-picker.js';
 import {attempt, toast} from '../widgets/toast.js';
 
 /** @typedef {{openChat: (key: string) => void}} Host */
 
 /** @param {Host} host */
 export function openNewChat(host) {
-  const input = h('input', {
-    autofocus: true,
-    placeholder: 'bob@b.example',
-    dir: 'ltr',
-    autocomplete: 'off',
-    spellcheck: 'false',
-  });
-
-  function start() {
-    const text = input.value.trim();
-    const isLink = text.startsWith('posthouse:');
-    if (!isLink && !isAddress(text)) return toast(t('address.bad'));
-    dialog.close();
-    if (isLink) void joinByLink(text, host);
-    else host.openChat(text);
-  }
+  const known = [{alias: me.alias, shown: plainName(t('self'))}, ...chats.people];
+  const results = h('div.choices');
+  const status = h('p.find-status', {role: 'status'});
+  const input = Object.assign(searchField(t('chat.find'), results, render), {autofocus: true, spellcheck: false});
 
   /** @type {(name: IconName, label: string, next: () => unknown) => HTMLElement} */
-  const alternative = (name, label, next) => {
+  const step = (name, label, next) => {
     const choose = () => {
       dialog.close();
       next();
     };
-    return choice(choose, icon(name), label);
+    return choice(choose, h('span.choice-icon', {}, icon(name)), label);
   };
-
-  const dialog = openDialog(t('chat.new'), [
-    form(start, field(t('address'), input), buttonRow(submitButton(t('chat.start')))),
-    h('div.choices', {}, [
-      alternative('group', t('group.new'), () => openNewGroup(host, {announcement: false})),
-      alternative('bell', t('group.new.announcement'), () => openNewGroup(host, {announcement: true})),
-      alternative('forward', t('lists'), () => attempt(openBroadcastLists)),
-    ]),
+  const others = h('div.choices.new-kinds', {}, [
+    step('group', t('group.new'), () => openNewGroup(host, {announcement: false})),
+    step('bell', t('group.new.announcement'), () => openNewGroup(host, {announcement: true})),
+    step('forward', t('lists'), () => attempt(openBroadcastLists)),
   ]);
+
+  function render() {
+    const text = input.value.trim();
+    const rows = text.startsWith('posthouse:')
+      ? [step('link', t('join.link'), () => joinByLink(text, host))]
+      : findPeople(known, text).map((person) => personChoice(person, () => start(person)));
+    fill(results, rows);
+    others.hidden = text !== '';
+    say(rows.length === 0 ? t('chat.find.none') : '');
+  }
+
+  /** @param {Candidate} person */
+  async function start({alias, isNew}) {
+    if (isNew && isOnline) {
+      const typed = input.value;
+      say(t('address.checking'));
+      const problem = await addressProblem(call, alias);
+      if (!dialog.open || input.value !== typed) return;
+      if (problem) return say(problem, {isError: true});
+    }
+    dialog.close();
+    host.openChat(alias);
+  }
+
+  /** @param {string} text */
+  function say(text, {isError = false} = {}) {
+    status.textContent = text;
+    status.classList.toggle('error', isError);
+    input.setAttribute('aria-invalid', String(isError));
+  }
+
+  render();
+  const dialog = openDialog(t('chat.new'), input, status, others, results);
+  dialog.classList.add('new-chat');
+  dialog.addEventListener('keydown', (event) => {
+    if (!arrowStep(event)) return;
+    event.preventDefault();
+    const stops = [input, ...dialog.querySelectorAll('.choices:not([hidden]) > button')];
+    const next = stops[stops.findIndex((stop) => stop === focused()) + arrowStep(event)];
+    if (next instanceof HTMLElement) next.focus();
+  });
 }
 
 /**
@@ -59,9 +88,9 @@ export function openNewChat(host) {
 export async function joinByLink(link, host) {
   const result = await attempt(() => call('room_join', {link, timeout_ms: 15_000}));
   if (!result) return;
-  const {room, queued, reason} = result;
+  const {room, queued, code} = result;
   if (room) toast(t('joined'), {label: t('open'), run: () => host.openChat(room)});
-  else toast(queued ? t('join.queued') : (reason ?? t('join.waits')));
+  else toast(queued ? t('join.queued') : codeText(code, '') || t('join.waits'));
 }
 
 /**

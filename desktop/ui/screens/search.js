@@ -10,9 +10,10 @@ import {DAY, formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {fill, focused, h} from '../lib/dom.js';
 import {debounce} from '../lib/timing.js';
-import {chats} from '../state/account.js';
+import {chats, isOnline, me} from '../state/account.js';
 import {excerpt, isSearchable} from '../state/excerpt.js';
-import {isAddress, plainName, senderOf} from '../state/names.js';
+import {plainName, senderOf} from '../state/names.js';
+import {addressProblem, findPeople} from '../state/people.js';
 import {avatar} from '../widgets/avatar.js';
 import {plainButton} from '../widgets/controls.js';
 import {openDialog} from '../widgets/dialog.js';
@@ -24,7 +25,7 @@ const MAX_MESSAGES = 50;
 /** Time after the last key until the search begins, milliseconds. */
 const DELAY = 120;
 
-/** @typedef {{key: string, local?: number, content: Child}} Result */
+/** @typedef {{key: string, local?: number, isNew?: boolean, content: Child}} Result */
 
 /**
  * @param {{openChat: (key: string, local?: number) => void}} host
@@ -66,23 +67,16 @@ export function openSearch(host, scope) {
     const people = scope ? [] : findChats(query);
     const messages = (await findMessages(query, day, scope)).map((message) => messageResult(message, query, scope));
     if (current !== latestSearch) return;
-    fill(list, group(t('search.chats'), people), group(t('messages'), messages));
+    fill(list, group(t('search.chats'), people.map(option)), group(t('messages'), messages.map(option)));
     list.hidden = list.childElementCount === 0;
     status.textContent = list.hidden && query ? t('search.nothing') : '';
   }
 
-  /**
-   * @param {string} title
-   * @param {Result[]} results
-   */
-  function group(title, results) {
-    const heading = h('div.results-title', {'aria-hidden': 'true'}, title);
-    return results.length > 0 && h('div', {'role': 'group', 'aria-label': title}, heading, results.map(option));
-  }
-
   /** @param {Result} result */
-  function option({key, local, content}) {
-    const open = () => {
+  function option({key, local, isNew, content}) {
+    const open = async () => {
+      status.textContent = isNew && isOnline ? await addressProblem(call, key) : '';
+      if (status.textContent || !dialog.open) return;
       dialog.close();
       host.openChat(key, local);
     };
@@ -105,19 +99,36 @@ export function openSearch(host, scope) {
 }
 
 /**
- * Returns the matching chats, and an offer to begin one if the query is a new address.
+ * @param {string} title
+ * @param {HTMLElement[]} options
+ */
+function group(title, options) {
+  const heading = h('div.results-title', {'aria-hidden': 'true'}, title);
+  return options.length > 0 && h('div', {'role': 'group', 'aria-label': title}, heading, options);
+}
+
+/**
+ * Returns the matching chats and contacts, and an offer to begin one if the query is a new address.
  * @param {string} query
  * @returns {Result[]}
  */
 function findChats(query) {
   if (!query) return [];
-  const found = chats.search(query).slice(0, MAX_CHATS);
-  const results = found.map(({key, alias, shown: {name}}) => ({
-    key,
-    content: [avatar(key, name, 'small'), h('bdi', {}, name), alias !== name && h('small', {}, alias)],
-  }));
-  if (!isAddress(query) || chats.find(query)) return results;
-  return [...results, {key: query, content: [avatar(query, query, 'small'), t('search.write', {name: query})]}];
+  const self = {alias: me.alias, shown: plainName(t('self'))};
+  const listed = chats.search(query).map(({key, alias, shown}) => ({key, alias, shown, isNew: false}));
+  const others = findPeople([...chats.people, self], query).filter(({alias}) => !chats.find(alias));
+  const found = [...listed, ...others.map((person) => ({...person, key: person.alias}))];
+  return found
+    .slice(0, MAX_CHATS)
+    .map(({key, alias, shown: {name}, isNew}) => ({
+      key,
+      isNew,
+      content: [
+        avatar(key, name, 'small'),
+        isNew ? t('search.write', {name}) : h('bdi', {}, name),
+        alias !== name && h('small', {}, alias),
+      ],
+    }));
 }
 
 /**
@@ -142,8 +153,8 @@ async function findMessages(text, since, scope) {
  */
 function messageResult(message, query, scope) {
   const key = message.chat ?? '';
-  const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? key);
-  const text = message.text ?? '';
+  const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? t('chats.unnamed'));
+  const text = message.plain ?? message.text ?? '';
   const file = fileToName(message, query);
   const time = h('time', {}, formatShort(message.time));
   const content = [

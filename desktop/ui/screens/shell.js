@@ -24,6 +24,8 @@ export class Shell {
   #panel = h('div.side', {hidden: true});
   /** @type {Conversation | null} */
   #conversation = null;
+  /** @type {import('./details/panel.js').DetailsPanel | null} */
+  #details = null;
   #root;
 
   /** @param {HTMLElement} root */
@@ -33,8 +35,6 @@ export class Shell {
     this.closeChat();
     showUnreadCount();
     chats.changed.subscribe(showUnreadCount);
-    // No event reports what was read, muted or archived on another device or in the terminal.
-    addEventListener('focus', () => chats.invalidate());
   }
 
   /**
@@ -94,13 +94,16 @@ export class Shell {
   async toggleDetails(chat) {
     if (!this.#panel.hidden) return this.closeDetails();
     this.#panel.hidden = false;
-    const {detailsPanel} = await import('./details/panel.js');
-    if (!this.#panel.hidden && this.#conversation?.chat === chat) fill(this.#panel, detailsPanel(chat, this));
+    const {DetailsPanel} = await import('./details/panel.js');
+    if (this.#panel.hidden || this.#details || this.#conversation?.chat !== chat) return;
+    this.#details = new DetailsPanel(chat, this);
+    fill(this.#panel, this.#details.element);
   }
 
   closeDetails() {
     this.#panel.hidden = true;
-    this.#panel.replaceChildren();
+    this.#details?.close();
+    this.#details = null;
   }
 
   /** @param {Chat} [chat] Limits the search to this chat. */
@@ -142,6 +145,7 @@ export class Shell {
     this.closeDetails();
     fill(this.#main, screen);
     this.#root.classList.toggle('in-chat', key !== '');
+    chats.openKey = key;
     this.#list.select(key);
   }
 
@@ -155,7 +159,7 @@ export class Shell {
       iconButton('add', t('chat.new'), () => this.#newChat(), {title: t('chat.new')}),
       iconButton('settings', t('settings'), openSettings, {title: t('settings')}),
     ]);
-    return h('nav.chats', {'aria-label': t('chats')}, header, offline, this.#list.element);
+    return h('nav.chats', {'aria-label': t('chats')}, header, offline, this.#list.filters, this.#list.element);
   }
 
   async #newChat() {

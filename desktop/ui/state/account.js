@@ -28,6 +28,9 @@ export async function followAccount() {
   on('typing', (event) => chats.onTyping(event));
   on('presence', (event) => chats.onPresence(event));
   on('delivery', ({room}) => chats.invalidate(room));
+  on('chats-changed', (event) => chats.onChanged(event));
+  on('applicant', ({room}) => chats.invalidate(room));
+  on('change', ({room}) => chats.invalidate(room));
   on('marked', ({message}) => chats.invalidate(message.room));
   on('notice', ({code}) => code === 'events-missed' && chats.invalidate());
   for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());

@@ -2,6 +2,7 @@
 /** @import {Chat} from './chats.js' */
 
 import {clamp} from '../lib/numbers.js';
+import {isUnread, needsAttention} from './chats.js';
 
 /** Rows that are rendered above and below the visible ones. */
 const OVERSCAN = 4;
@@ -9,9 +10,13 @@ const OVERSCAN = 4;
 /**
  * @typedef {{kind: 'chat', key: string, chat: Chat}
  *   | {kind: 'request', key: string, request: Request}
- *   | {kind: 'open-archive', key: string, count: number}
+ *   | {kind: 'open-archive', key: string, count: number, unread: number, failed: number}
  *   | {kind: 'close-archive', key: string}} Row
  */
+
+export const FILTERS = /** @type {const} */ (['all', 'unread', 'groups']);
+
+/** @typedef {(typeof FILTERS)[number]} Filter */
 
 /**
  * Returns the key of the row of a request.
@@ -27,6 +32,8 @@ export class ChatRows {
   selected = '';
   /** The key of the row that Enter opens. */
   active = '';
+  /** @type {Filter} */
+  filter = 'all';
   #showsArchive = false;
   #source;
 
@@ -43,12 +50,27 @@ export class ChatRows {
   update() {
     const {all, requests} = this.#source;
     const archived = all.filter((chat) => chat.archived);
-    if (this.#showsArchive) {
+    const current = all.filter((chat) => !chat.archived);
+    this.#showsArchive &&= archived.length > 0;
+    if (this.filter === 'unread') {
+      // The open chat stays, so that the list does not change below the pointer while the user reads.
+      const unread = all.filter((chat) => isUnread(chat) || needsAttention(chat) || chat.key === this.selected);
+      this.rows = [...requests.map(requestRow), ...unread.map(chatRow)];
+    } else if (this.filter === 'groups') {
+      this.rows = [...requests.filter(isGroup).map(requestRow), ...current.filter(isGroup).map(chatRow)];
+    } else if (this.#showsArchive) {
       this.rows = [{kind: 'close-archive', key: 'archive'}, ...archived.map(chatRow)];
     } else {
-      this.rows = [...requests.map(requestRow), ...all.filter((chat) => !chat.archived).map(chatRow)];
-      if (archived.length > 0) this.rows.push({kind: 'open-archive', key: 'archive', count: archived.length});
+      this.rows = [...requests.map(requestRow), ...current.map(chatRow)];
+      if (archived.length > 0) this.#addArchive(archived);
     }
+  }
+
+  /** @param {Filter} filter */
+  setFilter(filter) {
+    this.filter = filter;
+    this.#showsArchive = false;
+    this.update();
   }
 
   toggleArchive() {
@@ -86,7 +108,23 @@ export class ChatRows {
       end: Math.min(this.rows.length, Math.ceil((scrollTop + clientHeight) / rowHeight) + OVERSCAN),
     };
   }
+
+  /**
+   * Adds the row of the archive. It comes first while something in it needs the user, who would miss it at the end.
+   * @param {Chat[]} archived
+   */
+  #addArchive(archived) {
+    const unread = archived.filter(needsAttention).length;
+    const failed = archived.reduce((sum, chat) => sum + chat.failed, 0);
+    /** @type {Row} */
+    const row = {kind: 'open-archive', key: 'archive', count: archived.length, unread, failed};
+    if (unread + failed > 0) this.rows.unshift(row);
+    else this.rows.push(row);
+  }
 }
+
+/** @param {Chat | Request} item */
+const isGroup = ({kind}) => kind !== 'direct';
 
 /** @type {(chat: Chat) => Row} */
 const chatRow = (chat) => ({kind: 'chat', key: chat.key, chat});

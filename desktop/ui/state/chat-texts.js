@@ -4,10 +4,13 @@
 /** @import {Chat} from './chats.js' */
 /** @import {People} from './event-text.js' */
 
-import {formatShort} from '../i18n/format.js';
+import {DAY, formatDateTime, formatShort, formatTime, isSameDay} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {eventText} from './event-text.js';
 import {nameText, senderOf} from './names.js';
+
+/** A mute that lasts longer than this is one without an end, milliseconds. */
+const MAX_TIMED_MUTE = 100 * 365 * DAY;
 
 /**
  * Says who is typing. It is empty if nobody is.
@@ -27,6 +30,7 @@ export function typingText(chat, names) {
 export function subtitleOf(chat, {typing, isOnline}) {
   if (typing.length > 0) return typingText(chat, typing);
   if (!isOnline) return t('chat.offline');
+  if (chat.is_self) return t('self.about');
   if (chat.kind !== 'direct') return t('group.members', {n: chat.members});
   if (chat.isHere) return t('chat.online');
   if (chat.last_seen) return t('chat.seen', {time: formatShort(chat.last_seen)});
@@ -37,9 +41,18 @@ export function subtitleOf(chat, {typing, isOnline}) {
  * Says why a chat cannot be used. It is empty if it can.
  * @param {Chat} chat
  */
-export function warningOf({state, reason}) {
+export function warningOf({state}) {
   if (state === 'left' || state === 'removed' || state === 'waiting') return t(`chat.${state}`);
-  return state === 'broken' ? (reason ?? t('chat.broken')) : '';
+  return state === 'broken' ? t('chat.broken') : '';
+}
+
+/**
+ * Says how long a muted chat stays so.
+ * @param {Chat} chat
+ */
+export function mutedText({muted_until: end}) {
+  if (!end || end - Date.now() > MAX_TIMED_MUTE) return t('chats.muted');
+  return t('chats.muted.until', {time: isSameDay(end, Date.now()) ? formatTime(end) : formatDateTime(end)});
 }
 
 /**
@@ -47,18 +60,21 @@ export function warningOf({state, reason}) {
  * @param {Chat} chat
  * @param {People} people
  */
-export function lastMessageText({last, kind, alias}, people) {
-  if (!last) return alias ?? '';
+export function lastMessageText({last, kind, is_self}, people) {
+  if (!last) return '';
   if (last.content === 'event') return eventText(last, people);
-  if (last.direction === 'out') return t('chats.you') + summary(last);
-  return kind === 'direct' ? summary(last) : `${nameText(senderOf(last))}: ${summary(last)}`;
+  if (last.direction === 'out' && !is_self) return t('chats.you') + summaryOf(last);
+  return kind === 'direct' ? summaryOf(last) : `${nameText(senderOf(last))}: ${summaryOf(last)}`;
 }
 
-/** @param {MessageView} message */
-function summary({content, text, files = []}) {
+/**
+ * Returns a message as one line.
+ * @param {MessageView} message
+ */
+export function summaryOf({content, text, plain, files = []}) {
   if (content === 'deleted') return t('message.deleted');
   if (content === 'undecryptable') return t('message.unreadable');
-  return [files.length > 0 && fileText(files[0]), text?.trim().split('\n')[0]].filter(Boolean).join(' · ');
+  return [files.length > 0 && fileText(files[0]), (plain ?? text)?.trim().split('\n')[0]].filter(Boolean).join(' · ');
 }
 
 /** @param {Attachment} file */

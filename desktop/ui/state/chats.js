@@ -1,6 +1,6 @@
 /** The chats of the account. The service merges, names and orders them; this file keeps the page's copy current. */
 
-/** @import {Chat as ChatView, Events, MessageAction, MessageView, Person, Request, ShownName} from '#api' */
+/** @import {Chat as ChatView, Events, MessageAction, MessageView, PeerRef, Person, Request, ShownName} from '#api' */
 
 import {t} from '../i18n/texts.js';
 import {Signal} from '../lib/signal.js';
@@ -10,6 +10,10 @@ import {Typists} from './typing.js';
 
 /** Time for which changes are collected before the chats are read again, milliseconds. */
 const BATCH_DELAY = 60;
+/** Number of messages that are searched for unread ones at once. */
+const UNREAD_PAGE_SIZE = 500;
+/** Longest delay that a timer can have, milliseconds. */
+const MAX_TIMER_DELAY = 2 ** 31 - 1;
 
 /**
  * A chat. The object stays the same while the chat exists, and is updated in place.
@@ -22,6 +26,18 @@ export const isMuted = (chat) => (chat.muted_until ?? 0) > Date.now();
 
 /** @param {Chat} chat */
 export const isUnread = (chat) => chat.unread > 0 || chat.marked_unread;
+
+/**
+ * Returns whether the user has left a chat, or was removed from it.
+ * @param {Chat} chat
+ */
+export const isOver = ({state}) => state === 'left' || state === 'removed';
+
+/**
+ * Returns whether a chat counts in the title of the window. A muted one does so only with a mention.
+ * @param {Chat} chat
+ */
+export const needsAttention = (chat) => (isMuted(chat) ? chat.mentions > 0 : isUnread(chat) || chat.applicants > 0);
 
 /**
  * Returns whether an action on a message is possible in a chat.
@@ -59,6 +75,9 @@ export class ChatStore {
    * @type {Promise<unknown>}
    */
   #lastRead = Promise.resolve();
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #muteTimer;
+  #openKey = '';
   #call;
 
   /** @param {typeof import('../api/connection.js').call} call */
@@ -66,9 +85,19 @@ export class ChatStore {
     this.#call = call;
   }
 
-  /** Number of requests, and of unread chats that are not muted. */
+  /** Number of requests, and of chats that need attention. */
   get unreadCount() {
-    return this.requests.length + this.all.filter((chat) => isUnread(chat) && !isMuted(chat)).length;
+    return this.requests.length + this.all.filter(needsAttention).length;
+  }
+
+  /** The key of the open chat. It stays in the list until it is closed, even if the service does not list it. */
+  get openKey() {
+    return this.#openKey;
+  }
+
+  set openKey(key) {
+    if (key !== this.#openKey && this.find(this.#openKey)?.listed === false) this.invalidate(this.#openKey);
+    this.#openKey = key;
   }
 
   /** @param {string} key */
@@ -77,21 +106,34 @@ export class ChatStore {
   }
 
   /**
-   * Returns the chats whose name or key contains a text.
+   * Returns the chats whose name or address contains a text.
    * @param {string} query
    */
   search(query) {
     const lower = query.toLocaleLowerCase();
-    return this.all.filter(({title, key}) => `${title} ${key}`.toLocaleLowerCase().includes(lower));
+    return this.all.filter(({title, alias}) => `${title} ${alias ?? ''}`.toLocaleLowerCase().includes(lower));
+  }
+
+  /** The other people whom the user can write to: those of the chats, in their order, and then the contacts. */
+  get people() {
+    const ofChats = this.all.flatMap(({alias, shown, is_self, rooms}) =>
+      alias && !is_self && rooms.length > 0 ? [{alias, shown}] : [],
+    );
+    const contacts = [...this.#people.values()].flatMap(({alias, account, standing}) =>
+      alias && standing === 'contact' && account !== this.ownAccount && !this.find(alias)?.rooms.length
+        ? [{alias, shown: this.nameOf({alias, account})}]
+        : [],
+    );
+    return [...ofChats, ...contacts];
   }
 
   /**
-   * Returns what a person is called, for a sentence.
-   * @param {string} account
+   * Returns what a person is called: their name, or else their address.
+   * @param {PeerRef} person
    */
-  nameOfAccount(account) {
+  nameOf({account, alias}) {
     const person = this.#people.get(account);
-    return person?.alias ? nameText(person.shown ?? plainName(person.alias)) : account.slice(0, 8);
+    return person?.shown ?? plainName(alias ?? person?.alias ?? t('people.unknown'));
   }
 
   /** @param {Chat} chat */
@@ -109,8 +151,7 @@ export class ChatStore {
       ]);
       this.requests = requests;
       this.#people = new Map(people.map((person) => [person.account, person]));
-      // The service does not list a new chat before its first message.
-      this.#merge(views, (chat) => chat.rooms.length === 0);
+      this.#merge(views, (chat) => this.#staysUnlisted(chat));
     });
   }
 
@@ -143,13 +184,20 @@ export class ChatStore {
     const {room, account} = message;
     if (room && account) this.#typists.stop(room, account);
     const isKnown = account !== null && this.#people.has(account);
-    const isRenamed = isKnown && nameText(senderOf(message)) !== this.nameOfAccount(account);
+    const isRenamed =
+      isKnown && nameText(senderOf(message)) !== nameText(this.nameOf({account, alias: message.sender}));
     this.invalidate(isRenamed ? null : message.chat);
+  }
+
+  /** @param {Events['chats-changed']} event */
+  onChanged({chats, erased}) {
+    if (chats.length === 0) this.invalidate();
+    for (const key of [...chats, ...erased]) this.invalidate(key);
   }
 
   /** @param {Events['typing']} event */
   onTyping({room, account, alias, typing, for_ms}) {
-    const name = this.#people.has(account) ? this.nameOfAccount(account) : (alias ?? '');
+    const name = nameText(this.nameOf({account, alias}));
     if (typing) this.#typists.start(room, account, name, for_ms);
     else this.#typists.stop(room, account);
   }
@@ -167,8 +215,8 @@ export class ChatStore {
    * Asks when the person of a direct chat was last online.
    * @param {Chat} chat
    */
-  async loadPresence({alias, rooms}) {
-    if (!alias || rooms.length === 0) return;
+  async loadPresence({alias, rooms, is_self}) {
+    if (!alias || is_self || rooms.length === 0) return;
     const {people} = await this.#call('presence', {alias, timeout_ms: 5000});
     for (const presence of people) this.onPresence(presence);
   }
@@ -180,6 +228,7 @@ export class ChatStore {
    */
   async markRead(chat, locals) {
     chat.unread = Math.max(0, chat.unread - locals.length);
+    chat.mentions = Math.min(chat.mentions, chat.unread);
     this.changed.emit();
     await this.#call('mark_read', {locals}).catch(() => undefined);
     this.invalidate(chat.key);
@@ -198,6 +247,39 @@ export class ChatStore {
       if (chat.draft === text) return;
       chat.draft = text;
       this.changed.emit();
+    });
+  }
+
+  /**
+   * Marks all messages of a chat as read, and removes the mark "unread".
+   * @param {Chat} chat
+   */
+  async markAllRead(chat) {
+    const query = {with: chat.key, offline: true, mark_read: false, limit: UNREAD_PAGE_SIZE};
+    /** @type {number | undefined} */
+    let before;
+    for (let left = chat.unread; left > 0;) {
+      const page = await this.#call('history', {...query, before});
+      const messages = page.messages.filter((line) => line.type === 'message');
+      if (messages.length === 0) break;
+      const locals = messages.filter(({unread}) => unread).map(({local}) => local);
+      if (locals.length > 0) await this.#call('mark_read', {locals});
+      left -= locals.length;
+      before = messages[0].local;
+    }
+    await this.clearUnreadMark(chat);
+  }
+
+  /**
+   * Deletes all messages of a chat. With `remove` it also leaves the list.
+   * @param {Chat} chat
+   * @param {{remove: boolean}} options
+   */
+  async clear(chat, {remove}) {
+    // A draft that is on its way would bring the chat back.
+    await this.#enqueue(async () => {
+      await this.#call('clear', {with: chat.key, remove});
+      if (remove) this.#merge([], ({key}) => key !== chat.key);
     });
   }
 
@@ -221,6 +303,14 @@ export class ChatStore {
     return result;
   }
 
+  /**
+   * Returns whether a chat is kept although the service does not list it: the open one, and one that has not begun.
+   * @param {Chat | undefined} chat
+   */
+  #staysUnlisted(chat) {
+    return chat !== undefined && (chat.key === this.#openKey || (chat.rooms.length === 0 && !chat.last));
+  }
+
   async #readAll() {
     /** @type {ChatView[]} */
     const views = [];
@@ -241,9 +331,9 @@ export class ChatStore {
       const {chats, more} = await this.#call('chats', {only: [...stale.keys], offline: true});
       // The chats that did not fit into the answer would count as gone.
       if (more) return this.invalidate();
-      // For a person whose rooms are gone, the service returns an empty chat.
-      const existing = chats.filter((view) => view.rooms.length > 0 || this.find(view.key)?.rooms.length === 0);
-      this.#merge(existing, (chat) => !stale.keys.has(chat.key));
+      // The service also returns the chat with a person that it does not list.
+      const existing = chats.filter((view) => view.listed !== false || this.#staysUnlisted(this.find(view.key)));
+      this.#merge(existing, (chat) => !stale.keys.has(chat.key) || chat.key === this.#openKey);
     });
   }
 
@@ -254,11 +344,20 @@ export class ChatStore {
   #merge(views, stays) {
     const merged = new Map(this.all.filter(stays).map((chat) => [chat.key, chat]));
     for (const view of views) {
-      const shown = view.name ?? plainName(t('chats.unnamed'));
+      const shown = view.is_self ? plainName(t('self')) : (view.name ?? plainName(t('chats.unnamed')));
       merged.set(view.key, Object.assign(this.find(view.key) ?? {}, view, {shown, title: nameText(shown)}));
     }
     this.#byKey = merged;
     this.all = [...merged.values()].sort(byOrder);
+    this.#watchMutes();
     this.changed.emit();
+  }
+
+  /** Reads the chats again when the next mute ends. No event reports that. */
+  #watchMutes() {
+    clearTimeout(this.#muteTimer);
+    const end = this.all.filter(isMuted).reduce((first, chat) => Math.min(first, chat.muted_until ?? first), Infinity);
+    const delay = end - Date.now();
+    if (delay < MAX_TIMER_DELAY) this.#muteTimer = setTimeout(() => this.invalidate(), delay);
   }
 }

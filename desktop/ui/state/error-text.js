@@ -93,6 +93,7 @@ const CODES_OF_TEXT = {
   'error.nobody': ['unknown-account', 'unknown-person', 'unknown-relay'],
   'error.not-allowed': ['change-refused', 'has-more', 'not-allowed', 'policy'],
   'error.not-in-group': ['not-in-room'],
+  'error.not-left': ['not-left'],
   'error.not-sent-yet': ['not-sent-yet'],
   'error.other-relay': ['relay-unreachable'],
   'error.own-address': ['own-alias'],

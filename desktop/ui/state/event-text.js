@@ -3,23 +3,31 @@
 /** @import {MessageView} from '#api' */
 
 import {locale, t} from '../i18n/texts.js';
+import {nameText} from './names.js';
 
-/** @typedef {{ownAccount: string, nameOfAccount(account: string): string}} People */
+/** Units of time with their lengths in seconds, the longest first. */
+const UNITS = Object.entries({week: 604_800, day: 86_400, hour: 3600, minute: 60});
+
+/** @typedef {{ownAccount: string}} People */
 
 /**
- * Describes an event. One without a translation keeps the program's English text.
+ * Describes an event. One that this page does not know keeps the program's English text.
  * @param {MessageView} message
  * @param {People} people
  */
-export function eventText({news, text}, people) {
+export function eventText({news, names = {}, text}, {ownAccount}) {
   if (!news) return text ?? '';
+  /** @type {(account: string | null) => '.you' | ''} */
+  const youIf = (account) => (account === ownAccount ? '.you' : '');
+  /** @param {string} account */
+  const name = (account) => {
+    if (account === ownAccount) return t('event.you');
+    return names[account] ? nameText(names[account]) : t('people.unknown');
+  };
+  const list = (/** @type {string[]} */ accounts) => new Intl.ListFormat(locale).format(accounts.map(name));
   const actor = 'by' in news ? news.by : null;
-  const by = actor ? people.nameOfAccount(actor) : t('event.somebody');
-  const you = actor === people.ownAccount ? '.you' : '';
-  const list = (/** @type {string[]} */ accounts) =>
-    new Intl.ListFormat(locale).format(
-      accounts.map((account) => (account === people.ownAccount ? t('event.you') : people.nameOfAccount(account))),
-    );
+  const by = actor && names[actor] ? name(actor) : t('event.somebody');
+  const you = youIf(actor);
   switch (news.news) {
     case 'added':
     case 'removed':
@@ -27,20 +35,35 @@ export function eventText({news, text}, people) {
     case 'unbanned':
       return t(`event.${news.news}${you}`, {by, who: list(news.accounts)});
     case 'left':
-      if (news.accounts.includes(people.ownAccount)) return t('event.left.you');
+      if (news.accounts.includes(ownAccount)) return t('event.left.you');
       return t('event.left', {n: news.accounts.length, who: list(news.accounts)});
     case 'role':
-      return t(`event.${news.role}`, {who: list([news.account])});
+      return t(`event.${news.role}${youIf(news.account)}`, {who: name(news.account)});
     case 'policy':
     case 'described':
       return t(`event.${news.news}${you}`, {by});
     case 'named':
       return t(`event.named${you}`, {by, name: news.name});
     case 'timer':
-      return t(news.seconds ? 'event.timer' : 'event.timer.off');
+      return news.seconds
+        ? t(`event.timer${you}`, {by, time: spanText(news.seconds)})
+        : t(`event.timer.off${you}`, {by});
     case 'pinned':
       return t(`event.${news.pinned ? 'pinned' : 'unpinned'}${you}`, {by});
+    case 'returned':
+      return t(`event.returned${news.here ? '.here' : youIf(news.account)}`, {who: name(news.account)});
+    case 'deleted':
+      return t('event.deleted', {who: name(news.account)});
     default:
       return text ?? '';
   }
+}
+
+/**
+ * Returns a span of time in the longest unit that states it exactly, such as "90 minutes".
+ * @param {number} seconds
+ */
+export function spanText(seconds) {
+  const [unit, length] = UNITS.find(([, length]) => seconds % length === 0) ?? ['second', 1];
+  return (seconds / length).toLocaleString(locale, {style: 'unit', unit, unitDisplay: 'long'});
 }

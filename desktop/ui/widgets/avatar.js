@@ -3,6 +3,7 @@
 import {call} from '../api/connection.js';
 import {fromBase64url} from '../lib/base64url.js';
 import {fill, h} from '../lib/dom.js';
+import {me} from '../state/account.js';
 import {initials} from '../state/names.js';
 
 /** Number of classes `colour-N` in the style sheet. */
@@ -19,7 +20,8 @@ const avatars = new WeakMap();
  * @param {'small' | 'huge' | ''} [size]
  */
 export function avatar(key, name, size = '') {
-  const letters = initials(name);
+  // The user has the same initials where they are called "You" or "Note to self".
+  const letters = initials(key === me.alias ? me.name || key : name);
   const element = h('span.avatar', {'class': `colour-${hash(key) % COLOURS} ${size}`, 'aria-hidden': 'true'}, letters);
   avatars.set(element, {key, letters});
   if (!cache.has(key))

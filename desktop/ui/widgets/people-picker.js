@@ -1,20 +1,26 @@
 /** A field in which the user chooses several people, from the chats or by address. */
 
-/** @import {ShownName} from '#api' */
+/** @import {Candidate} from '../state/people.js' */
 
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
 import {chats} from '../state/account.js';
-import {isAddress, nameText, plainName} from '../state/names.js';
+import {isAddress, nameText} from '../state/names.js';
+import {findPeople} from '../state/people.js';
 import {avatar} from './avatar.js';
 import {choice, plainButton, searchField} from './controls.js';
 import {icon} from './icons.js';
 import {nameElement} from './name.js';
 
-/** Maximum number of people that are offered. */
-const MAX_RESULTS = 40;
-
-/** @typedef {{alias: string, shown: ShownName}} Candidate */
+/**
+ * Returns the row of a person who can be chosen.
+ * @param {Candidate} person
+ * @param {() => unknown} choose
+ */
+export function personChoice({alias, shown: {name}}, choose) {
+  const names = h('span.names', {}, h('bdi', {}, name), name !== alias && h('small', {}, alias));
+  return choice(choose, avatar(alias, name, 'small'), names);
+}
 
 export class PeoplePicker {
   /** @type {Map<string, Candidate>} */
@@ -27,12 +33,18 @@ export class PeoplePicker {
 
   /** @param {(string | null)[]} [excluded] Aliases that are not offered. */
   constructor(excluded = []) {
-    this.#known = chats.all.flatMap(({alias, shown}) => (alias && !excluded.includes(alias) ? [{alias, shown}] : []));
+    this.#known = chats.people.filter(({alias}) => !excluded.includes(alias));
     this.#render();
   }
 
+  /** The chosen people. An address that is still in the field counts too. */
   get aliases() {
-    return [...this.#chosen.keys()];
+    const typed = isAddress(this.#input.value.trim()) ? this.#matches().slice(0, 1) : [];
+    return [...this.#chosen.keys(), ...typed.map(({alias}) => alias)];
+  }
+
+  focus() {
+    this.#input.focus();
   }
 
   #render() {
@@ -47,15 +59,8 @@ export class PeoplePicker {
   }
 
   #matches() {
-    const typed = this.#input.value.trim();
-    const query = typed.toLocaleLowerCase();
-    const found = this.#known
-      .filter(
-        ({alias, shown}) => !this.#chosen.has(alias) && `${alias} ${shown.name}`.toLocaleLowerCase().includes(query),
-      )
-      .slice(0, MAX_RESULTS);
-    const isNew = isAddress(typed) && !found.some(({alias}) => alias === typed);
-    return isNew ? [{alias: typed, shown: plainName(typed)}, ...found] : found;
+    const others = this.#known.filter(({alias}) => !this.#chosen.has(alias));
+    return findPeople(others, this.#input.value).filter(({alias}) => !this.#chosen.has(alias));
   }
 
   /** @param {Candidate} person */
@@ -69,14 +74,12 @@ export class PeoplePicker {
   }
 
   /** @param {Candidate} person */
-  #result({alias, shown}) {
-    const add = () => {
-      this.#chosen.set(alias, {alias, shown});
+  #result(person) {
+    return personChoice(person, () => {
+      this.#chosen.set(person.alias, person);
       this.#input.value = '';
       this.#render();
-      this.#input.focus();
-    };
-    const {name} = shown;
-    return choice(add, avatar(alias, name, 'small'), h('bdi', {}, name), name !== alias && h('small', {}, alias));
+      this.focus();
+    });
   }
 }

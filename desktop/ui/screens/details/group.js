@@ -1,84 +1,119 @@
 /** The details of a group. */
 
+/** @import {RoomRules} from '#api' */
 /** @import {Chat} from '../../state/chats.js' */
-/** @import {Panel} from './sections.js' */
+/** @import {MenuItem} from '../../widgets/menu.js' */
+/** @import {Panel, Section} from './sections.js' */
 
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {chats} from '../../state/account.js';
-import {hasRole, ownRole} from '../../state/roles.js';
+import {isOver} from '../../state/chats.js';
+import {hasRole} from '../../state/roles.js';
 import {avatarEditor} from '../../widgets/avatar-editor.js';
 import {confirmDialog, promptDialog} from '../../widgets/dialog.js';
+import {applicantRow, readApplicants} from './applicants.js';
+import {fileSections} from './files.js';
 import {openInviteLinks} from './invite-links.js';
-import {applicantList, memberList, openAddMembers} from './members.js';
-import {actionRow, sharedSections} from './sections.js';
+import {bannedSection, memberSection, openAddMembers} from './members.js';
+import {openRules} from './rules.js';
+import {dangerSection, quickActions, settingsSection, titled} from './sections.js';
 
 /** Time for which a change waits for the relay, milliseconds. */
 const TIMEOUT = 4000;
+/**
+ * The rules of a group whose state this device does not have. They let a member change nothing.
+ * @type {RoomRules}
+ */
+const UNKNOWN_RULES = {write: 'owner', add: 'owner', change: 'owner', banned: []};
 
 /**
  * @param {Chat} chat
  * @param {Panel} panel
+ * @returns {Promise<(Section | false)[]>}
  */
 export async function groupDetails(chat, panel) {
   const room = chat.key;
-  const [{people, rules, description, picture}, waiting, shared] = await Promise.all([
+  const [details, applicants, files] = await Promise.all([
     call('room_show', {room, offline: true}),
-    call('room_applicants', {room, offline: true}).catch(() => undefined),
-    sharedSections(chat, panel),
+    readApplicants(chat),
+    fileSections(chat, panel),
   ]);
-  const mayChange = hasRole(ownRole(people), rules?.change ?? 'admin');
-  const mayAdd = hasRole(ownRole(people), rules?.add ?? 'admin');
-  const savePicture = (/** @type {string | undefined} */ picture) => call('room_picture', {room, picture});
+  const {description, picture} = details;
+  const isMember = !isOver(chat);
+  const rules = (isMember && details.rules) || UNKNOWN_RULES;
+  const own = (rules !== UNKNOWN_RULES && chat.role) || 'member';
+  const group = {room, members: details.people, rules, own};
+  const mayChange = hasRole(own, rules.change);
+  const save = (/** @type {string | undefined} */ picture) => call('room_picture', {room, picture});
+
+  /** @type {MenuItem[]} */
+  const invitations = [
+    {icon: 'person-add', label: t('details.add'), run: () => openAddMembers(room)},
+    {icon: 'link', label: t('details.invite'), run: () => openInviteLinks(room)},
+  ];
+  /** @type {(MenuItem | false)[]} */
+  const actions = [
+    rules !== UNKNOWN_RULES && {icon: 'lock', label: t('rules'), run: () => openRules(room, rules, own)},
+    mayChange && {icon: 'edit', label: t('group.rename'), run: () => rename(chat)},
+    mayChange && {icon: 'file', label: t('group.describe'), run: () => describe(room, description)},
+  ];
+  /** @type {MenuItem} */
+  const leaving = {icon: 'leave', label: t('group.leave'), dangerous: true, run: () => leave(chat, panel)};
 
   return [
-    avatarEditor({key: room, name: chat.title, picture, save: mayChange ? savePicture : undefined}, [
-      h('h2', {}, h('bdi', {}, chat.title)),
-      description && h('p', {dir: 'auto'}, description),
-    ]),
-    mayChange && actionRow('edit', t('group.rename'), () => rename(chat, panel)),
-    mayChange && actionRow('file', t('group.describe'), () => describe(room, description, panel)),
-    mayAdd && actionRow('add', t('group.add'), () => openAddMembers(room, people, panel)),
-    mayAdd && actionRow('link', t('links'), () => openInviteLinks(room)),
-    applicantList(room, waiting?.applicants ?? [], panel),
-    memberList(room, people, panel),
-    shared,
-    actionRow('close', t('group.leave'), () => leave(chat, panel), {dangerous: true}),
+    {
+      key: 'name',
+      state: [chat.title, description, picture, mayChange],
+      render: () =>
+        avatarEditor({key: room, name: chat.title, picture, save: mayChange ? save : undefined}, [
+          h('h2', {}, h('bdi', {}, chat.title)),
+          description && h('p', {dir: 'auto'}, description),
+        ]),
+    },
+    quickActions(chat, panel, hasRole(own, rules.add) ? invitations : []),
+    applicants.length > 0 && {
+      key: 'applicants',
+      state: applicants,
+      render: () => titled(t('applicants'), applicants.map(applicantRow)),
+    },
+    ...files,
+    memberSection(group, panel),
+    bannedSection(group, details.banned),
+    await settingsSection(chat, {maySetTimer: mayChange, actions, state: [rules, own, description]}),
+    dangerSection(chat, panel, isMember ? [leaving] : []),
   ];
 }
 
-/**
- * @param {Chat} chat
- * @param {Panel} panel
- */
-async function rename({key, title}, panel) {
+/** @param {Chat} chat */
+async function rename({key, title}) {
   const name = await promptDialog({title: t('group.rename'), label: t('group.name'), value: title, action: t('save')});
   if (!name) return;
   await call('room_rename', {room: key, name, timeout_ms: TIMEOUT});
-  await chats.load();
-  await panel.reload();
+  chats.invalidate(key);
 }
 
 /**
  * @param {string} room
  * @param {string} value The current description.
- * @param {Panel} panel
  */
-async function describe(room, value, panel) {
+async function describe(room, value) {
   const question = {title: t('group.describe'), label: t('group.description'), value, action: t('save')};
   const description = await promptDialog(question);
-  if (description !== null) await call('room_describe', {room, description, timeout_ms: TIMEOUT}).then(panel.reload);
+  if (description === null) return;
+  await call('room_describe', {room, description, timeout_ms: TIMEOUT});
+  chats.invalidate(room);
 }
 
 /**
  * @param {Chat} chat
  * @param {Panel} panel
  */
-async function leave(chat, panel) {
+async function leave(chat, {host}) {
   const title = t('group.leave.question', {name: chat.title});
-  if (!(await confirmDialog({title, action: t('group.leave'), dangerous: true}))) return;
+  if (!(await confirmDialog({title, text: t('group.leave.about'), action: t('group.leave'), dangerous: true}))) return;
   await call('room_leave', {room: chat.key, timeout_ms: TIMEOUT});
   await chats.load();
-  panel.close();
+  host.closeDetails();
 }

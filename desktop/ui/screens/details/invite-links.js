@@ -7,7 +7,7 @@ import {formatDateTime} from '../../i18n/format.js';
 import {t} from '../../i18n/texts.js';
 import {fill, h} from '../../lib/dom.js';
 import {button, buttonRow, checkboxField, choice, field, form, submitButton} from '../../widgets/controls.js';
-import {openDialog} from '../../widgets/dialog.js';
+import {confirmDialog, openDialog} from '../../widgets/dialog.js';
 import {icon, qrCode} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
 
@@ -55,6 +55,8 @@ export async function openInviteLinks(room) {
 async function openLink({id, room, link}, onRevoked) {
   const code = await call('desktop.qr', {text: link});
   const revoke = async () => {
+    const question = {title: t('link.revoke.question'), text: t('link.revoke.about'), action: t('link.revoke')};
+    if (!(await confirmDialog({...question, dangerous: true}))) return;
     await call('room_unlink', {room, link: String(id)});
     dialog.close();
     await onRevoked();

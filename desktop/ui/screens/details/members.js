@@ -1,115 +1,141 @@
-/** The members of a group, and those who want to join it. */
+/** The members of a group, and those who are banned from it. */
 
-/** @import {RoomMember, Role} from '#api' */
-/** @import {Panel} from './sections.js' */
+/** @import {NamedPerson, RoomMember, Role, RoomRules} from '#api' */
+/** @import {MenuItem} from '../../widgets/menu.js' */
+/** @import {Panel, Section} from './sections.js' */
 
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
+import {chats} from '../../state/account.js';
 import {nameText, plainName} from '../../state/names.js';
-import {mayRemove, ownRole} from '../../state/roles.js';
+import {mayGovern, mayRemove} from '../../state/roles.js';
 import {avatar} from '../../widgets/avatar.js';
 import {button, buttonRow, plainButton} from '../../widgets/controls.js';
-import {openDialog} from '../../widgets/dialog.js';
+import {confirmDialog, openDialog} from '../../widgets/dialog.js';
 import {openMenu} from '../../widgets/menu.js';
 import {nameElement} from '../../widgets/name.js';
 import {PeoplePicker} from '../../widgets/people-picker.js';
-import {attempt, toast} from '../../widgets/toast.js';
+import {HUB_TIMEOUT, followChange} from './changes.js';
+import {actionRow, titled} from './sections.js';
 
-/** Time for which a change of the members waits for the hub, milliseconds. */
-const TIMEOUT = 8000;
-
-/**
- * @param {string} room
- * @param {RoomMember[]} members
- * @param {Panel} panel
- */
-export function memberList(room, members, panel) {
-  const rows = members.map((member) => {
-    const shown = member.own ? plainName(t('you')) : nameOf(member);
-    const open = () => openMenu(row, memberMenu(room, member, ownRole(members), panel));
-    /** @type {HTMLElement} */
-    const row = plainButton('choice', open, {disabled: member.own}, [
-      avatar(keyOf(member), shown.name, 'small'),
-      nameElement(shown),
-      h('small', {}, member.role !== 'member' && t(`role.${member.role}`)),
-    ]);
-    return row;
-  });
-  return h('section', {}, h('h3', {}, t('group.members', {n: members.length})), rows);
-}
+/** Number of members that are listed until the user asks for all. */
+const FIRST_MEMBERS = 10;
 
 /**
- * @param {string} room
- * @param {{alias: string}[]} applicants
- * @param {Panel} panel
+ * `own` is the role of the user.
+ * @typedef {{room: string, members: RoomMember[], rules: RoomRules, own: Role}} Group
  */
-export function applicantList(room, applicants, panel) {
-  const rows = applicants.map(({alias}) => {
-    const refuse = () => call('room_refuse', {room, members: [alias]}).then(panel.reload);
-    const admit = () => call('room_admit', {room, members: [alias], timeout_ms: TIMEOUT}).then(panel.reload);
-    return h('div.choice', {}, [
-      avatar(alias, alias, 'small'),
-      h('bdi', {}, alias),
-      button(t('refuse'), () => attempt(refuse)),
-      button(t('admit'), () => attempt(admit), 'main'),
-    ]);
-  });
-  return rows.length > 0 && h('section', {}, h('h3', {}, t('applicants')), rows);
-}
 
 /**
- * @param {string} room
- * @param {RoomMember[]} members
+ * @param {Group} group
  * @param {Panel} panel
+ * @returns {Section | false}
  */
-export function openAddMembers(room, members, panel) {
-  const picker = new PeoplePicker(members.map(({alias}) => alias));
-  const add = async () => {
-    await call('room_add', {room, members: picker.aliases, timeout_ms: TIMEOUT});
-    dialog.close();
-    await panel.reload();
+export function memberSection(group, panel) {
+  const {members} = group;
+  const listed = panel.showsAllMembers ? members : members.slice(0, FIRST_MEMBERS);
+  const showAll = () => {
+    panel.showsAllMembers = true;
+    panel.refresh();
   };
-  const addButton = button(t('group.add'), () => attempt(add), 'main');
-  const dialog = openDialog(t('group.add'), picker.element, buttonRow(addButton));
+  const render = () =>
+    titled(t('group.members', {n: members.length}), [
+      listed.map((member) => memberRow(group, member, panel)),
+      listed.length < members.length && actionRow({icon: 'down', label: t('group.members.all'), run: showAll}),
+    ]);
+  return members.length > 0 && {key: 'members', state: [group, listed.length], render};
 }
 
 /**
- * @param {string} room
- * @param {RoomMember} member
- * @param {Role} own The role of the user.
- * @param {Panel} panel
- * @returns {Parameters<typeof openMenu>[1]}
+ * @param {Group} group
+ * @param {NamedPerson[]} banned
+ * @returns {Section | false}
  */
-function memberMenu(room, member, own, panel) {
-  const {alias, role} = member;
-  const params = {room, member: keyOf(member), timeout_ms: TIMEOUT};
-  const change = (/** @type {() => Promise<{state: string, reason?: string | null}>} */ request) => () =>
-    attempt(async () => {
-      const {state, reason} = await request();
-      if (state === 'waiting') toast(reason ?? t('group.change.waits'));
-      await panel.reload();
-    });
-  const makeAdmin = change(() => call('room_promote', params));
-  const makeOwner = change(() => call('room_promote', {...params, owner: true}));
-  const demote = change(() => call('room_demote', params));
-  const ban = change(() => call('room_ban', params));
-  const remove = () =>
-    attempt(() => call('room_remove', {room, members: [params.member], timeout_ms: TIMEOUT}).then(panel.reload));
-  const writeTo = t('write.to', {name: nameText(nameOf(member))});
+export function bannedSection({room, rules, own}, banned) {
+  const mayLift = mayGovern(own, rules);
+  /** @param {NamedPerson} person */
+  const row = (person) => {
+    const {alias, account} = person;
+    const shown = nameOf(person);
+    const lift = () => followChange(room, call('room_unban', {room, member: account, timeout_ms: HUB_TIMEOUT}));
+    return h('div.person-row', {}, [
+      avatar(alias ?? account, shown.name, 'small'),
+      nameElement(shown),
+      mayLift && h('div.row-buttons', {}, button(t('group.unban'), lift)),
+    ]);
+  };
+  const render = () => titled(t('group.banned'), banned.map(row));
+  return banned.length > 0 && {key: 'banned', state: [banned, mayLift], render};
+}
+
+/** @param {string} room */
+export async function openAddMembers(room) {
+  const {people} = await call('room_show', {room, offline: true});
+  const picker = new PeoplePicker(people.map(({alias}) => alias));
+  const add = async () => {
+    const members = picker.aliases;
+    if (members.length === 0) return picker.focus();
+    addButton.disabled = true;
+    if (await followChange(room, call('room_add', {room, members, timeout_ms: HUB_TIMEOUT}))) dialog.close();
+    addButton.disabled = false;
+  };
+  const addButton = button(t('group.add'), add, 'main');
+  const dialog = openDialog(t('group.add'), picker.element, buttonRow(addButton));
+  picker.focus();
+}
+
+/**
+ * @param {Group} group
+ * @param {RoomMember} member
+ * @param {Panel} panel
+ */
+function memberRow(group, member, panel) {
+  const shown = member.own ? plainName(t('you')) : nameOf(member);
+  const open = () => openMenu(row, memberMenu(group, member, panel));
+  /** @type {HTMLElement} */
+  const row = plainButton('choice member', open, {'disabled': member.own, 'aria-haspopup': 'menu'}, [
+    avatar(member.alias ?? member.account, shown.name, 'small'),
+    nameElement(shown),
+    h('small', {}, member.role !== 'member' && t(`role.${member.role}`)),
+  ]);
+  return row;
+}
+
+/**
+ * @param {Group} group
+ * @param {RoomMember} member
+ * @param {Panel} panel
+ * @returns {(MenuItem | false)[]}
+ */
+function memberMenu({room, rules, own}, member, {host}) {
+  const {alias, account, role} = member;
+  const name = nameText(nameOf(member));
+  const params = {room, member: account, timeout_ms: HUB_TIMEOUT};
+  /** @param {'role.make.owner' | 'group.remove' | 'group.ban'} key */
+  const confirm = (key) =>
+    confirmDialog({title: t(`${key}.question`, {name}), text: t(`${key}.about`), action: t(key), dangerous: true});
+
+  const makeAdmin = () => followChange(room, call('room_promote', params));
+  const demote = () => followChange(room, call('room_demote', params));
+  const makeOwner = async () =>
+    (await confirm('role.make.owner')) && followChange(room, call('room_promote', {...params, owner: true}));
+  const remove = async () =>
+    (await confirm('group.remove')) &&
+    followChange(room, call('room_remove', {room, members: [account], timeout_ms: HUB_TIMEOUT}));
+  const ban = async () => (await confirm('group.ban')) && followChange(room, call('room_ban', params));
+
   const isOwner = own === 'owner';
+  const mayBan = mayRemove(own, role) && mayGovern(own, rules);
   return [
-    alias !== null && {label: writeTo, icon: 'send', run: () => panel.openChat(alias)},
+    alias !== null && {label: t('write.to', {name}), icon: 'send', run: () => host.openChat(alias)},
     isOwner && role === 'member' && {label: t('role.make.admin'), icon: 'star', run: makeAdmin},
     isOwner && role !== 'owner' && {label: t('role.make.owner'), icon: 'star', run: makeOwner},
     isOwner && role !== 'member' && {label: t('role.make.member'), icon: 'person', run: demote},
     mayRemove(own, role) && {label: t('group.remove'), icon: 'close', dangerous: true, run: remove},
-    mayRemove(own, role) && {label: t('group.ban'), icon: 'warning', dangerous: true, run: ban},
+    mayBan && {label: t('group.ban'), icon: 'warning', dangerous: true, run: ban},
   ];
 }
 
-/** @param {RoomMember} member */
-const keyOf = (member) => member.alias ?? member.account;
-
-/** @param {RoomMember} member */
-const nameOf = (member) => member.shown ?? plainName(keyOf(member));
+/** @param {NamedPerson} person */
+const nameOf = (person) => person.shown ?? chats.nameOf(person);

@@ -1,29 +1,32 @@
 /** The details of a direct chat. */
 
 /** @import {Chat} from '../../state/chats.js' */
-/** @import {Panel} from './sections.js' */
+/** @import {Panel, Section} from './sections.js' */
 
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {chats} from '../../state/account.js';
 import {avatarEditor} from '../../widgets/avatar-editor.js';
+import {avatar} from '../../widgets/avatar.js';
 import {button, buttonRow, field} from '../../widgets/controls.js';
 import {confirmDialog, openDialog, promptDialog} from '../../widgets/dialog.js';
 import {icon} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
-import {actionRow, sharedSections} from './sections.js';
+import {fileSections} from './files.js';
+import {dangerSection, quickActions, settingsSection} from './sections.js';
 
 /**
  * @param {Chat} chat
  * @param {Panel} panel
+ * @returns {Promise<(Section | false)[]>}
  */
 export async function personDetails(chat, panel) {
   const alias = chat.alias ?? '';
-  const [{people}, profile, shared] = await Promise.all([
+  const [{people}, profile, files] = await Promise.all([
     call('contact_list'),
     call('profile_show', {alias}).catch(() => undefined),
-    sharedSections(chat, panel),
+    fileSections(chat, panel),
   ]);
   const contact = people.find((person) => person.alias === alias);
 
@@ -32,35 +35,65 @@ export async function personDetails(chat, panel) {
     if (name === null) return;
     await call('contact_name', {alias, name});
     await chats.load();
-    await panel.reload();
   }
 
   async function editNote() {
     const note = await promptContact('contact.note', contact?.note);
-    if (note !== null) await call('contact_note', {alias, note}).then(panel.reload);
+    if (note !== null) await call('contact_note', {alias, note}).then(panel.refresh);
   }
 
   async function block() {
     const title = t('block.question', {name: chat.title});
     if (!(await confirmDialog({title, text: t('block.about'), action: t('block'), dangerous: true}))) return;
     await call('block', {alias});
+    if (chats.openKey === chat.key) panel.host.closeChat();
     await chats.load();
-    panel.close();
   }
 
   return [
-    avatarEditor({key: alias, name: chat.shown.name, picture: profile?.picture}, [
-      h('h2', {}, h('bdi', {}, chat.shown.name)),
-      h('p.quiet', {dir: 'ltr'}, alias),
-      profile?.status && h('p', {dir: 'auto'}, profile.status),
-      contact?.note && h('p.quiet', {dir: 'auto'}, contact.note),
+    {
+      key: 'name',
+      state: [chat.shown, profile, contact?.note],
+      render: () =>
+        avatarEditor({key: alias, name: chat.shown.name, picture: profile?.picture}, [
+          h('h2', {}, h('bdi', {}, chat.shown.name)),
+          chat.shown.name !== alias && h('p.quiet', {dir: 'ltr'}, alias),
+          profile?.status && h('p', {dir: 'auto'}, profile.status),
+          contact?.note && h('p.quiet', {dir: 'auto'}, contact.note),
+        ]),
+    },
+    quickActions(chat, panel),
+    ...files,
+    await settingsSection(chat, {
+      maySetTimer: true,
+      actions: [
+        {icon: 'lock', label: t('safety'), run: () => openSafetyNumber(alias, chat.title)},
+        {icon: 'edit', label: t('contact.name'), run: rename},
+        {icon: 'file', label: t('contact.note'), run: editNote},
+      ],
+      state: contact,
+    }),
+    dangerSection(chat, panel, [
+      {icon: 'warning', label: t('report'), dangerous: true, run: () => openReport(alias)},
+      {icon: 'close', label: t('block'), dangerous: true, run: block},
     ]),
-    actionRow('lock', t('safety'), () => openSafetyNumber(alias)),
-    actionRow('edit', t('contact.name'), rename),
-    actionRow('file', t('contact.note'), editNote),
-    shared,
-    actionRow('warning', t('report'), () => openReport(alias)),
-    actionRow('close', t('block'), block, {dangerous: true}),
+  ];
+}
+
+/**
+ * Returns the details of the note to self.
+ * @param {Chat} chat
+ * @param {Panel} panel
+ * @returns {Promise<(Section | false)[]>}
+ */
+export async function selfDetails(chat, panel) {
+  const caption = [h('h2', {}, chat.title), h('p.quiet', {}, t('self.about'))];
+  return [
+    {key: 'name', state: null, render: () => h('div.avatar-editor', {}, avatar(chat.key, chat.title, 'huge'), caption)},
+    quickActions(chat, panel),
+    ...(await fileSections(chat, panel)),
+    await settingsSection(chat, {maySetTimer: false}),
+    dangerSection(chat, panel),
   ];
 }
 
@@ -72,8 +105,11 @@ function promptContact(key, value) {
   return promptDialog({title: t(key), label: t(`${key}.about`), value: value ?? '', action: t('save')});
 }
 
-/** @param {string} alias */
-async function openSafetyNumber(alias) {
+/**
+ * @param {string} alias
+ * @param {string} name
+ */
+async function openSafetyNumber(alias, name) {
   const {number, changed, proof} = await call('verify', {alias});
   const confirm = async () => {
     await call('verify', {alias, same: true});
@@ -82,7 +118,7 @@ async function openSafetyNumber(alias) {
   };
   const groups = number.split(' ').map((digits) => h('span', {}, digits));
   const dialog = openDialog(t('safety'), [
-    h('p', {}, t('safety.about', {name: alias})),
+    h('p', {}, t('safety.about', {name})),
     changed && h('p.error', {}, t('safety.changed')),
     h('p.safety-number', {dir: 'ltr'}, groups),
     buttonRow(

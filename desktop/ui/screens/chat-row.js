@@ -1,0 +1,107 @@
+/** What a row of the chat list shows. */
+
+/** @import {Row} from '../state/chat-rows.js' */
+/** @import {Chat} from '../state/chats.js' */
+/** @import {IconName} from '../widgets/icons.js' */
+
+import {formatShort} from '../i18n/format.js';
+import {t} from '../i18n/texts.js';
+import {h} from '../lib/dom.js';
+import {chats} from '../state/account.js';
+import {lastMessageText, typingText} from '../state/chat-texts.js';
+import {isMuted, isUnread} from '../state/chats.js';
+import {avatar} from '../widgets/avatar.js';
+import {icon} from '../widgets/icons.js';
+import {nameElement} from '../widgets/name.js';
+
+/** Maximum number that a badge shows. */
+const MAX_BADGE = 999;
+
+/**
+ * Returns what the content of a row depends on.
+ * @param {Row} row
+ */
+export function rowSignature(row) {
+  if (row.kind !== 'chat') return row;
+  const {last, ...chat} = row.chat;
+  const lastText = lastMessageText(row.chat, chats);
+  return [chat, lastText, last?.time, last?.progress, chats.typingIn(row.chat), isMuted(row.chat)];
+}
+
+/** @param {Row} row */
+export function rowContent(row) {
+  switch (row.kind) {
+    case 'chat':
+      return chatContent(row.chat);
+    case 'request':
+      return [
+        avatar(row.request.alias, row.request.alias),
+        h('span.chat-name', {}, h('bdi', {}, row.request.alias)),
+        h('span.chat-preview', {}, t(row.request.kind === 'direct' ? 'request.short' : 'request.short.group')),
+      ];
+    case 'open-archive':
+      return [
+        icon('archive'),
+        h('span.chat-label', {}, t('chats.archived', {n: row.count})),
+        h('span.chat-marks', {}, [
+          failedMark(row.failed),
+          row.unread > 0 && mark('badge', t('chats.unread.chats', {n: row.unread}), row.unread),
+        ]),
+      ];
+    case 'close-archive':
+      return [icon('back'), h('span.chat-label', {}, t('chats.back'))];
+  }
+}
+
+/** @param {Chat} chat */
+function chatContent(chat) {
+  return [
+    avatar(chat.key, chat.shown.name),
+    h('span.chat-name', {}, nameElement(chat.shown)),
+    chat.last && h('time.chat-time', {}, formatShort(chat.last.time)),
+    h('span.chat-preview', {dir: 'auto'}, preview(chat)),
+    h('span.chat-marks', {}, marks(chat)),
+    // An option cannot contain a button. The keyboard has the menu key.
+    h('span.chat-more', {'aria-hidden': 'true', 'title': t('chats.actions')}, icon('down')),
+  ];
+}
+
+/** @param {Chat} chat */
+function preview(chat) {
+  const typing = typingText(chat, chats.typingIn(chat));
+  if (typing) return h('span.typing', {}, typing);
+  if (chat.draft.trim()) return [h('span.draft', {}, t('chats.draft')), ' ', chat.draft];
+  return lastMessageText(chat, chats);
+}
+
+/** @param {Chat} chat */
+function marks(chat) {
+  const {unread, applicants} = chat;
+  const unreadLabel = unread > 0 ? t('chats.unread', {n: unread}) : t('chats.unread.marked');
+  return [
+    isMuted(chat) && iconMark('bell-off', t('chats.muted')),
+    chat.pinned && iconMark('pin', t('chats.pinned')),
+    chat.last?.progress === 'waiting' && iconMark('clock', t('state.waiting')),
+    failedMark(chat.failed),
+    applicants > 0 &&
+      mark('badge applicants', t('applicants.count', {n: applicants}), [icon('person-add'), applicants]),
+    chat.mentions > 0 && mark('badge round', t('chats.mentioned'), '@'),
+    isUnread(chat) &&
+      mark(isMuted(chat) ? 'badge quiet' : 'badge', unreadLabel, unread > MAX_BADGE ? `${MAX_BADGE}+` : unread || ''),
+  ];
+}
+
+/** @param {number} n Messages that were not sent. */
+const failedMark = (n) => n > 0 && mark('error', t('chats.failed', {n}), icon('warning'));
+
+/** @type {(name: IconName, label: string) => HTMLElement} */
+const iconMark = (name, label) => mark('', label, icon(name));
+
+/**
+ * @param {string} className
+ * @param {string} label
+ * @param {import('../lib/dom.js').Child} content
+ */
+function mark(className, label, content) {
+  return h('span', {'class': className, 'role': 'img', 'aria-label': label, 'title': label}, content);
+}
