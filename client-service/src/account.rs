@@ -14,7 +14,7 @@ use std::sync::Arc;
 use posthouse_client::{Client, NewPerson, OldDevices, Profile, Report, Unlock};
 use posthouse_spec::Alias;
 use serde::Serialize;
-use tokio::sync::{Mutex, watch};
+use tokio::sync::{Mutex, MutexGuard, watch};
 use tokio_util::sync::CancellationToken;
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
@@ -23,6 +23,9 @@ use crate::enrolment::{Enrolment, LinkOffer, Linking, NewAccount};
 use crate::failure::{Exit, Failure};
 use crate::open_vault::{Events, OpenVault};
 use crate::platform::Platform;
+
+/// Codes with which a vault says that it has no account.
+const WITHOUT_ACCOUNT: [&str; 3] = ["no-vault", "not-registered", "not-enrolled"];
 
 /// A passphrase that a person has typed. Without one, or with an empty one, the default unlocks the vault.
 pub(crate) type Passphrase = Option<Zeroizing<String>>;
@@ -67,10 +70,15 @@ impl From<Failure> for ClosedReason {
     }
 }
 
-/// A step that waits for the person, with what will open the vault after it.
-enum Pending {
-    Words(NewAccount, Unlock),
-    Link(SharedLinking, Unlock),
+/// A linking in progress, with what will open the vault after it.
+type PendingLink = Option<(SharedLinking, Unlock)>;
+
+/// A way into an account, with its address.
+#[derive(PartialEq, Eq)]
+enum Attempt {
+    Register(Alias),
+    /// Linking and recovery continue each other's vault.
+    Join(Alias),
 }
 
 /// A linking that one call waits for while another may cancel it.
@@ -89,7 +97,11 @@ struct Shared {
     profile: Profile,
     default_unlock: Unlock,
     /// Locked during each step, so that two clients do not create or open the vault at once.
-    pending: Mutex<Option<Pending>>,
+    pending: Mutex<PendingLink>,
+    /// A new account whose words are shown. It is outside of `pending`, so that locking never waits for a step.
+    unnoted: parking_lot::Mutex<Option<(NewAccount, Unlock)>>,
+    /// The attempt that has found the profile empty, and what opens the vault that it has begun.
+    begun: parking_lot::Mutex<Option<(Attempt, Unlock)>>,
     vault: watch::Sender<Option<OpenVault>>,
     events: Events,
     closed_reason: parking_lot::Mutex<Option<ClosedReason>>,
@@ -105,6 +117,8 @@ impl Account {
             profile,
             default_unlock: unlock.unwrap_or(Unlock::Keyring),
             pending: Mutex::default(),
+            unnoted: parking_lot::Mutex::default(),
+            begun: parking_lot::Mutex::default(),
             vault: watch::Sender::new(None),
             events: Events::new(),
             closed_reason: parking_lot::Mutex::default(),
@@ -117,8 +131,8 @@ impl Account {
         let pending = self.0.pending.lock().await;
         let phase = match &*pending {
             _ if self.is_open() => Phase::Open,
-            Some(Pending::Words(..)) => Phase::Words,
-            Some(Pending::Link(..)) => Phase::Link,
+            _ if self.shows_words() => Phase::Words,
+            Some(_) => Phase::Link,
             None if Client::exists(&self.0.profile) => Phase::Locked,
             None => Phase::New,
         };
@@ -130,6 +144,17 @@ impl Account {
         self.0.vault.borrow().is_some()
     }
 
+    /// Waits until the vault is open.
+    pub async fn until_open(&self) {
+        // The sender lives as long as `self`.
+        let _ = self.watch().wait_for(Option::is_some).await;
+    }
+
+    /// Waits until the vault is closed.
+    pub async fn until_closed(&self) {
+        let _ = self.watch().wait_for(Option::is_none).await;
+    }
+
     /// Opens the vault if there is one that needs no passphrase. Otherwise [`Self::status`] says why it is closed.
     pub async fn try_unlock(&self) {
         if Client::exists(&self.0.profile) {
@@ -137,27 +162,43 @@ impl Account {
         }
     }
 
+    /// Does what [`Self::try_unlock`] does, with the keyring in place of the default.
+    pub async fn try_keyring(&self) {
+        let _ = self.unlock_by(Unlock::Keyring).await;
+    }
+
     /// Opens the vault, unless it is open.
     ///
     /// # Errors
     /// There is no vault, the first run still uses it, or the passphrase is wrong or missing.
     pub async fn unlock(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
-        let pending = self.0.pending.lock().await;
-        if pending.is_some() {
-            let message = "the first run is not finished: note the words, or end the linking";
-            return Err(Failure::new(Exit::Vault, "vault-busy", message));
-        }
-        if self.is_open() { Ok(()) } else { self.open(self.unlock_with(passphrase)).await }
+        self.unlock_by(self.unlock_with(passphrase)).await
     }
 
-    /// Interrupts the running commands, and closes the vault.
+    /// Interrupts the running commands, and closes the vault. Words that were not noted stay in it.
     pub async fn lock(&self) {
         *self.0.opened_with.lock() = None;
+        let unnoted = self.0.unnoted.lock().take();
+        if let Some((account, _)) = unnoted
+            && let Err(error) = account.close().await
+        {
+            *self.0.closed_reason.lock() = Some(Failure::from(error).into());
+        }
         if let Some(vault) = self.take_vault(|_| true) {
             vault.end.cancel();
             // The task that watches the vault keeps the reason.
             let _ = vault.ended().await;
         }
+    }
+
+    /// Gives up a first run that has not succeeded, and deletes the vault that it has begun. Any other vault stays.
+    ///
+    /// # Errors
+    /// The vault fails.
+    pub async fn cancel_first_run(&self) -> Result<(), Failure> {
+        self.link_cancel().await?;
+        let _pending = self.0.pending.lock().await;
+        self.discard_unfinished(None).await
     }
 
     /// Returns the open vault.
@@ -183,10 +224,10 @@ impl Account {
         invite: Option<&str>,
         passphrase: Passphrase,
     ) -> Result<(), Failure> {
-        let mut pending = self.0.pending.lock().await;
         let (unlock, name) = (self.unlock_with(passphrase), self.0.platform.device_name());
+        let _pending = self.begin(Attempt::Register(alias.clone()), &unlock).await?;
         let account = self.enrolment(alias, relay_url, &name).register(unlock.clone(), invite).await?;
-        *pending = Some(Pending::Words(account, unlock));
+        *self.0.unnoted.lock() = Some((account, unlock));
         Ok(())
     }
 
@@ -197,17 +238,17 @@ impl Account {
 
     /// Returns the 24 words of the new account.
     pub(crate) async fn words(&self) -> Result<Zeroizing<String>, Failure> {
-        match &*self.0.pending.lock().await {
-            Some(Pending::Words(account, _)) => Ok(account.words()),
-            _ => Err(Failure::usage("no-words", "the words are shown only once, after the registration")),
+        let _pending = self.0.pending.lock().await;
+        match &*self.0.unnoted.lock() {
+            Some((account, _)) => Ok(account.words()),
+            None => Err(Failure::usage("no-words", "the words are shown only once, after the registration")),
         }
     }
 
     /// Erases the words, and opens the vault.
     pub(crate) async fn words_noted(&self) -> Result<(), Failure> {
-        let mut pending = self.0.pending.lock().await;
-        let words = pending.take_if(|pending| matches!(pending, Pending::Words(..)));
-        let Some(Pending::Words(account, unlock)) = words else { return Ok(()) };
+        let _pending = self.0.pending.lock().await;
+        let Some((account, unlock)) = self.0.unnoted.lock().take() else { return Ok(()) };
         account.words_noted().await?;
         self.open(unlock).await
     }
@@ -215,11 +256,11 @@ impl Account {
     /// Closes the vault, and returns to the words that were never noted. After a failure the vault is open again.
     pub(crate) async fn show_words_again(&self, alias: &Alias) -> Result<(), Failure> {
         let unlock = self.0.opened_with.lock().clone().unwrap_or(Unlock::Keyring);
-        let mut pending = self.0.pending.lock().await;
+        let _pending = self.0.pending.lock().await;
         self.lock().await;
         match NewAccount::resume(&self.0.profile, unlock.clone(), alias).await {
             Ok(account) => {
-                *pending = Some(Pending::Words(account, unlock));
+                *self.0.unnoted.lock() = Some((account, unlock));
                 Ok(())
             }
             Err(error) => {
@@ -237,24 +278,23 @@ impl Account {
         relay_url: Option<&str>,
         passphrase: Passphrase,
     ) -> Result<LinkOffer, Failure> {
-        self.link_cancel().await?;
-        let mut pending = self.0.pending.lock().await;
         let (unlock, name) = (self.unlock_with(passphrase), self.0.platform.device_name());
+        let mut pending = self.begin(Attempt::Join(alias.clone()), &unlock).await?;
         let linking = self.enrolment(alias, relay_url, &name).link(unlock.clone()).await?;
         let offer = linking.offer();
         let shared = SharedLinking {
             linking: Arc::new(Mutex::new(Some(linking))),
             cancelled: CancellationToken::new(),
         };
-        *pending = Some(Pending::Link(shared, unlock));
+        *pending = Some((shared, unlock));
         Ok(offer)
     }
 
     /// Waits for the other device. Returns the number that both show. A failure ends the linking.
     pub(crate) async fn link_number(&self) -> Result<String, Failure> {
         let SharedLinking { linking, cancelled } = match &*self.0.pending.lock().await {
-            Some(Pending::Link(shared, _)) => shared.clone(),
-            _ => return Err(no_link()),
+            Some((shared, _)) => shared.clone(),
+            None => return Err(no_link()),
         };
         let mut linking = linking.try_lock().map_err(|_| no_link())?;
         let number = cancelled.run_until_cancelled(linking.as_mut().ok_or_else(no_link)?.number()).await;
@@ -269,7 +309,7 @@ impl Account {
     /// Ends the linking. If the numbers are the same, this device joins the account and opens its vault.
     pub(crate) async fn link_finish(&self, is_same_number: bool) -> Result<(), Failure> {
         let mut pending = self.0.pending.lock().await;
-        let Some(Pending::Link(shared, unlock)) = &*pending else { return Err(no_link()) };
+        let Some((shared, unlock)) = &*pending else { return Err(no_link()) };
         // It is locked while `link_number` waits: then there was no number to compare.
         let linking = shared.linking.try_lock().ok().and_then(|mut linking| linking.take());
         let (linking, unlock) = (linking.ok_or_else(no_link)?, unlock.clone());
@@ -287,8 +327,7 @@ impl Account {
     /// The vault fails.
     pub async fn link_cancel(&self) -> Result<(), Failure> {
         let mut pending = self.0.pending.lock().await;
-        let link = pending.take_if(|pending| matches!(pending, Pending::Link(..)));
-        let Some(Pending::Link(shared, _)) = link else { return Ok(()) };
+        let Some((shared, _)) = pending.take() else { return Ok(()) };
         shared.cancelled.cancel();
         let linking = shared.linking.lock().await.take();
         match linking {
@@ -307,13 +346,55 @@ impl Account {
         old: OldDevices,
         passphrase: Passphrase,
     ) -> Result<Option<Report>, Failure> {
-        let _pending = self.0.pending.lock().await;
         let (unlock, name) = (self.unlock_with(passphrase), self.0.platform.device_name());
+        let _pending = self.begin(Attempt::Join(alias.clone()), &unlock).await?;
         let joined =
             self.enrolment(alias, relay_url, &name).recover(unlock.clone(), words, backup, old).await?;
         joined.client.close().await?;
         self.open(unlock).await?;
         Ok(joined.restored)
+    }
+
+    /// Makes way for an attempt to get into an account, and keeps other steps out until the result is dropped.
+    async fn begin(&self, attempt: Attempt, unlock: &Unlock) -> Result<MutexGuard<'_, PendingLink>, Failure> {
+        self.link_cancel().await?;
+        let pending = self.0.pending.lock().await;
+        if self.is_open() || self.shows_words() {
+            let message = "this profile has an account already: use another profile";
+            return Err(Failure::new(Exit::Vault, "already-registered", message));
+        }
+        self.discard_unfinished(Some(&attempt)).await?;
+        if !Client::exists(&self.0.profile) {
+            *self.0.begun.lock() = Some((attempt, unlock.clone()));
+        }
+        Ok(pending)
+    }
+
+    /// Deletes the vault of an attempt that has failed, unless `next` continues it. It would refuse any other address.
+    async fn discard_unfinished(&self, next: Option<&Attempt>) -> Result<(), Failure> {
+        let begun = self.0.begun.lock().take_if(|(earlier, _)| Some(&*earlier) != next);
+        let Some((_, unlock)) = begun else { return Ok(()) };
+        // Only the vault knows whether it has an account by now: another process may have finished the attempt.
+        match Box::pin(Client::open(&self.0.profile, unlock)).await.map_err(Failure::from) {
+            Ok(client) => Ok(client.close().await?),
+            Err(failure) if WITHOUT_ACCOUNT.contains(&failure.code.as_str()) => {
+                Ok(Client::delete_vault(&self.0.profile)?)
+            }
+            Err(_) => Ok(()),
+        }
+    }
+
+    fn shows_words(&self) -> bool {
+        self.0.unnoted.lock().is_some()
+    }
+
+    async fn unlock_by(&self, unlock: Unlock) -> Result<(), Failure> {
+        let pending = self.0.pending.lock().await;
+        if pending.is_some() || self.shows_words() {
+            let message = "the first run is not finished: note the words, or end the linking";
+            return Err(Failure::new(Exit::Vault, "vault-busy", message));
+        }
+        if self.is_open() { Ok(()) } else { self.open(unlock).await }
     }
 
     fn enrolment<'a>(

@@ -112,6 +112,11 @@ impl NewAccount {
     /// The vault fails.
     pub async fn words_noted(self) -> Result<(), ClientError> {
         self.0.client.recovery_code_shown().await?;
+        self.close().await
+    }
+
+    /// Closes the vault, which keeps the words.
+    pub(crate) async fn close(self) -> Result<(), ClientError> {
         self.0.client.close().await
     }
 }

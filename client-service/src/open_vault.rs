@@ -91,7 +91,10 @@ impl OpenVault {
             let (kept, ()) = tokio::join!(keeper, report);
             finish.send_replace(Some(kept));
         });
+        // If this future is dropped, nobody gets a handle that could close the vault.
+        let abandoned = end.clone().drop_guard();
         let is_open = connection.wait_for(Option::is_some).await.is_ok();
+        abandoned.disarm();
         let vault = Self { connection, end, ended };
         if is_open { Ok(vault) } else { Err(vault.ended().await.unwrap_or_else(interrupted)) }
     }
@@ -124,4 +127,39 @@ impl OpenVault {
 /// Returns the failure of a command whose vault was closed while it ran.
 pub(crate) fn interrupted() -> Failure {
     Failure::new(Exit::Interrupted, "interrupted", "the vault was closed before this was done")
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt as _;
+    use futures::future::BoxFuture;
+
+    use super::*;
+
+    /// A platform whose vault never finishes opening.
+    #[derive(Default)]
+    struct Slow(Mutex<Option<VaultChannels>>);
+
+    impl Platform for Slow {
+        fn device_name(&self) -> String {
+            String::new()
+        }
+
+        fn keep_open(
+            &self,
+            _: &Profile,
+            _: Option<Unlock>,
+            channels: VaultChannels,
+        ) -> BoxFuture<'static, Result<(), Failure>> {
+            *self.0.lock() = Some(channels);
+            Box::pin(std::future::pending())
+        }
+    }
+
+    #[tokio::test]
+    async fn a_start_that_is_dropped_closes_the_vault() {
+        let (platform, profile) = (Slow::default(), Profile::locate(Some("unused".as_ref()), "a").unwrap());
+        assert!(OpenVault::start(&platform, &profile, None, Events::new()).now_or_never().is_none());
+        assert!(platform.0.lock().as_ref().unwrap().end.is_cancelled());
+    }
 }

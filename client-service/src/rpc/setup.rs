@@ -86,7 +86,11 @@ static METHODS: LazyLock<Vec<SetupMethod>> = LazyLock::new(|| {
         step("setup.link_cancel", link_cancel, "Gives up a linking in progress."),
         step("setup.recover", recover, "Recovers an account with its 24 words, and opens its vault."),
         step("setup.unlock", unlock, "Opens the vault."),
-        step("setup.lock", lock, "Interrupts the running requests, and closes the vault."),
+        step(
+            "setup.lock",
+            lock,
+            "Interrupts the running requests, and closes the vault, also in the phase `words`.",
+        ),
     ]
 });
 

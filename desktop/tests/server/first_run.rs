@@ -18,7 +18,7 @@ async fn new_desktop() -> Result<(Socket, Program, TempDir)> {
     Ok((socket, program, home))
 }
 
-fn fails_with(answer: Result<Value>, code: &str) -> Result<()> {
+pub(crate) fn fails_with(answer: Result<Value>, code: &str) -> Result<()> {
     let error = answer.err().with_context(|| format!("no error, but `{code}` was expected"))?.to_string();
     ensure!(error.contains(&format!("\"code\":\"{code}\"")), "`{code}` was expected: {error}");
     Ok(())
@@ -100,5 +100,52 @@ async fn a_window_shows_unnoted_words_again_and_another_recovers_with_them() -> 
     let form = json!({ "alias": ALICE, "relay": relay, "words": words.join(" "), "backup": null });
     ensure!(other.call("desktop.recover", form).await? == json!({ "missing_files": 0, "damaged": false }));
     ensure!(other.call("whoami", json!({})).await?["alias"] == ALICE);
+    Ok(())
+}
+
+#[tokio::test]
+async fn locking_hides_the_words_and_an_account_is_not_registered_over() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let form = |alias: &str| json!({ "alias": alias, "relay": network.relays().next().map(|relay| relay.http_url()) });
+    let (mut page, _program, _home) = new_desktop().await?;
+    // This relay does not serve the domain, so the attempt leaves a vault without an account.
+    fails_with(page.call("setup.register", form("alice@typo.localhost")).await, "other-relay")?;
+    page.call("setup.register", form(ALICE)).await?;
+    let words = page.call("setup.words", json!({})).await?;
+    fails_with(page.call("setup.register", form("bob@a.localhost")).await, "already-registered")?;
+
+    page.call("setup.lock", json!({})).await?;
+    ensure!(page.call("setup.status", json!({})).await?["phase"] == "locked");
+    fails_with(page.call("setup.words", json!({})).await, "no-words")?;
+    fails_with(page.call("setup.register", form("bob@a.localhost")).await, "already-registered")?;
+    page.call("setup.unlock", json!({})).await?;
+    for method in ["setup.register", "setup.link"] {
+        fails_with(page.call(method, form("bob@a.localhost")).await, "already-registered")?;
+    }
+    page.call("setup.show_words_again", json!({})).await?;
+    ensure!(page.call("setup.words", json!({})).await? == words);
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_failed_attempt_never_deletes_an_account_that_another_program_has_finished() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    network.start("b.localhost").await?;
+    let alice = CliUser::new(&network, ALICE)?;
+    let program = Program::start(alice.home(), Some(alice.unlocking().1.as_ref())).await?;
+    let mut page = program.socket(&json!({ "ticket": program.ticket })).await?;
+    let other_relay = network.relay("b.localhost").http_url();
+    fails_with(
+        page.call("setup.register", json!({ "alias": ALICE, "relay": other_relay })).await,
+        "other-relay",
+    )?;
+    alice.ok(&["register", ALICE, "--relay", alice.relay_url()]).await?;
+
+    let other = json!({ "alias": "bob@b.localhost", "relay": other_relay });
+    fails_with(page.call("setup.register", other).await, "already-registered")?;
+    page.call("setup.unlock", json!({})).await?;
+    ensure!(page.call("whoami", json!({})).await?["alias"] == ALICE);
     Ok(())
 }
