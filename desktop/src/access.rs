@@ -23,20 +23,31 @@ const SEPARATOR: &str = ".";
 /// Maximum number of sessions. The oldest one ends when there are more.
 const MAX_SESSIONS: usize = 64;
 
-/// A page that has proved itself.
+/// What a new window shows.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Target {
+    /// The name of the account's profile.
+    pub(crate) profile: String,
+    /// An invite link or a chat.
+    pub(crate) show: Option<String>,
+}
+
+/// A page that has proved itself. It reaches one account.
 #[derive(Debug, Clone)]
 pub(crate) struct Session {
     /// Opens the socket after a reload.
     pub(crate) session: String,
     /// Part of the paths of files, which pictures and players request without a header.
     pub(crate) files: String,
+    /// The name of the account's profile.
+    pub(crate) profile: String,
 }
 
 /// What opens a page once.
 struct Ticket {
     made: Instant,
-    /// An invite link or a chat that the page shows. It is not in the address, which the browser keeps.
-    show: Option<String>,
+    /// It is not in the address, which the browser keeps.
+    target: Target,
 }
 
 /// Rules and secrets of access.
@@ -62,35 +73,47 @@ impl Access {
     }
 
     /// Returns an address with a new ticket. What stands behind `#` is not sent to any server.
-    pub(crate) fn address(&self, show: Option<&str>) -> String {
+    pub(crate) fn address(&self, target: &Target) -> String {
         let ticket = random_token();
         let mut tickets = self.tickets.lock();
         tickets.retain(|_, ticket| ticket.made.elapsed() < TICKET_LIFETIME);
-        tickets.insert(ticket.clone(), Ticket { made: Instant::now(), show: show.map(str::to_owned) });
+        tickets.insert(ticket.clone(), Ticket { made: Instant::now(), target: target.clone() });
         format!("{}/#{ticket}", self.origin)
     }
 
     /// Returns an address with a new ticket, followed by those that are not used yet. It replaces an earlier address, which a
     /// browser that is still starting may not have read, so it must open both pages.
-    pub(crate) fn address_for_all(&self, show: Option<&str>) -> String {
+    pub(crate) fn address_for_all(&self, target: &Target) -> String {
         let earlier: String = self.tickets.lock().keys().flat_map(|ticket| [SEPARATOR, ticket]).collect();
-        self.address(show) + &earlier
+        self.address(target) + &earlier
     }
 
-    /// Exchanges the first unused ticket of an address for a session. Returns also what the page shows.
-    pub(crate) fn redeem(&self, tickets: &str) -> Option<(Session, Option<String>)> {
-        let Ticket { made, show } =
+    /// Uses up the first unused ticket of an address.
+    pub(crate) fn redeem(&self, tickets: &str) -> Option<Target> {
+        let Ticket { made, target } =
             tickets.split(SEPARATOR).find_map(|ticket| self.tickets.lock().remove(ticket))?;
-        if made.elapsed() >= TICKET_LIFETIME {
-            return None;
-        }
-        let session = Session { session: random_token(), files: random_token() };
+        (made.elapsed() < TICKET_LIFETIME).then_some(target)
+    }
+
+    /// Begins a session with the account of a profile.
+    pub(crate) fn begin(&self, profile: &str) -> Session {
+        let session = Session { session: random_token(), files: random_token(), profile: profile.to_owned() };
         let mut sessions = self.sessions.lock();
         if sessions.len() >= MAX_SESSIONS {
             sessions.remove(0);
         }
         sessions.push(session.clone());
-        Some((session, show))
+        session
+    }
+
+    /// Returns the session with which a page goes on in an account. For another account than before it is a new one, so that
+    /// no path of a file ever leads into two accounts.
+    pub(crate) fn resume(&self, session: Session, profile: &str) -> Session {
+        if session.profile == profile {
+            return session;
+        }
+        self.sessions.lock().retain(|other| other.session != session.session);
+        self.begin(profile)
     }
 
     /// Returns the session with this token.
@@ -98,9 +121,9 @@ impl Access {
         self.sessions.lock().iter().find(|session| session.session == token).cloned()
     }
 
-    /// Returns whether a path with this part may be read.
-    pub(crate) fn may_read(&self, files: &str) -> bool {
-        self.sessions.lock().iter().any(|session| session.files == files)
+    /// Returns the session whose paths of files have this part.
+    pub(crate) fn session_of_files(&self, files: &str) -> Option<Session> {
+        self.sessions.lock().iter().find(|session| session.files == files).cloned()
     }
 
     /// Returns whether the request comes from a page of this server, or opens one.
@@ -127,11 +150,11 @@ impl Access {
         named && bearer == Some(&self.secret) && !headers.contains_key(ORIGIN)
     }
 
-    /// Returns whether the request has the token of a session in its header.
-    pub(crate) fn has_session(&self, headers: &HeaderMap) -> bool {
+    /// Returns the session whose token a request has in its header.
+    pub(crate) fn session_of_request(&self, headers: &HeaderMap) -> Option<Session> {
         let bearer =
             headers.get(AUTHORIZATION).and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "));
-        bearer.is_some_and(|token| self.session(token).is_some())
+        self.session(bearer?)
     }
 }
 
@@ -147,26 +170,38 @@ mod tests {
         pairs.iter().map(|(name, value)| (name.parse().unwrap(), value.parse().unwrap())).collect()
     }
 
+    fn target(show: &str) -> Target {
+        Target { profile: "work".into(), show: Some(show.into()) }
+    }
+
     #[test]
-    fn a_ticket_opens_one_session() {
+    fn a_ticket_works_once() {
         let access = access();
-        let address = access.address(Some("posthouse:join/x"));
+        let address = access.address(&target("posthouse:join/x"));
         let ticket = address.strip_prefix("http://posthouse.localhost:6489/#").unwrap();
-        let (session, show) = access.redeem(ticket).unwrap();
-        assert_eq!(show.as_deref(), Some("posthouse:join/x"));
-        assert!(access.redeem(ticket).is_none(), "a ticket works once");
-        assert!(access.session(&session.session).is_some() && access.may_read(&session.files));
-        assert!(access.session(&session.files).is_none() && !access.may_read(&session.session));
-        assert!(access.session("").is_none() && !access.may_read(""));
+        assert_eq!([access.redeem(ticket), access.redeem(ticket)], [Some(target("posthouse:join/x")), None]);
+    }
+
+    #[test]
+    fn a_session_has_one_token_for_each_purpose_and_one_account() {
+        let access = access();
+        let work = access.begin("work");
+        assert!(access.session(&work.session).is_some() && access.session_of_files(&work.files).is_some());
+        assert!(access.session(&work.files).is_none() && access.session_of_files(&work.session).is_none());
+        assert!(access.session("").is_none() && access.session_of_files("").is_none());
+        assert_eq!(access.resume(work.clone(), "work").files, work.files);
+        let club = access.resume(work.clone(), "club");
+        assert_eq!(access.session_of_files(&club.files).unwrap().profile, "club");
+        assert!(access.session(&work.session).is_none() && access.session_of_files(&work.files).is_none());
     }
 
     #[test]
     fn two_windows_that_start_at_once_both_open() {
         let access = access();
-        access.address_for_all(Some("first"));
-        let address = access.address_for_all(Some("second"));
-        let open = || access.redeem(address.split_once('#').unwrap().1).and_then(|(_, show)| show);
-        assert_eq!([open(), open(), open()], [Some("second".into()), Some("first".into()), None]);
+        access.address_for_all(&target("first"));
+        let address = access.address_for_all(&target("second"));
+        let open = || access.redeem(address.split_once('#').unwrap().1);
+        assert_eq!([open(), open(), open()], [Some(target("second")), Some(target("first")), None]);
     }
 
     #[test]

@@ -1,56 +1,47 @@
-//! What the parts of the program share.
+//! One account of the program. A page, its files and its uploads belong to exactly one.
 
-use std::io::Write as _;
+use std::fs::File;
 use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
 
-use anyhow::Result;
+use parking_lot::Mutex;
 use posthouse_client::{Profile, Unlock};
 use posthouse_platform::Native;
 use posthouse_service::account::Account;
 use posthouse_service::command::DEFAULT_TIMEOUT;
 use posthouse_service::rpc::RpcService;
-use serde::Serialize;
-use tokio::sync::broadcast;
-use tokio_util::sync::CancellationToken;
+use tokio::sync::Notify;
 
-use crate::access::Access;
-use crate::instance::Instance;
-use crate::settings::Settings;
+use crate::access::Target;
+use crate::instance::name_of;
+use crate::program::Program;
+use crate::settings::{SettingValues, Settings};
+use crate::summary::AccountSummary;
 use crate::uploads::Uploads;
-use crate::window;
 
-/// Interval at which it is checked whether somebody looks at a window.
-const LOCK_INTERVAL: Duration = Duration::from_secs(10);
-/// Maximum number of events that wait for a slow window.
-const PENDING_EVENTS: usize = 64;
-
-/// An event of this program for all windows.
-#[derive(Debug, Clone, Copy, Serialize)]
-#[serde(tag = "type", rename_all = "kebab-case")]
-pub(crate) enum WindowEvent {
-    /// A new window takes the place of this one, which has to close itself.
-    CloseWindow,
-}
-
-/// The program. Clones share it.
+/// The handle of an account. Clones share it.
 #[derive(Clone)]
 pub(crate) struct App(Arc<Parts>);
 
 pub(crate) struct Parts {
+    pub(crate) program: Arc<Program>,
     pub(crate) profile: Profile,
-    /// The relay's URL for a new account.
-    pub(crate) relay: Option<String>,
-    pub(crate) access: Access,
+    /// The name of the profile.
+    pub(crate) name: String,
     pub(crate) service: RpcService,
-    pub(crate) settings: Settings,
+    /// The settings of the program.
+    pub(crate) settings: Arc<Settings>,
+    /// The settings in the folder of this profile. Of these, only the last backup counts.
+    pub(crate) own_settings: Arc<Settings>,
     pub(crate) uploads: Uploads,
-    pub(crate) events: broadcast::Sender<WindowEvent>,
-    /// Number of windows that a person looks at.
+    /// A backup that waits until the page fetches it.
+    pub(crate) backup: Mutex<Option<File>>,
+    /// Number of windows with this account that a person looks at.
     pub(crate) focused: AtomicUsize,
-    pub(crate) quit: CancellationToken,
+    pub(crate) summary: Mutex<AccountSummary>,
+    /// Asks for a new summary after a change that no event reports.
+    pub(crate) summary_outdated: Notify,
 }
 
 impl Deref for App {
@@ -62,21 +53,20 @@ impl Deref for App {
 }
 
 impl App {
-    pub(crate) fn new(
-        profile: Profile,
-        key_file: Option<Unlock>,
-        relay: Option<String>,
-        instance: &Instance,
-    ) -> Self {
+    pub(crate) fn new(program: &Arc<Program>, profile: Profile, key_file: Option<Unlock>) -> Self {
+        let settings = Arc::clone(&program.settings);
+        let is_first = profile == program.profile;
         Self(Arc::new(Parts {
-            access: Access::new(instance.port, instance.secret.clone()),
+            program: Arc::clone(program),
+            name: name_of(&profile),
             service: RpcService::new(Account::new(Native, profile.clone(), key_file), DEFAULT_TIMEOUT),
-            settings: Settings::load(&profile),
+            own_settings: if is_first { Arc::clone(&settings) } else { Arc::new(Settings::load(&profile)) },
+            settings,
             uploads: Uploads::new(profile.dir().to_owned()),
-            events: broadcast::Sender::new(PENDING_EVENTS),
+            backup: Mutex::default(),
             focused: AtomicUsize::new(0),
-            quit: CancellationToken::new(),
-            relay,
+            summary: Mutex::new(AccountSummary::closed(&profile)),
+            summary_outdated: Notify::new(),
             profile,
         }))
     }
@@ -85,56 +75,29 @@ impl App {
         self.service.account()
     }
 
-    /// Returns an address that opens the page once.
-    pub(crate) fn address(&self, show: Option<&str>) -> String {
-        self.access.address(show)
+    /// Returns the settings of the program, with the last backup of this account.
+    pub(crate) fn setting_values(&self) -> SettingValues {
+        SettingValues { backup: self.own_settings.values().backup, ..self.settings.values() }
     }
 
-    /// Opens a window. `show` is an invite link, or the address of a chat.
-    ///
-    /// # Errors
-    /// No browser was found; the message names a file that opens the page.
-    pub(crate) async fn show_window(&self, show: Option<&str>) -> Result<()> {
-        let (app, show) = (self.clone(), show.map(str::to_owned));
-        tokio::task::spawn_blocking(move || window::open(&app.access, show.as_deref(), &app.profile)).await?
+    /// Returns the address of the account if the program has others, from which it must be told apart.
+    pub(crate) fn label(&self) -> Option<String> {
+        let is_needed = self.program.has_several_accounts.load(Ordering::Relaxed);
+        self.summary.lock().address.clone().filter(|_| is_needed)
     }
 
-    /// Closes the vault when nobody has looked at a window for the time in the settings.
-    pub(crate) async fn lock_when_unused(self) {
-        let mut used = Instant::now();
-        loop {
-            tokio::time::sleep(LOCK_INTERVAL).await;
-            let minutes = self.settings.values().lock_after;
-            if self.has_focus() || !self.account().is_open() {
-                used = Instant::now();
-            } else if minutes > 0 && used.elapsed() >= Duration::from_secs(minutes * 60) {
-                self.account().lock().await;
-            }
-        }
+    /// Returns the target for a window with this account. `show` is an invite link, or the address of a chat.
+    pub(crate) fn target(&self, show: Option<&str>) -> Target {
+        Target { profile: self.name.clone(), show: show.map(str::to_owned) }
     }
 
-    /// Shows a chat in front of everything else. Programs cannot raise the window of a browser, so a new one takes the place of
-    /// the others.
+    /// Shows a chat of this account in front of everything else.
     pub(crate) async fn raise(&self, chat: &str) {
-        // Fails if there is no window.
-        let _ = self.events.send(WindowEvent::CloseWindow);
-        if let Err(error) = self.show_window(Some(chat).filter(|chat| !chat.is_empty())).await {
-            tracing::warn!(%error, "cannot open a window");
-        }
+        self.program.raise(self.target(Some(chat).filter(|chat| !chat.is_empty()))).await;
     }
 
-    /// Returns whether a person looks at a window.
+    /// Returns whether a person looks at a window with this account.
     pub(crate) fn has_focus(&self) -> bool {
         self.focused.load(Ordering::Relaxed) > 0
     }
-}
-
-/// Writes a line to standard output, which may be closed.
-pub(crate) fn say(line: &str) {
-    let _ = writeln!(std::io::stdout(), "{line}");
-}
-
-/// Writes a line to standard error, which may be closed.
-pub(crate) fn tell(line: &str) {
-    let _ = writeln!(std::io::stderr(), "{line}");
 }

@@ -3,7 +3,7 @@
 //! The text and the quote of a draft are in the vault. Its files are here, and end with the program.
 
 use axum::body::Body;
-use axum::extract::{Json, Path, State};
+use axum::extract::{Json, Path};
 use axum::http::header::CONTENT_TYPE;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
@@ -17,10 +17,7 @@ use crate::files::percent_decoded;
 use crate::uploads::{Decrypted, FileOptions, Upload, UploadLabel};
 
 /// Takes a file that is to be sent. Its name and its chat are in headers, because addresses end up in logs.
-pub(crate) async fn upload(State(app): State<App>, headers: HeaderMap, body: Body) -> Response {
-    if !app.access.has_session(&headers) {
-        return StatusCode::FORBIDDEN.into_response();
-    }
+pub(crate) async fn upload(app: App, headers: HeaderMap, body: Body) -> Response {
     let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok()).map(percent_decoded);
     let label = UploadLabel {
         name: text("x-file-name").unwrap_or_default(),
@@ -32,21 +29,13 @@ pub(crate) async fn upload(State(app): State<App>, headers: HeaderMap, body: Bod
 }
 
 /// Takes the next piece of an upload.
-pub(crate) async fn append(
-    State(app): State<App>,
-    Path(id): Path<String>,
-    headers: HeaderMap,
-    body: Body,
-) -> Response {
-    if !app.access.has_session(&headers) {
-        return StatusCode::FORBIDDEN.into_response();
-    }
+pub(crate) async fn append(app: App, Path(id): Path<String>, body: Body) -> Response {
     respond(app.uploads.append(&id, body).await.map(|()| Json(id)))
 }
 
 /// Returns an upload as bytes of no known type, unless the vault is locked.
-pub(crate) async fn content(State(app): State<App>, Path(id): Path<String>, headers: HeaderMap) -> Response {
-    if !app.access.has_session(&headers) || !app.account().is_open() {
+pub(crate) async fn content(app: App, Path(id): Path<String>) -> Response {
+    if !app.account().is_open() {
         return StatusCode::FORBIDDEN.into_response();
     }
     match app.uploads.find(&id) {

@@ -1,7 +1,7 @@
 //! Files of messages for the page: decrypted in memory, in parts, as a picture or player asks for them.
 
 use axum::body::{Body, Bytes};
-use axum::extract::{Path, Query, State};
+use axum::extract::{Path, Query};
 use axum::http::header::{
     ACCEPT_RANGES, CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_RANGE, CONTENT_TYPE, RANGE,
 };
@@ -59,14 +59,11 @@ struct Part {
 
 /// Sends a file, or the range of it that the request names.
 pub(crate) async fn file(
-    State(app): State<App>,
-    Path((files, message, file)): Path<(String, u64, u64)>,
+    app: App,
+    Path((_, message, file)): Path<(String, u64, u64)>,
     Query(wanted): Query<Wanted>,
     headers: HeaderMap,
 ) -> Response {
-    if !app.access.may_read(&files) {
-        return StatusCode::NOT_FOUND.into_response();
-    }
     let range = headers.get(RANGE).and_then(|range| range.to_str().ok());
     let begin = range.and_then(first_byte).unwrap_or(0);
     let first = match read(&app, message, file, begin, wanted.preview).await {

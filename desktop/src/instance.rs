@@ -16,6 +16,8 @@ use crate::connections::{OwnConnections, is_in_use};
 
 /// Path of the request for a window.
 pub(crate) const PATH: &str = "/window";
+/// The file with the address of the running program.
+const ADDRESS_FILE: &str = "instance.json";
 /// Time in which a running program answers.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -26,20 +28,25 @@ pub(crate) struct Wanted {
     pub(crate) link: Option<String>,
     /// Whether a window is opened.
     pub(crate) window: bool,
+    /// The name of the profile to show.
+    #[serde(default)]
+    pub(crate) profile: String,
 }
 
 /// Where the running program is reached. The port stays the same, because browsers remember permissions for it.
-#[derive(Debug, Serialize, Deserialize)]
-struct InstanceAddress {
-    port: u16,
-    secret: String,
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct InstanceAddress {
+    pub(crate) port: u16,
+    pub(crate) secret: String,
+    /// The program was started with another profile, to which the port belongs.
+    #[serde(default)]
+    borrowed: bool,
 }
 
 /// This program, which is the only one for its profile.
 pub(crate) struct Instance {
     pub(crate) listener: OwnConnections,
-    pub(crate) port: u16,
-    pub(crate) secret: String,
+    pub(crate) address: InstanceAddress,
     /// Locked while the program runs.
     _lock: File,
 }
@@ -55,6 +62,30 @@ pub(crate) enum Found {
 /// Returns the folder of this program in a profile.
 pub(crate) fn folder(profile: &Profile) -> PathBuf {
     profile.dir().join("desktop")
+}
+
+/// Returns the name of a profile.
+pub(crate) fn name_of(profile: &Profile) -> String {
+    profile.dir().file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+/// Leads starts with another profile of the window to this program, until the result is dropped. Returns `None` if a program
+/// has that profile already.
+pub(crate) fn claim(profile: &Profile, address: &InstanceAddress) -> Option<File> {
+    let lock = try_lock(profile).ok()??;
+    let address = serde_json::to_string(&InstanceAddress { borrowed: true, ..address.clone() }).ok()?;
+    write_private(&folder(profile).join(ADDRESS_FILE), &address).ok().map(|()| lock)
+}
+
+/// Takes the lock of a profile's program. Returns `None` if it is taken.
+fn try_lock(profile: &Profile) -> Result<Option<File>> {
+    let folder = folder(profile);
+    create_private(&folder)?;
+    let path = folder.join("lock");
+    let lock = File::options().write(true).create(true).truncate(false).mode(0o600).open(&path);
+    let lock = lock.with_context(|| format!("cannot open {}", path.display()))?;
+    let locked = rustix::fs::flock(&lock, rustix::fs::FlockOperation::NonBlockingLockExclusive);
+    Ok(locked.ok().map(|()| lock))
 }
 
 /// Creates a folder, and those above it, that only their owner can enter.
@@ -81,24 +112,15 @@ impl Instance {
     /// # Errors
     /// The profile's folder cannot be written, or the running program does not answer.
     pub(crate) async fn find(profile: &Profile, wanted: Option<&Wanted>) -> Result<Found> {
-        let folder = folder(profile);
-        create_private(&folder)?;
-        let (path, lock) = (folder.join("instance.json"), folder.join("lock"));
-        let lock = File::options()
-            .write(true)
-            .create(true)
-            .truncate(false)
-            .mode(0o600)
-            .open(&lock)
-            .with_context(|| format!("cannot open {}", lock.display()))?;
+        let (lock, path) = (try_lock(profile)?, folder(profile).join(ADDRESS_FILE));
         let known: Option<InstanceAddress> =
             std::fs::read(&path).ok().and_then(|text| serde_json::from_slice(&text).ok());
-        if rustix::fs::flock(&lock, rustix::fs::FlockOperation::NonBlockingLockExclusive).is_err() {
+        let Some(lock) = lock else {
             let Some(wanted) = wanted else { return Ok(Found::Running { address: None }) };
             let place = known.context("the program is starting: try again")?;
             return Ok(Found::Running { address: ask(&place, wanted).await? });
-        }
-        let listener = match known {
+        };
+        let listener = match known.filter(|place| !place.borrowed) {
             Some(place) => OwnConnections::bind(place.port).await.ok(),
             None => None,
         };
@@ -107,9 +129,9 @@ impl Instance {
             None => free_port().await.context("cannot listen on 127.0.0.1")?,
         };
         listener.check().await?;
-        let place = InstanceAddress { port: listener.port()?, secret: random_token() };
-        write_private(&path, &serde_json::to_string(&place)?)?;
-        Ok(Found::Started(Self { listener, port: place.port, secret: place.secret, _lock: lock }))
+        let address = InstanceAddress { port: listener.port()?, secret: random_token(), borrowed: false };
+        write_private(&path, &serde_json::to_string(&address)?)?;
+        Ok(Found::Started(Self { listener, address, _lock: lock }))
     }
 }
 

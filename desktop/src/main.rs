@@ -4,9 +4,15 @@
 //! ([`window`]). The page speaks the JSON-RPC of [`posthouse_service`] over one WebSocket ([`socket`]); [`requests`] adds what
 //! only a desktop has, such as settings and uploads. [`access`] keeps everybody else out: other pages, other users of the machine.
 //! The program keeps running without a window, and shows new messages as [`notifications`].
+//!
+//! One [`program`] keeps several [`accounts`] connected. Each page belongs to one of them, its [`app`], and reloads to show another.
 
 mod access;
+mod account_list;
+mod account_requests;
+mod accounts;
 mod app;
+mod backup;
 mod browser;
 mod connections;
 mod drafts;
@@ -15,6 +21,7 @@ mod files;
 mod instance;
 mod launcher;
 mod notifications;
+mod program;
 #[cfg(test)]
 mod reference;
 mod requests;
@@ -22,6 +29,7 @@ mod server;
 mod settings;
 mod socket;
 mod spool;
+mod summary;
 mod tray;
 mod uploads;
 mod window;
@@ -30,13 +38,14 @@ use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use accounts::Accounts;
 use anyhow::{Context as _, Result};
-use app::App;
 use clap::{CommandFactory as _, Parser};
 use clap_complete::Shell;
 use clap_mangen::Man;
 use instance::{Found, Instance};
 use posthouse_client::{Profile, Unlock};
+use program::Program;
 use tokio::signal::unix::{SignalKind, signal};
 
 /// Environment variable that selects what is logged to standard error.
@@ -99,7 +108,7 @@ fn main() -> ExitCode {
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            app::tell(&format!("posthouse-desktop: {error:#}"));
+            program::tell(&format!("posthouse-desktop: {error:#}"));
             ExitCode::FAILURE
         }
     }
@@ -120,41 +129,46 @@ fn print_generated(options: &Options) -> std::io::Result<()> {
 
 async fn run(options: Options) -> Result<()> {
     let profile = Profile::locate(options.home.as_deref(), &options.profile)?;
-    let wanted = instance::Wanted { link: options.link, window: !options.no_window && !options.background };
+    let wanted = instance::Wanted {
+        link: options.link,
+        window: !options.no_window && !options.background,
+        profile: options.profile,
+    };
     // What a start with the desktop prints ends up in a log, so it asks for no address.
     let instance = match Instance::find(&profile, (!options.background).then_some(&wanted)).await? {
         Found::Running { address } => {
             // Also if no browser was found for a window.
             if let Some(address) = address {
-                app::say(&address);
+                program::say(&address);
             }
             return Ok(());
         }
         Found::Started(instance) => instance,
     };
-    let app = App::new(profile, options.key_file.map(Unlock::KeyFile), options.relay, &instance);
-    let serving = tokio::spawn(server::serve(instance.listener, app.clone()));
-    app.account().try_unlock().await;
-    let showing = notifications::spawn(app.clone());
-    tray::spawn(app.clone());
-    let locking = tokio::spawn(app.clone().lock_when_unused());
+    let program = Program::new(profile, options.relay, instance.address.clone());
+    let accounts = Accounts::start(program.clone(), options.key_file.map(Unlock::KeyFile));
+    let serving = tokio::spawn(server::serve(instance.listener, accounts.clone()));
+    let first = accounts.find_or_first(&wanted.profile);
+    accounts.try_unlock(&first).await;
+    tray::spawn(accounts.clone());
+    let keeping = tokio::spawn(accounts.clone().keep(first.name.clone()));
+    let target = first.target(wanted.link.as_deref());
     if wanted.window {
         // The file in the message works, so the program goes on.
-        if let Err(error) = app.show_window(wanted.link.as_deref()).await {
-            app::tell(&error.to_string());
+        if let Err(error) = program.show_window(target).await {
+            program::tell(&error.to_string());
         }
     } else if options.no_window {
-        app::say(&app.address(wanted.link.as_deref()));
+        program::say(&program.access.address(&target));
     }
     let (mut terminate, mut interrupt) = (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
     tokio::select! {
         _ = terminate.recv() => {}
         _ = interrupt.recv() => {}
-        () = app.quit.cancelled() => {}
+        () = program.quit.cancelled() => {}
         ended = serving => ended.context("the server stopped unexpectedly")??,
     }
-    showing.abort();
-    locking.abort();
-    app.account().lock().await;
+    keeping.abort();
+    accounts.lock().await;
     Ok(())
 }

@@ -79,6 +79,11 @@ impl OpenNotifications {
     fn show(&mut self, app: &App, event: &Value, shown: &Shown, texts: &Texts) {
         let mut notification = Notification::new();
         notification.appname("Posthouse").icon("posthouse").summary(&shown.title).body(&plain(&shown.text));
+        if let Some(account) =
+            app.label().filter(|_| app.settings.values().notifications != Notifications::Hidden)
+        {
+            notification.summary(&format!("{} → {account}", shown.title));
+        }
         notification.action("default", &texts.open);
         let chat = event["peer"].as_str().or_else(|| event["room"].as_str()).unwrap_or_default().to_owned();
         let known = self.0.iter().position(|(known, _)| *known == chat).and_then(|at| self.0.remove(at));

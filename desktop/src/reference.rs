@@ -8,6 +8,7 @@ use posthouse_service::rpc::typed::Signature;
 use posthouse_service::rpc::{method, setup};
 use serde_json::Value;
 
+use crate::account_requests;
 use crate::requests::{ALIASES, METHODS, PREFIX};
 use crate::socket::FOCUS;
 
@@ -17,10 +18,13 @@ const HEAD: &str = "\
 <!-- Generated from desktop/src/requests.rs by desktop/src/reference.rs. -->
 
 The page of `posthouse-desktop` speaks [JSON-RPC](json-rpc.md) with its program, as `posthouse rpc --setup` does. It also has the
-methods below, and the event `close-window`: a new window takes the place of this one. An error of these methods has the code
--32001, and its stable name in `data.code`. An *upload* is a file that the page has sent with `POST /upload`, which returns its id.
-With the header `X-Chat` it belongs to the draft of that chat, and stays if sending fails. `POST /upload/ID` adds to it, and
-`GET /upload/ID` returns it.
+methods below, and two events: `close-window` (a new window takes the place of this one) and `accounts-changed`. An error of these
+methods has the code -32001, and its stable name in `data.code`. An *upload* is a file that the page has sent with `POST /upload`,
+which returns its id. With the header `X-Chat` it belongs to the draft of that chat, and stays if sending fails. `POST /upload/ID` adds
+to it, and `GET /upload/ID` returns it.
+
+A socket, its uploads and its files belong to one account. To show another one, the page connects again, and adds `profile` to the
+`session` of its first message.
 
 `desktop.NAME` is an alias of [`setup.NAME`](json-rpc-methods.md#setupstatus) for these names:
 ";
@@ -29,7 +33,8 @@ With the header `X-Chat` it belongs to the draft of that chat, and stays if send
 fn api() -> Result<Api> {
     let mut api = Api::new(&method::listing())?;
     let steps = setup::methods().iter().map(|step| step.method.signature);
-    for signature in steps.chain(METHODS.iter().map(|method| method.signature)) {
+    let of_accounts = account_requests::METHODS.iter().map(|method| method.signature);
+    for signature in steps.chain(METHODS.iter().map(|method| method.signature)).chain(of_accounts) {
         let Signature { name, description, params, result } = signature;
         if name == "desktop.send_files" {
             assert_eq!(result, type_name::<Value>(), "it passes the result of `send` on");

@@ -1,11 +1,9 @@
 //! Methods of this program, beside those of the service: they begin with `desktop.`.
 
-use std::path::PathBuf;
 use std::sync::LazyLock;
 
 use posthouse_service::account::AccountStatus;
-use posthouse_service::failure::{Exit, Failure};
-use posthouse_service::output::line::BackupLine;
+use posthouse_service::failure::Failure;
 use posthouse_service::rpc::setup::{self, RecoverParams, RecoveryLosses};
 use posthouse_service::rpc::typed::{Empty, TypedMethod};
 use posthouse_spec::client::http::{CodeResponse, RegistrationRules, SignInResponse, SignInStatus};
@@ -15,10 +13,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
+use crate::accounts::{Accounts, failed};
 use crate::app::App;
-use crate::settings::{LastBackup, SettingChanges, SettingValues};
+use crate::settings::{SettingChanges, SettingValues};
 use crate::uploads::Decrypted;
-use crate::{drafts, emoji, launcher, window};
+use crate::{account_requests, backup, drafts, emoji, launcher, window};
 
 /// Beginning of the names of these methods.
 pub(crate) const PREFIX: &str = "desktop.";
@@ -70,8 +69,18 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
         TypedMethod::new("desktop.choose_emoji", emoji::choose, "Remembers an emoji or a skin tone."),
         TypedMethod::new(
             "desktop.backup",
-            back_up,
+            backup::write,
             "Writes a backup into the folder for documents, and checks it.",
+        ),
+        TypedMethod::new(
+            "desktop.prepare_backup",
+            backup::prepare,
+            "Writes a backup and checks it. The page fetches it once, at `/files/FILES/backup`. `file` is a name for it.",
+        ),
+        TypedMethod::new(
+            "desktop.backup_saved",
+            backup::saved,
+            "Notes that the page has saved the prepared backup, and returns the settings.",
         ),
         TypedMethod::new(
             "desktop.learn_words",
@@ -87,22 +96,21 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
     ]
 });
 
-/// Runs a method.
+/// Runs a method for a page that shows the account `app`.
 ///
 /// # Errors
 /// The method fails, or there is none of this name.
-pub(crate) async fn run(app: &App, name: &str, params: Value) -> Result<Value, Failure> {
+pub(crate) async fn run(accounts: &Accounts, app: &App, name: &str, params: Value) -> Result<Value, Failure> {
     if let Some(alias) = name.strip_prefix(PREFIX).filter(|alias| ALIASES.contains(alias)) {
         return app.service.call(&format!("setup.{alias}"), params).await;
+    }
+    if let Some(method) = account_requests::METHODS.iter().find(|method| method.signature.name == name) {
+        return method.call(accounts.clone(), params).await;
     }
     match METHODS.iter().find(|method| method.signature.name == name) {
         Some(method) => method.call(app.clone(), params).await,
         None => Err(Failure::usage("unknown-method", format!("there is no method {name}"))),
     }
-}
-
-fn failed(error: impl std::fmt::Display) -> Failure {
-    Failure::new(Exit::Other, "desktop", error.to_string())
 }
 
 #[derive(Deserialize)]
@@ -127,8 +135,8 @@ struct DesktopStatus {
 async fn status(app: App, _: Empty) -> Result<DesktopStatus, Failure> {
     Ok(DesktopStatus {
         account: app.account().status().await,
-        settings: app.settings.values(),
-        relay: app.relay.clone(),
+        settings: app.setting_values(),
+        relay: app.program.relay.clone(),
         version: env!("CARGO_PKG_VERSION"),
     })
 }
@@ -215,15 +223,15 @@ async fn unlock(app: App, Text { text }: Text) -> Result<Empty, Failure> {
 
 async fn settings(app: App, changes: SettingChanges) -> Result<SettingValues, Failure> {
     let autostart = changes.autostart;
-    let values = app.settings.change(|values| changes.apply(values)).map_err(failed)?;
+    app.settings.change(|values| changes.apply(values)).map_err(failed)?;
     if let Some(autostart) = autostart {
-        launcher::set_autostart(&app.profile, autostart).map_err(failed)?;
+        launcher::set_autostart(&app.program.profile, autostart).map_err(failed)?;
     }
-    Ok(values)
+    Ok(app.setting_values())
 }
 
 async fn install(app: App, _: Empty) -> Result<Empty, Failure> {
-    launcher::install(&app.profile).map(|()| Empty {}).map_err(failed)
+    launcher::install(&app.program.profile).map(|()| Empty {}).map_err(failed)
 }
 
 /// A QR code.
@@ -247,26 +255,6 @@ async fn forget_upload(app: App, Text { text }: Text) -> Result<Empty, Failure> 
     Ok(Empty {})
 }
 
-/// The object `backup` of `posthouse backup verify`.
-#[derive(Serialize)]
-#[serde(tag = "type", rename = "backup")]
-struct VerifiedBackup {
-    #[serde(flatten)]
-    line: BackupLine,
-}
-
-async fn back_up(app: App, _: Empty) -> Result<VerifiedBackup, Failure> {
-    let home = std::env::var_os("HOME").map(PathBuf::from).ok_or_else(|| failed("HOME is not set"))?;
-    let documents = home.join("Documents");
-    let folder = if documents.is_dir() { documents } else { home };
-    let identity = app.service.call("whoami", json!({})).await?;
-    let file = folder.join(format!("{}.posthouse-backup", identity["alias"].as_str().unwrap_or("posthouse")));
-    let line = app.service.back_up(&file).await?;
-    let backup = LastBackup { file: file.display().to_string(), written: posthouse_client::now().0 };
-    app.settings.change(|values| values.backup = Some(backup)).map_err(failed)?;
-    Ok(VerifiedBackup { line })
-}
-
 async fn learn_words(app: App, Text { text }: Text) -> Result<Empty, Failure> {
     app.service.learn_words(&text).await.map(|()| Empty {})
 }
@@ -283,6 +271,6 @@ async fn open_link(_: App, Text { text }: Text) -> Result<LinkOpened, Failure> {
 }
 
 async fn quit(app: App, _: Empty) -> Result<Empty, Failure> {
-    app.quit.cancel();
+    app.program.quit.cancel();
     Ok(Empty {})
 }

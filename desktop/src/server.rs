@@ -1,8 +1,9 @@
 //! The server of the page, on loopback.
 
 use anyhow::{Context as _, Result};
-use axum::extract::{DefaultBodyLimit, Json, Request, State};
+use axum::extract::{DefaultBodyLimit, FromRequestParts, Json, Request, State};
 use axum::http::header::CONTENT_TYPE;
+use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
@@ -10,10 +11,11 @@ use axum::routing::{get, post};
 use axum::{Router, serve as serve_http};
 use rust_embed::Embed;
 
+use crate::accounts::Accounts;
 use crate::app::App;
 use crate::connections::OwnConnections;
 use crate::instance::Wanted;
-use crate::{drafts, files, instance, socket};
+use crate::{backup, drafts, files, instance, socket};
 
 /// The page loads nothing from elsewhere, and text of others never becomes code.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; \
@@ -40,24 +42,41 @@ pub(crate) struct Page;
 ///
 /// # Errors
 /// The socket fails.
-pub(crate) async fn serve(listener: OwnConnections, app: App) -> Result<()> {
+pub(crate) async fn serve(listener: OwnConnections, accounts: Accounts) -> Result<()> {
     let page = Router::new()
         .route("/socket", get(socket::connect))
         .route("/upload", post(drafts::upload).layer(DefaultBodyLimit::disable()))
         .route("/upload/{id}", get(drafts::content).post(drafts::append))
         .route("/files/{files}/{message}/{file}", get(files::file))
+        .route("/files/{files}/backup", get(backup::download))
         .fallback(get(asset))
-        .layer(middleware::from_fn_with_state(app.clone(), guard));
+        .layer(middleware::from_fn_with_state(accounts.clone(), guard));
     let router = Router::new()
         .route(instance::PATH, post(window))
         .merge(page)
         .layer(middleware::map_response(add_headers))
-        .with_state(app);
+        .with_state(accounts);
     serve_http(listener, router).await.context("the server failed")
 }
 
-async fn guard(State(app): State<App>, request: Request, next: Next) -> Response {
-    if app.access.is_own(request.method(), request.uri().path(), request.headers()) {
+/// A handler that takes an `App` gets the account of the page that asks. The page proves its session with the part of the path
+/// that follows `/files/`, or else with a header.
+impl FromRequestParts<Accounts> for App {
+    type Rejection = StatusCode;
+
+    async fn from_request_parts(request: &mut Parts, accounts: &Accounts) -> Result<Self, StatusCode> {
+        let access = &accounts.program.access;
+        let files = request.uri.path().strip_prefix("/files/").and_then(|rest| rest.split('/').next());
+        let (session, refusal) = match files {
+            Some(files) => (access.session_of_files(files), StatusCode::NOT_FOUND),
+            None => (access.session_of_request(&request.headers), StatusCode::FORBIDDEN),
+        };
+        session.and_then(|session| accounts.find(&session.profile)).ok_or(refusal)
+    }
+}
+
+async fn guard(State(accounts): State<Accounts>, request: Request, next: Next) -> Response {
+    if accounts.program.access.is_own(request.method(), request.uri().path(), request.headers()) {
         next.run(request).await
     } else {
         (StatusCode::FORBIDDEN, "This address is only for the page of Posthouse.").into_response()
@@ -89,13 +108,19 @@ async fn asset(uri: Uri) -> Response {
 }
 
 /// Answers a second start of the program: opens a window, or returns an address.
-async fn window(State(app): State<App>, headers: HeaderMap, Json(wanted): Json<Wanted>) -> Response {
-    if !app.access.is_program(&headers) {
+async fn window(
+    State(accounts): State<Accounts>,
+    headers: HeaderMap,
+    Json(wanted): Json<Wanted>,
+) -> Response {
+    let program = &accounts.program;
+    if !program.access.is_program(&headers) {
         return StatusCode::FORBIDDEN.into_response();
     }
+    let target = accounts.find_or_first(&wanted.profile).target(wanted.link.as_deref());
     if !wanted.window {
-        return Json(Some(app.address(wanted.link.as_deref()))).into_response();
+        return Json(Some(program.access.address(&target))).into_response();
     }
-    let shown = app.show_window(wanted.link.as_deref()).await;
+    let shown = program.show_window(target).await;
     Json(shown.err().map(|error| error.to_string())).into_response()
 }

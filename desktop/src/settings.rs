@@ -119,7 +119,7 @@ impl Default for Texts {
 /// A backup that was written.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastBackup {
-    /// The path of its file.
+    /// The path of its file, or only the name if the browser has saved it.
     pub(crate) file: String,
     /// Milliseconds since 1970.
     pub(crate) written: u64,

@@ -14,7 +14,9 @@ use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::sync::mpsc;
 
 use crate::access::Session;
-use crate::app::{App, WindowEvent};
+use crate::accounts::Accounts;
+use crate::app::App;
+use crate::program::WindowEvent;
 use crate::requests;
 
 /// Time in which a page must prove who it is.
@@ -30,12 +32,20 @@ const BUFFER: usize = 256 * 1024;
 
 /// First message of a page.
 #[derive(Deserialize)]
-#[serde(rename_all = "lowercase")]
+#[serde(untagged)]
 enum Proof {
     /// From the address with which the page was opened.
-    Ticket(String),
-    /// From the page before a reload.
-    Session(String),
+    Ticket { ticket: String },
+    /// From the page before a reload. With a `profile`, the page goes on in that account.
+    Session { session: String, profile: Option<String> },
+}
+
+/// A page that has proved itself.
+struct Admitted {
+    app: App,
+    session: Session,
+    /// An invite link or a chat that it shows first.
+    show: Option<String>,
 }
 
 /// What is read of a request, to see for whom it is.
@@ -77,20 +87,22 @@ impl Focus {
 impl Drop for Focus {
     fn drop(&mut self) {
         self.set(false);
+        // The page may have changed what other pages show of its account.
+        self.app.summary_outdated.notify_one();
     }
 }
 
-pub(crate) async fn connect(State(app): State<App>, upgrade: WebSocketUpgrade) -> Response {
-    upgrade.max_message_size(MAX_MESSAGE).on_upgrade(|socket| Box::pin(serve(app, socket)))
+pub(crate) async fn connect(State(accounts): State<Accounts>, upgrade: WebSocketUpgrade) -> Response {
+    upgrade.max_message_size(MAX_MESSAGE).on_upgrade(|socket| Box::pin(serve(accounts, socket)))
 }
 
-async fn serve(app: App, mut socket: WebSocket) {
+async fn serve(accounts: Accounts, mut socket: WebSocket) {
     let proof = tokio::time::timeout(PATIENCE, socket.recv()).await;
-    let session = match proof {
-        Ok(Some(Ok(Message::Text(text)))) => prove(&app, &text),
+    let admitted = match proof {
+        Ok(Some(Ok(Message::Text(text)))) => prove(&accounts, &text),
         _ => None,
     };
-    let Some((session, show)) = session else {
+    let Some(Admitted { app, session, show }) = admitted else {
         let frame = CloseFrame { code: UNKNOWN_PAGE, reason: "open Posthouse again".into() };
         // The page may be gone.
         let _ = socket.send(Message::Close(Some(frame))).await;
@@ -98,7 +110,9 @@ async fn serve(app: App, mut socket: WebSocket) {
     };
     let (mut to_page, from_page) = socket.split();
     let (out, mut outgoing) = mpsc::channel::<String>(PENDING);
-    let proved = json!({ "session": session.session, "files": session.files, "show": show }).to_string();
+    let proved =
+        json!({ "session": session.session, "files": session.files, "show": show, "profile": app.name })
+            .to_string();
     let write = async {
         let mut next = Some(proved);
         while let Some(text) = next {
@@ -109,9 +123,15 @@ async fn serve(app: App, mut socket: WebSocket) {
         }
     };
     let (calls, called) = mpsc::channel::<String>(PENDING);
+    let (mut events, mut accounts_changed) =
+        (app.program.events.subscribe(), app.program.accounts_changed.subscribe());
     let own_events = async {
-        let mut events = app.events.subscribe();
-        while let Ok(event) = events.recv().await {
+        loop {
+            let event = tokio::select! {
+                Ok(event) = events.recv() => event,
+                Ok(()) = accounts_changed.changed() => WindowEvent::AccountsChanged,
+                else => break,
+            };
             if out.send(notification(event)).await.is_err() {
                 break;
             }
@@ -119,17 +139,27 @@ async fn serve(app: App, mut socket: WebSocket) {
     };
     tokio::select! {
         () = write => {}
-        () = Box::pin(read(&app, from_page, calls, &out)) => {}
+        () = Box::pin(read(&accounts, &app, from_page, calls, &out)) => {}
         () = Box::pin(use_service(&app, called, &out)) => {}
         () = own_events => {}
-        () = app.quit.cancelled() => {}
+        () = app.program.quit.cancelled() => {}
     }
 }
 
-fn prove(app: &App, text: &str) -> Option<(Session, Option<String>)> {
+fn prove(accounts: &Accounts, text: &str) -> Option<Admitted> {
+    let access = &accounts.program.access;
     match serde_json::from_str(text).ok()? {
-        Proof::Ticket(ticket) => app.access.redeem(&ticket),
-        Proof::Session(session) => Some((app.access.session(&session)?, None)),
+        Proof::Ticket { ticket } => {
+            let target = access.redeem(&ticket)?;
+            let app = accounts.find_or_first(&target.profile);
+            let show = target.show.filter(|_| app.name == target.profile);
+            Some(Admitted { session: access.begin(&app.name), show, app })
+        }
+        Proof::Session { session, profile } => {
+            let session = access.session(&session)?;
+            let app = accounts.find_or_first(profile.as_ref().unwrap_or(&session.profile));
+            Some(Admitted { session: access.resume(session, &app.name), show: None, app })
+        }
     }
 }
 
@@ -139,6 +169,7 @@ fn notification(event: WindowEvent) -> String {
 
 /// Answers the requests to this program, and passes the others on.
 async fn read(
+    accounts: &Accounts,
     app: &App,
     mut page: SplitStream<WebSocket>,
     calls: mpsc::Sender<String>,
@@ -157,9 +188,9 @@ async fn read(
             focus.set(FocusParams::deserialize(&call.params).is_ok_and(|params| params.focused));
             continue;
         }
-        let (app, out) = (app.clone(), out.clone());
+        let (accounts, app, out) = (accounts.clone(), app.clone(), out.clone());
         tokio::spawn(async move {
-            let answer = match Box::pin(requests::run(&app, &call.method, call.params)).await {
+            let answer = match Box::pin(requests::run(&accounts, &app, &call.method, call.params)).await {
                 Ok(result) => json!({ "jsonrpc": "2.0", "id": call.id, "result": result }),
                 Err(error) => {
                     let (code, message) = (error.code, error.message);
@@ -193,7 +224,7 @@ async fn use_service(app: &App, mut calls: mpsc::Receiver<String>, out: &mpsc::S
         }
     };
     tokio::select! {
-        _ = Box::pin(app.service.serve(BufReader::new(input), output, &app.quit)) => {}
+        _ = Box::pin(app.service.serve(BufReader::new(input), output, &app.program.quit)) => {}
         () = pass_calls => {}
         () = pass_answers => {}
     }

@@ -12,7 +12,7 @@ use posthouse_client::Profile;
 use posthouse_platform::programs::{open_with_default, start_program};
 use reqwest::Url;
 
-use crate::access::Access;
+use crate::access::{Access, Target};
 use crate::browser::{self, Browser};
 use crate::instance::{create_private, write_private};
 
@@ -34,9 +34,9 @@ const OPTIONS: &[&str] = &[
 ///
 /// # Errors
 /// The file cannot be written, or no browser was found. The message contains no ticket, so it may be logged.
-pub(crate) fn open(access: &Access, show: Option<&str>, profile: &Profile) -> Result<()> {
+pub(crate) fn open(access: &Access, target: &Target, profile: &Profile) -> Result<()> {
     for Browser { program, folder } in browser::installed(profile) {
-        let start = write_start_file(&folder, access, show)?;
+        let start = write_start_file(&folder, access, target)?;
         let mut command = Command::new(program);
         command
             .arg(format!("--app={start}"))
@@ -46,7 +46,7 @@ pub(crate) fn open(access: &Access, show: Option<&str>, profile: &Profile) -> Re
             return Ok(());
         }
     }
-    let start = write_start_file(&browser::folder_of_default(profile), access, show)?;
+    let start = write_start_file(&browser::folder_of_default(profile), access, target)?;
     if open_with_default(start.as_str()) {
         return Ok(());
     }
@@ -70,12 +70,12 @@ fn start_file(folder: &Path) -> Result<(PathBuf, Url)> {
 }
 
 /// Writes the file with a new ticket, and returns its address.
-fn write_start_file(folder: &Path, access: &Access, show: Option<&str>) -> Result<Url> {
+fn write_start_file(folder: &Path, access: &Access, target: &Target) -> Result<Url> {
     // The file with the newest ticket must be the one that stays.
     static WRITING: Mutex<()> = Mutex::new(());
     let _writing = WRITING.lock();
     let (path, address) = start_file(folder)?;
-    let page = access.address_for_all(show);
+    let page = access.address_for_all(target);
     create_private(folder)?;
     let text = format!(
         "<!doctype html>\n<meta name=\"color-scheme\" content=\"light dark\">\n\

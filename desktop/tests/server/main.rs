@@ -1,5 +1,6 @@
 //! The program without a browser: who is let in, what is served, and that its socket is the JSON-RPC of `posthouse rpc`.
 
+mod accounts;
 mod first_run;
 mod session_bus;
 

@@ -5,6 +5,7 @@ use std::process::Stdio;
 
 use anyhow::{Context as _, Result, ensure};
 use posthouse_tests::{CliUser, Network, tools, until};
+use serde_json::json;
 use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::{Child, Command};
@@ -13,6 +14,7 @@ use zbus::connection::Builder;
 use zbus::message::Header;
 use zbus::zvariant::OwnedValue;
 
+use crate::accounts::{CLUB, Page, WORK, two_profiles};
 use crate::{Program, command, install};
 
 const NOTIFICATIONS: &str = "org.freedesktop.Notifications";
@@ -166,5 +168,51 @@ async fn the_icon_appears_in_a_tray_that_starts_after_the_program() -> Result<()
         pictures.iter().find(|(width, height, _)| (*width, *height) == (64, 64)).context("no picture")?;
     let pixel = |x: usize, y: usize| &pixels[(y * 64 + x) * 4..][..4];
     ensure!(pixel(0, 0)[0] == 0 && pixel(32, 5) == [0xff, 0x1c, 0x6b, 0x4f] && pixel(32, 28) == [0xff; 4]);
+    Ok(())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_account_that_is_not_shown_notifies_counts_in_the_tray_and_opens_at_a_click() -> Result<()> {
+    let Some(bus) = Bus::start().await? else { return Ok(()) };
+    let (screen, shown) = watch::channel(Vec::new());
+    let shell = Builder::address(&*bus.address)?.serve_at(NOTIFICATIONS_PATH, Shell(screen))?;
+    let shell = shell.name(NOTIFICATIONS)?.build().await?;
+    let (network, alice) = two_profiles().await?;
+    let bob = CliUser::register(&network, "bob@a.localhost").await?;
+    install(alice.home(), "chromium", r#"echo >"$HOME/opened""#)?;
+    let mut command = command(alice.home());
+    command.env("DBUS_SESSION_BUS_ADDRESS", &bus.address).arg("--key-file").arg(alice.unlocking().1);
+    let program = Program::run(command).await?;
+    let mut work = Page::open(&program, &program.ticket).await?;
+    work.socket.call("desktop.add_account", json!({ "profile": "club" })).await?;
+    work.until("both addresses", |all| all[0]["address"] == WORK && all[1]["address"] == CLUB).await?;
+    work.focus().await?;
+
+    for to in [WORK, CLUB] {
+        bob.ok(&["send", to, "Hello"]).await?;
+    }
+    let names = zbus::fdo::DBusProxy::new(&shell).await?;
+    let counts_both = async || {
+        let found = names.list_names().await?.into_iter().find(|name| name.contains("StatusNotifierItem"));
+        let Some(name) = found else { return Ok(None) };
+        let icon =
+            zbus::Proxy::new(&shell, name, "/StatusNotifierItem", "org.kde.StatusNotifierItem").await?;
+        Ok((icon.get_property::<String>("Title").await? == "(2) Posthouse").then_some(()))
+    };
+    until("the count in the tray", counts_both).await?;
+    let only = until("the notification", async || Ok(shown.borrow().first().cloned())).await?;
+    ensure!(only.title == format!("bob@a.localhost → {CLUB}") && shown.borrow().len() == 1, "{only:?}");
+
+    let click = async || {
+        let to = Some(only.connection.as_str());
+        shell
+            .emit_signal(to, NOTIFICATIONS_PATH, NOTIFICATIONS, "ActionInvoked", &(1_u32, "default"))
+            .await?;
+        Ok(alice.home().join("opened").exists().then_some(()))
+    };
+    until("the window", click).await?;
+    let start = std::fs::read_to_string(alice.home().join("default/desktop/browser/open.html"))?;
+    let ticket = start.split('#').nth(1).and_then(|rest| rest.split('"').next()).context("no ticket")?;
+    ensure!(Page::open(&program, ticket).await?.session["profile"] == "club");
     Ok(())
 }

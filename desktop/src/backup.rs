@@ -1,0 +1,92 @@
+//! Backups of an account: into the folder for documents, or to the page, which lets the person choose a place.
+
+use std::fs::File;
+use std::path::PathBuf;
+
+use axum::body::{Body, Bytes};
+use axum::http::StatusCode;
+use axum::http::header::{CONTENT_LENGTH, CONTENT_TYPE};
+use axum::response::{IntoResponse, Response};
+use futures::stream;
+use posthouse_service::failure::Failure;
+use posthouse_service::output::line::BackupLine;
+use posthouse_service::rpc::typed::Empty;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use tokio::io::AsyncReadExt as _;
+
+use crate::accounts::failed;
+use crate::app::App;
+use crate::instance::{create_private, folder};
+use crate::settings::{LastBackup, SettingValues};
+
+/// Size of the parts in which a backup is sent, bytes.
+const PART: usize = 256 * 1024;
+
+/// The object `backup` of `posthouse backup verify`.
+#[derive(Serialize)]
+#[serde(tag = "type", rename = "backup")]
+pub(crate) struct VerifiedBackup {
+    #[serde(flatten)]
+    line: BackupLine,
+}
+
+/// Runs `desktop.backup`.
+pub(crate) async fn write(app: App, _: Empty) -> Result<VerifiedBackup, Failure> {
+    let home = std::env::var_os("HOME").map(PathBuf::from).ok_or_else(|| failed("HOME is not set"))?;
+    let documents = home.join("Documents");
+    let folder = if documents.is_dir() { documents } else { home };
+    let file = folder.join(file_name(&app).await?);
+    let line = app.service.back_up(&file).await?;
+    note(&app, file.display().to_string())?;
+    Ok(VerifiedBackup { line })
+}
+
+/// Runs `desktop.prepare_backup`.
+pub(crate) async fn prepare(app: App, _: Empty) -> Result<VerifiedBackup, Failure> {
+    let name = file_name(&app).await?;
+    // The open file outlasts its folder, so a backup that is never fetched does not stay on the disk.
+    let folder = tempfile::tempdir_in(app.profile.dir()).map_err(failed)?;
+    let path = folder.path().join(&name);
+    let line = app.service.back_up(&path).await?;
+    *app.backup.lock() = Some(File::open(path).map_err(failed)?);
+    Ok(VerifiedBackup { line: BackupLine { file: name, ..line } })
+}
+
+/// Sends the backup that was prepared, once.
+pub(crate) async fn download(app: App) -> Response {
+    let prepared = app.backup.lock().take();
+    let Some((about, file)) = prepared.and_then(|file| Some((file.metadata().ok()?, file))) else {
+        return StatusCode::NOT_FOUND.into_response();
+    };
+    let parts = stream::try_unfold(tokio::fs::File::from_std(file), |mut file| async move {
+        let mut part = Vec::with_capacity(PART);
+        let read = file.read_buf(&mut part).await?;
+        std::io::Result::Ok((read > 0).then(|| (Bytes::from(part), file)))
+    });
+    let headers =
+        [(CONTENT_TYPE, "application/octet-stream".to_owned()), (CONTENT_LENGTH, about.len().to_string())];
+    (headers, Body::from_stream(parts)).into_response()
+}
+
+#[derive(Deserialize)]
+pub(crate) struct BackupSavedParams {
+    /// The name under which it was saved.
+    file: String,
+}
+
+/// Runs `desktop.backup_saved`.
+pub(crate) async fn saved(app: App, params: BackupSavedParams) -> Result<SettingValues, Failure> {
+    note(&app, params.file).map(|()| app.setting_values())
+}
+
+async fn file_name(app: &App) -> Result<String, Failure> {
+    let identity = app.service.call("whoami", json!({})).await?;
+    Ok(format!("{}.posthouse-backup", identity["alias"].as_str().unwrap_or("posthouse")))
+}
+
+fn note(app: &App, file: String) -> Result<(), Failure> {
+    let backup = LastBackup { file, written: posthouse_client::now().0 };
+    create_private(&folder(&app.profile)).map_err(failed)?;
+    app.own_settings.change(|values| values.backup = Some(backup)).map(drop).map_err(failed)
+}
