@@ -44,13 +44,13 @@ pub(crate) struct UploadLabel {
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
 pub(crate) struct FileOptions {
     /// Sends pictures as files, in their full size.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) as_file: bool,
     /// Sends the files unchanged, with their metadata.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) original: bool,
     /// The files can be viewed only once.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) once: bool,
 }
 

@@ -2629,11 +2629,11 @@ export type Epoch = number;
 /** How the files of a message are sent. */
 export interface FileOptions {
   /** Sends pictures as files, in their full size. */
-  as_file: boolean;
+  as_file?: boolean;
   /** Sends the files unchanged, with their metadata. */
-  original: boolean;
+  original?: boolean;
   /** The files can be viewed only once. */
-  once: boolean;
+  once?: boolean;
 }
 
 /** A part of a file. */

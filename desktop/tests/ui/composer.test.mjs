@@ -1,88 +1,23 @@
 import assert from 'node:assert/strict';
-import {resolveObjectURL} from 'node:buffer';
 import {test} from 'node:test';
-import {AttachedFiles} from '../../ui/state/attached-files.js';
-import {Draft} from '../../ui/state/draft.js';
-import {matchEmoji} from '../../ui/state/emoji.js';
-import {Recording} from '../../ui/state/recording.js';
-import {Suggestions} from '../../ui/state/suggestions.js';
+import {drawable, recentEmoji, setEmojiChoices} from '../../ui/state/emoji.js';
+import {neighbour} from '../../ui/state/grid.js';
+import {loudness, playable, wavHeader, wavSamples} from '../../ui/state/recording.js';
+import {Suggestions, closedNameOf} from '../../ui/state/suggestions.js';
 import {TypingThrottle} from '../../ui/state/typing.js';
-import {message} from './fixtures.mjs';
 
 const EMOJI = [
-  ['🥀', 'wilted rose', ['wilted_flower'], 3],
-  ['🌹', 'rose', ['rose'], 3],
-  ['👍', 'thumbs up', ['+1'], 1],
+  {text: '🌹', name: 'rose'},
+  {text: '🥀', name: 'wilted rose'},
 ];
 const MEMBERS = [
-  {alias: 'bob@b.example', name: 'Robert'},
-  {alias: 'rosa@b.example', name: 'rosa@b.example'},
+  {alias: 'rosa@b.example', shown: {name: 'rosa@b.example'}},
+  {alias: 'bob@b.example', shown: {name: 'Robert'}},
+  {alias: 'carol@b.example', shown: {name: 'Carol Müller'}},
 ];
 
-const file = (name, type = 'text/plain') => new File(['content'], name, {type});
-const names = (files) => files.map(({name}) => name);
-
-function draftOf(value) {
-  const field = {value};
-  return {field, draft: new Draft(field)};
-}
-
-test('an edit suspends the text, and is never stored as the draft', () => {
-  const {field, draft} = draftOf('unfinished');
-  draft.edit(message(1));
-  draft.edit(message(2));
-  assert.deepEqual([field.value, draft.storedText], ['text 2', 'unfinished']);
-  assert.equal(draft.take().target.message.local, 2);
-  assert.deepEqual([field.value, draft.target], ['unfinished', null]);
-});
-
-test('a reply ends an edit', () => {
-  const {field, draft} = draftOf('unfinished');
-  draft.edit(message(1));
-  draft.replyTo(message(2));
-  assert.deepEqual([field.value, draft.target.mode], ['unfinished', 'reply']);
-});
-
-test('a message that fails returns before what was written meanwhile', () => {
-  const {field, draft} = draftOf(' first ');
-  draft.replyTo(message(1));
-  draft.files.add([file('a')]);
-  const outgoing = draft.take();
-  assert.ok(draft.isEmpty);
-  field.value = 'second';
-  draft.files.add([file('b')]);
-  draft.restore(outgoing);
-  assert.deepEqual([field.value, names(draft.files.items), draft.target.mode], ['first\nsecond', ['a', 'b'], 'reply']);
-});
-
-test('an edit that fails keeps the suspended text', () => {
-  const {field, draft} = draftOf('unfinished');
-  draft.edit(message(1));
-  draft.restore(draft.take());
-  assert.deepEqual([field.value, draft.storedText], ['text 1', 'unfinished']);
-});
-
-test('the limit of a text counts bytes, and a longer text can become a file', async () => {
-  const {field, draft} = draftOf('ä'.repeat(24 * 1024));
-  assert.equal(draft.isTooLong, false);
-  const text = (field.value += 'a');
-  assert.equal(draft.isTooLong, true);
-  draft.attachText();
-  assert.deepEqual([field.value, await draft.files.items[0].content.text()], ['', text]);
-});
-
-test('only pictures have a thumbnail, which is freed with the file', () => {
-  const files = new AttachedFiles();
-  files.add([file('', 'image/png'), file('drawing.svg', 'image/svg+xml')]);
-  const [picture, drawing] = files.items;
-  assert.deepEqual([picture.name, drawing.thumbnail], ['Picture', null]);
-  assert.ok(resolveObjectURL(picture.thumbnail));
-  files.remove(picture);
-  assert.deepEqual([resolveObjectURL(picture.thumbnail), files.items], [undefined, [drawing]]);
-});
-
-const newSuggestions = () =>
-  new Suggestions({emoji: async (query) => matchEmoji(EMOJI, query), members: async () => MEMBERS});
+const newSuggestions = () => new Suggestions({emoji: async () => EMOJI, members: async () => MEMBERS});
+const texts = ({items}) => items.map(({text}) => text);
 
 async function suggest(value, selectionStart = value.length) {
   const suggestions = newSuggestions();
@@ -90,28 +25,33 @@ async function suggest(value, selectionStart = value.length) {
   return suggestions;
 }
 
-test('a colon suggests emoji, first those whose name begins with the word', async () => {
-  assert.deepEqual((await suggest('a :ros')).items, [
-    {label: '🌹  rose', text: '🌹', replaces: 4},
-    {label: '🥀  wilted rose', text: '🥀', replaces: 4},
-  ]);
-  assert.equal((await suggest(':+1')).items[0].text, '👍');
+test('a colon suggests emoji for the word that it begins', async () => {
+  const suggestions = await suggest('a :ros');
+  assert.deepEqual([texts(suggestions), suggestions.start], [['🌹', '🥀'], 2]);
+  for (const text of [':+1', '🌹:ros', '❤️:ros', ':käse']) assert.ok((await suggest(text)).isOpen, text);
 });
 
 test('an at sign suggests members by alias or name, for the word at the caret', async () => {
-  const {items} = await suggest('@RO and more', 3);
-  assert.deepEqual(
-    items.map(({text}) => text),
-    ['@bob@b.example ', '@rosa@b.example '],
-  );
-  assert.deepEqual(
-    items.map(({label}) => label),
-    ['Robert  bob@b.example', 'rosa@b.example'],
-  );
+  assert.deepEqual(texts(await suggest('@RO and more', 3)), [
+    '@bob@b.example ',
+    '@rosa@b.example ',
+    '@carol@b.example ',
+  ]);
+  assert.deepEqual(texts(await suggest('@mul')), ['@carol@b.example ']);
 });
 
-test('smileys, addresses and finished words get no suggestions', async () => {
-  for (const text of [':r', 'bob@b', 'time:rose', ':rose ']) assert.equal((await suggest(text)).isOpen, false, text);
+test('a bare at sign lists all members by name', async () => {
+  assert.deepEqual(texts(await suggest('Hello @')), ['@carol@b.example ', '@bob@b.example ', '@rosa@b.example ']);
+});
+
+test('smileys, addresses, finished words and code get no suggestions', async () => {
+  for (const text of [':r', 'bob@b', 'time:rose', ':rose ', '`a :rose', '```\n@'])
+    assert.equal((await suggest(text)).isOpen, false, text);
+});
+
+test('a short name is closed by its second colon, but not in code, times or paths', () => {
+  const typed = ['Hi :smile:', '`a` :+1:', '`a :smile:', '```\n:smile:', '10:100:', 'std::smile:', '@bob:'];
+  assert.deepEqual(typed.map(closedNameOf), ['smile', '+1', '', '', '', '', '']);
 });
 
 test('suggestions for an earlier text are dropped', async () => {
@@ -131,6 +71,27 @@ test('the selection of suggestions wraps around', async () => {
   );
 });
 
+test('emoji of versions that the font lacks in part are left out', () => {
+  const emoji = [10, 150, 160, 160, 170].map((version, emoji) => ({emoji, version}));
+  const drawn = (unknown) => drawable(emoji, (one) => !unknown.includes(one)).map(({emoji}) => emoji);
+  assert.deepEqual(drawn([3, 4]), [0, 1]);
+  assert.deepEqual(drawn([]), [0, 1, 2, 3, 4]);
+});
+
+test('recent emoji precede the usual ones, which take the skin tone', () => {
+  setEmojiChoices({recent: ['🌹', '🙏🏿', '🙏', '❤️'], skin_tone: 3});
+  assert.deepEqual(recentEmoji(5), ['🌹', '🙏🏿', '❤️', '👍🏽', '😂']);
+});
+
+test('arrows keep their column across the sections of a grid', () => {
+  const grid = {sizes: [6, 2, 5], columns: 4};
+  const move = (section, index, step) => Object.values(neighbour(grid, {section, index}, step) ?? {}).join();
+  const [down, up] = [{down: 1}, {down: -1}];
+  assert.deepEqual([move(0, 1, down), move(0, 3, down), move(0, 5, down), move(2, 4, down)], ['0,5', '0,5', '1,1', '']);
+  assert.deepEqual([move(2, 3, up), move(1, 0, up), move(0, 2, up)], ['1,1', '0,4', '']);
+  assert.deepEqual([move(0, 5, {across: 1}), move(1, 0, {across: -1}), move(0, 3, {across: 1})], ['1,0', '0,5', '0,4']);
+});
+
 test('typing is announced every three seconds, and its end once', () => {
   const throttle = new TypingThrottle();
   const changes = [
@@ -146,11 +107,11 @@ test('typing is announced every three seconds, and its end once', () => {
 });
 
 test('a recording becomes a WAV file with clipped 16-bit samples', async () => {
-  const recording = new Recording(8000);
-  recording.add(Float32Array.of(0, 2));
-  recording.add(Float32Array.of(-0.5, 0.25));
-  assert.deepEqual([recording.seconds, recording.loudness], [4 / 8000, 0.5]);
+  const blocks = [Float32Array.of(0, 2), Float32Array.of(-0.5, 0.25)];
+  const {wav, seconds, levels} = await playable(new Blob([wavHeader(8000), wavSamples(blocks)]), 2);
+  assert.deepEqual([seconds, levels.map((level) => level.toFixed(2))], [4 / 8000, ['1.00', '0.50']]);
+  assert.deepEqual(blocks.map(loudness), [1, 0.5]);
   const header = '52494646 2c000000 57415645 666d7420 10000000 0100 0100 401f0000 803e0000 0200 1000 64617461 08000000';
-  const bytes = Buffer.from(await recording.toWav().arrayBuffer());
+  const bytes = Buffer.from(await wav.arrayBuffer());
   assert.equal(bytes.toString('hex'), `${header} 0000 ff7f 01c0 ff1f`.replaceAll(' ', ''));
 });

@@ -32,10 +32,10 @@ export async function fetchFile(message, file, headers = {}) {
  * Uploads a file to the program. Resolves with the id by which methods take it.
  * @param {Blob} file
  * @param {string} name
- * @param {{onProgress?: (fraction: number) => void, signal?: AbortSignal}} [options]
+ * @param {{onProgress?: (fraction: number) => void, signal?: AbortSignal, headers?: Record<string, string>}} [options]
  * @returns {Promise<string>}
  */
-export function upload(file, name, {onProgress, signal} = {}) {
+export function upload(file, name, {onProgress, signal, headers = {}} = {}) {
   return new Promise((resolve, reject) => {
     // `fetch` reports no progress.
     const request = new XMLHttpRequest();
@@ -43,6 +43,7 @@ export function upload(file, name, {onProgress, signal} = {}) {
     request.open('POST', '/upload');
     request.setRequestHeader('Authorization', `Bearer ${session.session}`);
     request.setRequestHeader('X-File-Name', encodeURIComponent(name));
+    for (const [header, value] of Object.entries(headers)) request.setRequestHeader(header, value);
     request.upload.onprogress = ({loaded}) => onProgress?.(loaded / Math.max(file.size, 1));
     // The program keeps a complete file, so the caller needs the id to delete it.
     request.upload.onload = () => signal?.removeEventListener('abort', abort);

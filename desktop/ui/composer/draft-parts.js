@@ -1,37 +1,133 @@
-/** What the composer shows above the text field: the message that is answered or edited, and the attached files. */
+/** What the composer shows above the text field: the quote or the edit, the attached files, and a question. */
 
+/** @import {MessageView} from '#api' */
 /** @import {AttachedFile} from '../state/attached-files.js' */
-/** @import {Target} from '../state/draft.js' */
+/** @import {Draft, Question} from '../state/draft.js' */
 
 import {formatSize} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
-import {h} from '../lib/dom.js';
+import {fill, h} from '../lib/dom.js';
 import {nameText, senderOf} from '../state/names.js';
-import {iconButton} from '../widgets/controls.js';
+import {button, iconButton} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
 
+/** The switches beside the files. */
+const OPTIONS = /** @type {const} */ (['as_file', 'original', 'once']);
+
 /**
- * @param {Target} target
+ * Returns the content of the line that names the message that is answered or edited.
+ * @param {{mode: 'edit' | 'reply', message: MessageView}} target
  * @param {() => void} onCancel
  */
 export function targetBanner({mode, message}, onCancel) {
-  const title = mode === 'edit' ? t('edit') : t('reply.to', {name: nameText(senderOf(message)) || t('you')});
+  const name = message.direction === 'out' ? t('you') : nameText(senderOf(message));
+  const title = mode === 'edit' ? t('edit') : t('reply.to', {name});
+  const file = message.files?.at(0);
+  const text = message.plain ?? (message.text || (file?.voice ? t('file.voice') : file?.name));
   return [
     icon(mode),
-    h('span', {}, h('strong', {}, title), h('span', {dir: 'auto'}, message.text || t('file'))),
+    h('span', {}, h('strong', {}, title), h('span', {dir: 'auto'}, text)),
     iconButton('close', t('cancel'), onCancel),
   ];
 }
 
-/**
- * @param {AttachedFile} file
- * @param {() => void} onRemove
- */
-export function fileChip({content, name, thumbnail}, onRemove) {
-  return h('span.picked-file', {}, [
-    thumbnail ? h('img', {src: thumbnail, alt: ''}) : icon('file'),
-    h('bdi', {title: name}, name),
-    h('small', {}, formatSize(content.size)),
-    iconButton('close', t('remove.named', {name}), onRemove),
+export class DraftParts {
+  #question = h('div.question', {role: 'status'});
+  #banner = h('div.context', {hidden: true});
+  #chips = h('div.picked-files');
+  #switches = OPTIONS.map((option) => {
+    const input = h('input', {type: 'checkbox', role: 'switch'});
+    input.addEventListener('change', () => this.#setOption(option, input.checked));
+    const label = h('label.picked-switch', {title: t(`picked.${option}.about`)}, input, t(`picked.${option}`));
+    return {option, input, label};
+  });
+  #picked = h('div.picked', {hidden: true}, [
+    this.#chips,
+    h(
+      'div.picked-switches',
+      {},
+      this.#switches.map(({label}) => label),
+    ),
   ]);
+  elements = [this.#question, this.#banner, this.#picked];
+  /** @type {Map<AttachedFile, HTMLElement>} */
+  #chipOf = new Map();
+  #draft;
+  #focusField;
+
+  /**
+   * @param {Draft} draft
+   * @param {() => void} focusField Called after a button has removed itself.
+   */
+  constructor(draft, focusField) {
+    this.#draft = draft;
+    this.#focusField = focusField;
+  }
+
+  render() {
+    const {question, editing, quote, files} = this.#draft;
+    fill(this.#question, question && this.#questionContent(question));
+    const target = editing?.message ?? quote;
+    const cancel = this.#thenFocus(() => this.#draft.cancel());
+    this.#banner.hidden = !target;
+    fill(this.#banner, target && targetBanner({mode: editing ? 'edit' : 'reply', message: target}, cancel));
+
+    this.#picked.hidden = files.isEmpty || editing !== null;
+    this.#chipOf = new Map(files.items.map((file) => [file, this.#chipOf.get(file) ?? this.#chip(file)]));
+    fill(this.#chips, [...this.#chipOf.values()]);
+    // Browsers know no type for the pictures of some cameras.
+    const hasMedia = files.items.some(({label}) => /^(image\/|video\/|$)/.test(label.type));
+    for (const {option, input, label} of this.#switches) {
+      input.checked = files.options[option] ?? false;
+      const isOffered = {as_file: hasMedia, original: files.options.as_file, once: true}[option];
+      label.hidden = !isOffered && !input.checked;
+    }
+  }
+
+  /**
+   * @param {typeof OPTIONS[number]} option
+   * @param {boolean} isOn
+   */
+  #setOption(option, isOn) {
+    const changes = {[option]: isOn, ...(option === 'as_file' && {original: false})};
+    this.#draft.update(() => this.#draft.files.setOptions(changes));
+  }
+
+  /** @param {() => unknown} action */
+  #thenFocus(action) {
+    return () => {
+      action();
+      this.#focusField();
+    };
+  }
+
+  /** @param {Question} question */
+  #questionContent({text, action}) {
+    const dismiss = this.#thenFocus(() => this.#draft.ask(null));
+    return [
+      h('span', {}, text),
+      action && button(action.label, this.#thenFocus(action.run), 'main'),
+      iconButton('close', t('close'), dismiss),
+    ];
+  }
+
+  /** @param {AttachedFile} file */
+  #chip(file) {
+    const {name, size} = file.label;
+    const face = h('span.picked-face', {}, icon('file'));
+    void file
+      .thumbnail()
+      .then((src) => src && fill(face, h('img', {src, alt: '', onerror: () => fill(face, icon('file'))})));
+    const bar = h('progress', {'aria-label': t('send.reading', {name})});
+    file.onProgress = () => Object.assign(bar, {value: file.progress, hidden: file.progress >= 1});
+    file.onProgress();
+    const remove = () => this.#draft.update(() => this.#draft.files.remove(file));
+    return h('span.picked-file', {}, [
+      face,
+      h('bdi', {title: name}, name),
+      h('small', {}, formatSize(size)),
+      bar,
+      iconButton('close', t('remove.named', {name}), this.#thenFocus(remove)),
+    ]);
+  }
 }

@@ -1,32 +1,28 @@
 /** Records from the microphone. */
 
 import {t} from '../i18n/texts.js';
-import {Recording} from '../state/recording.js';
 
 /**
- * Starts a recording. The browser asks for permission the first time.
- * Resolves with a function that stops the recording and returns it as a WAV file.
- * @param {(recording: Recording) => void} onProgress
- * @returns {Promise<() => Promise<File>>}
+ * Opens the microphone. The browser asks for permission the first time.
+ * @param {(block: Float32Array) => void} onSamples
+ * @param {() => void} onLost The microphone was unplugged, or its permission has ended.
  */
-export async function startRecording(onProgress) {
+export async function openMicrophone(onSamples, onLost) {
   try {
     const audio = {channelCount: 1, echoCancellation: true, noiseSuppression: true};
     const stream = await navigator.mediaDevices.getUserMedia({audio});
     const context = new AudioContext();
     await context.audioWorklet.addModule('/composer/recorder-worklet.js');
     const worklet = new AudioWorkletNode(context, 'recorder', {numberOfOutputs: 0});
-    const recording = new Recording(context.sampleRate);
-    worklet.port.onmessage = ({data}) => {
-      recording.add(data);
-      onProgress(recording);
-    };
+    worklet.port.onmessage = ({data}) => onSamples(data);
     context.createMediaStreamSource(stream).connect(worklet);
-    return async () => {
+    for (const track of stream.getTracks()) track.onended = onLost;
+    const close = () => {
+      worklet.port.onmessage = null;
       for (const track of stream.getTracks()) track.stop();
-      await context.close();
-      return recording.toWav();
+      void context.close();
     };
+    return {sampleRate: context.sampleRate, close};
   } catch (cause) {
     const isDenied = cause instanceof Error && cause.name === 'NotAllowedError';
     throw new Error(t(isDenied ? 'voice.forbidden' : 'voice.none'), {cause});

@@ -1,30 +1,50 @@
-/** The list of emoji or members above the text field. */
+/** The list of emoji or members above the text field, and emoji that are typed by their short name. */
 
-/** @import {Sources, Suggestion} from '../state/suggestions.js' */
+/** @import {Chat} from '../state/chats.js' */
+/** @import {Suggestion} from '../state/suggestions.js' */
 
+import {call} from '../api/connection.js';
+import {t} from '../i18n/texts.js';
 import {arrowStep, fill, h} from '../lib/dom.js';
-import {Suggestions} from '../state/suggestions.js';
+import {findEmoji, namedEmoji, rememberEmoji, toned} from '../state/emoji.js';
+import {plainName} from '../state/names.js';
+import {Suggestions, closedNameOf} from '../state/suggestions.js';
+import {avatar} from '../widgets/avatar.js';
 import {plainButton} from '../widgets/controls.js';
+import {nameElement} from '../widgets/name.js';
+import {applyEdit} from './editing.js';
 
 export class SuggestionList {
-  element = h('div.suggestions', {role: 'listbox', hidden: true, id: 'suggestions'});
+  element = h('div.suggestions', {
+    'role': 'listbox',
+    'aria-label': t('suggestions'),
+    'hidden': true,
+    'id': 'suggestions',
+  });
+  /**
+   * Resolves when a short name that was just typed has become its emoji.
+   * @type {Promise<void> | null}
+   */
+  replacing = null;
   #input;
   #suggestions;
-  #onInsert;
 
   /**
    * @param {HTMLTextAreaElement} input
-   * @param {Sources} sources
-   * @param {() => void} onInsert
+   * @param {Chat} chat
    */
-  constructor(input, sources, onInsert) {
+  constructor(input, chat) {
     this.#input = input;
-    this.#suggestions = new Suggestions(sources);
-    this.#onInsert = onInsert;
+    this.#suggestions = new Suggestions({emoji: suggestEmoji, members: () => mentionable(chat)});
+    input.setAttribute('aria-autocomplete', 'list');
+    input.addEventListener('input', (event) => this.#onInput(event));
+    for (const type of ['blur', 'pointerdown']) input.addEventListener(type, () => this.close());
+    // The field keeps the focus.
+    this.element.addEventListener('mousedown', (event) => event.preventDefault());
   }
 
-  async update() {
-    await this.#suggestions.update(this.#input);
+  close() {
+    this.#suggestions.close();
     this.#render();
   }
 
@@ -34,7 +54,8 @@ export class SuggestionList {
    */
   handleKey(event) {
     const suggestions = this.#suggestions;
-    if (!suggestions.isOpen) return false;
+    if (['ArrowLeft', 'ArrowRight', 'Home', 'End'].includes(event.key)) this.close();
+    if (!suggestions.isOpen || event.shiftKey || event.altKey) return false;
     if (event.key === 'Escape') suggestions.close();
     else if (event.key === 'Enter' || event.key === 'Tab') this.#insert(suggestions.items[suggestions.selected]);
     else if (arrowStep(event)) suggestions.move(arrowStep(event));
@@ -44,23 +65,85 @@ export class SuggestionList {
     return true;
   }
 
-  /** @param {Suggestion} suggestion */
-  #insert({text, replaces}) {
-    const caret = this.#input.selectionStart;
-    this.#input.setRangeText(text, caret - replaces, caret, 'end');
-    this.#suggestions.close();
-    this.#input.focus();
+  /** @param {Event} event */
+  async #onInput(event) {
+    if (event instanceof InputEvent && event.data === ':') {
+      this.replacing = this.#replaceName().finally(() => (this.replacing = null));
+    }
+    // Without suggestions one can still write.
+    await this.#suggestions.update(this.#input).catch(() => undefined);
     this.#render();
-    this.#onInsert();
+  }
+
+  async #replaceName() {
+    const input = this.#input;
+    const before = input.value.slice(0, input.selectionStart);
+    const name = closedNameOf(before);
+    const emoji = name && (await namedEmoji(name).catch(() => undefined));
+    if (!emoji || !input.value.startsWith(before) || input.selectionStart < before.length) return;
+    // The user may have typed on while the emoji were loaded.
+    const caret = toned(emoji).length + input.selectionStart - before.length;
+    const start = before.length - `:${name}:`.length;
+    applyEdit(input, {start, end: before.length, text: toned(emoji), select: [caret, caret]});
+    rememberEmoji(toned(emoji));
+  }
+
+  /** @param {Suggestion} suggestion */
+  #insert(suggestion) {
+    applyEdit(this.#input, {start: this.#suggestions.start, end: this.#input.selectionStart, text: suggestion.text});
+    if (!('alias' in suggestion)) rememberEmoji(suggestion.text);
+    this.close();
   }
 
   #render() {
     const {items, selected, isOpen} = this.#suggestions;
+    if (!isOpen && this.element.hidden) return;
     const options = items.map((item, index) => {
-      const props = {'role': 'option', 'tabindex': -1, 'aria-selected': String(index === selected)};
-      return plainButton('', () => this.#insert(item), props, item.label);
+      const isSelected = index === selected;
+      const props = {
+        'role': 'option',
+        'id': `suggestion-${index}`,
+        'tabindex': isSelected ? 0 : -1,
+        'aria-selected': String(isSelected),
+      };
+      return plainButton('', () => this.#insert(item), props, content(item));
     });
     this.element.hidden = !isOpen;
     fill(this.element, options);
+    options[selected]?.scrollIntoView({block: 'nearest'});
+    const relations = {'aria-controls': this.element.id, 'aria-activedescendant': `suggestion-${selected}`};
+    for (const [name, id] of Object.entries(relations)) {
+      if (isOpen) this.#input.setAttribute(name, id);
+      else this.#input.removeAttribute(name);
+    }
   }
+}
+
+/** @param {Suggestion} item */
+function content(item) {
+  if ('alias' in item) return [avatar(item.alias, item.shown.name, 'small'), nameElement(item.shown)];
+  return [
+    h('span.glyph', {}, item.text),
+    h('span', {}, item.name),
+    item.shortName && h('small', {}, `:${item.shortName}:`),
+  ];
+}
+
+/**
+ * @param {string} query
+ * @param {number} limit
+ */
+async function suggestEmoji(query, limit) {
+  const found = await findEmoji(query, limit);
+  return found.map((emoji) => ({text: toned(emoji), name: emoji.name, shortName: emoji.short_names[0]}));
+}
+
+/**
+ * Returns the members that a message in a chat can mention.
+ * @param {Chat} chat
+ */
+async function mentionable(chat) {
+  if (chat.kind === 'direct') return [];
+  const {people} = await call('room_show', {room: chat.key, offline: true});
+  return people.flatMap(({own, alias, shown}) => (own || !alias ? [] : [{alias, shown: shown ?? plainName(alias)}]));
 }

@@ -1,9 +1,9 @@
-/** Sends files: the page uploads them to the program, which encrypts them and stores the message. */
+/** Sends files: the program encrypts them and stores the message, and a row shows the progress. */
 
 /** @import {Params} from '../api/connection.js' */
+/** @import {AttachedFile} from '../state/attached-files.js' */
 
-import {call, callQuietly, on} from '../api/connection.js';
-import {upload} from '../api/files.js';
+import {call, on} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {announce, focused, h} from '../lib/dom.js';
 import {iconButton} from '../widgets/controls.js';
@@ -26,7 +26,7 @@ export const uploadRows = (chat) => [...rows].filter(([, key]) => key === chat).
 
 /**
  * Sends files as one message, and shows the progress until it is stored. The user can cancel until encryption begins.
- * @param {{content: Blob, name: string}[]} files
+ * @param {AttachedFile[]} files
  * @param {Omit<Params<'desktop.send_files'>, 'uploads'>} params
  * @param {HTMLElement} container Gets the row with the progress.
  */
@@ -36,23 +36,19 @@ export async function sendFiles(files, params, container) {
   const uploads = [];
   let unsubscribe;
   try {
-    for (const {content, name} of files) {
-      const onProgress = (/** @type {number} */ fraction) => row.show(t('send.reading', {name}), fraction);
-      onProgress(0);
-      uploads.push(await upload(content, name, {onProgress, signal: row.signal}));
-      row.signal.throwIfAborted();
+    for (const file of files) {
+      file.onProgress = () => row.show(t('send.reading', {name: file.label.name}), file.progress);
+      file.onProgress();
+      uploads.push(await Promise.race([file.id(), row.cancelled]));
     }
     row.hideCancel();
-    row.show(t('send.encrypting', {name: files[0].name}));
+    row.show(t('send.encrypting', {name: files[0].label.name}));
     unsubscribe = on('transfer', ({step, name, done, total}) => {
       // A converted picture has another extension.
-      const isOurs = step === 'encrypting' && files.some((file) => stem(file.name) === stem(name));
+      const isOurs = step === 'encrypting' && files.some(({label}) => stem(label.name) === stem(name));
       if (isOurs) row.show(t('send.encrypting', {name}), done / Math.max(total, 1));
     });
     return await call('desktop.send_files', {...params, uploads});
-  } catch (error) {
-    for (const id of uploads) callQuietly('desktop.forget_upload', {text: id});
-    throw error;
   } finally {
     unsubscribe?.();
     row.remove();
@@ -78,7 +74,14 @@ class ProgressRow {
     this.#element.hidden = false;
     announce(this.#label.textContent);
   }, PROGRESS_DELAY);
-  signal = this.#controller.signal;
+  /**
+   * Rejects when the user cancels.
+   * @type {Promise<never>}
+   */
+  cancelled = new Promise((_, reject) => {
+    const {signal} = this.#controller;
+    signal.addEventListener('abort', () => reject(signal.reason));
+  });
 
   /**
    * @param {string} chat

@@ -7,7 +7,7 @@
 import {formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
-import {chats} from '../state/account.js';
+import {chats, drafts} from '../state/account.js';
 import {lastMessageText, typingText} from '../state/chat-texts.js';
 import {isMuted, isUnread} from '../state/chats.js';
 import {avatar} from '../widgets/avatar.js';
@@ -25,7 +25,15 @@ export function rowSignature(row) {
   if (row.kind !== 'chat') return row;
   const {last, ...chat} = row.chat;
   const lastText = lastMessageText(row.chat, chats);
-  return [chat, lastText, last?.time, last?.progress, chats.typingIn(row.chat), isMuted(row.chat)];
+  return [
+    chat,
+    drafts.summary(row.chat),
+    lastText,
+    last?.time,
+    last?.progress,
+    chats.typingIn(row.chat),
+    isMuted(row.chat),
+  ];
 }
 
 /** @param {Row} row */
@@ -70,7 +78,8 @@ function chatContent(chat) {
 function preview(chat) {
   const typing = typingText(chat, chats.typingIn(chat));
   if (typing) return h('span.typing', {}, typing);
-  if (chat.draft.trim()) return [h('span.draft', {}, t('chats.draft')), ' ', chat.draft];
+  const draft = drafts.summary(chat);
+  if (draft) return [h('span.draft', {}, t('chats.draft')), ' ', draft];
   return lastMessageText(chat, chats);
 }
 

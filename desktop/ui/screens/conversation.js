@@ -72,7 +72,7 @@ export class Conversation {
     const dropHint = h('div.drop', {'aria-hidden': 'true'}, t('drop'));
     this.element.append(header, this.#warning, this.#list.element, this.#composer.element, dropHint);
     this.#warning.after(applicantBar(chat, host));
-    acceptDrops(this.element, (files) => this.#composer.attach(files));
+    acceptDrops(this.element, (transfer) => this.#composer.receive(transfer));
     this.#subscriptions = [
       chats.changed.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
@@ -133,7 +133,7 @@ export class Conversation {
 
 /**
  * @param {HTMLElement} element
- * @param {(files: Iterable<File>) => void} onDrop
+ * @param {(transfer: DataTransfer) => void} onDrop
  */
 function acceptDrops(element, onDrop) {
   element.addEventListener('dragover', (event) => {
@@ -145,8 +145,10 @@ function acceptDrops(element, onDrop) {
     if (!element.contains(/** @type {Node | null} */ (relatedTarget))) element.classList.remove('dragging');
   });
   element.addEventListener('drop', (event) => {
+    // A text is dropped into the field as usual.
+    if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
     element.classList.remove('dragging');
-    onDrop(event.dataTransfer?.files ?? []);
+    onDrop(event.dataTransfer);
   });
 }

@@ -1,8 +1,10 @@
 /** The open account, kept current by the program's events. */
 
 import {call, on} from '../api/connection.js';
+import {draftFiles} from '../api/draft-files.js';
 import {Signal} from '../lib/signal.js';
 import {ChatStore} from './chats.js';
+import {DraftStore} from './drafts.js';
 
 /** Events after which any chat, request or name may have changed. */
 const WIDE_CHANGES = /** @type {const} */ ([
@@ -18,6 +20,7 @@ const WIDE_CHANGES = /** @type {const} */ ([
 export const me = {alias: '', name: '', account: '', domain: '', hasUnseenWords: false};
 export const meChanged = new Signal();
 export const chats = new ChatStore(call);
+export const drafts = new DraftStore(call, draftFiles, chats);
 /** Whether the program is connected to the relay. */
 export let isOnline = false;
 export const onlineChanged = new Signal();
@@ -34,7 +37,12 @@ export async function followAccount() {
   on('marked', ({message}) => chats.invalidate(message.room));
   on('notice', ({code}) => code === 'events-missed' && chats.invalidate());
   for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());
-  const [{alias, account, domain, warnings}] = await Promise.all([call('whoami'), chats.load(), loadOwnName()]);
+  const [{alias, account, domain, warnings}] = await Promise.all([
+    call('whoami'),
+    chats.load(),
+    loadOwnName(),
+    drafts.load(),
+  ]);
   Object.assign(me, {alias, account, domain, hasUnseenWords: warnings.some(({code}) => code === 'words-unseen')});
   chats.ownAccount = account;
 }

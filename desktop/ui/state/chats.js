@@ -237,15 +237,17 @@ export class ChatStore {
   /**
    * @param {Chat} chat
    * @param {string} text
+   * @param {number} [replyTo] The message that it answers.
    */
-  saveDraft(chat, text) {
-    chat.draft = text;
-    const stored = this.#call('draft', {with: chat.key, text}).catch(() => undefined);
+  saveDraft(chat, text, replyTo) {
+    const draft = {draft: text, draft_reply_to: replyTo};
+    Object.assign(chat, draft);
+    const stored = this.#call('draft', {with: chat.key, text, reply_to: replyTo}).catch(() => undefined);
     // A read that is on its way has the old draft, and later ones must wait for the new one.
     return this.#enqueue(async () => {
       await stored;
-      if (chat.draft === text) return;
-      chat.draft = text;
+      if (chat.draft === text && chat.draft_reply_to === replyTo) return;
+      Object.assign(chat, draft);
       this.changed.emit();
     });
   }
@@ -345,7 +347,8 @@ export class ChatStore {
     const merged = new Map(this.all.filter(stays).map((chat) => [chat.key, chat]));
     for (const view of views) {
       const shown = view.is_self ? plainName(t('self')) : (view.name ?? plainName(t('chats.unnamed')));
-      merged.set(view.key, Object.assign(this.find(view.key) ?? {}, view, {shown, title: nameText(shown)}));
+      const chat = {draft_reply_to: undefined, ...view, shown, title: nameText(shown)};
+      merged.set(view.key, Object.assign(this.find(view.key) ?? {}, chat));
     }
     this.#byKey = merged;
     this.all = [...merged.values()].sort(byOrder);

@@ -1,90 +1,157 @@
-/** @import {MessageView} from '#api' */
-/** @import {AttachedFile} from './attached-files.js' */
+/** @import {FileOptions, MessageView} from '#api' */
+/** @import {AttachedFile, AttachedFiles} from './attached-files.js' */
 
-import {AttachedFiles} from './attached-files.js';
+import {Signal} from '../lib/signal.js';
 
 /** Maximum length of the text of a message, bytes. */
 const MAX_TEXT_BYTES = 48 * 1024;
 
+/** @typedef {{message: MessageView, text: string}} Editing A message that was sent, and its new text. */
+
 /**
- * The message that a draft refers to. During an edit, `suspended` is the text that was being written before.
- * @typedef {{mode: 'reply', message: MessageView} | {mode: 'edit', message: MessageView, suspended: string}} Target
+ * What is on its way.
+ * @typedef {object} Outgoing
+ * @property {string} text
+ * @property {AttachedFile[]} files
+ * @property {FileOptions} options
+ * @property {MessageView | null} quote
+ * @property {MessageView} [edited] The message whose text it replaces.
+ * @property {boolean} [isVoice]
  */
 
-/** @typedef {{text: string, files: AttachedFile[], target: Target | null}} Outgoing */
+/**
+ * A question above the field. It waits for a click, and typing goes on meanwhile.
+ * @typedef {{text: string, action?: {label: string, run: () => unknown}}} Question
+ */
 
-/** The message that is being written: its text, its files, and the message that it answers or edits. */
+/** The message that is being written in a chat: text, quote, files and recording. An edit only covers it. */
 export class Draft {
-  files = new AttachedFiles();
-  /** @type {Target | null} */
-  target = null;
-  #field;
+  /** The text of the new message. */
+  written = '';
+  /** @type {MessageView | null} */
+  quote = null;
+  /** @type {Editing | null} */
+  editing = null;
+  /** @type {Question | null} */
+  question = null;
+  /** Number of messages that were taken from it, and may still come back. */
+  sending = 0;
+  /** Fires after each change but typing. */
+  changed = new Signal();
 
-  /** @param {{value: string}} field Holds the text: a `textarea`, or any object. */
-  constructor(field) {
-    this.#field = field;
+  /** @param {AttachedFiles} files */
+  constructor(files) {
+    this.files = files;
   }
 
+  /** The text in the field. */
+  get text() {
+    return this.editing?.text ?? this.written;
+  }
+
+  set text(text) {
+    if (this.editing) this.editing.text = text;
+    else this.written = text;
+  }
+
+  /** Whether the field has nothing to send. */
   get isEmpty() {
-    return this.#field.value.trim() === '' && this.files.isEmpty;
+    return this.text.trim() === '' && (this.editing !== null || this.files.isEmpty);
   }
 
   get isTooLong() {
-    return new TextEncoder().encode(this.#field.value.trim()).length > MAX_TEXT_BYTES;
+    return new TextEncoder().encode(this.text.trim()).length > MAX_TEXT_BYTES;
   }
 
-  get isEdit() {
-    return this.target?.mode === 'edit';
+  /**
+   * Makes a change, and reports it. An open question was about the draft as it was before.
+   * @template T
+   * @param {() => T} change
+   */
+  update(change) {
+    this.question = null;
+    const result = change();
+    this.changed.emit();
+    return result;
   }
 
-  /** The text to store as the draft of the chat. An edit is never stored. */
-  get storedText() {
-    return this.target?.mode === 'edit' ? this.target.suspended : this.#field.value;
+  /** @param {Question | null} question */
+  ask(question) {
+    this.update(() => (this.question = question));
   }
 
   /** @param {MessageView} message */
   replyTo(message) {
-    this.clearTarget();
-    this.target = {mode: 'reply', message};
+    this.update(() => Object.assign(this, {quote: message, editing: null}));
   }
 
   /** @param {MessageView} message */
   edit(message) {
-    this.target = {mode: 'edit', message, suspended: this.storedText};
-    this.#field.value = message.text ?? '';
+    this.update(() => (this.editing = {message, text: message.text ?? ''}));
   }
 
-  /** Ends a reply or an edit. After an edit, the suspended text returns. */
-  clearTarget() {
-    if (this.target?.mode === 'edit') this.#field.value = this.target.suspended;
-    this.target = null;
+  /** Ends the edit, or else removes the quote. */
+  cancel() {
+    this.update(() => (this.editing ? (this.editing = null) : (this.quote = null)));
   }
 
-  /** Replaces the text by a file that contains it. */
+  /** Replaces the text by a file that contains it, if there is room for one. */
   attachText() {
-    this.files.add([new File([this.#field.value.trim()], 'text.txt', {type: 'text/plain'})]);
-    this.#field.value = '';
+    const file = new File([this.written.trim()], 'text.txt', {type: 'text/plain'});
+    this.update(() => this.files.add([file]) && (this.written = ''));
   }
 
   /**
-   * Empties the draft, and returns what is to be sent.
+   * Removes and returns what the field shows: the edit, or else all but the recording.
    * @returns {Outgoing}
    */
   take() {
-    const outgoing = {text: this.#field.value.trim(), files: this.files.take(), target: this.target};
-    this.#field.value = '';
-    this.clearTarget();
-    return outgoing;
+    const {editing, quote} = this;
+    const text = this.text.trim();
+    this.sending++;
+    return this.update(() => {
+      if (editing) {
+        this.editing = null;
+        return {text, files: [], options: {}, quote: null, edited: editing.message};
+      }
+      Object.assign(this, {written: '', quote: null});
+      return {text, quote, ...this.files.take()};
+    });
+  }
+
+  /**
+   * Removes and returns the recording, with the quote.
+   * @returns {Outgoing | null}
+   */
+  takeRecording() {
+    const [{recording}, {quote}] = [this.files, this];
+    if (!recording) return null;
+    this.sending++;
+    this.update(() => (this.files.recording = this.quote = null));
+    return {text: '', files: [recording], options: {}, quote, isVoice: true};
+  }
+
+  /**
+   * Forgets what was sent.
+   * @param {Outgoing} outgoing
+   */
+  finish({files}) {
+    this.sending--;
+    for (const file of files) file.release();
+    this.changed.emit();
   }
 
   /**
    * Puts back what could not be sent. What was written meanwhile follows it.
    * @param {Outgoing} outgoing
    */
-  restore({text, files, target}) {
-    const meanwhile = target?.mode === 'edit' ? '' : this.#field.value;
-    this.#field.value = [text, meanwhile].filter(Boolean).join('\n');
-    this.files.restore(files);
-    this.target = target;
+  restore({text, files, options, quote, edited}) {
+    this.sending--;
+    this.update(() => {
+      if (edited) this.editing = {message: edited, text};
+      else this.written = [text, this.written].filter(Boolean).join('\n');
+      this.quote = quote ?? this.quote;
+      this.files.restore(files, options);
+    });
   }
 }

@@ -15,6 +15,8 @@ const INTERNAL = `
 /** @type {Partial<Record<Key, string[]>>} */
 const CODES_OF_TEXT = {
   'address.bad': ['bad-name'],
+  'draft.gone': ['upload-gone'],
+  'draft.quit.about': ['unsent-files'],
   'error.account-changed': ['account-changed'],
   'error.account-deleted': ['account-deleted'],
   'error.alias-taken': ['alias-taken'],

@@ -1,31 +1,58 @@
 /** Completion in the composer: emoji after a colon, and members after an at sign. */
 
+/** @import {ShownName} from '#api' */
+
 import {wrap} from '../lib/numbers.js';
+import {isInCode} from './markup.js';
 
-/** Maximum number of suggestions. */
-const MAX_SUGGESTIONS = 6;
-/** Minimum length of the name of an emoji, so that `:D` is left alone. */
-const MIN_EMOJI_NAME = 2;
-const TRIGGER = /(?:^|\s)([:@])([\p{L}\p{N}_.+-]{1,30})$/u;
+/** Maximum number of emoji that are suggested. */
+const MAX_EMOJI = 6;
+/** Maximum number of members that are suggested. Their list scrolls. */
+const MAX_MEMBERS = 50;
+/** The end of a text after which a word can begin. */
+const BOUNDARY = /(?:^|[\s(\p{Extended_Pictographic}\p{Emoji_Modifier}]|\u{fe0f})$/u;
+/** An emoji needs two letters, so that `:D` is left alone. */
+const TRIGGER = /(?::[\p{L}\p{N}_+-]{2,40}|@[\p{L}\p{N}_.@-]{0,60})$/u;
+/** Number of characters before the caret in which a trigger is looked for. */
+const TRIGGER_RANGE = 64;
 
-/**
- * @typedef {object} Suggestion
- * @property {string} label
- * @property {string} text What it inserts.
- * @property {number} replaces Number of characters before the caret that it replaces.
- */
+/** @typedef {{alias: string, shown: ShownName}} Member */
+/** @typedef {{text: string, name: string, shortName?: string}} EmojiSuggestion */
+/** @typedef {EmojiSuggestion | Member & {text: string}} Suggestion Its `text` is inserted. */
 
 /**
  * @typedef {object} Sources
- * @property {(query: string, limit: number) => Promise<import('./emoji.js').Emoji[]>} emoji
- * @property {() => Promise<{alias: string, name: string}[]>} members
+ * @property {(query: string, limit: number) => Promise<EmojiSuggestion[]>} emoji
+ * @property {() => Promise<Member[]>} members
  */
+
+/**
+ * Returns the word to complete at the end of a text, with its colon or at sign. There is none in code.
+ * @param {string} text
+ */
+function triggerOf(text) {
+  const tail = text.slice(-TRIGGER_RANGE);
+  const match = TRIGGER.exec(tail);
+  return match && BOUNDARY.test(tail.slice(0, match.index)) && !isInCode(text) ? match[0] : '';
+}
+
+/**
+ * Returns the short name of an emoji that a text ends with, such as `smile` for `:smile:`.
+ * @param {string} text
+ */
+export function closedNameOf(text) {
+  const word = text.endsWith(':') ? triggerOf(text.slice(0, -1)) : '';
+  return word.startsWith(':') ? word.slice(1) : '';
+}
 
 /** The current suggestions, and which one is selected. */
 export class Suggestions {
   /** @type {Suggestion[]} */
   items = [];
   selected = 0;
+  /** Where the word begins that a suggestion replaces. */
+  start = 0;
+  #updates = 0;
   #sources;
 
   /** @param {Sources} sources */
@@ -42,11 +69,16 @@ export class Suggestions {
    * @param {{value: string, selectionStart: number}} field
    */
   async update(field) {
-    const text = field.value;
-    const found = await this.#find(text.slice(0, field.selectionStart));
-    if (field.value !== text) return;
+    const {value, selectionStart} = field;
+    const word = triggerOf(value.slice(0, selectionStart));
+    if (!word) return this.close();
+    const update = ++this.#updates;
+    const query = word.slice(1);
+    const found = await (word.startsWith(':') ? this.#sources.emoji(query, MAX_EMOJI) : this.#members(query));
+    if (field.value !== value || update !== this.#updates) return;
     this.items = found;
     this.selected = 0;
+    this.start = selectionStart - word.length;
   }
 
   /** @param {number} step */
@@ -55,25 +87,28 @@ export class Suggestions {
   }
 
   close() {
+    this.#updates++;
     this.items = [];
   }
 
   /**
-   * @param {string} beforeCaret
-   * @returns {Promise<Suggestion[]>}
+   * Returns the members in the order of their names, first those with a word that begins with the query.
+   * @param {string} query
    */
-  async #find(beforeCaret) {
-    const match = TRIGGER.exec(beforeCaret);
-    if (!match) return [];
-    const [, trigger, word] = match;
-    const replaces = trigger.length + word.length;
-    if (trigger === ':') {
-      const found = word.length < MIN_EMOJI_NAME ? [] : await this.#sources.emoji(word, MAX_SUGGESTIONS);
-      return found.map(([emoji, name]) => ({label: `${emoji}  ${name}`, text: emoji, replaces}));
-    }
+  async #members(query) {
+    const wanted = plain(query);
+    const words = (/** @type {Member} */ {alias, shown}) => plain(` ${shown.name} ${alias}`);
+    const rank = (/** @type {Member} */ member) => (words(member).includes(` ${wanted}`) ? 0 : 1);
     return (await this.#sources.members())
-      .filter(({alias, name}) => `${alias} ${name}`.toLowerCase().includes(word.toLowerCase()))
-      .slice(0, MAX_SUGGESTIONS)
-      .map(({alias, name}) => ({label: name === alias ? alias : `${name}  ${alias}`, text: `@${alias} `, replaces}));
+      .filter((member) => words(member).includes(wanted))
+      .sort((one, other) => rank(one) - rank(other) || one.shown.name.localeCompare(other.shown.name))
+      .slice(0, MAX_MEMBERS)
+      .map((member) => ({...member, text: `@${member.alias} `}));
   }
 }
+
+/**
+ * Returns a text without upper case and accents.
+ * @param {string} text
+ */
+const plain = (text) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();

@@ -9,6 +9,7 @@ import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
 import {me} from '../state/account.js';
 import {allows} from '../state/chats.js';
+import {recentEmoji} from '../state/emoji.js';
 import {checkboxField, plainButton} from '../widgets/controls.js';
 import {confirmDialog} from '../widgets/dialog.js';
 import {openEmojiPicker} from '../widgets/emoji-picker.js';
@@ -16,7 +17,8 @@ import {icon} from '../widgets/icons.js';
 import {openMenu} from '../widgets/menu.js';
 import {attempt} from '../widgets/toast.js';
 
-const QUICK_REACTIONS = ['👍', '❤️', '😂', '😮', '😢', '🙏'];
+/** Number of emoji in the menu of a message. */
+const QUICK_REACTIONS = 6;
 
 /**
  * What the actions need from the screen around the timeline.
@@ -118,7 +120,7 @@ export class MessageActions {
     };
     /** @type {HTMLElement} */
     const bar = h('div.quick', {'role': 'group', 'aria-label': t('react')}, [
-      QUICK_REACTIONS.map((emoji) =>
+      recentEmoji(QUICK_REACTIONS).map((emoji) =>
         plainButton(
           '',
           closingMenu(() => react(emoji)),

@@ -6,7 +6,7 @@
 import {call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
-import {chats} from '../state/account.js';
+import {chats, drafts} from '../state/account.js';
 import {isMuted, isOver, isUnread} from '../state/chats.js';
 import {confirmDialog} from './dialog.js';
 import {openMenu} from './menu.js';
@@ -101,7 +101,7 @@ export function deleteItem(chat, host) {
     if (!(await confirmLoss(chat, 'chats.delete'))) return;
     // Closing stores the draft, which must go with the chat.
     if (chats.openKey === chat.key) host.closeChat();
-    await attempt(() => chats.clear(chat, {remove: true}));
+    await attempt(() => chats.clear(chat, {remove: true}).then(() => drafts.discard(chat.key)));
   };
   return (chat.kind === 'direct' || isOver(chat)) && {label: t('chats.delete'), icon: 'trash', dangerous: true, run};
 }

@@ -1,51 +1,222 @@
-/** A popover in which the user finds an emoji by name. */
+/** A popover with all emoji: the recent ones, the categories, a search, and the skin tone. */
+
+/** @import {Emoji, EmojiCategory} from '#api' */
+/** @import {IconName} from './icons.js' */
 
 import {t} from '../i18n/texts.js';
-import {fill, focused, h} from '../lib/dom.js';
-import {findEmoji} from '../state/emoji.js';
-import {plainButton, searchField} from './controls.js';
+import {childrenOf, fill, focused, h} from '../lib/dom.js';
+import {wrap} from '../lib/numbers.js';
+import {
+  allEmoji,
+  chooseSkinTone,
+  findEmoji,
+  recentEmoji,
+  rememberEmoji,
+  skinTone,
+  toned,
+  withoutTone,
+} from '../state/emoji.js';
+import {iconButton} from './controls.js';
+import {COLUMNS, EmojiGrid, sideStep} from './emoji-grid.js';
 import {placePopover} from './menu.js';
+import {attempt} from './toast.js';
 
-/** Maximum number of emoji that are shown. */
-const MAX_RESULTS = 90;
+/** Maximum number of search results. */
+const MAX_RESULTS = 20 * COLUMNS;
+/** Maximum number of recent emoji. */
+const MAX_RECENT = 3 * COLUMNS;
+
+/** @type {[EmojiCategory | 'recent', IconName][]} */
+const CATEGORIES = [
+  ['recent', 'clock'],
+  ['smileys', 'smile'],
+  ['people', 'person'],
+  ['nature', 'leaf'],
+  ['food', 'cup'],
+  ['travel', 'car'],
+  ['activities', 'ball'],
+  ['objects', 'bulb'],
+  ['symbols', 'hash'],
+  ['flags', 'flag'],
+];
+/** The skin tones with their colours, in the order of their numbers. */
+const TONES = /** @type {const} */ ([
+  ['none', '#ffc93a'],
+  ['light', '#f7dcc0'],
+  ['medium-light', '#e0bb95'],
+  ['medium', '#bf8f68'],
+  ['medium-dark', '#9b643d'],
+  ['dark', '#594539'],
+]);
 
 /**
  * @param {Element} anchor
  * @param {(emoji: string) => unknown} onPick
  */
 export function openEmojiPicker(anchor, onPick) {
-  const opener = focused();
-  const grid = h('div.emoji-grid', {'role': 'group', 'aria-label': t('emoji')});
-  const input = searchField(t('emoji.search'), grid, search);
-  const picker = h(
-    'div.menu.emoji-picker',
-    {'popover': 'auto', 'role': 'dialog', 'aria-label': t('emoji')},
-    input,
-    grid,
-  );
+  new EmojiPicker(onPick).open(anchor);
+}
 
-  async function search() {
-    const found = await findEmoji(input.value, MAX_RESULTS);
-    fill(
-      grid,
-      found.map(([emoji, name]) => plainButton('', () => pick(emoji), {'title': name, 'aria-label': name}, emoji)),
-    );
-  }
-
-  /** @param {string} emoji */
-  function pick(emoji) {
-    picker.hidePopover();
-    onPick(emoji);
-  }
-
-  picker.addEventListener('toggle', ({newState}) => {
-    if (newState !== 'closed') return;
-    picker.remove();
-    opener?.focus();
+class EmojiPicker {
+  #input = h('input', {
+    'type': 'search',
+    'placeholder': t('emoji.search'),
+    'aria-label': t('emoji.search'),
+    'oninput': () => this.#update(),
+    'onkeydown': (event) => this.#onSearchKey(event),
   });
-  document.body.append(picker);
-  picker.showPopover();
-  placePopover(picker, anchor);
-  input.focus();
-  void search().then(() => placePopover(picker, anchor));
+  #tabs = h(
+    'div.emoji-tabs',
+    {'role': 'toolbar', 'aria-label': t('emoji.categories'), 'onkeydown': (event) => this.#onTabKey(event)},
+    CATEGORIES.map(([name, icon], index) =>
+      iconButton(icon, t(`emoji.${name}`), () => this.#showCategory(index), {title: t(`emoji.${name}`)}),
+    ),
+  );
+  #grid = new EmojiGrid({
+    pick: (emoji) => this.#pick(emoji),
+    describe: (emoji) => this.#describe(emoji),
+    onScroll: (section) => this.#markTab(this.#query ? -1 : section),
+    leave: () => this.#input.focus(),
+  });
+  #caption = h('span.emoji-name', {'aria-hidden': 'true'});
+  #element = h('div.menu.emoji-picker', {'popover': 'auto', 'role': 'dialog', 'aria-label': t('emoji')}, [
+    this.#input,
+    this.#tabs,
+    this.#grid.element,
+    h(
+      'div.emoji-foot',
+      {},
+      this.#caption,
+      toneChooser(() => this.#grid.retone()),
+    ),
+  ]);
+  /**
+   * Resolves with the first emoji when the grid shows the newest query.
+   * @type {Promise<Emoji | undefined>}
+   */
+  #shown = Promise.resolve(undefined);
+  #onPick;
+
+  /** @param {(emoji: string) => unknown} onPick */
+  constructor(onPick) {
+    this.#onPick = onPick;
+  }
+
+  get #query() {
+    return this.#input.value.trim();
+  }
+
+  /** @param {Element} anchor */
+  open(anchor) {
+    const [picker, opener] = [this.#element, focused()];
+    const place = () => placePopover(picker, anchor);
+    addEventListener('resize', place);
+    picker.addEventListener('toggle', ({newState}) => {
+      if (newState !== 'closed') return;
+      if (picker.contains(focused()) || focused() === document.body) opener?.focus();
+      removeEventListener('resize', place);
+      picker.remove();
+    });
+    document.body.append(picker);
+    picker.showPopover();
+    place();
+    this.#input.focus();
+    this.#update();
+  }
+
+  #update() {
+    const query = this.#query;
+    this.#shown = attempt(async () => {
+      const sections = await (query ? results(query) : categories());
+      if (query !== this.#query) return undefined;
+      const first = sections[0]?.emoji[0];
+      this.#grid.show(sections);
+      if (!first) fill(this.#grid.element, h('p.quiet', {role: 'status'}, t('emoji.none')));
+      this.#describe(first);
+      return first;
+    });
+  }
+
+  /** @param {number} index */
+  async #showCategory(index) {
+    if (this.#query) {
+      this.#input.value = '';
+      this.#update();
+    }
+    if (await this.#shown) this.#grid.scrollTo(index);
+  }
+
+  /** @param {number} current -1 for none. */
+  #markTab(current) {
+    for (const [index, tab] of childrenOf(this.#tabs).entries()) {
+      tab.setAttribute('aria-current', String(index === current));
+      tab.tabIndex = index === Math.max(current, 0) ? 0 : -1;
+    }
+  }
+
+  /** @param {KeyboardEvent} event */
+  async #onSearchKey(event) {
+    if (event.isComposing || (event.key !== 'Enter' && event.key !== 'ArrowDown')) return;
+    event.preventDefault();
+    const first = await this.#shown;
+    if (event.key === 'ArrowDown') this.#grid.focus();
+    else if (first && this.#query) this.#pick(first);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onTabKey(event) {
+    const tabs = childrenOf(this.#tabs);
+    if (sideStep(event)) {
+      const next = tabs[wrap(tabs.findIndex((tab) => tab === focused()) + sideStep(event), tabs.length)];
+      next.focus();
+      next.click();
+    } else if (event.key === 'ArrowDown') this.#grid.focus();
+    else return;
+    event.preventDefault();
+  }
+
+  /** @param {Emoji | undefined} emoji */
+  #describe(emoji) {
+    const shortName = emoji?.short_names[0];
+    fill(this.#caption, h('span', {}, emoji?.name), shortName && h('small', {}, `:${shortName}:`));
+  }
+
+  /** @param {Emoji} emoji */
+  #pick(emoji) {
+    const text = toned(emoji);
+    this.#element.hidePopover();
+    rememberEmoji(text);
+    this.#onPick(text);
+  }
+}
+
+async function categories() {
+  const all = await allEmoji();
+  const byBase = new Map(all.map((one) => [withoutTone(one.emoji), one]));
+  const recent = recentEmoji(MAX_RECENT).flatMap((one) => byBase.get(withoutTone(one)) ?? []);
+  return CATEGORIES.map(([name]) => ({
+    title: t(`emoji.${name}`),
+    emoji: name === 'recent' ? recent : all.filter(({category}) => category === name),
+  }));
+}
+
+/** @param {string} query */
+async function results(query) {
+  const emoji = await findEmoji(query, MAX_RESULTS);
+  return emoji.length > 0 ? [{title: t('emoji.found'), emoji}] : [];
+}
+
+/** @param {() => void} onChange */
+function toneChooser(onChange) {
+  const radios = TONES.map(([name, colour], tone) => {
+    const label = t(`emoji.tone.${name}`);
+    const onchange = () => {
+      chooseSkinTone(tone);
+      onChange();
+    };
+    const checked = tone === skinTone();
+    const props = {'aria-label': label, 'title': label, 'style': {'--tone': colour}};
+    return h('input', {type: 'radio', name: 'skin-tone', checked, onchange, ...props});
+  });
+  return h('div.emoji-tones', {'role': 'radiogroup', 'aria-label': t('emoji.tone')}, radios);
 }

@@ -4,6 +4,7 @@
 
 import {callQuietly} from '../../api/connection.js';
 import {loadLanguage, t} from '../../i18n/texts.js';
+import {setEmojiChoices} from '../../state/emoji.js';
 
 /** @typedef {Result<'desktop.settings'>} Settings */
 
@@ -16,6 +17,7 @@ export let settings;
 /** @param {Settings} current */
 export async function applySettings(current) {
   settings = current;
+  setEmojiChoices(current.emoji);
   document.documentElement.dataset.theme = current.theme;
   document.documentElement.style.fontSize = `${current.text_size}%`;
   await applyLanguage(current.language);

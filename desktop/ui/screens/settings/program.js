@@ -3,6 +3,7 @@
 /** @import {Key} from '../../i18n/texts.js' */
 
 import {call} from '../../api/connection.js';
+import {STYLES} from '../../composer/format-bar.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {me} from '../../state/account.js';
@@ -26,6 +27,9 @@ const SHORTCUTS = [
   ['Enter', 'keys.menu'],
   ['R', 'reply'],
   [': @', 'keys.suggest'],
+  ['Shift Enter', 'keys.break'],
+  ['Ctrl Enter', 'keys.send'],
+  ...STYLES.map(({keys, style}) => /** @type {[string, Key]} */ ([keys, `format.${style}`])),
   ['Esc', 'close'],
 ];
 

@@ -1,0 +1,270 @@
+/** The composer: drafts, files, recordings, formatting and emoji. */
+
+import assert from 'node:assert/strict';
+import {mkdirSync} from 'node:fs';
+import {join} from 'node:path';
+import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+
+const GROUP = 'Garden';
+const BOB = 'Bob Birke';
+
+await play(async (cast) => {
+  const [alice, bob] = ['alice', 'bob'].map((name) => cast(new Person(name, 'a.localhost')));
+  await Promise.all([alice.enrol('Alice Adler'), bob.enrol(BOB)]);
+  await alice.befriend(bob);
+  await does('alice', 'room', 'create', GROUP, bob.alias);
+  await does('bob', 'send', GROUP, 'Who has a picture?');
+  const {page} = await alice.enter();
+  const composer = page.locator('.composer');
+  const input = page.getByLabel('Write a message');
+  const recorder = page.locator('.recorder');
+  const picker = page.getByRole('dialog', {name: 'Emoji'});
+  const picture = {name: 'roses.png', mimeType: 'image/png', buffer: await page.screenshot()};
+  const attach = (...files) => composer.locator('input[type=file]').setInputFiles(files);
+  const rowOf = (text) => page.locator('.chat-row', {hasText: text});
+  const hasText = (text) =>
+    page.waitForFunction((text) => document.querySelector('.composer textarea').value === text, text);
+  const focusedName = () => page.evaluate(() => document.activeElement.ariaLabel);
+
+  async function reload() {
+    await page.reload();
+    await page.locator('html[data-ready=open]').waitFor();
+  }
+
+  /** Returns the newest message of the group, once the composer has sent it. */
+  async function sent(send) {
+    const history = async () =>
+      (await run('alice', [...keyOf('alice'), 'history', GROUP, '--offline'])).filter(({local}) => local);
+    const own = page.locator('.message.own');
+    const [before, shown] = [await history(), await own.count()];
+    await send();
+    await own.nth(shown).waitFor();
+    const added = (await history()).slice(before.length);
+    assert.equal(added.length, 1);
+    return added[0];
+  }
+
+  await alice.choose(GROUP);
+  await alice.sees('Who has a picture?');
+
+  await step('a draft keeps its text, quote, files and switches, and goes out as one answer', async () => {
+    await alice.act('Who has a picture?', 'Reply');
+    await attach(picture, {...picture, name: 'tulips.png'});
+    await input.fill('Here they are');
+    await page.getByRole('switch', {name: 'Full size'}).check();
+    await alice.choose(BOB);
+    await rowOf('Draft: 2 files · Here they are').waitFor();
+    await alice.choose(GROUP);
+    await composer.getByText('Who has a picture?').waitFor();
+    await composer.locator('progress:not([hidden])').first().waitFor({state: 'detached'});
+    await reload();
+    await rowOf('Draft: 2 files · Here they are').click();
+    await composer.getByText('Who has a picture?').waitFor();
+    await composer.locator('.picked-file', {hasText: 'tulips.png'}).locator('img').waitFor();
+    assert.ok(await page.getByRole('switch', {name: 'Full size'}).isChecked());
+    const stored = await page.evaluate(async () => [localStorage.length, (await indexedDB.databases()).length]);
+    assert.deepEqual(stored, [0, 0]);
+    await review(page, 'draft');
+    const {text, files, quote} = await sent(() => input.press('Enter'));
+    assert.deepEqual([text, files.map(({name}) => name)], ['Here they are', ['roses.png', 'tulips.png']]);
+    assert.ok(quote);
+    await rowOf('Draft').waitFor({state: 'detached'});
+  });
+
+  await step('a switch sends nothing, and "View once" reaches the message', async () => {
+    await attach(picture);
+    await page.getByRole('switch', {name: 'View once'}).check();
+    await page.getByRole('button', {name: 'Add files or a poll'}).click();
+    assert.deepEqual(await page.getByRole('menuitem').allTextContents(), ['Pictures and files', 'Poll']);
+    await page.keyboard.press('Escape');
+    const {files} = await sent(() => composer.getByRole('button', {name: 'Send'}).click());
+    assert.ok(files[0].once);
+  });
+
+  await step('a recording outlasts Esc, another chat, a reload and a slip onto Discard', async () => {
+    const record = async (time) => {
+      await page.getByRole('button', {name: 'Record a voice message'}).click();
+      await recorder.getByRole('button', {name: 'Stop recording'}).waitFor();
+      await page.getByRole('timer').filter({hasText: time}).waitFor();
+    };
+    await record(/0:0[1-9]/);
+    await page.keyboard.press('Escape');
+    await recorder.getByRole('button', {name: 'Play'}).waitFor();
+    await recorder.getByRole('button', {name: 'Discard the recording'}).click();
+    await page.getByRole('button', {name: 'Undo'}).click();
+    await recorder.getByRole('button', {name: 'Discard the recording'}).click();
+
+    await record(/0:0[1-9]/);
+    await alice.choose(BOB);
+    await rowOf('Draft: Voice message').click();
+    await recorder.getByRole('button', {name: 'Discard the recording'}).click();
+
+    const isStored = page.waitForResponse(/\/upload\/./);
+    await record(/0:0[2-9]/);
+    await isStored;
+    await reload();
+    await rowOf('Draft: Voice message').click();
+    await recorder.locator('audio[src]').waitFor({state: 'attached'});
+    await review(page, 'recording');
+    await recorder.getByRole('button', {name: 'Play'}).click();
+    await page.waitForFunction(() => document.querySelector('.recorder audio').played.length > 0);
+    const {files} = await sent(() => recorder.getByRole('button', {name: 'Send'}).click());
+    assert.ok(files[0].voice && files[0].duration_ms >= 400, JSON.stringify(files));
+  });
+
+  await step('pasted text wins over its picture, which is offered', async () => {
+    const copy = (text) =>
+      page.evaluate(async (text) => {
+        const canvas = new OffscreenCanvas(8, 8);
+        canvas.getContext('2d').fillRect(0, 0, 4, 4);
+        const texts = text && {'text/plain': text, 'text/html': `<b>${text}</b>`};
+        await navigator.clipboard.write([new ClipboardItem({...texts, 'image/png': await canvas.convertToBlob()})]);
+      }, text);
+    const remove = page.getByRole('button', {name: 'Remove \u2068image.png'});
+    await copy('Beans\t12');
+    await input.press('Control+V');
+    await hasText('Beans\t12');
+    assert.equal(await remove.count(), 0);
+    await page.getByRole('button', {name: 'Add the picture'}).click();
+    await remove.click();
+    await input.fill('');
+    await copy('');
+    await input.blur();
+    await page.keyboard.press('Control+V');
+    await remove.click();
+  });
+
+  await step('a folder is refused at the drop', async () => {
+    const folder = join(setup.folder, 'photos');
+    mkdirSync(folder);
+    const devtools = await alice.context.newCDPSession(page);
+    for (const type of ['dragEnter', 'dragOver', 'drop']) {
+      const data = {items: [], files: [folder], dragOperationsMask: 1};
+      await devtools.send('Input.dispatchDragEvent', {type, x: 800, y: 400, data});
+    }
+    await page.getByText('Folders cannot be sent').waitFor();
+    assert.equal(await page.locator('.picked-file').count(), 0);
+  });
+
+  await step('an album with a picture that cannot be converted asks once, and no key answers', async () => {
+    const header = Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex');
+    await attach(picture, {
+      name: 'huge.png',
+      mimeType: 'image/png',
+      buffer: Buffer.concat([header, picture.buffer.subarray(16, 200), picture.buffer.subarray(-12)]),
+    });
+    await input.press('Enter');
+    const question = composer.getByRole('status').filter({hasText: /huge\.png.*Send as a file\?/});
+    await question.waitFor();
+    await page.keyboard.type('y ');
+    await hasText('y ');
+    await review(page, 'question');
+    const {files} = await sent(() => question.getByRole('button', {name: 'Send as a file'}).click());
+    assert.equal(files.length, 2);
+  });
+
+  await step('a bare at sign lists the members by name', async () => {
+    await input.fill('');
+    await input.press('@');
+    await composer.getByRole('option', {name: BOB}).waitFor();
+    await review(page, 'members');
+    await input.press('Enter');
+    await hasText(`@${bob.alias} `);
+  });
+
+  await step('shortcuts and the bar toggle markup, and undo takes it back', async () => {
+    await input.fill('red rose');
+    await input.press('Control+A');
+    for (const [keys, text] of [
+      ['Control+B', '*red rose*'],
+      ['Control+I', '*_red rose_*'],
+      ['Control+B', '_red rose_'],
+      ['Control+Z', '*_red rose_*'],
+    ]) {
+      await page.keyboard.press(keys);
+      await hasText(text);
+    }
+    await input.fill('rose');
+    await input.press('Control+A');
+    for (const keys of ['Control+E', 'Control+Shift+X', 'Control+Shift+H']) await page.keyboard.press(keys);
+    await hasText('||~`rose`~||');
+    await review(page, 'formatting');
+    await page.getByRole('toolbar', {name: 'Formatting'}).getByRole('button', {name: 'Code'}).click();
+    await page.keyboard.press('Control+K');
+    await page.keyboard.type('https://a.example');
+    await hasText('||~[rose](https://a.example)~||');
+  });
+
+  await step('Enter stays in a block of code, and Shift+Enter continues a list', async () => {
+    await input.fill('1. Dig');
+    await input.press('Shift+Enter');
+    await hasText('1. Dig\n2. ');
+    await input.fill('');
+    const {text} = await sent(() => input.pressSequentially('```\nls :smile:\n```\n'));
+    assert.equal(text, '```\nls :smile:\n```');
+  });
+
+  await step('an exact short name wins, and one that is typed in full becomes its emoji', async () => {
+    await input.pressSequentially(':heart');
+    await composer.getByRole('option', {name: 'red heart', selected: true}).waitFor();
+    await review(page, 'emoji suggestions');
+    await input.press('Enter');
+    await input.pressSequentially(' :smile: ok');
+    await hasText('❤️ 😄 ok');
+    await input.fill('');
+  });
+
+  await step('the picker has all emoji that can be drawn, by category, by keys and in a skin tone', async () => {
+    await composer.getByRole('button', {name: 'Emoji'}).click();
+    await picker.getByRole('button', {name: 'grinning face', exact: true}).waitFor();
+    await review(page, 'emoji picker');
+    const ofWidth = new Map();
+    for (const tab of await picker.getByRole('toolbar').getByRole('button').all()) {
+      await tab.click();
+      const group = picker.getByRole('group', {name: await tab.getAttribute('aria-label')});
+      await tab.and(page.locator('[aria-current=true]')).waitFor();
+      const found = await group.locator('button').evaluateAll((buttons) =>
+        buttons.map((button) => {
+          const range = new Range();
+          range.selectNodeContents(button);
+          return [Math.round(range.getBoundingClientRect().width), button.ariaLabel];
+        }),
+      );
+      assert.ok(found.length >= 8);
+      for (const [width, name] of found) ofWidth.set(width, name);
+    }
+    assert.equal(ofWidth.size, 1, `an emoji that the font lacks has another width: ${[...ofWidth]}`);
+    const areDrawn = await page.evaluate(
+      async (emoji) => emoji.map((await import('/lib/glyphs.js')).canDraw),
+      ['🌹', '❤️', '⚫', '\u{10fffd}', '🌹\u200d🌹'],
+    );
+    assert.deepEqual(areDrawn, [true, true, true, false, false]);
+    await picker.getByRole('radio', {name: 'Medium', exact: true}).check();
+    await picker.getByRole('searchbox').fill('thumbs');
+    await picker.getByRole('group', {name: 'Results'}).waitFor();
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('ArrowRight');
+    assert.equal(await focusedName(), 'thumbs down');
+    await page.keyboard.press('Enter');
+    await hasText('👎🏽');
+    await input.fill('');
+  });
+
+  await step('recent emoji and the skin tone outlast a reload, and German words find emoji', async () => {
+    await page.evaluate(async () => (await import('/api/connection.js')).call('desktop.settings', {language: 'de'}));
+    await reload();
+    await alice.choose(GROUP);
+    await page
+      .locator('.message', {hasText: 'Who has'})
+      .first()
+      .click({button: 'right', position: {x: 5, y: 5}});
+    assert.deepEqual((await page.locator('.quick button').allTextContents()).slice(0, 3), ['👎🏽', '😄', '❤️']);
+    await page.keyboard.press('Escape');
+    await composer.getByRole('button', {name: 'Emoji'}).click();
+    assert.equal(await picker.getByRole('group').first().locator('button').first().textContent(), '👎🏽');
+    await page.keyboard.type('daumen\n');
+    await hasText('👍🏽');
+  });
+
+  checkProblems(alice);
+});

@@ -1,0 +1,52 @@
+/** The files of drafts. The program keeps them, so that they outlast the page without any browser storage. */
+
+/** @import {FileOptions} from '#api' */
+
+import {CallError} from './call-error.js';
+import {call, callQuietly, session} from './connection.js';
+import {upload} from './files.js';
+
+/** @typedef {{onProgress?: (fraction: number) => void, signal?: AbortSignal}} Transfer */
+
+export const draftFiles = {
+  list: async () => (await call('desktop.draft_files')).files,
+
+  /**
+   * Resolves with the id of the file.
+   * @param {Blob} content
+   * @param {{chat: string, name: string, isRecording: boolean}} label
+   * @param {Transfer} transfer
+   */
+  store(content, {chat, name, isRecording}, transfer) {
+    const headers = {'X-Chat': encodeURIComponent(chat), ...(isRecording && {'X-Recording': '1'})};
+    return upload(content, name, {...transfer, headers});
+  },
+
+  /**
+   * @param {string} id
+   * @param {Blob} piece
+   */
+  append: (id, piece) => request(id, {method: 'POST', body: piece}),
+
+  /** @param {string} id */
+  read: (id) => request(id, {}),
+
+  /** @param {string} id */
+  forget: (id) => callQuietly('desktop.forget_upload', {text: id}),
+
+  /**
+   * @param {string} chat
+   * @param {FileOptions} options
+   */
+  setOptions: (chat, options) => callQuietly('desktop.draft_options', {chat, ...options}),
+};
+
+/**
+ * @param {string} id
+ * @param {RequestInit} init
+ */
+async function request(id, init) {
+  const response = await fetch(`/upload/${id}`, {...init, headers: {Authorization: `Bearer ${session.session}`}});
+  if (!response.ok) throw new CallError('upload-failed');
+  return response.blob();
+}

@@ -1,0 +1,130 @@
+/** The drafts of all chats. The vault has their texts and quotes, for all devices; the program has their files. */
+
+/** @import {Store} from './attached-files.js' */
+/** @import {Chat, ChatStore} from './chats.js' */
+
+import {t} from '../i18n/texts.js';
+import {AttachedFiles} from './attached-files.js';
+import {Draft} from './draft.js';
+
+/** @typedef {{text: string, replyTo: number | undefined}} Stored */
+
+export class DraftStore {
+  /**
+   * By the key of the chat. `stored` is what this page has last written to the vault, or read from it.
+   * @type {Map<string, {draft: Draft, stored: Stored}>}
+   */
+  #entries = new Map();
+  #call;
+  #store;
+  #chats;
+
+  /**
+   * @param {typeof import('../api/connection.js').call} call
+   * @param {Store} store
+   * @param {ChatStore} chats
+   */
+  constructor(call, store, chats) {
+    this.#call = call;
+    this.#store = store;
+    this.#chats = chats;
+  }
+
+  /** Takes over the files that earlier pages have attached. */
+  async load() {
+    // Each is put before the others.
+    for (const upload of (await this.#store.list()).reverse()) {
+      if (upload.chat) this.#entry(upload.chat).draft.files.adopt(upload);
+    }
+    // The service does not list a new chat that has nothing but files.
+    await Promise.allSettled([...this.#entries.keys()].map((key) => this.#chats.fetch(key)));
+  }
+
+  /**
+   * Returns the draft of a chat. Without changes of its own it follows the vault, where another device may write.
+   * @param {Chat} chat
+   */
+  open(chat) {
+    const entry = this.#entry(chat.key);
+    if (isStored(entry)) entry.stored.text = entry.draft.written = chat.draft;
+    this.#refresh(chat, entry).catch(() => undefined);
+    return entry.draft;
+  }
+
+  /**
+   * Writes the text and the quote to the vault, if they have changed.
+   * @param {string} key
+   */
+  save(key) {
+    const [chat, entry] = [this.#chats.find(key), this.#entry(key)];
+    const {written, quote, sending} = entry.draft;
+    // What is on its way stays in the vault, because this page may be gone when it fails.
+    if (!chat || isStored(entry) || (sending > 0 && written === '')) return;
+    entry.stored = {text: written, replyTo: quote?.local};
+    void this.#chats.saveDraft(chat, written, quote?.local);
+  }
+
+  /**
+   * Deletes the files of a chat that is gone.
+   * @param {string} key
+   */
+  discard(key) {
+    const {items, recording} = this.#entry(key).draft.files;
+    for (const file of [...items, recording]) file?.release();
+    this.#entries.delete(key);
+  }
+
+  /**
+   * Returns the draft of a chat as a line for the list. It is empty if there is none.
+   * @param {Chat} chat
+   */
+  summary(chat) {
+    const files = this.#entries.get(chat.key)?.draft.files;
+    const n = files?.items.length ?? 0;
+    const parts = [files?.recording && t('file.voice'), n > 0 && t('draft.files', {n}), chat.draft.trim()];
+    return parts.filter(Boolean).join(' · ') || (chat.draft_reply_to ? t('draft.reply') : '');
+  }
+
+  /** @param {string} key */
+  #entry(key) {
+    let entry = this.#entries.get(key);
+    if (!entry) {
+      entry = {draft: new Draft(new AttachedFiles(this.#store, key)), stored: {text: '', replyTo: undefined}};
+      entry.draft.changed.subscribe(() => {
+        this.save(key);
+        this.#chats.changed.emit();
+      });
+      this.#entries.set(key, entry);
+    }
+    return entry;
+  }
+
+  /**
+   * @param {Chat} chat
+   * @param {{draft: Draft, stored: Stored}} entry
+   */
+  async #refresh(chat, entry) {
+    const {draft, stored} = entry;
+    const {text, reply_to} = await this.#call('draft', {with: chat.key});
+    const quote = reply_to === draft.quote?.local ? draft.quote : await this.#message(reply_to);
+    if (entry.stored !== stored || draft.sending > 0) return;
+    // The user may have begun to type, and still gets the quote.
+    if (draft.written === stored.text) stored.text = draft.written = text ?? '';
+    draft.quote = quote;
+    stored.replyTo = quote?.local;
+    draft.changed.emit();
+  }
+
+  /**
+   * Returns a message, if it can still be answered.
+   * @param {number | null | undefined} local
+   */
+  async #message(local) {
+    if (!local) return null;
+    const thread = await this.#call('thread', {message: local}).catch(() => undefined);
+    return thread?.messages.find((message) => message.local === local && message.actions.includes('reply')) ?? null;
+  }
+}
+
+/** @param {{draft: Draft, stored: Stored}} entry */
+const isStored = ({draft, stored}) => draft.written === stored.text && draft.quote?.local === stored.replyTo;
