@@ -139,7 +139,10 @@ pub(crate) async fn forward(
     socket::write(stream, request).await.map_err(broken)?;
     loop {
         let reply = tokio::select! {
-            reply = socket::read(stream) => reply.map_err(broken)?,
+            reply = socket::read(stream) => reply.map_err(|error| {
+                let is_unknown = error.get_ref().is_some_and(|cause| cause.is::<serde_json::Error>());
+                if is_unknown { other_version() } else { broken(error) }
+            })?,
             () = output.closed() => return Err(Failure::pipe_closed()),
         };
         match reply {
@@ -158,13 +161,45 @@ pub(crate) async fn forward(
                 socket::write(stream, &answer).await.map_err(broken)?;
             }
             Some(Reply::Done) => return Ok(()),
+            Some(Reply::Failed(failure)) if failure.message.starts_with(socket::UNREADABLE) => {
+                return Err(other_version());
+            }
             Some(Reply::Failed(failure)) => return Err(failure),
             None => return Err(listener_gone("ended before it was done with this")),
         }
     }
 }
 
+/// Returns the failure for a `listen` that does not understand a request, or whose answer is not understood.
+fn other_version() -> Failure {
+    let message =
+        "another version of Posthouse has the vault open, as `listen`, `chat` or the window: restart it";
+    Failure::usage("malformed", message)
+}
+
 /// Returns the failure for a `listen` that has ended.
 pub(crate) fn listener_gone(how: &str) -> Failure {
     Failure::new(Exit::Other, LISTENER_GONE, format!("the running `listen` {how}: run the command again"))
+}
+
+#[cfg(test)]
+mod tests {
+    use posthouse_service::command::Request;
+    use posthouse_service::command::person::PersonCommand;
+    use tokio::io::AsyncWriteExt as _;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_listen_of_another_version_is_to_be_restarted() {
+        let refusal = r#"{"failed":{"code":"malformed","exit":"Usage","message":"cannot read the request: data did not match"}}"#;
+        for reply in [refusal, r#"{"line":{"type":"of-the-future"}}"#] {
+            let (ours, mut theirs) = UnixStream::pair().unwrap();
+            theirs.write_all(format!("{reply}\n").as_bytes()).await.unwrap();
+            let request = TimedRequest::new(Request::Person(PersonCommand::Whoami), Duration::ZERO);
+            let (output, _items) = OutputSender::channel();
+            let failure = forward(&mut BufReader::new(ours), &request, &output).await.unwrap_err();
+            assert!(failure.message.ends_with("restart it"), "{failure}");
+        }
+    }
 }

@@ -66,7 +66,7 @@ async fn serve_connection(stream: UnixStream, vault: VaultConnection) -> std::io
             Ok(None) => return Ok(()),
             Err(error) => {
                 let message =
-                    format!("cannot read the request: {error}; use the posthouse program of this version");
+                    format!("{}: {error}; use the posthouse program of this version", socket::UNREADABLE);
                 return socket::write(&mut write, &Reply::Failed(Failure::usage("malformed", message))).await;
             }
         };

@@ -26,6 +26,8 @@ use serde::{Deserialize, Serialize};
 use tokio::io::{AsyncBufRead, AsyncBufReadExt as _, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use tokio::net::{UnixListener, UnixSocket, UnixStream};
 
+/// Beginning of the failure for a request that cannot be read. Every released version words it so.
+pub(crate) const UNREADABLE: &str = "cannot read the request";
 /// Maximum length of a line, bytes.
 const MAX_LINE: u64 = 4 * 1024 * 1024;
 /// Maximum length of the path of a Unix socket on every system, bytes (macOS has the lowest limit).
