@@ -9,6 +9,9 @@ use crate::output::style::clean;
 /// Returns what a chat is called. A narrow column could cut the address off a name that the person chose, so the address
 /// takes its place.
 pub(crate) fn title(chat: &Chat) -> &str {
+    if chat.is_self {
+        return "Note to self";
+    }
     chat.name.as_ref().map_or("A group without a name", |shown| shown.address.as_ref().unwrap_or(&shown.name))
 }
 
@@ -21,6 +24,15 @@ pub(crate) fn trouble(chat: &Chat) -> Option<String> {
         RoomState::Waiting => "a member has to let this device in, which happens by itself".to_owned(),
         RoomState::Broken => clean(chat.reason.as_deref().unwrap_or("this device cannot read the group now")),
     })
+}
+
+/// Returns why this account cannot write in a chat, however long it waits.
+pub(crate) fn hindrance(chat: &Chat) -> Option<String> {
+    match chat.state {
+        RoomState::Left | RoomState::Removed => trouble(chat),
+        RoomState::Active if !chat.may_write => Some("only admins write here".to_owned()),
+        _ => None,
+    }
 }
 
 /// An entry of the list.

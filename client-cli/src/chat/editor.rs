@@ -12,6 +12,8 @@ pub(crate) struct Editor {
     text: String,
     /// Position of the cursor in the text, bytes.
     cursor: usize,
+    /// What was last cut out.
+    cut: String,
 }
 
 /// Direction of a movement.
@@ -31,7 +33,7 @@ impl Editor {
     /// Returns an editor with the cursor at the end of the text.
     pub(crate) fn new(text: String) -> Self {
         let cursor = text.len();
-        Self { text, cursor }
+        Self { text, cursor, cut: String::new() }
     }
 
     pub(crate) fn text(&self) -> &str {
@@ -80,8 +82,51 @@ impl Editor {
     pub(crate) fn delete(&mut self, step: Step) {
         let target = self.target(step);
         let (start, end) = (target.min(self.cursor), target.max(self.cursor));
-        self.text.replace_range(start..end, "");
-        self.cursor = start;
+        if matches!(step, Step::Back | Step::Forward) {
+            self.text.replace_range(start..end, "");
+            self.cursor = start;
+        } else if start < end {
+            self.cut_range(start..end);
+        } else {
+            // At the edge of a line, the line feed goes, so that repeating the key removes line after line.
+            self.delete(if matches!(step, Step::Home | Step::WordBack) { Step::Back } else { Step::Forward });
+        }
+    }
+
+    /// Cuts the whole text out.
+    pub(crate) fn cut_all(&mut self) {
+        if !self.is_empty() {
+            self.cut_range(0..self.text.len());
+        }
+    }
+
+    /// Cuts a part out: the one before the cursor, or else the last one.
+    pub(crate) fn cut_part(&mut self, part: &str) {
+        if let Some(start) = self.text[..self.cursor].rfind(part).or_else(|| self.text.rfind(part)) {
+            self.cut_range(start..start + part.len());
+        }
+    }
+
+    /// Inserts what was last cut out.
+    pub(crate) fn yank(&mut self) {
+        self.insert(&self.cut.clone());
+    }
+
+    /// Returns the word that ends at the cursor.
+    pub(crate) fn word(&self) -> &str {
+        self.text[..self.cursor].rsplit(char::is_whitespace).next().unwrap_or_default()
+    }
+
+    /// Replaces the word that ends at the cursor.
+    pub(crate) fn replace_word(&mut self, text: &str) {
+        let start = self.cursor - self.word().len();
+        self.text.replace_range(start..self.cursor, text);
+        self.cursor = start + text.len();
+    }
+
+    fn cut_range(&mut self, range: Range<usize>) {
+        self.cursor = range.start;
+        self.cut = self.text.drain(range).collect();
     }
 
     /// Moves the cursor by one row. Returns false if there is no such row.

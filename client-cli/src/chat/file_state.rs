@@ -17,16 +17,12 @@ const PROGRESS_TIME: u64 = 10_000;
 pub(crate) struct Files {
     /// Files for the next message, by chat.
     pub(super) attached: HashMap<String, Vec<PathBuf>>,
-    /// The file that was last refused because it may tell where it was made.
-    pub(super) with_place: Option<PathBuf>,
     /// The last report of a transfer, and until when it is shown.
     pub(super) progress: Option<(Transfer, Millis)>,
     /// Number of jobs that are not answered yet.
     pub(super) running: usize,
     /// Whether the person was told that leaving ends these jobs.
     pub(super) is_warned: bool,
-    /// The message with view-once files that the next press opens.
-    pub(super) to_confirm: Option<u64>,
 }
 
 impl Files {

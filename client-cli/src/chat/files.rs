@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use posthouse_client::{Conversation, Direction, Message, Treatment};
+use posthouse_client::{Conversation, Message, Treatment};
 use posthouse_platform::programs::has_opener;
 use posthouse_service::command::Request;
 use posthouse_service::command::message::MessageCommand;
@@ -11,19 +11,23 @@ use posthouse_service::output::line::Line;
 use posthouse_service::view::chat_key;
 use posthouse_spec::Millis;
 
+use super::content::is_once;
 use super::editor::Editor;
 use super::paths;
-use super::state::{Mode, Sending, State};
-use super::tasks::{FileJob, Purpose};
+use super::question::{Deed, Question};
+use super::state::{About, Mode, Sending, State};
+use super::tasks::{FileJob, PASTED_FILE, Purpose};
 use crate::output::style::clean;
 
 /// Maximum number of names that a completion shows.
 const MAX_NAMES: usize = 20;
+/// Error code: a picture cannot be converted.
+const UNSUITABLE: &str = "file-unsuitable";
 
 impl State {
-    /// Returns the files that Enter sends. A reply and a change have none.
+    /// Returns the files that Enter sends. A change has none.
     pub(super) fn attached(&self) -> &[PathBuf] {
-        let chat = self.chat().filter(|chat| chat.about.is_none());
+        let chat = self.chat().filter(|chat| !matches!(chat.about, Some(About::Edit { .. })));
         let files = chat.and_then(|chat| self.files.attached.get(&chat_key(&chat.with)));
         files.map(Vec::as_slice).unwrap_or_default()
     }
@@ -35,9 +39,9 @@ impl State {
 
     /// Asks for the paths of files.
     pub(super) fn ask_for_files(&mut self, now: Millis) {
-        match self.chat().map(|chat| chat.about.is_some()) {
+        match self.chat().map(|chat| matches!(chat.about, Some(About::Edit { .. }))) {
             None => self.say("open a chat first", now),
-            Some(true) => self.say("a reply or a change cannot have files", now),
+            Some(true) => self.say("a change cannot add files: Esc ends it", now),
             Some(false) => {
                 self.leave_selection();
                 self.mode = Mode::Attach(Editor::default());
@@ -62,9 +66,7 @@ impl State {
         let Mode::Attach(line) = &self.mode else { return };
         match paths::files(line.text(), std::env::home_dir().as_deref()) {
             Ok(files) => {
-                if let Some(attached) = self.attached_mut() {
-                    attached.extend(files);
-                }
+                self.add_files(files);
                 self.note = None;
                 self.mode = Mode::Write;
             }
@@ -79,47 +81,56 @@ impl State {
         }
     }
 
-    /// Returns whether the only attached file was refused because it may tell where it was made.
-    pub(super) fn may_tell_place(&self) -> bool {
-        matches!(self.attached(), [file] if Some(file) == self.files.with_place.as_ref())
-    }
-
-    /// Takes the answer to the question whether this file is sent unchanged.
-    pub(super) fn answer_unchanged(&mut self, is_yes: bool, now: Millis) {
-        self.mode = Mode::Write;
-        self.note = None;
-        if is_yes && self.may_tell_place() {
-            self.send(Treatment::Original, now);
-        } else {
-            self.say("nothing was sent. Esc removes the file", now);
-        }
-    }
-
-    /// Says how to go on with files that were refused because one may tell where it was made.
-    ///
-    /// The question waits for Enter, because a letter that is typed meanwhile must not answer it. An album is not offered,
-    /// because its other files would keep their places, too.
-    fn refused_for_place(&mut self, paths: &[PathBuf], failure: &Failure, now: Millis) {
-        if let [file] = paths {
-            self.files.with_place = Some(file.clone());
-            self.say("not sent: it may tell where it was made. Enter offers to send it unchanged", now);
-        } else {
-            self.say(format!("not sent. Attach this one alone: {}", clean(&failure.message)), now);
+    /// Attaches files to the next message of the open chat.
+    pub(super) fn add_files(&mut self, files: Vec<PathBuf>) {
+        if let Some(attached) = self.attached_mut() {
+            attached.extend(files);
         }
     }
 
     /// Sends the attached files of the open chat.
-    pub(super) fn send_files(&mut self, with: Conversation, caption: &str, treatment: Treatment) {
-        self.files.with_place = None;
+    pub(super) fn send_files(
+        &mut self,
+        with: Conversation,
+        caption: &str,
+        reply_to: Option<u64>,
+        treatment: Treatment,
+    ) {
         let paths = self.attached_mut().map(std::mem::take).unwrap_or_default();
         let caption = caption.trim().to_owned();
-        let mut command = MessageCommand::send(chat_key(&with), vec![caption.clone()]);
-        if let MessageCommand::Send { files, original, .. } = &mut command {
-            *original = treatment == Treatment::Original;
+        let mut command = MessageCommand::send(chat_key(&with), vec![caption.clone()]).replying_to(reply_to);
+        if let MessageCommand::Send { files, original, as_file, .. } = &mut command {
+            (*original, *as_file) = (treatment == Treatment::Original, treatment == Treatment::AsFile);
             files.clone_from(&paths);
         }
         self.sending.push(Sending { with: with.clone(), text: pending(&caption, &paths), about: None });
-        self.start_job(FileJob::Send { with, caption, paths }, command);
+        self.start_job(FileJob::Send { with, caption, paths, reply_to, treatment }, command);
+    }
+
+    /// Sends a text to the open chat, as a file.
+    pub(super) fn send_as_file(&mut self, text: String) {
+        let Some(chat) = self.chat_mut() else { return };
+        let with = chat.with.clone();
+        let command = MessageCommand::send(chat_key(&with), Vec::new()).replying_to(chat.reply_to());
+        chat.about.take_if(|_| chat.input.is_empty());
+        self.sending.push(Sending { with: with.clone(), text: format!("[{PASTED_FILE}]"), about: None });
+        self.start_job(FileJob::SendText { with, text }, command);
+        self.show_latest();
+    }
+
+    /// Opens the files of a message with the programs of this machine.
+    pub(super) fn open_files(&mut self, message: u64) {
+        self.start_job(FileJob::Open, save(message));
+    }
+
+    /// Asks whether files are opened that can be seen only once.
+    pub(super) fn ask_to_open_once(&mut self, message: &Message, now: Millis) {
+        if has_opener() {
+            let question = Question::grave("This can be seen only once.");
+            self.mode = Mode::Ask(question.or("Open it now", Deed::OpenFiles(message.local)).or_cancel());
+        } else {
+            self.say("this can be seen only once, and no program here opens files: use another device", now);
+        }
     }
 
     /// Saves the files of a message in the folder for downloads.
@@ -129,20 +140,7 @@ impl State {
         } else if is_once(message) {
             self.say("this is to be seen once: o opens it", now);
         } else {
-            self.start_job(FileJob::Save, save(message));
-        }
-    }
-
-    /// Opens the files of a message with the programs of this machine.
-    pub(super) fn open_files(&mut self, message: &Message, now: Millis) {
-        let is_confirmed = self.files.to_confirm.take() == Some(message.local);
-        if !is_once(message) || is_confirmed {
-            self.start_job(FileJob::Open, save(message));
-        } else if has_opener() {
-            self.files.to_confirm = Some(message.local);
-            self.say("this can be seen only once: Enter and o once more open it", now);
-        } else {
-            self.say("this can be seen only once, and no program here opens files: use another device", now);
+            self.start_job(FileJob::Save, save(message.local));
         }
     }
 
@@ -159,27 +157,26 @@ impl State {
             self.files.progress = None;
             self.say(clean(&failure.message), now);
         }
+        // A message that has failed is in the chat, and can be sent again from there.
+        let refusal = done.clone().err().filter(|_| !lines.iter().any(|line| matches!(line, Line::Sent(_))));
         match job {
-            FileJob::Send { with, caption, paths } => {
-                let text = pending(&caption, &paths);
-                if let Some(place) =
-                    self.sending.iter().position(|sent| sent.with == with && sent.text == text)
-                {
-                    self.sending.remove(place);
-                }
-                // A message that has failed is in the chat, and can be sent again from there.
-                if done.is_ok() || lines.iter().any(|line| matches!(line, Line::Sent(_))) {
-                    self.reload_chat(with.clone());
-                } else {
+            FileJob::Send { with, caption, paths, reply_to, treatment } => {
+                self.end_pending(&with, &pending(&caption, &paths));
+                if let Some(failure) = refusal {
                     self.files.attached.entry(chat_key(&with)).or_default().extend(paths.clone());
                     if !caption.is_empty() {
-                        self.text_stored(&with, &caption, done.clone(), now);
+                        self.text_stored(&with, &caption, done, now);
                     }
-                    if let Err(failure) = &done
-                        && failure.code == MAY_TELL_PLACE
-                    {
-                        self.refused_for_place(&paths, failure, now);
+                    if let Some(chat) = self.chat_mut().filter(|chat| chat.with == with) {
+                        chat.about = chat.about.take().or(reply_to.map(About::Reply));
+                        self.offer_another_way(&paths, treatment, &failure, now);
                     }
+                }
+            }
+            FileJob::SendText { with, text } => {
+                self.end_pending(&with, &format!("[{PASTED_FILE}]"));
+                if refusal.is_some() {
+                    self.text_stored(&with, &text, done, now);
                 }
             }
             FileJob::Save if done.is_ok() => self.say(format!("saved {}", saved(lines)), now),
@@ -187,6 +184,40 @@ impl State {
             FileJob::Save | FileJob::Open => {}
         }
         self.reload_messages();
+    }
+
+    fn end_pending(&mut self, with: &Conversation, text: &str) {
+        if let Some(place) = self.sending.iter().position(|sent| sent.with == *with && sent.text == text) {
+            self.sending.remove(place);
+        }
+        self.reload_chat(with.clone());
+    }
+
+    /// Asks whether refused files are sent in another way, if there is one.
+    ///
+    /// An album is not offered unchanged, because its other files would keep their places, too.
+    fn offer_another_way(&mut self, paths: &[PathBuf], tried: Treatment, failure: &Failure, now: Millis) {
+        let question = match (failure.code.as_str(), paths) {
+            (MAY_TELL_PLACE, [_]) => Question::grave(format!(
+                "{} may tell where it was made, and that cannot be removed.",
+                names(paths)
+            ))
+            .or("Send it unchanged, with its place", Deed::Send(Treatment::Original)),
+            (MAY_TELL_PLACE, _) => {
+                return self
+                    .say(format!("not sent. Attach this one alone: {}", clean(&failure.message)), now);
+            }
+            (UNSUITABLE, _) if tried == Treatment::Standard => {
+                let label = if paths.len() == 1 { "Send it as a file" } else { "Send all as files" };
+                Question::offer(clean(&failure.message)).or(label, Deed::Send(Treatment::AsFile))
+            }
+            _ => return,
+        };
+        // The answer must apply to the refused files, and to no others.
+        if matches!(self.mode, Mode::Write) && self.attached() == paths {
+            self.note = None;
+            self.mode = Mode::Ask(question.or_cancel());
+        }
     }
 
     /// Ends the screen. If that would end a job or an upload, it only says so the first time.
@@ -198,11 +229,6 @@ impl State {
             self.is_over = true;
         }
     }
-}
-
-/// Returns whether opening the files of a message deletes it.
-fn is_once(message: &Message) -> bool {
-    message.direction == Direction::In && message.files.iter().any(|file| file.once)
 }
 
 /// Returns the names of files on one line.
@@ -218,8 +244,8 @@ fn pending(caption: &str, paths: &[PathBuf]) -> String {
 }
 
 /// Returns the command that saves the files of a message. The task chooses the folder.
-fn save(message: &Message) -> MessageCommand {
-    MessageCommand::Save { message: message.local, file: None, to: None }
+fn save(message: u64) -> MessageCommand {
+    MessageCommand::Save { message, file: None, to: None }
 }
 
 /// Returns which files were saved, and where.

@@ -1,50 +1,27 @@
 //! What keys, the mouse and pasted text do.
 
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
-use posthouse_client::{Conversation, Direction, Treatment, legible};
+use posthouse_client::{Conversation, legible};
 use posthouse_service::command::Request;
 use posthouse_service::command::emoji;
 use posthouse_service::command::history::HistoryCommand;
 use posthouse_service::command::message::MessageCommand;
-use posthouse_service::command::person::PersonCommand;
-use posthouse_service::output::line::Line;
-use posthouse_service::view::{MessageAction, MessageView, chat_key};
+use posthouse_service::view::chat_key;
 use posthouse_spec::Millis;
-use posthouse_spec::room::RoomKind;
 
-use super::chats::{EntryKey, new_address, trouble};
+use super::chats::{EntryKey, new_address};
+use super::commands;
 use super::editor::{Editor, Step};
 use super::messages::Load;
-use super::state::{About, Mode, Open, OpenChat, Search, State};
-use super::tasks::{Purpose, Task};
+use super::question::Deed;
+use super::state::{About, Errand, Mode, Open, Page, Search, State};
+use super::tasks::Purpose;
 use super::view::{self, Hit};
-use crate::output::text;
 
 /// Rows by which the mouse wheel scrolls.
 const WHEEL_ROWS: isize = 3;
 /// Maximum number of found messages.
 const MAX_FOUND: u64 = 100;
-
-/// The keys, as the help shows them: at most 75 columns and 20 rows, so that they fit on most screens.
-pub(crate) const HELP: &str = "\
-Enter              send
-Alt+Enter          begin a new line
-:rose:             an emoji, by its name
-Ctrl+O             attach files: type their paths, or drop them there;
-                   the text that you write is their caption
-Up                 select a message; Enter then offers to reply, react,
-                   edit, delete, star, pin and vote, to open (o) or
-                   save (w) its files, and to try again (t) if it failed
-PageUp, PageDown   scroll, as the mouse wheel does
-
-Tab                go to another chat, or to somebody new: type a name or
-                   an address
-Alt+Up, Alt+Down   previous and next chat
-Alt+A              next chat with new messages
-Ctrl+F             search in this chat; once more: in all chats
-Ctrl+Q             leave; what you have begun to write stays
-
-Groups are made with `posthouse room create`, also while this runs.";
 
 impl State {
     /// Takes an event of the terminal.
@@ -79,9 +56,13 @@ impl State {
             return;
         }
         match key.code {
-            KeyCode::F(1) => {
-                self.mode = Mode::Page { title: "Keys".to_owned(), text: HELP.to_owned(), top: 0 };
+            KeyCode::F(1) => self.show_page(Page::Help),
+            KeyCode::F(3) if self.is_group() => self.show_page(Page::Members),
+            KeyCode::Char('l') if control => self.errands.push(Errand::Repaint),
+            KeyCode::Char('z') if control && self.files.status().is_some() => {
+                self.say("files are still being sent or saved: Ctrl+Z works afterwards", now);
             }
+            KeyCode::Char('z') if control => self.errands.push(Errand::Suspend),
             KeyCode::Char('f') if control => self.search_key(),
             KeyCode::Char('o') if control => self.ask_for_files(now),
             KeyCode::Up if alt => self.neighbour(true),
@@ -95,105 +76,168 @@ impl State {
                 Mode::Write => self.write_key(key, now),
                 Mode::Select => self.select_key(key, now),
                 Mode::Act => self.act_key(key, now),
-                Mode::Choose { .. } => self.choose_key(key),
+                Mode::Choose { .. } => self.choose_key(key, now),
                 Mode::Search(_) => self.searching_key(key),
                 Mode::React { .. } => self.react_key(key, now),
                 Mode::Attach(_) => self.attach_key(key, now),
-                Mode::Confirm { .. } => self.confirm_key(key, now),
-                Mode::Unchanged => self.answer_unchanged(matches!(key.code, KeyCode::Char('y' | 'Y')), now),
-                Mode::Page { .. } => match key.code {
-                    KeyCode::Up => self.scroll(-1),
-                    KeyCode::Down => self.scroll(1),
+                Mode::Ask(_) => self.ask_key(key, now),
+                Mode::Page { page, .. } => match (key.code, page) {
+                    (KeyCode::Up, _) => self.scroll(-1),
+                    (KeyCode::Down, _) => self.scroll(1),
+                    (KeyCode::Char('c'), Page::Text { copy: Some(text), .. }) => {
+                        self.carry_out(Deed::Copy(text.clone()), now)
+                    }
+                    (KeyCode::Char('/'), _) => {
+                        self.back();
+                        self.on_key(key, now);
+                    }
                     _ => self.back(),
                 },
             },
         }
+        if !matches!(self.mode, Mode::Write | Mode::React { .. }) {
+            self.suggestions = None;
+        }
     }
 
     /// Returns to the chat, or to the list if none is open.
-    fn back(&mut self) {
+    pub(super) fn back(&mut self) {
         if let Some(chat) = self.chat_mut() {
             chat.messages.selected = None;
         }
-        self.mode = match self.open {
-            Open::Nothing => Mode::Choose { filter: Editor::default(), selected: None },
-            _ => Mode::Write,
-        };
-        self.keep_selection();
+        match self.open {
+            Open::Nothing => self.choose(None),
+            _ => self.mode = Mode::Write,
+        }
     }
 
-    /// Offers the list of chats.
-    fn choose(&mut self) {
-        self.mode = Mode::Choose { filter: Editor::default(), selected: None };
+    /// Offers the list of chats, to open one or to forward a message to it.
+    pub(super) fn choose(&mut self, forward: Option<u64>) {
+        self.mode = Mode::Choose { filter: Editor::default(), selected: None, forward };
         self.keep_selection();
     }
 
     fn write_key(&mut self, key: KeyEvent, now: Millis) {
-        if key.code == KeyCode::Tab {
-            return self.choose();
+        if matches!(self.open, Open::Request(..)) {
+            return self.request_key(key, now);
         }
-        if let Open::Request(request) = &self.open {
-            let (alias, is_direct) = (request.alias.clone(), request.kind == RoomKind::Direct);
-            let command = match key.code {
-                KeyCode::Char('a') if is_direct => {
-                    self.run(
-                        Purpose::Action,
-                        Request::Person(PersonCommand::Accept { alias: alias.clone() }),
-                    );
-                    return self.open_chat(Conversation::With(alias));
-                }
-                // The group appears in the list.
-                KeyCode::Char('a') => PersonCommand::Accept { alias },
-                KeyCode::Char('b') => PersonCommand::Block { alias },
-                KeyCode::Char('r') => PersonCommand::Reject { alias: Some(alias), all: false },
-                _ => return,
-            };
-            self.open = Open::Nothing;
-            self.back();
-            return self.run(Purpose::Action, Request::Person(command));
-        }
-        if key.code == KeyCode::Esc && !self.attached().is_empty() {
-            return self.detach();
-        }
-        if key.code == KeyCode::Enter && key.modifiers.is_empty() && self.may_tell_place() {
-            self.mode = Mode::Unchanged;
+        if self.suggestion_key(key, now) {
             return;
         }
         let width = view::input_width(self);
         let Some(chat) = self.chat_mut() else { return };
         match key.code {
+            KeyCode::Tab if chat.input.word().starts_with(['@', '/']) => {
+                self.say("nothing here begins like that", now)
+            }
+            KeyCode::Tab => self.choose(None),
             KeyCode::Enter if key.modifiers.intersects(KeyModifiers::ALT | KeyModifiers::SHIFT) => {
                 chat.input.insert("\n");
+                self.typed(now);
             }
-            KeyCode::Char('j') if key.modifiers.contains(KeyModifiers::CONTROL) => chat.input.insert("\n"),
-            KeyCode::Enter => return self.send(Treatment::Standard, now),
+            KeyCode::Enter => self.submit(now),
             KeyCode::Up => {
                 if !chat.input.move_row(false, width) && chat.input.is_empty() && chat.messages.select(true) {
                     self.mode = Mode::Select;
                     view::show_selection(self);
                 }
-                return;
             }
             KeyCode::Down => {
                 chat.input.move_row(true, width);
-                return;
             }
-            KeyCode::Esc => match chat.about.take() {
-                Some(About::Edit { before, .. }) => chat.input = Editor::new(before),
-                _ => {
-                    chat.messages.anchor = None;
-                    return;
-                }
-            },
+            KeyCode::Esc => self.escape(now),
             _ => {
                 let before = chat.input.text().len();
-                edit(&mut chat.input, key);
-                if chat.input.text().len() == before {
-                    return;
+                match key.code {
+                    KeyCode::Char('j') if key.modifiers.contains(KeyModifiers::CONTROL) => {
+                        chat.input.insert("\n")
+                    }
+                    _ => edit(&mut chat.input, key),
                 }
+                if chat.input.text().len() == before { self.suggestions = None } else { self.typed(now) }
             }
         }
-        self.typed(now);
+    }
+
+    /// Takes one step back: removes a file, ends a reply or a change, scrolls to the end, or leaves a thread.
+    fn escape(&mut self, now: Millis) {
+        if !self.attached().is_empty() {
+            return self.detach();
+        }
+        let Some(chat) = self.chat_mut() else { return };
+        match chat.about.take() {
+            Some(About::Edit { before, .. }) => {
+                chat.input = Editor::new(before);
+                self.typed(now);
+            }
+            Some(About::Reply(_)) => self.typed(now),
+            None if chat.messages.thread.is_some() && chat.messages.anchor.is_none() => {
+                self.show_thread(None)
+            }
+            None => self.show_latest(),
+        }
+    }
+
+    /// Passes a key to the suggestions. Returns false if it is not meant for them.
+    fn suggestion_key(&mut self, key: KeyEvent, now: Millis) -> bool {
+        let Some(suggestions) = &mut self.suggestions else { return false };
+        match key.code {
+            KeyCode::Up | KeyCode::BackTab => suggestions.step(true),
+            KeyCode::Down => suggestions.step(false),
+            KeyCode::Tab => self.complete(now),
+            KeyCode::Enter if suggestions.selected.is_some() => self.complete(now),
+            KeyCode::Esc => self.suggestions = None,
+            _ => return false,
+        }
+        true
+    }
+
+    fn request_key(&mut self, key: KeyEvent, now: Millis) {
+        let Open::Request(_, question) = &mut self.open else { return };
+        match (key.code, question.chosen()) {
+            (KeyCode::Tab | KeyCode::Esc, _) => self.choose(None),
+            (KeyCode::Up | KeyCode::Down, _) => question.step(key.code == KeyCode::Up),
+            (KeyCode::Enter, Some(deed)) => self.carry_out(deed, now),
+            _ => {
+                // Enter at the end of a typed text must not decide.
+                question.selected = None;
+                self.say("you can write after you accept: Down, then Enter", now);
+            }
+        }
+    }
+
+    fn ask_key(&mut self, key: KeyEvent, now: Millis) {
+        let Mode::Ask(question) = &mut self.mode else { return };
+        let chosen = question.chosen();
+        match key.code {
+            KeyCode::Up | KeyCode::BackTab => return question.step(true),
+            KeyCode::Down | KeyCode::Tab => return question.step(false),
+            KeyCode::Enter if chosen.is_none() => return,
+            _ => {}
+        }
+        if self.chat().is_some_and(|chat| chat.messages.selected.is_some()) {
+            self.mode = Mode::Select
+        } else {
+            self.back()
+        }
+        match (key.code, chosen) {
+            (KeyCode::Enter, Some(deed)) => self.carry_out(deed, now),
+            (KeyCode::Esc, _) => {}
+            // Whoever goes on typing writes a text.
+            _ => self.on_key(key, now),
+        }
+    }
+
+    fn act_key(&mut self, key: KeyEvent, now: Millis) {
+        let Some(message) = self.chat().and_then(|chat| chat.messages.selection()).cloned() else {
+            return self.back();
+        };
+        match key.code {
+            KeyCode::Char(letter) if (key.modifiers - KeyModifiers::SHIFT).is_empty() => {
+                self.act(letter, message, now)
+            }
+            _ => self.mode = Mode::Select,
+        }
     }
 
     fn select_key(&mut self, key: KeyEvent, now: Millis) {
@@ -219,103 +263,6 @@ impl State {
         }
     }
 
-    fn act_key(&mut self, key: KeyEvent, now: Millis) {
-        let selected = self.chat().and_then(|chat| chat.messages.selection());
-        let Some(message) = selected.cloned() else { return self.back() };
-        if let Some(action) = action_of(key.code).filter(|action| !self.allows(*action, &message)) {
-            return self.refuse(action, &message, now);
-        }
-        let for_everybody = [MessageAction::Delete, MessageAction::Moderate];
-        let here = !for_everybody.iter().any(|action| self.allows(*action, &message));
-        let Some(chat) = self.chat_mut() else { return };
-        let local = message.local;
-        let is_own = message.direction == Direction::Out;
-        let act = |command| Task { purpose: Purpose::Action, request: Request::Message(command) };
-        match key.code {
-            KeyCode::Char('r') => {
-                end_edit(chat);
-                chat.about = Some(About::Reply(local));
-                self.leave_selection();
-            }
-            KeyCode::Char('e') => {
-                end_edit(chat);
-                let before = chat.input.take();
-                chat.input = Editor::new(message.message.text.unwrap_or_default());
-                chat.about = Some(About::Edit { message: local, before });
-                self.leave_selection();
-            }
-            KeyCode::Char('d') => {
-                let question = match (here, is_own) {
-                    (true, _) => "Delete this message here?",
-                    (false, true) => "Delete your message for everybody?",
-                    (false, false) => "Delete this message, which is not yours, for everybody?",
-                };
-                let task = Box::new(act(MessageCommand::Delete { message: local, here }));
-                self.mode = Mode::Confirm { question: question.to_owned(), task };
-            }
-            KeyCode::Char('+') => {
-                self.mode = Mode::React { message: local, reaction: Editor::default() };
-            }
-            KeyCode::Char('s') => {
-                self.run_task(act(MessageCommand::Star { message: local, off: message.starred }));
-                self.leave_selection();
-            }
-            KeyCode::Char('p') => {
-                self.run_task(act(MessageCommand::Pin { message: local, off: message.pinned }));
-                self.leave_selection();
-            }
-            KeyCode::Char('i') => {
-                let about = text::plain(&Line::Message(Box::new(message)));
-                if is_own {
-                    let receipts = HistoryCommand::Receipts { message: local, wait: false, offline: true };
-                    self.run(Purpose::Receipts(about), Request::History(receipts));
-                } else {
-                    self.mode = Mode::Page { title: "This message".to_owned(), text: about, top: 0 };
-                }
-            }
-            KeyCode::Char('o') => {
-                // The first press shows the whole text of a long message, and opens no file.
-                let expands = view::is_cut(&message) && !chat.messages.expanded.remove(&local);
-                if expands {
-                    chat.messages.expanded.insert(local);
-                }
-                self.mode = Mode::Select;
-                view::show_selection(self);
-                if !expands && !message.files.is_empty() {
-                    self.open_files(&message, now);
-                }
-            }
-            KeyCode::Char('w') => {
-                self.save_files(&message, now);
-                self.mode = Mode::Select;
-            }
-            KeyCode::Char('t') => {
-                self.run_task(act(MessageCommand::Retry { message: local }));
-                self.leave_selection();
-            }
-            KeyCode::Char(digit @ '1'..='9') => {
-                let option = u64::from(digit).saturating_sub(u64::from('0'));
-                self.run_task(act(MessageCommand::Vote {
-                    message: local,
-                    option: Some(option),
-                    take_back: false,
-                }));
-                self.leave_selection();
-            }
-            _ => self.mode = Mode::Select,
-        }
-    }
-
-    /// Says why an action on a message is not possible.
-    fn refuse(&mut self, action: MessageAction, message: &MessageView, now: Millis) {
-        let trouble = self.chat().and_then(|open| self.list.find(&open.with)).and_then(trouble);
-        let why = match action {
-            MessageAction::Edit if message.direction == Direction::In => "only its author can edit a message",
-            _ => "that is not possible with this message",
-        };
-        self.say(trouble.unwrap_or_else(|| why.to_owned()), now);
-    }
-
     pub(super) fn leave_selection(&mut self) {
         if let Some(chat) = self.chat_mut() {
             chat.messages.selected = None;
@@ -326,9 +273,12 @@ impl State {
 
     fn react_key(&mut self, key: KeyEvent, now: Millis) {
         let Mode::React { message, reaction } = &mut self.mode else { return };
-        match key.code {
-            KeyCode::Enter => {
-                let (message, typed) = (*message, reaction.text().trim().to_owned());
+        match (key.code, &mut self.suggestions) {
+            (KeyCode::Up | KeyCode::Down, Some(suggestions)) => suggestions.step(key.code == KeyCode::Up),
+            (KeyCode::Enter, suggestions) | (KeyCode::Tab, suggestions @ Some(_)) => {
+                let typed =
+                    suggestions.as_ref().map_or(reaction.text().trim(), |suggestions| suggestions.word());
+                let (message, typed) = (*message, typed.to_owned());
                 let take_back = typed.is_empty();
                 let reaction = match emoji::reaction(&typed) {
                     _ if take_back => None,
@@ -339,8 +289,11 @@ impl State {
                 self.run(Purpose::Action, Request::Message(command));
                 self.mode = Mode::Select;
             }
-            KeyCode::Esc => self.mode = Mode::Select,
-            _ => edit(reaction, key),
+            (KeyCode::Esc, _) => self.mode = Mode::Select,
+            _ => {
+                edit(reaction, key);
+                self.suggest();
+            }
         }
     }
 
@@ -354,29 +307,25 @@ impl State {
         }
     }
 
-    fn confirm_key(&mut self, key: KeyEvent, now: Millis) {
-        let Mode::Confirm { task, .. } = &self.mode else { return };
-        if let KeyCode::Char('y' | 'Y') = key.code {
-            let task = (**task).clone();
-            self.run_task(task);
-        } else {
-            self.say("nothing was changed", now);
-        }
-        self.leave_selection();
-    }
-
-    fn choose_key(&mut self, key: KeyEvent) {
-        let Mode::Choose { filter, selected } = &mut self.mode else { return };
+    fn choose_key(&mut self, key: KeyEvent, now: Millis) {
+        let Mode::Choose { filter, selected, forward } = &mut self.mode else { return };
         let keys: Vec<EntryKey> = self.list.entries(filter.text()).map(|entry| entry.key()).collect();
         let place = keys.iter().position(|key| Some(key) == selected.as_ref()).unwrap_or_default();
         match key.code {
             KeyCode::Up => *selected = keys.get(place.saturating_sub(1)).cloned(),
             KeyCode::Down => *selected = keys.get(place + 1).or(keys.last()).cloned(),
-            KeyCode::Enter => match (keys.get(place).cloned(), new_address(filter.text())) {
-                (Some(entry), _) => self.open_entry(entry),
-                (None, Some(alias)) => self.open_chat(Conversation::With(alias)),
-                (None, None) => {}
-            },
+            KeyCode::Enter if filter.text().starts_with('/') => {
+                let text = filter.text().to_owned();
+                self.command_in_list(&text, now);
+            }
+            KeyCode::Enter => {
+                let new = new_address(filter.text()).map(|alias| EntryKey::Chat(Conversation::With(alias)));
+                match (keys.get(place).cloned().or(new), *forward) {
+                    (Some(EntryKey::Chat(with)), Some(message)) => self.ask_to_forward(message, &with),
+                    (Some(entry), None) => self.open_entry(entry),
+                    _ => {}
+                }
+            }
             KeyCode::Esc if !filter.is_empty() => {
                 *filter = Editor::default();
                 self.keep_selection();
@@ -387,6 +336,19 @@ impl State {
                 *selected = None;
                 self.keep_selection();
             }
+        }
+    }
+
+    /// Runs a command that was typed into the list, where somebody without a chat makes or joins a group.
+    fn command_in_list(&mut self, text: &str, now: Millis) {
+        let found = commands::split(text).and_then(|(name, typed)| Some((commands::find(name)?, typed)));
+        let Some((command, typed)) = found else {
+            return self.say("that is no command. /help lists them", now);
+        };
+        self.back();
+        if let Err(why) = self.command(command, typed, now) {
+            self.mode = Mode::Choose { filter: Editor::new(text.to_owned()), selected: None, forward: None };
+            self.say(why, now);
         }
     }
 
@@ -440,7 +402,7 @@ impl State {
 
     /// Opens a chat at a message.
     fn jump(&mut self, with: &Conversation, message: u64) {
-        if self.chat().is_none_or(|chat| chat.with != *with) {
+        if self.chat().is_none_or(|chat| chat.with != *with || chat.messages.thread.is_some()) {
             self.open_chat(with.clone());
         }
         self.load(Load::From(message));
@@ -470,23 +432,19 @@ impl State {
         if let Some(question) = self.passphrase.as_mut().filter(|question| question.letters().is_some()) {
             return question.push(text.trim_end_matches('\n'));
         }
-        if matches!(self.mode, Mode::Select) {
+        if matches!(self.mode, Mode::Select | Mode::Ask(_)) && self.chat().is_some() {
             self.leave_selection();
         }
         let text = legible(text);
         match &mut self.mode {
-            Mode::Write => {
-                let Some(chat) = self.chat_mut() else { return };
-                chat.input.insert(&text);
-                self.typed(now);
-            }
+            Mode::Write => self.paste_into_input(text, now),
             Mode::Choose { filter: line, .. } | Mode::React { reaction: line, .. } => {
                 line.insert(text.trim());
                 self.keep_selection();
             }
             Mode::Search(search) => search.words.insert(text.trim()),
             Mode::Attach(line) => line.insert(&text.replace('\n', " ")),
-            Mode::Select | Mode::Act | Mode::Confirm { .. } | Mode::Unchanged | Mode::Page { .. } => {}
+            Mode::Select | Mode::Act | Mode::Ask(_) | Mode::Page { .. } => {}
         }
     }
 
@@ -494,7 +452,7 @@ impl State {
     fn neighbour(&mut self, back: bool) {
         let open = match &self.open {
             Open::Chat(chat) => Some(EntryKey::Chat(chat.with.clone())),
-            Open::Request(request) => Some(EntryKey::Request(request.room)),
+            Open::Request(request, _) => Some(EntryKey::Request(request.room)),
             Open::Nothing => None,
         };
         let keys: Vec<EntryKey> = self.list.entries("").map(|entry| entry.key()).collect();
@@ -554,27 +512,6 @@ impl State {
     }
 }
 
-/// Returns the action of a key, if the selected message may not allow it.
-fn action_of(key: KeyCode) -> Option<MessageAction> {
-    Some(match key.as_char()? {
-        'r' => MessageAction::Reply,
-        '+' => MessageAction::React,
-        'e' => MessageAction::Edit,
-        's' => MessageAction::Star,
-        'p' => MessageAction::Pin,
-        't' => MessageAction::Retry,
-        '1'..='9' => MessageAction::Vote,
-        _ => return None,
-    })
-}
-
-/// Gives up the change of a message. The text from before returns.
-fn end_edit(chat: &mut OpenChat) {
-    if let Some(About::Edit { before, .. }) = chat.about.take() {
-        chat.input = Editor::new(before);
-    }
-}
-
 /// Applies an editing key: the ones of a text field, and those of a shell.
 fn edit(editor: &mut Editor, key: KeyEvent) {
     let control = key.modifiers.contains(KeyModifiers::CONTROL);
@@ -595,6 +532,8 @@ fn edit(editor: &mut Editor, key: KeyEvent) {
         KeyCode::Char('w') if control => editor.delete(Step::WordBack),
         KeyCode::Char('u') if control => editor.delete(Step::Home),
         KeyCode::Char('k') if control => editor.delete(Step::End),
+        KeyCode::Char('x') if control => editor.cut_all(),
+        KeyCode::Char('y') if control => editor.yank(),
         KeyCode::Char('d') if control => editor.delete(Step::Forward),
         KeyCode::Char('b') if word => editor.step(Step::WordBack),
         KeyCode::Char('f') if word => editor.step(Step::WordForward),

@@ -48,7 +48,9 @@ pub(crate) struct Messages {
     pub(crate) anchor: Option<Anchor>,
     /// The message that keys act on.
     pub(crate) selected: Option<u64>,
-    /// Long messages that are shown whole.
+    /// The message whose thread is shown, in place of the whole chat.
+    pub(crate) thread: Option<u64>,
+    /// Messages that are shown whole, although they are long or have spoilers.
     pub(crate) expanded: HashSet<u64>,
     /// First message that was unread when the chat was opened.
     pub(crate) first_unread: Option<u64>,
@@ -67,6 +69,9 @@ pub(crate) struct Messages {
 impl Messages {
     /// Returns the command that loads messages.
     pub(crate) fn command(&self, with: String, load: Load) -> HistoryCommand {
+        if let Some(message) = self.thread {
+            return HistoryCommand::Thread { message, mark_read: false };
+        }
         let lowest = self.list.iter().map(|message| message.local).min();
         let highest = self.list.iter().map(|message| message.local).max();
         let loaded = (self.list.len() as u64).max(PAGE);
@@ -100,7 +105,7 @@ impl Messages {
 
     /// Takes loaded messages.
     pub(crate) fn take(&mut self, load: Load, loaded: Vec<MessageView>) {
-        let is_full = loaded.len() as u64 >= PAGE;
+        let is_full = self.thread.is_none() && loaded.len() as u64 >= PAGE;
         match load {
             Load::Latest => {
                 self.has_earlier = is_full;
@@ -175,6 +180,14 @@ impl Messages {
         };
         self.selected = next.map(|next| self.list[next].local);
         next.is_some()
+    }
+
+    /// Shows all of a message, or hides a part of it again.
+    pub(crate) fn toggle(&mut self, message: u64) {
+        if !self.expanded.remove(&message) {
+            self.expanded.insert(message);
+        }
+        self.is_selection_new = true;
     }
 
     /// Marks the messages of others as read, and returns them.

@@ -1,18 +1,36 @@
 //! `chat`: a full-screen client on the live connection.
 //!
-//! [`state`] holds what is shown, and is changed by keys ([`keys`]), by events of the vault, and by the answers of commands, which
-//! [`tasks`] runs in the background. [`view`] draws it, and [`terminal`] owns the terminal. The vault is open here or in a
-//! running `listen`, and other commands go on working beside it.
+//! [`state`] holds what is shown. It is changed by [`keys`], by [`events`] of the vault, and by the [`answers`] of commands,
+//! which [`tasks`] runs in the background. Keys lead to [`compose`] for the input, [`slash`] for the [`commands`], [`actions`]
+//! for a selected message, and [`deeds`] for the answer to a [`question`].
+//!
+//! [`view`] draws the state on a [`canvas`], [`paint`] turns that into escape sequences, and [`terminal`] owns the terminal.
+//! The vault is open here or in a running `listen`, and other commands go on working beside it.
 
+mod actions;
+mod answers;
+mod canvas;
 mod chats;
+mod commands;
+mod completion;
+mod compose;
+mod content;
+mod deeds;
 mod editor;
+mod events;
 mod file_state;
 mod files;
 mod keys;
 mod messages;
+mod paint;
 mod passphrase;
 mod paths;
+mod pictures;
+mod question;
+mod slash;
 mod state;
+mod suggestions;
+mod suspension;
 mod tasks;
 pub(crate) mod terminal;
 #[cfg(test)]
@@ -26,6 +44,7 @@ use clap::Args;
 use crossterm::event::{Event, EventStream};
 use futures::StreamExt as _;
 use posthouse_client::{Profile, Unlock};
+use posthouse_service::command::values::PictureChoice;
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::channel::{OutputItem, OutputSender};
 use posthouse_service::output::line::Line;
@@ -40,11 +59,13 @@ use tokio_util::task::AbortOnDropHandle;
 use zeroize::Zeroizing;
 
 use self::passphrase::Passphrase;
-use self::state::State;
+use self::state::{Errand, State};
+use self::suspension::Suspension;
 use self::tasks::{Answer, TaskRunner};
-use self::terminal::{Notify, Screen};
+use self::terminal::{Notify, Screen, ScreenOptions};
 use crate::options::GlobalOptions;
 use crate::output::Output;
+use crate::output::picture::protocol::Protocol;
 use crate::output::style::now;
 use crate::{unlock, vault};
 
@@ -61,7 +82,7 @@ const MAX_SLEEP: Duration = Duration::from_secs(60);
 #[derive(Debug, Args)]
 #[command(
     after_help = "Examples:\n  posthouse chat\n  posthouse chat bob@b.example\n  posthouse chat Garden --notify desktop\n\n\
-F1 shows the keys. Shift and the mouse select text, as everywhere in a terminal."
+F1 shows the keys and the commands. Shift and the mouse select text, as everywhere in a terminal."
 )]
 pub(crate) struct ChatArgs {
     /// The chat to open: a person, or the name of a room or a person.
@@ -73,6 +94,9 @@ pub(crate) struct ChatArgs {
     /// Leaves the mouse to the terminal.
     #[arg(long)]
     no_mouse: bool,
+    /// How pictures are shown.
+    #[arg(long, value_enum, default_value = "auto", value_name = "FORM")]
+    pictures: PictureChoice,
 }
 
 /// A question for the passphrase of the vault.
@@ -94,6 +118,10 @@ pub(crate) async fn run(
     let (publish, connection) = watch::channel(None);
     let end = CancellationToken::new();
     let keeper = vault::keeper(profile, global, VaultChannels { publish, events, end: end.clone() });
+    let suspension = Suspension::default();
+    let has_colours = output.has_colours();
+    let is_plain = args.pictures == PictureChoice::Auto && !has_colours;
+    let pictures = if is_plain { Protocol::None } else { Protocol::detect(args.pictures) };
     let is_shown = AtomicBool::new(false);
     let (questions, asked) = mpsc::channel::<Question>(1);
     // Before the screen is shown the terminal asks, afterwards the screen.
@@ -112,18 +140,30 @@ pub(crate) async fn run(
             return Ok(Vec::new());
         }
         is_shown.store(true, Ordering::Relaxed);
-        let screen = Screen::open(output.has_colours(), !args.no_mouse, args.notify)?;
+        let screen = Screen::open(ScreenOptions {
+            has_colours,
+            has_mouse: !args.no_mouse,
+            notify: args.notify,
+            pictures,
+        })?;
         let wanted = Some(args.with.join(" ")).filter(|with| !with.trim().is_empty());
-        let state = State::new(wanted, screen.size()?);
-        Box::pin(show(screen, state, connection, profile, Inputs { received, asked, stop, end: end.clone() }))
-            .await
+        let mut state = State::new(wanted, terminal::size()?);
+        state.pictures.are_shown = pictures != Protocol::None;
+        Box::pin(show(
+            screen,
+            state,
+            connection,
+            profile,
+            Inputs { received, asked, stop, end: end.clone(), suspension: &suspension },
+        ))
+        .await
     };
     let screen = async {
         let shown = screen.await;
         end.cancel();
         shown
     };
-    let (kept, shown) = tokio::join!(Box::pin(keeper.run(ask)), screen);
+    let (kept, shown) = tokio::join!(Box::pin(suspension.keep(keeper, ask)), screen);
     for (with, text) in shown? {
         let message = format!("this text to {with} was not sent, and is not stored:\n{text}");
         output.line(&Line::Warning { code: "not-stored".to_owned(), message })?;
@@ -132,12 +172,13 @@ pub(crate) async fn run(
 }
 
 /// What changes the screen, besides the terminal.
-struct Inputs {
+struct Inputs<'a> {
     received: Receiver<OutputItem>,
     asked: Receiver<Question>,
     stop: CancellationToken,
     /// Cancelled when the vault is closed.
     end: CancellationToken,
+    suspension: &'a Suspension,
 }
 
 /// Runs the screen. Returns texts that could not be stored, with their chats.
@@ -146,7 +187,7 @@ async fn show(
     mut state: State,
     connection: watch::Receiver<Option<VaultConnection>>,
     profile: &Profile,
-    mut inputs: Inputs,
+    mut inputs: Inputs<'_>,
 ) -> Result<Vec<(String, String)>, Failure> {
     let (mut tasks, mut answers) = TaskRunner::new(connection, profile.clone());
     let (sender, mut keys) = mpsc::channel(PENDING_KEYS);
@@ -156,10 +197,7 @@ async fn show(
         Failure::new(Exit::Other, "signals", format!("cannot listen for signals: {error}"))
     })?;
     let drawn = loop {
-        state.take_tasks().into_iter().for_each(|task| tasks.start(task));
-        if let Some(who) = state.take_news() {
-            screen.announce(&who);
-        }
+        dispatch(&mut state, &mut tasks, &mut screen, inputs.suspension);
         if state.is_over {
             break Ok(());
         }
@@ -177,6 +215,10 @@ async fn show(
             Some(reply) = inputs.asked.recv() => {
                 state.passphrase = Some(Passphrase::new(reply));
             }
+            () = inputs.suspension.resumed() => match screen.take() {
+                Ok(size) => state.size = size,
+                Err(failure) => break Err(failure),
+            },
             () = sleep(wait.unwrap_or(MAX_SLEEP).min(MAX_SLEEP)) => {}
             () = inputs.stop.cancelled() => break Ok(()),
             () = inputs.end.cancelled() => break Ok(()),
@@ -211,6 +253,28 @@ async fn show(
     let _ = timeout(STORE_TIMEOUT, stored).await;
     drawn?;
     Ok(state.into_unsaved())
+}
+
+/// Starts what the state has asked for.
+fn dispatch(state: &mut State, tasks: &mut TaskRunner, screen: &mut Screen, suspension: &Suspension) {
+    state.take_tasks().into_iter().for_each(|task| tasks.start(task));
+    if let Some(who) = state.take_news() {
+        screen.announce(&who);
+    }
+    for errand in std::mem::take(&mut state.errands) {
+        match errand {
+            Errand::Copy(text) => terminal::copy(&text),
+            Errand::OpenLink(link) => tasks.open_link(link),
+            Errand::Repaint => screen.forget(),
+            Errand::Suspend if !screen.is_taken() => {}
+            // What was sent is stored first. Its answer leads here again.
+            Errand::Suspend if tasks.has_changes() => state.errands.push(errand),
+            Errand::Suspend => {
+                screen.give_back();
+                suspension.begin();
+            }
+        }
+    }
 }
 
 /// Forwards events of the terminal until it is gone.

@@ -39,6 +39,13 @@ pub(super) fn files(line: &str, home: Option<&Path>) -> Result<Vec<PathBuf>, Str
     paths.iter().map(PathBuf::as_path).map(checked).collect()
 }
 
+/// Returns the files that a text names, if it consists of whole paths, as a terminal pastes them for dropped files.
+pub(super) fn dropped(text: &str, home: Option<&Path>) -> Option<Vec<PathBuf>> {
+    let start = text.trim_start().trim_start_matches(['\'', '"']);
+    let is_path = ["/", "~/", "file://"].iter().any(|root| start.starts_with(root));
+    is_path.then(|| files(text, home).ok())?
+}
+
 /// Completes the last path of a line. Hidden files fit only if their dot is typed.
 pub(super) fn complete(line: &str, home: Option<&Path>) -> Completion {
     // The added letter continues the last word, or begins a new one behind a space.

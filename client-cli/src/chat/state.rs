@@ -2,34 +2,31 @@
 
 use std::collections::HashMap;
 
-use posthouse_client::{
-    Conversation, MessageKind, Request as ContactRequest, Treatment, TypingUpdate, Whoami, folded_name,
-};
+use posthouse_client::{Conversation, Request as ContactRequest, RoomMember, Whoami};
 use posthouse_service::command::Request;
 use posthouse_service::command::conversation::ConversationCommand;
 use posthouse_service::command::history::HistoryCommand;
-use posthouse_service::command::message::MessageCommand;
 use posthouse_service::command::person::PersonCommand;
-use posthouse_service::failure::{Exit, Failure};
+use posthouse_service::command::room::{GroupCommand, RoomCommand};
 use posthouse_service::output::line::Line;
 use posthouse_service::view::{Chat, MessageAction, MessageView, chat_key};
-use posthouse_spec::{Millis, RoomId};
+use posthouse_spec::{Alias, Millis};
 
-use super::chats::{Chats, EntryKey, new_address, title};
+use super::chats::{Chats, EntryKey};
 use super::editor::Editor;
 use super::file_state::Files;
 use super::messages::{Load, Messages};
 use super::passphrase::Passphrase;
-use super::tasks::{Answer, Purpose, Task};
+use super::pictures::Pictures;
+use super::question::{Decision, Deed, Question};
+use super::suggestions::Suggestions;
+use super::tasks::{Purpose, Task};
 use crate::output::style::clean;
-use crate::output::text;
 
 /// Fewest columns with which the list stands beside the chat.
 pub(crate) const WIDE: u16 = 70;
 /// Time after a change until an unfinished text is stored, milliseconds.
 const DRAFT_DELAY: u64 = 1000;
-/// Interval at which others are told that this person is typing, milliseconds.
-const TYPING_INTERVAL: u64 = 3000;
 /// Time for which a note is shown, milliseconds.
 const NOTE_TIME: u64 = 8000;
 /// Time after which the next key removes a note, milliseconds.
@@ -47,19 +44,62 @@ pub(crate) enum Mode {
     /// Letters act on the selected message.
     Act,
     /// Keys choose a chat. The text filters the list. Without a selection, the first entry is chosen.
-    Choose { filter: Editor, selected: Option<EntryKey> },
+    Choose {
+        filter: Editor,
+        selected: Option<EntryKey>,
+        /// The message that goes to the chosen chat. Without it, that chat is opened.
+        forward: Option<u64>,
+    },
     /// Keys write words to search for, and choose a found message.
     Search(Search),
     /// Keys write a reaction to a message.
     React { message: u64, reaction: Editor },
     /// Keys write the paths of files to attach.
     Attach(Editor),
-    /// A question, and the command that a yes runs.
-    Confirm { question: String, task: Box<Task> },
-    /// The question whether the attached file is sent unchanged, with the place where it was made.
-    Unchanged,
+    /// The arrows choose the answer to a question.
+    Ask(Question),
     /// A page to read, and its first row that is shown.
-    Page { title: String, text: String, top: usize },
+    Page { page: Page, top: usize },
+}
+
+/// What a page shows.
+#[derive(Debug)]
+pub(crate) enum Page {
+    /// The keys and the commands.
+    Help,
+    /// The people of the open group.
+    Members,
+    /// A text, and the part of it that a key copies.
+    Text { title: String, text: String, copy: Option<String> },
+}
+
+impl Page {
+    /// Returns the page with what is known of a message.
+    pub(crate) fn message(text: String) -> Self {
+        Self::Text { title: "This message".to_owned(), text, copy: None }
+    }
+}
+
+/// Something that only the program around the screen can do.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Errand {
+    /// Puts a text on the clipboard.
+    Copy(String),
+    OpenLink(String),
+    /// Draws everything again.
+    Repaint,
+    /// Returns to the shell until `fg`.
+    Suspend,
+}
+
+/// What is known of the people of a group.
+#[derive(Debug, Default)]
+pub(crate) struct Group {
+    pub(crate) description: String,
+    /// Owners first.
+    pub(crate) members: Vec<RoomMember>,
+    /// Who asks to be let in.
+    pub(crate) applicants: Vec<Alias>,
 }
 
 /// A search.
@@ -91,16 +131,27 @@ pub(crate) struct OpenChat {
     pub(crate) messages: Messages,
     pub(crate) input: Editor,
     pub(crate) about: Option<About>,
+    pub(crate) group: Group,
     /// Who is typing, and until when that holds.
     pub(crate) typing: Vec<(String, Millis)>,
     /// When others were last told that this person is typing.
-    told_typing: Option<Millis>,
+    pub(super) told_typing: Option<Millis>,
     /// When the input was changed, if the vault does not have it yet.
-    changed: Option<Millis>,
+    pub(super) changed: Option<Millis>,
     /// Whether the input was written here, and not only read from the vault.
-    is_typed: bool,
-    /// The draft that this screen has stored.
-    stored: String,
+    pub(super) is_typed: bool,
+    /// The draft that this screen has read or stored last.
+    pub(super) stored: String,
+}
+
+impl OpenChat {
+    /// Returns the message that the next one answers.
+    pub(crate) fn reply_to(&self) -> Option<u64> {
+        match self.about {
+            Some(About::Reply(message)) => Some(message),
+            _ => self.messages.thread.map(|any| self.messages.list.first().map_or(any, |first| first.local)),
+        }
+    }
 }
 
 /// What stands in the main part of the screen.
@@ -108,7 +159,8 @@ pub(crate) struct OpenChat {
 pub(crate) enum Open {
     Nothing,
     Chat(Box<OpenChat>),
-    Request(Box<ContactRequest>),
+    /// A contact request, and its possible answers.
+    Request(Box<ContactRequest>, Question),
 }
 
 /// State of the connection to the relay.
@@ -134,6 +186,8 @@ pub(crate) struct State {
     pub(crate) connection: Connection,
     pub(crate) list: Chats,
     pub(crate) is_listed: bool,
+    /// Why the chats cannot be listed.
+    pub(crate) list_failure: Option<String>,
     pub(crate) open: Open,
     pub(crate) mode: Mode,
     /// The vault is closed, and its passphrase is needed.
@@ -141,6 +195,9 @@ pub(crate) struct State {
     /// Texts that are not in the vault yet.
     pub(crate) sending: Vec<Sending>,
     pub(crate) files: Files,
+    pub(crate) pictures: Pictures,
+    pub(crate) suggestions: Option<Suggestions>,
+    pub(crate) errands: Vec<Errand>,
     /// A short text about what has just happened, and when it was shown.
     pub(crate) note: Option<(String, Millis)>,
     /// Whether the terminal has the focus. True where it does not say.
@@ -149,20 +206,20 @@ pub(crate) struct State {
     pub(crate) size: (u16, u16),
     pub(crate) is_over: bool,
     /// A text that looks like a command. The same text is sent if Enter is pressed again.
-    doubted: Option<String>,
+    pub(super) doubted: Option<String>,
     /// The chat to open first, as it was typed.
-    wanted: Option<String>,
+    pub(super) wanted: Option<String>,
     /// Unfinished texts that the vault does not have, by chat.
-    unsaved: HashMap<String, String>,
-    /// Unfinished replies and changes of chats that are not open.
-    parked: HashMap<String, (String, About)>,
+    pub(super) unsaved: HashMap<String, String>,
+    /// Unfinished changes of chats that are not open.
+    pub(super) parked: HashMap<String, (String, About)>,
     /// Chats that have changed, and are read next.
     changed: Vec<Conversation>,
     /// Whether changed chats are being read.
-    is_reading_chats: bool,
+    pub(super) is_reading_chats: bool,
     tasks: Vec<Task>,
     /// Who has written, for a notification.
-    news: Option<String>,
+    pub(super) news: Option<String>,
 }
 
 impl State {
@@ -173,11 +230,15 @@ impl State {
             connection: Connection::Connecting,
             list: Chats::default(),
             is_listed: false,
+            list_failure: None,
             open: Open::Nothing,
-            mode: Mode::Choose { filter: Editor::default(), selected: None },
+            mode: Mode::Choose { filter: Editor::default(), selected: None, forward: None },
             passphrase: None,
             sending: Vec::new(),
             files: Files::default(),
+            pictures: Pictures::default(),
+            suggestions: None,
+            errands: Vec::new(),
             note: None,
             has_focus: true,
             size,
@@ -215,7 +276,49 @@ impl State {
     }
 
     pub(super) fn say(&mut self, text: impl Into<String>, now: Millis) {
-        self.note = Some((text.into(), now));
+        self.note = Some((text.into(), now)).filter(|(text, _)| !text.is_empty());
+    }
+
+    /// Shows a warning, unless the screen shows the same anyway.
+    pub(super) fn warn(&mut self, line: &Line, now: Millis) {
+        if let Line::Warning { code, message } = line
+            && !SHOWN_ANYWAY.contains(&code.as_str())
+        {
+            self.say(clean(message), now);
+        }
+    }
+
+    pub(super) fn show_page(&mut self, page: Page) {
+        self.mode = Mode::Page { page, top: 0 };
+    }
+
+    /// Returns the entry of the list for the open chat.
+    pub(super) fn listed(&self) -> Option<&Chat> {
+        self.list.find(&self.chat()?.with)
+    }
+
+    /// Reads the people of the open chat again, if it is a group.
+    pub(super) fn reload_group(&mut self) {
+        let Some(with @ Conversation::Room(_)) = self.chat().map(|chat| chat.with.clone()) else { return };
+        let show = GroupCommand::Show { room: chat_key(&with), offline: true };
+        self.run(Purpose::Members(with), Request::Room(RoomCommand::Group(show)));
+    }
+
+    /// Shows a message with all answers to it, or else the whole chat again.
+    pub(super) fn show_thread(&mut self, thread: Option<u64>) {
+        let Some(chat) = self.chat_mut() else { return };
+        chat.messages = Messages { thread, request: chat.messages.request, ..Messages::default() };
+        self.mode = Mode::Write;
+        self.load(Load::Latest);
+    }
+
+    /// Scrolls to the end of the open chat.
+    pub(super) fn show_latest(&mut self) {
+        let Some(chat) = self.chat_mut() else { return };
+        (chat.messages.selected, chat.messages.anchor) = (None, None);
+        if std::mem::take(&mut chat.messages.has_later) {
+            self.load(Load::Latest);
+        }
     }
 
     /// Removes a note that has been there long enough to be read.
@@ -237,7 +340,7 @@ impl State {
         }
     }
 
-    fn reload_list(&mut self) {
+    pub(super) fn reload_list(&mut self) {
         self.run(Purpose::Chats, chats_request(&[]));
         self.run(Purpose::Requests, Request::Person(PersonCommand::Requests { offline: true }));
     }
@@ -250,7 +353,7 @@ impl State {
         self.read_changed_chats();
     }
 
-    fn read_changed_chats(&mut self) {
+    pub(super) fn read_changed_chats(&mut self) {
         if !self.is_reading_chats && !self.changed.is_empty() {
             self.is_reading_chats = true;
             let changed = std::mem::take(&mut self.changed);
@@ -259,40 +362,34 @@ impl State {
         }
     }
 
-    fn show_changed_chats(&mut self, asked: &[Conversation], chats: Vec<Chat>) {
-        let open_rooms = |state: &Self| Some(state.list.find(&state.chat()?.with)?.rooms.len());
-        let before = open_rooms(self);
-        self.list.update(asked, chats);
-        // Events of a new room came before it was known to belong to the open chat.
-        if open_rooms(self) != before {
-            self.reload_messages();
-        }
-    }
-
     /// Returns whether an action on a message of the open chat is possible.
     pub(super) fn allows(&self, action: MessageAction, message: &MessageView) -> bool {
-        self.chat()
-            .and_then(|open| self.list.find(&open.with))
-            .is_some_and(|chat| chat.allows(action, message))
+        self.listed().is_some_and(|chat| chat.allows(action, message))
     }
 
     /// Opens a chat, and stores the text that was begun in the one before.
     pub(crate) fn open_chat(&mut self, with: Conversation) {
         self.close_chat();
-        self.list.add(&with);
+        if self.list.find(&with).is_none() {
+            self.list.add(&with);
+            self.reload_chat(with.clone());
+        }
         let address = chat_key(&with);
         let draft = self.list.find(&with).map(|chat| chat.draft.clone()).unwrap_or_default();
         let draft = self.unsaved.get(&address).cloned().unwrap_or(draft);
         let (text, about) = match self.parked.remove(&address) {
             Some((text, about)) => (text, Some(about)),
-            None => (draft, None),
+            None => (draft, self.list.find(&with).and_then(|chat| chat.draft_reply_to).map(About::Reply)),
         };
-        let is_typed = about.is_some() || self.unsaved.contains_key(&address);
+        let is_typed = matches!(about, Some(About::Edit { .. })) || self.unsaved.contains_key(&address);
+        self.pictures.clear();
+        self.suggestions = None;
         self.open = Open::Chat(Box::new(OpenChat {
             with,
             messages: Messages::default(),
             input: Editor::new(text),
             about,
+            group: Group::default(),
             typing: Vec::new(),
             told_typing: None,
             changed: None,
@@ -306,6 +403,7 @@ impl State {
             self.run(Purpose::ReadDraft(with), Request::Conversation(draft));
         }
         self.load(Load::Latest);
+        self.reload_group();
     }
 
     /// Opens an entry of the list.
@@ -316,52 +414,17 @@ impl State {
                 let request = self.list.requests.iter().find(|request| request.room == room).cloned();
                 if let Some(request) = request {
                     self.close_chat();
-                    self.open = Open::Request(Box::new(request));
+                    let request = Box::new(request);
+                    let decide = |decision| Deed::Decide(request.clone(), decision);
+                    let question = Question::grave("What they wrote is shown after you accept.")
+                        .or("Accept", decide(Decision::Accept))
+                        .or("Reject: they are not told, and may ask again", decide(Decision::Reject))
+                        .or("Block: what they wrote is lost", decide(Decision::Block));
+                    self.open = Open::Request(request, question);
                     self.mode = Mode::Write;
                 }
             }
         }
-    }
-
-    /// Stores the unfinished text of the open chat.
-    pub(crate) fn close_chat(&mut self) {
-        let Some(chat) = self.chat_mut() else { return };
-        let (address, text) = (chat_key(&chat.with), chat.input.text().to_owned());
-        let about = chat.about.take();
-        if let Some(About::Edit { before, .. }) = &about {
-            chat.input = Editor::new(before.clone());
-        }
-        // Whatever was typed here is stored again: another window may have ended the draft meanwhile.
-        if chat.is_typed && !chat.input.is_empty() {
-            (chat.changed, chat.stored) = (Some(Millis(0)), String::new());
-        }
-        if let Some(about) = about.filter(|_| !text.trim().is_empty()) {
-            self.parked.insert(address, (text, about));
-        }
-        self.store_draft();
-    }
-
-    fn store_draft(&mut self) {
-        let Some(chat) = self.chat_mut() else { return };
-        if chat.changed.take().is_none() {
-            return;
-        }
-        // While a message is edited, the draft is the text from before.
-        let text = match &chat.about {
-            Some(About::Edit { before, .. }) => before.clone(),
-            _ => chat.input.text().to_owned(),
-        };
-        if chat.stored == text {
-            return;
-        }
-        chat.stored.clone_from(&text);
-        let (with, address) = (chat.with.clone(), chat_key(&chat.with));
-        if let Some(listed) = self.list.find_mut(&with) {
-            listed.draft.clone_from(&text);
-        }
-        self.unsaved.insert(address.clone(), text.clone());
-        let draft = ConversationCommand::Draft { with: address, text: Some(text), reply_to: None };
-        self.run(Purpose::Draft(with), Request::Conversation(draft));
     }
 
     /// Loads messages of the open chat. A change while they are loaded loads them again.
@@ -386,72 +449,8 @@ impl State {
         }
     }
 
-    /// Notes that the input has changed, and tells the others of the chat.
-    pub(super) fn typed(&mut self, now: Millis) {
-        self.doubted = None;
-        let Some(chat) = self.chat_mut() else { return };
-        chat.changed = chat.changed.or(Some(now));
-        chat.is_typed = true;
-        let is_empty = chat.input.is_empty();
-        let is_due = chat.told_typing.is_none_or(|told| now >= told.after(TYPING_INTERVAL));
-        if (is_empty && chat.told_typing.is_none()) || (!is_empty && !is_due) {
-            return;
-        }
-        chat.told_typing = (!is_empty).then_some(now);
-        let typing = ConversationCommand::Typing { with: chat_key(&chat.with), stop: is_empty };
-        self.run(Purpose::Quiet, Request::Conversation(typing));
-    }
-
-    /// Sends the text of the input, and the attached files. A text that looks like a command is sent when Enter is pressed again.
-    pub(super) fn send(&mut self, treatment: Treatment, now: Millis) {
-        let doubted = self.doubted.take();
-        let has_files = !self.attached().is_empty();
-        let Some(chat) = self.chat_mut() else { return };
-        if chat.input.text().trim().is_empty() && !has_files {
-            return;
-        }
-        if is_like_command(chat.input.text()) && doubted.as_deref() != Some(chat.input.text()) {
-            let text = chat.input.text().to_owned();
-            let word = clean(text.split_whitespace().next().unwrap_or_default());
-            self.doubted = Some(text);
-            self.say(format!("{word} is no command here. F1 shows the keys; Enter sends it as a text"), now);
-            return;
-        }
-        let text = chat.input.take();
-        let to = chat_key(&chat.with);
-        let about = chat.about.take();
-        let command = match &about {
-            None => MessageCommand::send(to, vec![text.clone()]),
-            Some(About::Reply(message)) => {
-                MessageCommand::Reply { message: *message, text: Some(text.clone()), files: Vec::new() }
-            }
-            Some(About::Edit { message, before }) => {
-                chat.input = Editor::new(before.clone());
-                MessageCommand::Edit { message: *message, text: text.clone() }
-            }
-        };
-        chat.told_typing = None;
-        chat.messages.anchor = None;
-        chat.messages.selected = None;
-        chat.messages.first_unread = None;
-        // The draft that this screen has stored ends with the text.
-        chat.changed = (!chat.stored.is_empty()).then_some(Millis(0));
-        let is_away = std::mem::take(&mut chat.messages.has_later);
-        let with = chat.with.clone();
-        self.store_draft();
-        if has_files {
-            self.send_files(with, &text, treatment);
-        } else {
-            self.sending.push(Sending { with: with.clone(), text: text.clone(), about });
-            self.run(Purpose::Text(with, text), Request::Message(command));
-        }
-        if is_away {
-            self.load(Load::Latest);
-        }
-    }
-
     /// Returns whether a person sees the last messages of the open chat.
-    fn is_reading(&self) -> bool {
+    pub(super) fn is_reading(&self) -> bool {
         let is_covered = match &self.mode {
             Mode::Page { .. } => true,
             Mode::Search(search) => search.found.is_some(),
@@ -470,9 +469,9 @@ impl State {
         }
         let Some(chat) = self.chat_mut().filter(|chat| chat.messages.is_loaded) else { return };
         let (with, locals) = (chat.with.clone(), chat.messages.take_unread());
-        let has_earlier = chat.messages.has_earlier;
+        let is_part = chat.messages.has_earlier || chat.messages.thread.is_some();
         let Some(listed) = self.list.find_mut(&with) else { return };
-        listed.unread = if has_earlier { listed.unread.saturating_sub(locals.len() as u64) } else { 0 };
+        listed.unread = if is_part { listed.unread.saturating_sub(locals.len() as u64) } else { 0 };
         if std::mem::take(&mut listed.marked_unread) {
             let unread = ConversationCommand::Unread { with: chat_key(&with), off: true };
             self.run(Purpose::Quiet, Request::Conversation(unread));
@@ -482,307 +481,14 @@ impl State {
         }
     }
 
-    /// Takes an event of the vault.
-    pub(crate) fn on_line(&mut self, line: Line, now: Millis) {
-        match line {
-            Line::Connected { .. } => self.connection = Connection::Connecting,
-            Line::CaughtUp => {
-                self.connection = Connection::Connected;
-                self.reload_list();
-                self.reload_messages();
-            }
-            Line::Disconnected { reason, .. } => {
-                if self.connection != Connection::Disconnected {
-                    self.say(format!("offline: {}. What you write goes out later", clean(&reason)), now);
-                }
-                self.connection = Connection::Disconnected;
-            }
-            Line::Message(message) => self.receive(&message, now),
-            Line::Marked(marked) => self.reload_if_open(marked.message.room),
-            Line::Disappeared { .. } => self.reload_messages(),
-            Line::Delivery(delivery) => {
-                // The first message of a chat comes before its room.
-                let is_shown = self.chat().is_some_and(|chat| chat.messages.index(delivery.local).is_some());
-                if is_shown || self.is_open(delivery.room) {
-                    self.reload_messages();
-                }
-                if let Some(room) = delivery.room {
-                    self.reload_chat(Conversation::Room(room));
-                }
-            }
-            Line::Transfer(transfer) => self.files.report(transfer, now),
-            Line::Receipt(receipt) => self.reload_if_open(Some(receipt.room)),
-            Line::Typing(typing) => self.receive_typing(&typing, now),
-            Line::Presence(presence) => {
-                let with = presence.alias.map(Conversation::With);
-                if let Some(with) = with.filter(|with| self.list.find(with).is_some()) {
-                    self.reload_chat(with);
-                }
-            }
-            Line::RoomChanged { room, .. } => {
-                self.reload_chat(Conversation::Room(room));
-                self.reload_if_open(Some(room));
-            }
-            Line::Request(request) => {
-                self.news = Some(format!("{} asks to talk", request.alias));
-                let requests = PersonCommand::Requests { offline: true };
-                self.run(Purpose::Requests, Request::Person(requests));
-            }
-            Line::Notice(notice) => self.say(clean(&notice.detail), now),
-            Line::Warning { message, code } if !SHOWN_ANYWAY.contains(&code.as_str()) => {
-                self.say(clean(&message), now);
-            }
-            _ => {}
-        }
-    }
-
-    fn receive(&mut self, message: &MessageView, now: Millis) {
-        let is_open = self.chat().is_some_and(|open| message.chat.as_ref() == Some(&open.with));
-        if let Some(with) = &message.chat {
-            self.reload_chat(with.clone());
-        }
-        if is_open {
-            if let Some(chat) = self.chat_mut() {
-                chat.typing.clear();
-            }
-            self.reload_messages();
-        }
-        let is_loud = message.muted_until.is_none_or(|until| until <= now) || message.mentioned;
-        if message.unread && is_loud && message.kind != MessageKind::Room && !(is_open && self.is_reading()) {
-            let sender = message.shown_sender().map(|name| name.to_string());
-            let room = message.room_name.as_deref().map(|name| format!(" in {}", clean(name)));
-            self.news = Some(format!("{}{}", sender.unwrap_or_default(), room.unwrap_or_default()));
-        }
-    }
-
-    fn receive_typing(&mut self, typing: &TypingUpdate, now: Millis) {
-        if !self.is_open(Some(typing.room)) {
-            return;
-        }
-        let who = typing.alias.as_ref().map_or_else(|| typing.account.to_string(), ToString::to_string);
-        if let Some(chat) = self.chat_mut() {
-            chat.typing.retain(|(typist, _)| *typist != who);
-            if typing.typing {
-                chat.typing.push((who, now.after(typing.for_ms)));
-            }
-        }
-    }
-
-    /// Returns whether a room belongs to the open chat.
-    fn is_open(&self, room: Option<RoomId>) -> bool {
-        let listed = self.chat().and_then(|open| self.list.find(&open.with));
-        listed.zip(room).is_some_and(|(chat, room)| chat.rooms.contains(&room))
-    }
-
-    fn reload_if_open(&mut self, room: Option<RoomId>) {
-        if self.is_open(room) {
-            self.reload_messages();
-        }
-    }
-
-    /// Takes the answer to a task.
-    pub(crate) fn on_answer(&mut self, answer: Answer, now: Millis) {
-        let Answer { purpose, lines, done } = answer;
-        for line in &lines {
-            if let Line::Warning { code, message } = line
-                && !SHOWN_ANYWAY.contains(&code.as_str())
-            {
-                self.say(clean(message), now);
-            }
-        }
-        match purpose {
-            Purpose::Identity => {
-                self.identity = lines.into_iter().find_map(identity).or(self.identity.take())
-            }
-            // The list stays as it was if it cannot be read.
-            Purpose::Chats if done.is_ok() => {
-                self.list.chats = lines.into_iter().filter_map(chat).collect();
-                if let Some(with) = self.chat().map(|chat| chat.with.clone()) {
-                    self.list.add(&with);
-                }
-                self.is_listed = true;
-                self.open_wanted(now);
-                self.keep_selection();
-            }
-            Purpose::Requests if done.is_ok() => {
-                self.list.requests = lines.into_iter().filter_map(request).collect();
-                self.keep_selection();
-            }
-            Purpose::Chats => {
-                if let Err(failure) = done {
-                    self.say(failure.message, now);
-                }
-            }
-            Purpose::Requests | Purpose::Quiet => {}
-            Purpose::Changed(asked) => {
-                if done.is_ok() {
-                    self.show_changed_chats(&asked, lines.into_iter().filter_map(chat).collect());
-                }
-                self.is_reading_chats = false;
-                self.read_changed_chats();
-            }
-            Purpose::Read(with) => self.reload_chat(with),
-            Purpose::Messages { with, load, number } => {
-                self.show_messages(&with, load, number, lines, done, now);
-            }
-            Purpose::Search => self.show_found(lines, done, now),
-            Purpose::Receipts(about) => {
-                let receipts: Vec<String> = lines.iter().map(text::plain).collect();
-                let (title, text) =
-                    ("This message".to_owned(), format!("{about}\n\n{}", receipts.join("\n")));
-                match done {
-                    Ok(()) => self.mode = Mode::Page { title, text, top: 0 },
-                    Err(failure) => self.say(failure.message, now),
-                }
-            }
-            Purpose::Text(with, text) => self.text_stored(&with, &text, done, now),
-            Purpose::Files(job) => self.job_done(job, &lines, done, now),
-            Purpose::Action => {
-                if let Err(failure) = done {
-                    self.say(failure.message, now);
-                }
-                self.reload_list();
-                self.reload_messages();
-            }
-            Purpose::ReadDraft(with) => {
-                let stored = lines.into_iter().find_map(draft);
-                let unsaved = self.unsaved.contains_key(&chat_key(&with));
-                let open = self.chat_mut().filter(|chat| chat.with == with && !chat.is_typed && !unsaved);
-                if let (Some(chat), Some(stored)) = (open, stored) {
-                    chat.input = Editor::new(stored);
-                }
-            }
-            Purpose::Draft(with) => {
-                let address = chat_key(&with);
-                let stored = lines.into_iter().find_map(draft);
-                if done.is_ok() && self.unsaved.get(&address) == stored.as_ref() {
-                    self.unsaved.remove(&address);
-                    // A read that began before this may have brought the earlier draft back.
-                    self.reload_chat(with);
-                }
-            }
-        }
-    }
-
-    pub(super) fn text_stored(
-        &mut self,
-        with: &Conversation,
-        text: &str,
-        done: Result<(), Failure>,
-        now: Millis,
-    ) {
-        let place = self.sending.iter().position(|sending| sending.with == *with && sending.text == text);
-        let about = place.map(|place| self.sending.remove(place)).and_then(|sending| sending.about);
-        let Err(failure) = done else {
-            self.reload_chat(with.clone());
-            return self.reload_messages();
-        };
-        let is_over = self.is_over;
-        match self.chat_mut().filter(|chat| chat.with == *with && !is_over) {
-            Some(chat) => {
-                let rest = chat.input.take();
-                match about {
-                    // The text returns to what it was about, and what stood in the input stays behind it.
-                    Some(About::Edit { message, .. }) => {
-                        chat.input = Editor::new(text.to_owned());
-                        chat.about = Some(About::Edit { message, before: rest });
-                    }
-                    about => {
-                        let gap = if rest.is_empty() { "" } else { "\n" };
-                        chat.input = Editor::new(format!("{text}{gap}{rest}"));
-                        chat.about = about.or(chat.about.take());
-                    }
-                }
-                (chat.changed, chat.is_typed) = (Some(now), true);
-            }
-            None => {
-                let unsaved = self.unsaved.entry(chat_key(with)).or_default();
-                let gap = if unsaved.is_empty() { "" } else { "\n" };
-                *unsaved = format!("{text}{gap}{unsaved}");
-            }
-        }
-        self.say(failure.message, now);
-        self.reload_messages();
-    }
-
-    fn show_messages(
-        &mut self,
-        with: &Conversation,
-        load: Load,
-        number: u64,
-        lines: Vec<Line>,
-        done: Result<(), Failure>,
-        now: Millis,
-    ) {
-        let is_meant = |chat: &&mut OpenChat| chat.with == *with && chat.messages.request == number;
-        let Some(chat) = self.chat_mut().filter(is_meant) else { return };
-        chat.messages.is_loading = false;
-        // A new chat has no messages.
-        let is_new = matches!(&done, Err(failure) if failure.exit == Exit::NotFound);
-        let failure = done.err().filter(|_| !is_new);
-        if failure.is_none() {
-            chat.messages.take(load, lines.into_iter().filter_map(message).collect());
-        }
-        let is_stale = chat.messages.is_stale;
-        if let Some(failure) = failure {
-            self.say(failure.message, now);
-        }
-        if let Load::From(_) = load {
-            // What was said before the found message is shown above it.
-            self.load(Load::Earlier);
-        } else if is_stale {
-            self.reload_messages();
-        }
-    }
-
-    fn show_found(&mut self, lines: Vec<Line>, done: Result<(), Failure>, now: Millis) {
-        if let Err(failure) = done {
-            self.say(failure.message, now);
-        }
-        if let Mode::Search(search) = &mut self.mode {
-            search.found = Some(lines.into_iter().filter_map(message).collect());
-            search.selected = 0;
-        }
-    }
-
     /// Selects the first entry of the list, unless a selected one is still there. So Enter opens what was seen, also when the
     /// order changes.
     pub(super) fn keep_selection(&mut self) {
-        let Mode::Choose { filter, selected } = &mut self.mode else { return };
+        let Mode::Choose { filter, selected, .. } = &mut self.mode else { return };
         let keys: Vec<EntryKey> = self.list.entries(filter.text()).map(|entry| entry.key()).collect();
         if selected.as_ref().is_none_or(|selected| !keys.contains(selected)) {
             *selected = keys.into_iter().next();
         }
-    }
-
-    /// Opens the chat that was named on the command line, or shows which ones it may be.
-    fn open_wanted(&mut self, now: Millis) {
-        let Some(wanted) = self.wanted.take() else { return };
-        let found: Vec<Conversation> = match new_address(&wanted) {
-            Some(alias) => vec![Conversation::With(alias)],
-            None => {
-                let called = self.list.chats.iter().filter(|chat| is_called(chat, &wanted));
-                called.map(|chat| chat.with.clone()).collect()
-            }
-        };
-        let mut found = found.into_iter();
-        match (found.next(), found.next()) {
-            (Some(with), None) => self.open_chat(with),
-            _ => {
-                if self.list.entries(&wanted).next().is_none() {
-                    self.say(format!("there is no chat called {}", clean(&wanted)), now);
-                }
-                self.mode = Mode::Choose { filter: Editor::new(wanted), selected: None };
-            }
-        }
-    }
-
-    /// Returns the texts that the vault does not have, with their chats.
-    pub(crate) fn into_unsaved(self) -> Vec<(String, String)> {
-        let sending = self.sending.into_iter().map(|sending| (chat_key(&sending.with), sending.text));
-        let parked = self.parked.into_iter().map(|(with, (text, _))| (with, text));
-        let unsaved = self.unsaved.into_iter().filter(|(_, text)| !text.trim().is_empty());
-        unsaved.chain(sending).chain(parked).collect()
     }
 
     /// Returns when [`Self::on_time`] has something to do.
@@ -807,26 +513,6 @@ impl State {
     }
 }
 
-/// Returns whether a text looks like a command of another chat program, such as `/quit` or `/msg eva hello`.
-fn is_like_command(text: &str) -> bool {
-    let word = text.split_whitespace().next().and_then(|word| word.strip_prefix('/'));
-    text.starts_with('/')
-        && word.is_some_and(|word| !word.is_empty() && word.chars().all(char::is_alphabetic))
-}
-
-/// Returns whether a typed name stands for a chat: its name, the first part of an alias, or the beginning of its id.
-fn is_called(chat: &Chat, name: &str) -> bool {
-    let folded = folded_name(name);
-    let is_addressed =
-        matches!(&chat.with, Conversation::With(alias) if folded_name(alias.name.as_str()) == folded);
-    let has_id = name.len() >= 8 && chat.rooms.iter().any(|room| room.to_string().starts_with(name));
-    folded_name(title(chat)) == folded || is_addressed || has_id
-}
-
-fn identity(line: Line) -> Option<Whoami> {
-    if let Line::Identity(who) = line { Some(who) } else { None }
-}
-
 /// Returns the command that reads the chats of these conversations, or all chats.
 fn chats_request(only: &[Conversation]) -> Request {
     Request::History(HistoryCommand::Chats {
@@ -834,20 +520,4 @@ fn chats_request(only: &[Conversation]) -> Request {
         skip: 0,
         offline: true,
     })
-}
-
-fn chat(line: Line) -> Option<Chat> {
-    if let Line::Chat(chat) = line { Some(*chat) } else { None }
-}
-
-fn request(line: Line) -> Option<ContactRequest> {
-    if let Line::Request(request) = line { Some(request) } else { None }
-}
-
-fn message(line: Line) -> Option<MessageView> {
-    if let Line::Message(message) = line { Some(*message) } else { None }
-}
-
-fn draft(line: Line) -> Option<String> {
-    if let Line::Draft { text, .. } = line { Some(text.unwrap_or_default()) } else { None }
 }

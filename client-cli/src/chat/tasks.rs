@@ -4,7 +4,8 @@ use std::collections::VecDeque;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use posthouse_client::{Conversation, Profile};
+use posthouse_client::{Conversation, Profile, Treatment};
+use posthouse_platform::programs::open_with_default;
 use posthouse_service::command::message::MessageCommand;
 use posthouse_service::command::{Request, TimedRequest};
 use posthouse_service::failure::{Exit, Failure};
@@ -15,8 +16,10 @@ use tokio::sync::{Semaphore, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use super::commands::Command;
 use super::messages::Load;
 use super::paths::download_folder;
+use super::pictures::FileId;
 use crate::local::open;
 
 /// Maximum number of answers that wait to be shown.
@@ -29,6 +32,9 @@ const TIMEOUT_MS: u64 = 1;
 const MAX_FILE_JOBS: usize = 4;
 /// Time for which others may upload a file again that no relay has, milliseconds.
 const SAVE_TIMEOUT_MS: u64 = 30_000;
+
+/// Name of the file for a pasted text.
+pub(crate) const PASTED_FILE: &str = "text.txt";
 
 /// A command, and what its answer is for.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,6 +66,16 @@ pub(crate) enum Purpose {
     Text(Conversation, String),
     /// Changes something. A failure is shown.
     Action,
+    /// Changes something, and then says this.
+    Told(String),
+    /// Runs a command as it was typed in the chat with this key.
+    Command { command: &'static Command, chat: String, typed: String },
+    /// Says whether a link was opened.
+    Link,
+    /// Shows the members of a group.
+    Members(Conversation),
+    /// Shows the preview of a file.
+    Preview(FileId),
     /// Tells others or the vault something by the way. A failure is not shown.
     Quiet,
     /// Shows the unfinished text of a chat.
@@ -74,17 +90,40 @@ pub(crate) enum Purpose {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum FileJob {
     /// Stores a message with files. They return to the input if that fails.
-    Send { with: Conversation, caption: String, paths: Vec<PathBuf> },
+    Send {
+        with: Conversation,
+        caption: String,
+        paths: Vec<PathBuf>,
+        reply_to: Option<u64>,
+        treatment: Treatment,
+    },
+    /// Stores a message whose file is this text. It returns to the input if that fails.
+    SendText { with: Conversation, text: String },
     /// Saves them in the folder for downloads, or else in the current one.
     Save,
     /// Saves private copies, and opens them.
     Open,
 }
 
+impl FileJob {
+    fn sends(&self) -> bool {
+        matches!(self, Self::Send { .. } | Self::SendText { .. })
+    }
+}
+
 impl Purpose {
     /// Returns whether the command changes something. Such commands run one after the other.
     fn changes_vault(&self) -> bool {
-        matches!(self, Self::Text(..) | Self::Action | Self::Quiet | Self::Read(_) | Self::Draft(_))
+        matches!(
+            self,
+            Self::Text(..)
+                | Self::Action
+                | Self::Told(_)
+                | Self::Command { .. }
+                | Self::Quiet
+                | Self::Read(_)
+                | Self::Draft(_)
+        )
     }
 }
 
@@ -147,12 +186,29 @@ impl TaskRunner {
         }
     }
 
+    /// Opens a link with the default program for it.
+    pub(crate) fn open_link(&self, link: String) {
+        let answers = self.answers.clone();
+        self.running.spawn(async move {
+            let is_open =
+                tokio::task::spawn_blocking(move || open_with_default(link)).await.unwrap_or_default();
+            let failure = Failure::new(
+                Exit::Other,
+                "no-program",
+                "no program of this machine opens the link: c copies it",
+            );
+            let done = if is_open { Ok(()) } else { Err(failure) };
+            // Fails if the screen has ended.
+            let _ = answers.send(Answer { purpose: Purpose::Link, lines: Vec::new(), done }).await;
+        });
+    }
+
     /// Notes that a task has been answered.
     pub(crate) fn answered(&mut self, purpose: &Purpose) {
         if purpose.changes_vault() {
             self.is_changing = false;
             self.start_change();
-        } else if matches!(purpose, Purpose::Files(FileJob::Send { .. })) {
+        } else if matches!(purpose, Purpose::Files(job) if job.sends()) {
             self.storing = self.storing.saturating_sub(1);
         }
     }
@@ -187,7 +243,7 @@ impl TaskRunner {
     }
 
     fn spawn_job(&mut self, job: FileJob, request: Request) {
-        self.storing += usize::from(matches!(job, FileJob::Send { .. }));
+        self.storing += usize::from(job.sends());
         let (connection, answers) = (self.connection.clone(), self.answers.clone());
         let (profile, limit, end) = (self.profile.clone(), self.file_jobs.clone(), self.end.clone());
         self.running.spawn(async move {
@@ -215,6 +271,9 @@ async fn run_job(
     mut request: Request,
     lines: &mut Vec<Line>,
 ) -> Result<(), Failure> {
+    if let FileJob::SendText { text, .. } = job {
+        return send_text(connection, profile, text, request, lines).await;
+    }
     let (mut copies, mut timeout_ms) = (None, TIMEOUT_MS);
     if let Request::Message(MessageCommand::Save { message, to, .. }) = &mut request {
         if *job == FileJob::Open {
@@ -231,6 +290,30 @@ async fn run_job(
     }
     // Some files of an album may have been saved.
     open::open_all(lines).await?;
+    done
+}
+
+/// Sends a text as a file. It is written to a private folder, from which another process can read it.
+async fn send_text(
+    connection: watch::Receiver<Option<VaultConnection>>,
+    profile: &Profile,
+    text: &str,
+    mut request: Request,
+    lines: &mut Vec<Line>,
+) -> Result<(), Failure> {
+    // No message has the number 0.
+    let folder = open::folder_for_copies(profile, 0)?;
+    let path = folder.join(PASTED_FILE);
+    if let Request::Message(MessageCommand::Send { files, .. }) = &mut request {
+        files.push(path.clone());
+    }
+    let done = match tokio::fs::write(&path, text).await {
+        Ok(()) => run(connection, request, TIMEOUT_MS, lines).await,
+        Err(error) => {
+            Err(Failure::new(Exit::Other, "cannot-save", format!("cannot write {}: {error}", path.display())))
+        }
+    };
+    open::discard(&folder);
     done
 }
 

@@ -1,22 +1,27 @@
 //! The terminal of the full-screen client: takes it over, gives it back, and notifies.
 
-use std::io::{IsTerminal as _, Stdout, Write as _, stdin, stdout};
+use std::io::{IsTerminal as _, Write as _, stdin, stdout};
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use clap::ValueEnum;
 use crossterm::event::{
     DisableBracketedPaste, DisableFocusChange, DisableMouseCapture, EnableBracketedPaste, EnableFocusChange,
     EnableMouseCapture,
 };
 use crossterm::execute;
-use crossterm::terminal::{EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode};
+use crossterm::terminal::{
+    DisableLineWrap, EnableLineWrap, EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode,
+    enable_raw_mode,
+};
 use posthouse_client::legible_line;
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_spec::Millis;
-use ratatui::Terminal;
-use ratatui::backend::CrosstermBackend;
 
+use super::paint::Painter;
 use super::state::State;
 use super::view::{self, Theme};
+use crate::output::picture::protocol::Protocol;
 
 /// How a new message is announced while another window or chat is open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -32,9 +37,22 @@ pub(crate) enum Notify {
 
 /// The terminal, while it shows the full screen. Dropping it restores the terminal.
 pub(crate) struct Screen {
-    terminal: Terminal<CrosstermBackend<Stdout>>,
+    painter: Painter,
     theme: Theme,
-    notify: Notify,
+    options: ScreenOptions,
+    /// Columns and rows of the last drawing.
+    size: (u16, u16),
+    /// Whether the terminal is taken over now.
+    is_taken: bool,
+}
+
+/// How the terminal is used.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct ScreenOptions {
+    pub(crate) has_colours: bool,
+    pub(crate) has_mouse: bool,
+    pub(crate) notify: Notify,
+    pub(crate) pictures: Protocol,
 }
 
 /// Checks that a person sits at a terminal.
@@ -54,47 +72,104 @@ impl Screen {
     ///
     /// # Errors
     /// The terminal does not allow it.
-    pub(crate) fn open(has_colours: bool, has_mouse: bool, notify: Notify) -> Result<Self, Failure> {
-        let theme = Theme { has_colours, is_unicode: is_unicode(|name| std::env::var(name).ok()) };
-        enable_raw_mode().map_err(broken)?;
-        let taken = execute!(stdout(), EnterAlternateScreen, EnableBracketedPaste, EnableFocusChange);
-        let taken =
-            if has_mouse { taken.and_then(|()| execute!(stdout(), EnableMouseCapture)) } else { taken };
-        let terminal = taken.and_then(|()| Terminal::new(CrosstermBackend::new(stdout())));
-        match terminal {
-            Ok(terminal) => Ok(Self { terminal, theme, notify }),
-            Err(error) => {
-                restore();
-                Err(broken(error))
-            }
-        }
+    pub(crate) fn open(options: ScreenOptions) -> Result<Self, Failure> {
+        let is_unicode = is_unicode(|name| std::env::var(name).ok());
+        let theme = Theme { has_colours: options.has_colours, is_unicode };
+        let mut screen =
+            Self { painter: Painter::new(options.pictures), theme, options, size: (0, 0), is_taken: false };
+        screen.take()?;
+        Ok(screen)
     }
 
-    /// Returns the columns and rows.
+    /// Takes the terminal over, and returns its columns and rows.
     ///
     /// # Errors
-    /// The terminal is gone, as for [`Self::draw`].
-    pub(crate) fn size(&self) -> Result<(u16, u16), Failure> {
-        self.terminal.size().map(|size| (size.width, size.height)).map_err(broken)
+    /// The terminal does not allow it, or is gone.
+    pub(crate) fn take(&mut self) -> Result<(u16, u16), Failure> {
+        enable_raw_mode().map_err(broken)?;
+        self.is_taken = true;
+        // Without wrapping, an emoji that is wider than expected cannot push text into the next row.
+        execute!(stdout(), EnterAlternateScreen, DisableLineWrap, EnableBracketedPaste, EnableFocusChange)
+            .map_err(broken)?;
+        if self.options.has_mouse {
+            execute!(stdout(), EnableMouseCapture).map_err(broken)?;
+        }
+        size()
+    }
+
+    /// Returns whether the terminal is taken over now.
+    pub(crate) fn is_taken(&self) -> bool {
+        self.is_taken
+    }
+
+    /// Gives the terminal back. Nothing is drawn until it is taken again.
+    pub(crate) fn give_back(&mut self) {
+        if !std::mem::take(&mut self.is_taken) {
+            return;
+        }
+        self.forget();
+        // A terminal that is gone needs none of this.
+        let _ = execute!(
+            stdout(),
+            DisableMouseCapture,
+            DisableFocusChange,
+            DisableBracketedPaste,
+            EnableLineWrap,
+            LeaveAlternateScreen,
+            crossterm::cursor::Show
+        );
+        let _ = disable_raw_mode();
     }
 
     /// Shows the state.
+    ///
+    /// # Errors
+    /// The terminal is gone.
     pub(crate) fn draw(&mut self, state: &State, now: Millis) -> Result<(), Failure> {
-        let theme = self.theme;
-        self.terminal.draw(|frame| view::draw(state, theme, now, frame)).map(drop).map_err(broken)
+        if !self.is_taken {
+            return Ok(());
+        }
+        if std::mem::replace(&mut self.size, state.size) != state.size {
+            self.forget();
+        }
+        write(&self.painter.paint(&view::draw(state, self.theme, now))).map_err(broken)
+    }
+
+    /// Makes the next drawing write everything.
+    pub(crate) fn forget(&mut self) {
+        // Drawing reports a terminal that is gone.
+        let _ = write(self.painter.reset());
     }
 
     /// Announces somebody who has written.
     pub(crate) fn announce(&self, who: &str) {
-        let sequence = match self.notify {
+        let sequence = match self.options.notify {
             Notify::Bell => "\x07".to_owned(),
             Notify::Desktop => notification(who),
             Notify::Off => return,
         };
-        let mut out = stdout();
         // Drawing reports a terminal that is gone.
-        let _ = out.write_all(sequence.as_bytes()).and_then(|()| out.flush());
+        let _ = write(&sequence);
     }
+}
+
+/// Returns the columns and rows of the terminal.
+///
+/// # Errors
+/// The terminal is gone.
+pub(crate) fn size() -> Result<(u16, u16), Failure> {
+    crossterm::terminal::size().map_err(broken)
+}
+
+/// Asks the terminal to put a text on the clipboard, with the sequence OSC 52. This also works over SSH.
+pub(crate) fn copy(text: &str) {
+    // Drawing reports a terminal that is gone.
+    let _ = write(&format!("\x1b]52;c;{}\x07", STANDARD.encode(text)));
+}
+
+fn write(text: &str) -> std::io::Result<()> {
+    let mut out = stdout().lock();
+    out.write_all(text.as_bytes()).and_then(|()| out.flush())
 }
 
 /// Returns the sequence for a notification of the desktop. It begins with a fixed word, because some terminals take a
@@ -105,21 +180,8 @@ fn notification(who: &str) -> String {
 
 impl Drop for Screen {
     fn drop(&mut self) {
-        restore();
+        self.give_back();
     }
-}
-
-fn restore() {
-    // A terminal that is gone needs none of this.
-    let _ = execute!(
-        stdout(),
-        DisableMouseCapture,
-        DisableFocusChange,
-        DisableBracketedPaste,
-        LeaveAlternateScreen,
-        crossterm::cursor::Show
-    );
-    let _ = disable_raw_mode();
 }
 
 fn broken(error: std::io::Error) -> Failure {

@@ -1,21 +1,23 @@
 //! Tests of the screen without a terminal and without a vault.
 
+mod commands;
+mod content;
+mod questions;
+
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyModifiers};
-use posthouse_client::Message;
+use posthouse_client::{Message, Treatment};
 use posthouse_service::command::Request;
 use posthouse_service::command::message::MessageCommand;
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::line::Line;
 use posthouse_service::view::Chat;
 use posthouse_spec::Millis;
-use ratatui::Terminal;
-use ratatui::backend::TestBackend;
 use serde_json::{Value, json};
 
 use super::chats::title;
 use super::messages::Load;
 use super::state::{Open, State};
-use super::tasks::{Answer, Purpose, Task};
+use super::tasks::{Answer, FileJob, Purpose, Task};
 use super::view::{self, Theme};
 
 const NOW: Millis = Millis(1_795_174_500_000);
@@ -80,11 +82,44 @@ fn write(state: &mut State, text: &str) {
     text.chars().for_each(|letter| press(state, KeyCode::Char(letter)));
 }
 
+fn control(state: &mut State, letter: char) {
+    state.on_event(Event::Key(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::CONTROL)), NOW);
+}
+
+/// Opens the menu of the last message, and presses a key of it.
+fn act(state: &mut State, key: char) {
+    [KeyCode::Up, KeyCode::Enter, KeyCode::Char(key)].into_iter().for_each(|code| press(state, code));
+}
+
+/// Gives the first answer to a grave question.
+fn confirm(state: &mut State) {
+    press(state, KeyCode::Down);
+    press(state, KeyCode::Enter);
+}
+
+#[track_caller]
+fn assert_shows(state: &State, text: &str) {
+    let shown = screen(state, MONO);
+    assert!(shown.contains(text), "`{text}` is not in\n{shown}");
+}
+
+/// Returns the requests that change something, as JSON.
+fn changes(state: &mut State) -> Vec<Value> {
+    let is_change = |task: &Task| {
+        matches!(
+            task.purpose,
+            Purpose::Action
+                | Purpose::Told(_)
+                | Purpose::Command { .. }
+                | Purpose::Text(..)
+                | Purpose::Files(_)
+        )
+    };
+    state.take_tasks().into_iter().filter(is_change).map(|task| json!(task.request)).collect()
+}
+
 fn screen(state: &State, theme: Theme) -> String {
-    let (columns, rows) = state.size;
-    let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
-    terminal.draw(|frame| view::draw(state, theme, NOW, frame)).unwrap();
-    let buffer = terminal.backend().buffer();
+    let (buffer, (columns, _)) = (view::draw(state, theme, NOW).buffer, state.size);
     let rows = buffer.content.chunks(usize::from(columns));
     let row = |cells: &[ratatui::buffer::Cell]| {
         let row: String = cells.iter().map(ratatui::buffer::Cell::symbol).collect();
@@ -106,7 +141,7 @@ fn forty_columns_show_the_list_or_the_chat() {
     let mut state =
         opened((40, 8), vec![message(1, &json!({ "text": "who has a map of the hills behind the lake?" }))]);
     let shown = screen(&state, MONO);
-    assert!(shown.contains("  who has a map of the hills behind the\n  lake?\n>"), "{shown}");
+    assert!(shown.contains("  who has a map of the hills behind the\n  lake?\n─"), "{shown}");
     assert!(!shown.contains("Choir"), "{shown}");
     press(&mut state, KeyCode::Tab);
     let shown = screen(&state, MONO);
@@ -124,11 +159,27 @@ fn any_size_can_be_drawn() {
             vec![message(1, &json!({ "reactions": [{ "reaction": "👍", "account": "22".repeat(32) }] }))],
         );
         write(&mut state, "some words that do not fit here");
-        for key in [KeyCode::Tab, KeyCode::Esc, KeyCode::Up, KeyCode::PageUp, KeyCode::F(1)] {
+        for key in [
+            KeyCode::Char(' '),
+            KeyCode::Char('@'),
+            KeyCode::Tab,
+            KeyCode::Esc,
+            KeyCode::Up,
+            KeyCode::PageUp,
+            KeyCode::F(3),
+            KeyCode::F(1),
+        ] {
             screen(&state, MONO);
             press(&mut state, key);
         }
         screen(&state, MONO);
+        press(&mut state, KeyCode::Esc);
+        control(&mut state, 'x');
+        for key in [KeyCode::Char('/'), KeyCode::Backspace, KeyCode::Up, KeyCode::Enter, KeyCode::Char('d')] {
+            press(&mut state, key);
+            view::settle(&mut state);
+            screen(&state, MONO);
+        }
     }
 }
 
@@ -163,7 +214,8 @@ fn a_long_message_is_shown_in_part_until_it_is_asked_for() {
     assert!(screen(&state, MONO).contains("… 63 KiB more"), "{}", screen(&state, MONO));
     press(&mut state, KeyCode::Up);
     press(&mut state, KeyCode::Enter);
-    press(&mut state, KeyCode::Char('o'));
+    press(&mut state, KeyCode::Char('v'));
+    view::settle(&mut state);
     assert!(screen(&state, MONO).contains("bob@b.example"), "its beginning: {}", screen(&state, MONO));
     (0..100).for_each(|_| press(&mut state, KeyCode::PageDown));
     assert!(screen(&state, MONO).contains("the end"), "{}", screen(&state, MONO));
@@ -216,19 +268,20 @@ fn a_file_that_may_tell_its_place_is_sent_only_after_a_question() {
     press(&mut state, KeyCode::Enter);
     let (purpose, _) = sent(state.take_tasks()).unwrap();
     let refused = posthouse_client::FileFault::MayTellPlace { name: "ride.avi".to_owned() };
-    let done = Err(posthouse_client::ClientError::from(refused).into());
-    state.on_answer(Answer { purpose, lines: Vec::new(), done }, NOW);
-    assert!(screen(&state, MONO).ends_with("Enter offers to send it unchanged"), "{}", screen(&state, MONO));
+    let done = Err(Failure::from(posthouse_client::ClientError::from(refused)));
+    state.on_answer(Answer { purpose, lines: Vec::new(), done: done.clone() }, NOW);
+    assert_shows(&state, "Send it unchanged, with its place");
 
-    // Neither what is typed on, nor Enter alone, sends it.
-    write(&mut state, "yesterday");
-    press(&mut state, KeyCode::Enter);
-    assert!(screen(&state, MONO).ends_with("where it was made? [y/N]"), "{}", screen(&state, MONO));
+    // Neither Enter alone, nor what is typed on, sends it unchanged.
     press(&mut state, KeyCode::Enter);
     assert_eq!(sent(state.take_tasks()), None);
-
+    write(&mut state, "yesterday");
     press(&mut state, KeyCode::Enter);
-    write(&mut state, "y");
+    let (purpose, _) = sent(state.take_tasks()).unwrap();
+    assert!(matches!(purpose, Purpose::Files(FileJob::Send { treatment: Treatment::Standard, .. })));
+    state.on_answer(Answer { purpose, lines: Vec::new(), done }, NOW);
+
+    confirm(&mut state);
     let is_unchanged = |task: &Task| matches!(&task.request, Request::Message(MessageCommand::Send { original: true, texts, .. }) if texts == &["yesterday"]);
     assert!(state.take_tasks().iter().any(is_unchanged));
 }
@@ -277,7 +330,7 @@ fn whoever_reads_earlier_messages_stays_there_when_others_arrive() {
     let mut state = opened((80, 12), messages(100..200));
     press(&mut state, KeyCode::PageUp);
     let before = screen(&state, MONO);
-    assert!(!before.contains("number 199"), "{before}");
+    assert!(!before.contains("number 199") && before.contains("↓ more below"), "{before}");
     let Open::Chat(chat) = &state.open else { panic!() };
     let purpose = Purpose::Messages { with: chat.with.clone(), load: Load::Latest, number: 1 };
     let lines = messages(101..201).into_iter().map(Line::from).collect();
@@ -320,12 +373,12 @@ fn typing_after_an_arrow_writes_and_changes_nothing() {
 #[test]
 fn a_command_of_another_program_is_sent_only_when_it_is_meant() {
     let mut state = opened((80, 12), Vec::new());
-    write(&mut state, "/quit");
+    write(&mut state, "/whois");
     press(&mut state, KeyCode::Enter);
-    assert!(screen(&state, MONO).contains("/quit is no command here"), "{}", screen(&state, MONO));
+    assert!(screen(&state, MONO).contains("/whois is no command here"), "{}", screen(&state, MONO));
     assert_eq!(sent(state.take_tasks()), None);
     press(&mut state, KeyCode::Enter);
-    assert_eq!(sent(state.take_tasks()).map(|(_, text)| text).as_deref(), Some("/quit"));
+    assert_eq!(sent(state.take_tasks()).map(|(_, text)| text).as_deref(), Some("/whois"));
     write(&mut state, "/etc/hosts is a file");
     press(&mut state, KeyCode::Enter);
     assert!(sent(state.take_tasks()).is_some());
@@ -449,7 +502,8 @@ fn only_possible_actions_are_offered_and_done() {
     assert!(screen(&state, MONO).ends_with("\n d delete  i info  Esc back"), "{}", screen(&state, MONO));
     press(&mut state, KeyCode::Char('r'));
     assert!(screen(&state, MONO).ends_with("not possible with this message"), "{}", screen(&state, MONO));
-    write(&mut state, "dy");
+    write(&mut state, "d");
+    confirm(&mut state);
     let here = Request::Message(MessageCommand::Delete { message: 1, here: true });
     assert!(state.take_tasks().iter().any(|task| task.request == here));
 }

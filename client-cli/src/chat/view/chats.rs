@@ -1,16 +1,17 @@
 //! Draws the list of chats.
 
 use posthouse_client::Moment;
+use posthouse_service::view::Chat;
 use posthouse_spec::Millis;
 use posthouse_spec::room::RoomKind;
-use ratatui::Frame;
-use ratatui::layout::Rect;
+use ratatui::layout::{Position, Rect};
 use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::{Line, Span};
-use ratatui::widgets::Paragraph;
 use unicode_width::UnicodeWidthStr as _;
 
+use super::row::columns;
 use super::theme::{Theme, fit};
+use crate::chat::canvas::Canvas;
 use crate::chat::chats::{Entry, EntryKey, new_address, title};
 use crate::chat::state::{Connection, Mode, Open, State};
 use crate::output::style::short_day;
@@ -20,7 +21,7 @@ const HEAD: u16 = 2;
 
 /// Returns the filter, and the number of the entry that Enter opens.
 fn choice(state: &State) -> (&str, Option<usize>) {
-    let Mode::Choose { filter, selected } = &state.mode else { return ("", None) };
+    let Mode::Choose { filter, selected, .. } = &state.mode else { return ("", None) };
     let place = state.list.entries(filter.text()).position(|entry| Some(entry.key()) == *selected);
     (filter.text(), Some(place.unwrap_or_default()))
 }
@@ -38,7 +39,7 @@ pub(super) fn entry_at(state: &State, area: Rect, row: u16) -> Option<EntryKey> 
     state.list.entries(choice(state).0).nth(place).map(|entry| entry.key())
 }
 
-pub(super) fn draw(state: &State, theme: Theme, now: Millis, area: Rect, frame: &mut Frame<'_>) {
+pub(super) fn draw(state: &State, theme: Theme, now: Millis, area: Rect, canvas: &mut Canvas) {
     let (filter, selected) = choice(state);
     let mut lines = vec![head(state, filter, selected.is_some(), area.width)];
     let note = connection(state).map(|text| fit(&text, area.width));
@@ -48,7 +49,7 @@ pub(super) fn draw(state: &State, theme: Theme, now: Millis, area: Rect, frame: 
     for (index, entry) in state.list.entries(filter).enumerate().skip(first).take(rows) {
         let is_open = match (&state.open, entry) {
             (Open::Chat(open), Entry::Chat(chat)) => chat.with == open.with,
-            (Open::Request(open), Entry::Request(request)) => request.room == open.room,
+            (Open::Request(open, _), Entry::Request(request)) => request.room == open.room,
             _ => false,
         };
         let is_marked = selected.map_or(is_open, |selected| selected == index);
@@ -60,19 +61,23 @@ pub(super) fn draw(state: &State, theme: Theme, now: Millis, area: Rect, frame: 
             theme.colour(Color::Cyan),
         ));
     } else if state.is_listed && lines.len() == usize::from(HEAD) {
-        let text = if filter.is_empty() { "  No chats yet" } else { "  No such chat" };
+        let text = match filter.chars().next() {
+            None => "  No chats yet",
+            Some('/') => "  Enter runs it",
+            Some(_) => "  No such chat",
+        };
         lines.push(Line::styled(text, theme.dim()));
     }
-    frame.render_widget(Paragraph::new(lines), area);
+    canvas.lines(area, lines);
     if selected.is_some() {
         let column = u16::try_from(filter.width() + 2).unwrap_or_default().min(area.width.saturating_sub(1));
-        frame.set_cursor_position((area.x + column, area.y));
+        canvas.cursor = Some(Position::new(area.x + column, area.y));
     }
 }
 
 fn head(state: &State, filter: &str, is_choosing: bool, width: u16) -> Line<'static> {
     let who = state.identity.as_ref().map(|who| who.alias.to_string()).unwrap_or_default();
-    let text = if is_choosing && !filter.is_empty() { format!("/ {filter}") } else { format!("  {who}") };
+    let text = if is_choosing && !filter.is_empty() { format!("> {filter}") } else { format!("  {who}") };
     Line::styled(fit(&text, width), Style::new().add_modifier(Modifier::BOLD))
 }
 
@@ -80,37 +85,47 @@ fn line(entry: Entry<'_>, is_marked: bool, theme: Theme, now: Millis, width: u16
     let (name, right, style) = match entry {
         Entry::Request(request) => {
             let wish = if request.kind == RoomKind::Direct { "asks" } else { "invites" };
-            (request.alias.to_string(), wish.to_owned(), theme.colour(Color::Yellow))
+            let style = theme.colour(Color::Yellow);
+            (request.alias.to_string(), vec![Span::styled(format!(" {wish}"), style)], style)
         }
         Entry::Chat(chat) => {
-            let time = chat.last.as_ref().map(|last| short_time(last.time, now)).unwrap_or_default();
-            let right = match (chat.unread, chat.marked_unread, chat.draft.is_empty()) {
-                (0, true, _) => format!("unread {time}"),
-                (0, false, false) => format!("draft {time}"),
-                (0, false, true) => time,
-                (unread, ..) => format!("{unread} {time}"),
-            };
-            let style = match (chat.unread > 0 || chat.marked_unread, chat.archived) {
+            let is_muted = chat.muted_until.is_some_and(|until| until > now);
+            let is_loud = chat.mentions > 0 || chat.marked_unread || (chat.unread > 0 && !is_muted);
+            let style = match (is_loud, chat.archived || is_muted) {
                 (true, _) => Style::new().add_modifier(Modifier::BOLD),
                 (false, true) => theme.dim(),
                 (false, false) => Style::new(),
             };
-            (title(chat).to_owned(), right, style)
+            (title(chat).to_owned(), marks(chat, style, theme, now), style)
         }
     };
-    let room = width.saturating_sub(2 + u16::try_from(right.width()).unwrap_or_default() + 1);
-    let name = fit(&name, room);
-    let gap = usize::from(width).saturating_sub(2 + name.width() + right.width());
-    let bar = if is_marked { "▌ " } else { "  " };
-    Line::from(vec![
-        Span::styled(bar, theme.colour(Color::Cyan)),
-        Span::styled(name, style),
-        Span::raw(" ".repeat(gap)),
-        Span::styled(
-            right,
-            if matches!(entry, Entry::Chat(chat) if chat.unread == 0) { theme.dim() } else { style },
-        ),
-    ])
+    let taken: usize = right.iter().map(Span::width).sum();
+    let name = fit(&name, width.saturating_sub(2 + columns(taken)));
+    let gap = usize::from(width).saturating_sub(2 + name.width() + taken);
+    let bar = if is_marked { Span::styled("▌", theme.colour(Color::Cyan)) } else { Span::raw(" ") };
+    let pin = if matches!(entry, Entry::Chat(chat) if chat.pinned) { "•" } else { " " };
+    let left = [bar, Span::styled(pin, theme.dim()), Span::styled(name, style), Span::raw(" ".repeat(gap))];
+    left.into_iter().chain(right).collect()
+}
+
+/// Returns what stands behind the name of a chat. What needs the user takes the place of the time.
+fn marks(chat: &Chat, style: Style, theme: Theme, now: Millis) -> Vec<Span<'static>> {
+    let needs_user = chat.failed > 0 || chat.applicants > 0;
+    let time = chat.last.as_ref().filter(|_| !needs_user).map(|last| short_time(last.time, now));
+    let count = match (chat.unread, chat.marked_unread) {
+        (0, true) => Some(("unread".to_owned(), style)),
+        (0, false) => (!chat.draft.is_empty()).then(|| ("draft".to_owned(), theme.dim())),
+        (unread, _) => Some((unread.to_string(), style)),
+    };
+    let marks = [
+        (chat.failed > 0).then(|| ("failed".to_owned(), theme.colour(Color::Red))),
+        (chat.applicants > 0).then(|| (format!("+{}?", chat.applicants), theme.colour(Color::Yellow))),
+        (chat.mentions > 0)
+            .then(|| ("@".to_owned(), theme.colour(Color::Yellow).add_modifier(Modifier::BOLD))),
+        count,
+        time.map(|time| (time, theme.dim())),
+    ];
+    marks.into_iter().flatten().map(|(text, style)| Span::styled(format!(" {text}"), style)).collect()
 }
 
 /// Returns the time of today, or the day.

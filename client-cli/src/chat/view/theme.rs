@@ -1,8 +1,12 @@
 //! Colours of the screen, and texts that fit into it.
 
+use posthouse_spec::AccountId;
 use ratatui::style::{Color, Style};
 use unicode_segmentation::UnicodeSegmentation as _;
 use unicode_width::UnicodeWidthStr as _;
+
+/// Colours of people.
+const COLOURS: [Color; 5] = [Color::Green, Color::Magenta, Color::Blue, Color::Yellow, Color::Red];
 
 /// How the screen may draw.
 #[derive(Debug, Clone, Copy)]
@@ -19,6 +23,12 @@ impl Theme {
 
     pub(super) fn dim(self) -> Style {
         self.colour(Color::DarkGray)
+    }
+
+    /// Returns the style of a person's name.
+    pub(super) fn person(self, account: Option<&AccountId>, is_own: bool) -> Style {
+        let number = account.map_or(0, |account| usize::from(account.as_bytes()[0]));
+        self.colour(if is_own { Color::Cyan } else { COLOURS[number % COLOURS.len()] })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use image::RgbaImage;
+use image::{DynamicImage, RgbaImage};
 use ratatui::style::{Color, Style};
 use ratatui::text::{Line, Span};
 
@@ -34,13 +34,17 @@ pub(crate) fn half_blocks(
     place: PictureLayout,
     colours: Colours,
 ) -> Result<Vec<Line<'static>>, PictureError> {
-    let picture = decode(picture)?;
-    let Size { width, height } = size(&picture);
+    Ok(lines(&decode(picture)?, place, colours))
+}
+
+/// Returns a decoded picture as lines.
+pub(super) fn lines(picture: &DynamicImage, place: PictureLayout, colours: Colours) -> Vec<Line<'static>> {
+    let Size { width, height } = size(picture);
     // A character is as wide as one dot and as high as two.
     let shape = Size { width: width * place.cell.height, height: height * place.cell.width * 2 };
     let room = Size { width: width.min(place.columns.into()), height: u32::from(place.rows) * 2 };
-    let dots = scaled(&picture, shape.within(room));
-    Ok((0..dots.height()).step_by(2).map(|row| line(&dots, row, colours)).collect())
+    let dots = scaled(picture, shape.within(room));
+    (0..dots.height()).step_by(2).map(|row| line(&dots, row, colours)).collect()
 }
 
 /// Returns lines as text with escape sequences.

@@ -42,11 +42,16 @@ impl From<ImageError> for PictureError {
 /// # Errors
 /// The bytes are no picture, or a damaged or too large one.
 pub(super) fn decode(bytes: &[u8]) -> Result<DynamicImage, PictureError> {
+    decode_up_to(bytes, MAX_SIDE)
+}
+
+/// Decodes a picture as [`decode`] does, unless a side has more than this number of pixels.
+pub(super) fn decode_up_to(bytes: &[u8], max_side: u32) -> Result<DynamicImage, PictureError> {
     let format = image::guess_format(bytes).ok().filter(|format| FORMATS.contains(format));
     let mut reader = ImageReader::with_format(Cursor::new(bytes), format.ok_or(PictureError::Format)?);
     let mut limits = Limits::default();
-    limits.max_image_width = Some(MAX_SIDE);
-    limits.max_image_height = Some(MAX_SIDE);
+    limits.max_image_width = Some(max_side);
+    limits.max_image_height = Some(max_side);
     limits.max_alloc = Some(MAX_DECODED);
     reader.limits(limits);
     let mut decoder = reader.into_decoder()?;

@@ -36,16 +36,21 @@ impl Graphics {
                 .min(u32::from(place.columns) * cell.width),
             height: u32::from(place.rows) * cell.height,
         });
-        let (columns, rows) = (shown.width.div_ceil(cell.width), shown.height.div_ceil(cell.height));
-        let drawing = match self {
-            Self::Sixel => sixel(&scaled(picture, shown)),
-            Self::Kitty => kitty(&png(picture, shown, cell), columns, rows),
-            Self::Iterm => iterm(&png(picture, shown, cell), columns, rows),
-        };
+        let (rows, drawing) = (shown.height.div_ceil(cell.height), self.drawing(picture, shown, cell));
         let gap = if place.indent > 0 { format!("\x1b[{}C", place.indent) } else { String::new() };
         // Terminals leave the cursor in different places behind a picture, so it is stored before.
         let room = "\n".repeat(usize::try_from(rows).unwrap_or_default());
         format!("{room}\x1b[{rows}A{gap}\x1b7{drawing}\x1b8\x1b[{rows}B\r")
+    }
+
+    /// Returns the sequence that draws a picture in this size at the cursor.
+    pub(super) fn drawing(self, picture: &DynamicImage, shown: Size, cell: Size) -> String {
+        let (columns, rows) = (shown.width.div_ceil(cell.width), shown.height.div_ceil(cell.height));
+        match self {
+            Self::Sixel => sixel(&scaled(picture, shown)),
+            Self::Kitty => kitty(&png(picture, shown, cell), columns, rows),
+            Self::Iterm => iterm(&png(picture, shown, cell), columns, rows),
+        }
     }
 }
 

@@ -15,7 +15,8 @@
 pub(crate) mod blocks;
 mod decode;
 mod detect;
-mod graphics;
+pub(crate) mod graphics;
+pub(crate) mod inline;
 pub(crate) mod place;
 pub(crate) mod protocol;
 mod question;

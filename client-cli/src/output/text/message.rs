@@ -77,13 +77,6 @@ pub(crate) fn heading(message: &Message, style: Style) -> String {
     }
 }
 
-/// Returns the text and the files of a message on one line.
-pub(crate) fn one_line(message: &Message) -> String {
-    let text = message.text.as_deref().map(clean).filter(|text| !text.is_empty());
-    let parts: Vec<String> = text.into_iter().chain(message.files.iter().map(files::attachment)).collect();
-    parts.join(" ")
-}
-
 /// When, which and where. Commands take the number as it is shown.
 fn head(message: &Message, style: Style) -> String {
     if style.is_on_screen() {

@@ -1,0 +1,155 @@
+//! How events of the vault change the screen.
+
+use posthouse_client::{ChangeState, Conversation, MessageKind, TypingUpdate};
+use posthouse_service::command::Request;
+use posthouse_service::command::person::PersonCommand;
+use posthouse_service::output::line::Line;
+use posthouse_service::view::{MessageView, chat_key};
+use posthouse_spec::{Millis, RoomId};
+
+use super::slash::{change_news, join_news};
+use super::state::{Connection, State};
+use super::tasks::Purpose;
+use crate::output::style::clean;
+
+impl State {
+    /// Takes an event of the vault.
+    pub(crate) fn on_line(&mut self, line: Line, now: Millis) {
+        match line {
+            Line::Connected { .. } => self.connection = Connection::Connecting,
+            Line::CaughtUp => {
+                self.connection = Connection::Connected;
+                self.reload_all();
+            }
+            Line::Disconnected { reason, .. } => {
+                if self.connection != Connection::Disconnected {
+                    self.say(format!("offline: {}. What you write goes out later", clean(&reason)), now);
+                }
+                self.connection = Connection::Disconnected;
+            }
+            Line::Message(message) => self.receive(&message, now),
+            Line::Marked(marked) => self.reload_if_open(marked.message.room),
+            Line::Disappeared { .. } => self.reload_messages(),
+            Line::Delivery(delivery) => {
+                // The first message of a chat comes before its room.
+                let is_shown = self.chat().is_some_and(|chat| chat.messages.index(delivery.local).is_some());
+                if is_shown || self.is_open(delivery.room) {
+                    self.reload_messages();
+                }
+                if let Some(room) = delivery.room {
+                    self.reload_chat(Conversation::Room(room));
+                }
+            }
+            Line::Transfer(transfer) => self.files.report(transfer, now),
+            Line::Receipt(receipt) => self.reload_if_open(Some(receipt.room)),
+            Line::Typing(typing) => self.receive_typing(&typing, now),
+            Line::Presence(presence) => {
+                let with = presence.alias.map(Conversation::With);
+                if let Some(with) = with.filter(|with| self.list.find(with).is_some()) {
+                    self.reload_chat(with);
+                }
+            }
+            Line::RoomChanged { room, .. } => self.room_changed(room),
+            Line::Request(request) => {
+                self.news = Some(format!("{} asks to talk", request.alias));
+                let requests = PersonCommand::Requests { offline: true };
+                self.run(Purpose::Requests, Request::Person(requests));
+            }
+            Line::Notice(notice) => self.say(clean(&notice.detail), now),
+            Line::Warning { .. } => self.warn(&line, now),
+            Line::ChatsChanged { chats, erased } => self.chats_changed(&chats, &erased),
+            Line::Applicant(applicant) => {
+                self.news = Some(format!("{} asks to join a group", applicant.alias));
+                self.room_changed(applicant.room);
+            }
+            // Only the end is news, and only what this device asked for is reported.
+            Line::Change(status) if matches!(status.state, ChangeState::Done | ChangeState::Refused) => {
+                if let Some(news) = change_news(&status) {
+                    self.say(news, now);
+                }
+                self.room_changed(status.room);
+            }
+            Line::Join(join) => self.say(join_news(&join), now),
+            _ => {}
+        }
+    }
+
+    fn receive(&mut self, message: &MessageView, now: Millis) {
+        let is_open = self.chat().is_some_and(|open| message.chat.as_ref() == Some(&open.with));
+        if let Some(with) = &message.chat {
+            self.reload_chat(with.clone());
+        }
+        if is_open {
+            if let Some(chat) = self.chat_mut() {
+                chat.typing.clear();
+            }
+            self.reload_messages();
+        }
+        let is_loud = message.muted_until.is_none_or(|until| until <= now) || message.mentioned;
+        if message.unread && is_loud && message.kind != MessageKind::Room && !(is_open && self.is_reading()) {
+            let sender = message.shown_sender().map(|name| name.to_string());
+            let room = message.room_name.as_deref().map(|name| format!(" in {}", clean(name)));
+            self.news = Some(format!("{}{}", sender.unwrap_or_default(), room.unwrap_or_default()));
+        }
+    }
+
+    fn receive_typing(&mut self, typing: &TypingUpdate, now: Millis) {
+        if !self.is_open(Some(typing.room)) {
+            return;
+        }
+        let member = self
+            .chat()
+            .and_then(|chat| chat.group.members.iter().find(|member| member.account == typing.account));
+        let peer = self
+            .listed()
+            .filter(|chat| chat.account == Some(typing.account))
+            .and_then(|chat| chat.name.as_ref());
+        let name = member.and_then(|member| member.shown.as_ref()).or(peer).map(|shown| shown.name.clone());
+        let who = name
+            .or_else(|| typing.alias.as_ref().map(ToString::to_string))
+            .unwrap_or_else(|| "somebody".to_owned());
+        if let Some(chat) = self.chat_mut() {
+            chat.typing.retain(|(typist, _)| *typist != who);
+            if typing.typing {
+                chat.typing.push((who, now.after(typing.for_ms)));
+            }
+        }
+    }
+
+    /// Returns whether a room belongs to the open chat.
+    fn is_open(&self, room: Option<RoomId>) -> bool {
+        let listed = self.listed();
+        listed.zip(room).is_some_and(|(chat, room)| chat.rooms.contains(&room))
+    }
+
+    fn reload_if_open(&mut self, room: Option<RoomId>) {
+        if self.is_open(room) {
+            self.reload_messages();
+        }
+    }
+
+    fn chats_changed(&mut self, chats: &[String], erased: &[String]) {
+        if chats.is_empty() {
+            self.reload_list();
+        }
+        chats.iter().filter_map(|key| key.parse().ok()).for_each(|with| self.reload_chat(with));
+        if self.chat().is_some_and(|open| erased.contains(&chat_key(&open.with))) {
+            self.reload_messages();
+        }
+    }
+
+    fn room_changed(&mut self, room: RoomId) {
+        self.reload_chat(Conversation::Room(room));
+        if self.is_open(Some(room)) {
+            self.reload_messages();
+            self.reload_group();
+        }
+    }
+
+    /// Reads the list and the open chat again.
+    pub(super) fn reload_all(&mut self) {
+        self.reload_list();
+        self.reload_messages();
+        self.reload_group();
+    }
+}

@@ -1,0 +1,141 @@
+//! Runs the commands that begin with a slash, and shows what they answer.
+
+use posthouse_client::{ChangeState, ChangeStatus, Conversation, Join, JoinState, RoomChange};
+use posthouse_service::failure::Failure;
+use posthouse_service::output::line::Line;
+use posthouse_service::view::chat_key;
+use posthouse_spec::Millis;
+
+use super::chats::{new_address, title};
+use super::commands::{Command, Effect};
+use super::editor::Editor;
+use super::question::{Deed, Question};
+use super::state::{Mode, Open, Page, State};
+use super::tasks::{Purpose, Task};
+use crate::output::style::clean;
+use crate::output::text;
+
+impl State {
+    /// Runs a command with its typed arguments, or asks first.
+    ///
+    /// # Errors
+    /// The command does not work here, or its arguments do not fit. The text is for the person.
+    pub(super) fn command(
+        &mut self,
+        command: &'static Command,
+        typed: &str,
+        now: Millis,
+    ) -> Result<(), String> {
+        if command.needs_group() && !self.is_group() {
+            return Err(format!("/{} works only in a group", command.name));
+        }
+        if command.needs_chat() && self.chat().is_none() {
+            return Err("open a chat first".to_owned());
+        }
+        let arguments = command.divide(typed, |word, circle| self.person(word, circle))?;
+        match command.effect {
+            Effect::Help => self.show_page(Page::Help),
+            Effect::Members => self.show_page(Page::Members),
+            Effect::Quit => self.leave(now),
+            Effect::Notes => {
+                let own = self.identity.as_ref().ok_or("the vault is not open yet")?;
+                self.open_chat(Conversation::With(own.alias.clone()));
+            }
+            Effect::Open => {
+                let alias =
+                    arguments.first().and_then(|word| new_address(word)).ok_or_else(|| command.advice())?;
+                self.open_chat(Conversation::With(alias));
+            }
+            Effect::Run(line) => {
+                let chat = self.chat().map(|chat| chat_key(&chat.with)).unwrap_or_default();
+                let request = command.request(line, &chat, &arguments)?;
+                let typed = format!("/{} {typed}", command.name).trim_end().to_owned();
+                let yes = format!("Yes: {typed}");
+                let task = Task { purpose: Purpose::Command { command, chat, typed }, request };
+                match command.question {
+                    Some(question) => self.ask_before(question, &arguments, yes, task),
+                    None => self.run_task(task),
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn ask_before(&mut self, question: &str, arguments: &[String], yes: String, task: Task) {
+        let people: Vec<&str> =
+            arguments.iter().map(String::as_str).filter(|word| !word.starts_with("--")).collect();
+        let question = question
+            .replace("{people}", &people.join(", "))
+            .replace("{chat}", self.listed().map(title).unwrap_or_default());
+        self.mode = Mode::Ask(Question::grave(question).or(yes, Deed::Run(Box::new(task))).or_cancel());
+    }
+
+    /// Shows that a command has failed. It returns to the input of its chat, unless something stands there.
+    pub(super) fn command_failed(&mut self, chat: &str, typed: String, failure: &Failure, now: Millis) {
+        if let Some(open) =
+            self.chat_mut().filter(|open| chat_key(&open.with) == chat && open.input.is_empty())
+        {
+            open.input = Editor::new(typed);
+        }
+        self.say(clean(&failure.message), now);
+    }
+
+    /// Shows the output of a command.
+    pub(super) fn command_done(&mut self, command: &Command, lines: &[Line], now: Millis) {
+        let is_removed = |line: &Line| matches!(line, Line::Cleared { with, removed: true, .. } if self.chat().is_some_and(|open| chat_key(&open.with) == *with));
+        if lines.iter().any(is_removed) {
+            self.open = Open::Nothing;
+            self.back();
+        }
+        let links: Vec<&Line> = lines.iter().filter(|line| matches!(line, Line::RoomLink(_))).collect();
+        if let Some(done) = command.done {
+            if !done.is_empty() {
+                self.say(done, now);
+            }
+        } else if let Some(Line::RoomLink(newest)) = links.last() {
+            let text = links.iter().map(|line| text::plain(line)).collect::<Vec<_>>().join("\n\n");
+            let (title, copy) =
+                ("Whoever has such a link can ask to come in".to_owned(), Some(newest.link.clone()));
+            self.show_page(Page::Text { title, text, copy });
+        } else {
+            let mut said = Vec::new();
+            for line in lines {
+                match line {
+                    Line::RoomCreated(created) => {
+                        self.open_chat(Conversation::Room(created.room));
+                        said.push("the group is made: /invite and /link bring people in".to_owned());
+                    }
+                    Line::Change(change) => said.extend(change_news(change)),
+                    Line::Join(join) => said.push(join_news(join)),
+                    Line::Warning { .. } | Line::Sent(_) => {}
+                    line => said.push(clean(&text::plain(line))),
+                }
+            }
+            self.say(if lines.is_empty() { "there is none".to_owned() } else { said.join("; ") }, now);
+        }
+    }
+}
+
+/// Returns what has become of a change of a group that a person asked for.
+pub(super) fn change_news(status: &ChangeStatus) -> Option<String> {
+    if matches!(status.change, RoomChange::Devices { .. }) {
+        return None;
+    }
+    Some(match status.state {
+        ChangeState::Waiting | ChangeState::Deciding => {
+            format!("on its way: {}", clean(&status.change.to_string()))
+        }
+        ChangeState::Done | ChangeState::Refused => text::plain(&Line::Change(status.clone())),
+    })
+}
+
+/// Returns what has become of following an invite link.
+pub(super) fn join_news(join: &Join) -> String {
+    match join.state {
+        JoinState::Joined => format!("{} let you in", join.maker),
+        JoinState::Asking => {
+            format!("asking {}: the group appears when their device has answered", join.maker)
+        }
+        _ => text::plain(&Line::Join(join.clone())),
+    }
+}

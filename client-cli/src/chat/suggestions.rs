@@ -1,0 +1,89 @@
+//! What the word before the cursor may become: a command, a person or an emoji.
+
+use posthouse_client::folded_name;
+use posthouse_service::command::emoji;
+use posthouse_spec::Alias;
+
+use super::commands::{COMMANDS, Command};
+use super::question::stepped;
+
+/// Maximum number of suggestions.
+const MAX_SUGGESTIONS: usize = 50;
+
+/// Words that can take the place of the one before the cursor.
+#[derive(Debug)]
+pub(crate) struct Suggestions {
+    pub(crate) list: Vec<Suggestion>,
+    /// The one that was chosen with the arrows. Without it, Tab takes the first one, and Enter none.
+    pub(crate) selected: Option<usize>,
+}
+
+/// A word to insert.
+#[derive(Debug, Clone)]
+pub(crate) struct Suggestion {
+    pub(crate) word: String,
+    pub(crate) label: String,
+    pub(crate) hint: String,
+}
+
+/// Somebody whom a word can name.
+#[derive(Debug, Clone)]
+pub(crate) struct Known {
+    pub(crate) alias: Alias,
+    pub(crate) name: String,
+}
+
+impl Suggestions {
+    /// Returns suggestions, unless there is none.
+    fn of(list: impl IntoIterator<Item = Suggestion>) -> Option<Self> {
+        let list: Vec<Suggestion> = list.into_iter().take(MAX_SUGGESTIONS).collect();
+        (!list.is_empty()).then_some(Self { list, selected: None })
+    }
+
+    /// Returns the commands that begin like this, and that `fits` lets through.
+    pub(crate) fn commands(begun: &str, fits: impl Fn(&Command) -> bool) -> Option<Self> {
+        let commands = COMMANDS.iter().filter(|command| command.name.starts_with(begun) && fits(command));
+        Self::of(commands.map(|command| Suggestion {
+            word: format!("/{}", command.name),
+            label: command.synopsis(),
+            hint: command.about.to_owned(),
+        }))
+    }
+
+    /// Returns the people whose address, or a word of whose name, begins like this. `word` words one of them.
+    pub(crate) fn people(begun: &str, people: &[Known], word: impl Fn(&Alias) -> String) -> Option<Self> {
+        let begun = folded_name(begun);
+        let fits = |known: &&Known| {
+            known.alias.to_string().starts_with(&begun)
+                || known.name.split_whitespace().any(|part| folded_name(part).starts_with(&begun))
+        };
+        Self::of(people.iter().filter(fits).map(|known| Suggestion {
+            word: word(&known.alias),
+            label: known.name.clone(),
+            hint: Some(known.alias.to_string()).filter(|alias| *alias != known.name).unwrap_or_default(),
+        }))
+    }
+
+    /// Returns the emoji that have this in their names.
+    pub(crate) fn emoji(begun: &str) -> Option<Self> {
+        Self::of(
+            emoji::find(begun, &std::env::var("LANG").unwrap_or_default(), MAX_SUGGESTIONS).into_iter().map(
+                |found| Suggestion {
+                    word: found.emoji.to_owned(),
+                    label: found.emoji.to_owned(),
+                    hint: found.name.to_owned(),
+                },
+            ),
+        )
+    }
+
+    /// Selects the previous or the next one.
+    pub(crate) fn step(&mut self, back: bool) {
+        self.selected = stepped(self.selected.or(Some(0)), self.list.len(), back);
+    }
+
+    /// Returns the word that Tab inserts.
+    pub(crate) fn word(&self) -> &str {
+        self.list.get(self.selected.unwrap_or_default()).map_or("", |suggestion| &suggestion.word)
+    }
+}
