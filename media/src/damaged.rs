@@ -9,8 +9,8 @@ use image::ImageFormat;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use crate::ffmpeg::Ffmpeg;
 use crate::pictures::png::chunk;
+use crate::programs::Programs;
 use crate::samples::*;
 use crate::sound::voice::{voice, voice_with};
 use crate::treatment::prepare_with;
@@ -38,7 +38,7 @@ static FILES: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
 fn anything(bytes: &[u8]) {
     let start = Instant::now();
     // Another program's reaction is its own business, and starting it takes time.
-    let ffmpeg = Ffmpeg::new("no-such-program");
+    let programs = Programs::Missing;
     let given = file(bytes);
     let check = |prepared: Prepared| {
         let mut reader = prepared.source.reader(&given).unwrap();
@@ -47,9 +47,9 @@ fn anything(bytes: &[u8]) {
         assert_eq!(sent.len() as u64, reader.total());
     };
     for treatment in [Treatment::Standard, Treatment::AsFile, Treatment::Original] {
-        let _ = prepare_with(&given, "file", treatment, &ffmpeg).map(check);
+        let _ = prepare_with(&given, "file", treatment, programs).map(check);
     }
-    let _ = voice_with(&given, &ffmpeg).map(check);
+    let _ = voice_with(&given, programs).map(check);
     let _ = picture_preview(bytes, 100, 1000);
     let _ = thumbhash_to_png(bytes);
     assert!(start.elapsed() < PATIENCE, "{:?}", start.elapsed());
@@ -89,8 +89,7 @@ fn huge_declared_sizes_are_not_allocated() {
         return;
     }
     for picture in huge_pictures() {
-        let prepared =
-            prepare_with(&file(&picture), "file", Treatment::Standard, &Ffmpeg::new("no-such-program"));
+        let prepared = prepare_with(&file(&picture), "file", Treatment::Standard, Programs::Missing);
         assert!(matches!(prepared, Err(PrepareError::PictureTooLarge { .. })), "{prepared:?}");
         anything(&picture);
     }

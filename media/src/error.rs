@@ -12,11 +12,8 @@ pub enum PrepareError {
     /// The file is a device, a socket or the like.
     #[error("cannot send this: it is not a file, but a device or a connection")]
     NotAFile,
-    /// The picture has a format that cannot be converted.
-    #[error(
-        "cannot convert {format} pictures, which many programs cannot display: save it as JPEG first, or \
-         send it as a file instead"
-    )]
+    /// The picture has a format that cannot be converted, or that no installed program decodes.
+    #[error("cannot convert this {format} picture: {}, or send it as a file instead", remedy(format))]
     UnsupportedPicture {
         /// Name of the format.
         format: &'static str,
@@ -70,4 +67,13 @@ pub enum PrepareError {
          the recording elsewhere with `ffmpeg -i RECORDING voice.wav`"
     )]
     NoConverter,
+}
+
+/// Returns what helps with a picture of a format that was not converted.
+fn remedy(format: &str) -> &'static str {
+    match format {
+        "HEIC" | "HEIF" => "install ffmpeg with a decoder for HEVC",
+        "AVIF" => "install ffmpeg with a decoder for AV1",
+        _ => "save it as JPEG first",
+    }
 }

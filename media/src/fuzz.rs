@@ -1,15 +1,15 @@
-//! Seeds and entry points of the fuzz targets. A finding is a panic. ffmpeg is left out: it is not ours, and is slow to start.
+//! Seeds and entry points of the fuzz targets. A finding is a panic. Other programs are left out: they are not ours, and are slow to start.
 #![expect(clippy::unwrap_used, reason = "a finding is a panic")]
 
 use std::io::{Cursor, Read as _};
 
 use image::{ImageFormat, ImageReader};
 
-use crate::ffmpeg::Ffmpeg;
 use crate::pictures::png::Removal;
 use crate::pictures::preview::thumbhash_to_png;
 use crate::pictures::{colour, picture_format};
 use crate::prepared::Prepared;
+use crate::programs::Programs;
 use crate::samples::*;
 use crate::sound::voice::voice_with;
 use crate::treatment::{Treatment, prepare_with};
@@ -20,7 +20,8 @@ const MAX_PIXELS: u64 = 128 * 128;
 /// Returns seeds for [`run_picture`].
 pub fn pictures() -> Vec<Vec<u8>> {
     let picture = photo(12, 8);
-    let mut seeds = vec![jpeg(&picture, 6), png(&picture, 6), webp(&picture, 6), exif(6), heic()];
+    let mut seeds =
+        vec![jpeg(&picture, 6), png(&picture, 6), webp(&picture, 6), exif(6), heic(), tiled_heic()];
     seeds.extend([ImageFormat::Gif, ImageFormat::Tiff, ImageFormat::Bmp].map(|it| in_format(&picture, it)));
     seeds.push(jxl(&make_box(b"Exif", &[&exif(6)])));
     seeds.push(moxcms::ColorProfile::new_display_p3().encode().unwrap());
@@ -49,7 +50,7 @@ pub fn sounds() -> Vec<Vec<u8>> {
     let mut seeds = formats
         .map(|(code, channels, rate, bits)| wav(&wav_format(code, channels, rate, bits), &sound))
         .to_vec();
-    seeds.push(read(voice_with(&file(&seeds[0]), &Ffmpeg::MISSING).unwrap(), &[]));
+    seeds.push(read(voice_with(&file(&seeds[0]), Programs::Missing).unwrap(), &[]));
     seeds
         .push(b"FORM\0\0\0\0AIFFCOMM\0\0\0\x12\0\x01\0\0\x56\x22\0\x10\x40\x0e\xac\x44\0\0\0\0\0\0".to_vec());
     seeds.push([b"fLaC\0\0\0\x22".as_slice(), &[1; 34]].concat());
@@ -62,7 +63,7 @@ pub fn run_picture(input: &[u8]) {
     let _ = thumbhash_to_png(input);
     colour::to_srgb(&mut quarters(2, 2), input);
     if let Some(given) = small(input)
-        && let Ok(prepared) = prepare_with(&file(given), "file", Treatment::Standard, &Ffmpeg::MISSING)
+        && let Ok(prepared) = prepare_with(&file(given), "file", Treatment::Standard, Programs::Missing)
     {
         read(prepared, input);
     }
@@ -71,7 +72,7 @@ pub fn run_picture(input: &[u8]) {
 
 /// Reads the input as a recording.
 pub fn run_sound(input: &[u8]) {
-    if let Ok(prepared) = voice_with(&file(input), &Ffmpeg::MISSING) {
+    if let Ok(prepared) = voice_with(&file(input), Programs::Missing) {
         read(prepared, input);
     }
     run_file(input);
@@ -80,7 +81,7 @@ pub fn run_sound(input: &[u8]) {
 /// Removes the metadata of the input.
 pub fn run_file(input: &[u8]) {
     if let Some(given) = small(input)
-        && let Ok(prepared) = prepare_with(&file(given), "file", Treatment::AsFile, &Ffmpeg::MISSING)
+        && let Ok(prepared) = prepare_with(&file(given), "file", Treatment::AsFile, Programs::Missing)
     {
         // Nothing is added but an orientation, in place of EXIF that names one.
         assert!(read(prepared, input).len() <= 2 * input.len());

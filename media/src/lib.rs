@@ -10,6 +10,7 @@
 //!
 //! Files come from anywhere, so everything that they state is checked, and memory and time are limited.
 //! All functions block. The parsers are in `pictures`, `video` and `sound`; `treatment` chooses among them.
+//! What needs a video decoder is left to installed `programs`.
 
 mod boxes;
 #[cfg(test)]
@@ -19,11 +20,13 @@ mod ffmpeg;
 mod file_name;
 #[cfg(feature = "fuzz")]
 pub mod fuzz;
+mod libheif;
 mod media_type;
 mod pictures;
 #[cfg(test)]
 mod places;
 mod prepared;
+mod programs;
 #[cfg(any(test, feature = "fuzz"))]
 mod samples;
 mod scanner;

@@ -3,9 +3,9 @@
 use std::io::Read as _;
 
 use crate::error::PrepareError;
-use crate::ffmpeg::Ffmpeg;
 use crate::pictures::png::chunk;
 use crate::prepared::{Note, Prepared};
+use crate::programs::Programs;
 use crate::samples::*;
 use crate::treatment::{Treatment, prepare_with};
 use crate::video::container::AVCHD;
@@ -15,7 +15,7 @@ const PICTURES: [u8; 32] = [7; 32];
 
 fn prepared(content: &[u8], name: &str, treatment: Treatment) -> Result<(Prepared, Vec<u8>), PrepareError> {
     let file = file(content);
-    let prepared = prepare_with(&file, name, treatment, &Ffmpeg::new("no-such-program"))?;
+    let prepared = prepare_with(&file, name, treatment, Programs::Missing)?;
     let mut bytes = Vec::new();
     prepared.source.clone().reader(&file).unwrap().read_to_end(&mut bytes).unwrap();
     Ok((prepared, bytes))

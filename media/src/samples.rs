@@ -195,6 +195,38 @@ pub(crate) fn heic() -> Vec<u8> {
     [file_type, tables(start, start + 32), make_box(b"mdat", &[&picture, &exif])].concat()
 }
 
+/// Returns the frame of a photo as phones write it: a grid of two tiles in Display P3, which is cropped and turned.
+pub(crate) fn tiled_heic() -> Vec<u8> {
+    let numbers =
+        |numbers: &[u32]| numbers.iter().flat_map(|number| number.to_be_bytes()).collect::<Vec<_>>();
+    let item = |id: u8, kind: &[u8; 4]| make_box(b"infe", &[&[2, 0, 0, 0, 0, id, 0, 0], kind, b"\0"]);
+    let place = |id: u8, start: u32, len: u32| {
+        [&[0, id, 0, 1, 0, 0, 0, 1], numbers(&[start, len]).as_slice()].concat()
+    };
+    let properties = [
+        make_box(b"ispe", &[&numbers(&[0, 100, 60])]),
+        make_box(b"colr", &[b"nclx\0\x0c\0\x0d\0\x06\x80"]),
+        make_box(b"clap", &[&numbers(&[80, 1, 50, 1, 8, 2, 0, 1])]),
+        make_box(b"irot", &[&[3]]),
+        make_box(b"ispe", &[&numbers(&[0, 64, 64])]),
+        make_box(b"hvcC", &[&[0; 21], b"\x03\x01\x21\0\x01\0\x03SPS"]),
+    ];
+    let owners: [&[u8]; 4] =
+        [&numbers(&[0, 3]), &[0, 1, 4, 1, 2, 0x83, 0x84], &[0, 2, 2, 5, 0x86], &[0, 3, 2, 5, 0x86]];
+    let tables = [
+        make_box(b"pitm", &[&[0, 0, 0, 0, 0, 1]]),
+        make_box(b"iinf", &[&[0, 0, 0, 0, 0, 3], &item(1, b"grid"), &item(2, b"hvc1"), &item(3, b"hvc1")]),
+        make_box(b"iref", &[&[0; 4], &make_box(b"dimg", &[&[0, 1, 0, 2, 0, 2, 0, 3]])]),
+        make_box(b"iprp", &[&make_box(b"ipco", &[&properties.concat()]), &make_box(b"ipma", &owners)]),
+        make_box(
+            b"iloc",
+            &[&[1, 0, 0, 0, 0x44, 0, 0, 3], &place(1, 0, 8), &place(2, 8, 8), &place(3, 16, 9)],
+        ),
+        make_box(b"idat", &[&[0, 0, 0, 1, 0, 100, 0, 60], b"\0\0\0\x04left\0\0\0\x05right"]),
+    ];
+    [make_box(b"ftyp", &[b"heic\0\0\0\0mif1heic"]), make_box(b"meta", &[&[0; 4], &tables.concat()])].concat()
+}
+
 /// Returns an element of a Matroska file.
 pub(crate) fn element(id: &[u8], content: &[u8]) -> Vec<u8> {
     let len = (content.len() as u32 | 0x1000_0000).to_be_bytes();

@@ -7,19 +7,20 @@ use std::time::Duration;
 use image::{DynamicImage, ImageFormat};
 
 use crate::error::PrepareError;
-use crate::ffmpeg::Ffmpeg;
-use crate::file_name;
 use crate::media_type::{Format, MediaType};
+use crate::pictures::heif_picture::HeifPicture;
 use crate::pictures::picture::Picture;
 use crate::pictures::png::Removal;
 use crate::pictures::scale::Bound;
 use crate::pictures::structure::Structure;
 use crate::pictures::{heif, jxl, picture, picture_format};
 use crate::prepared::{About, Note, Prepared};
+use crate::programs::Programs;
 use crate::sound::audio;
 use crate::source::{Patches, Source};
 use crate::video::container::{Container, milliseconds};
 use crate::video::{matroska, mp4};
+use crate::{ffmpeg, file_name};
 
 /// Size of a sent picture. A limit for the longer side would make a long screenshot too narrow to be read.
 const SENT: Bound = Bound::Area(4096 * 4096);
@@ -27,6 +28,8 @@ const SENT: Bound = Bound::Area(4096 * 4096);
 const PREVIEW_SOURCE: Bound = Bound::Side(480);
 /// Quality of a sent JPEG picture, from 1 to 100.
 const QUALITY: u8 = 90;
+/// Qualities that are tried next if a photo must be turned, and would become longer.
+const LOWER_QUALITIES: [u8; 4] = [80, 70, 55, 40];
 /// Length of a picture without loss, in relation to JPEG, up to which the loss is not worth it.
 ///
 /// A screenshot or drawing is about as short as PNG, and its letters stay sharp. A photo is several
@@ -67,7 +70,7 @@ const PICTURES: [&str; 11] =
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Treatment {
     /// Makes a picture that every program can display: upright, with at most 16.8 million pixels,
-    /// as JPEG or PNG, without metadata. Other files are treated as with [`AsFile`](Self::AsFile).
+    /// as JPEG or PNG, without metadata. HEIC and AVIF need ffmpeg or the program of libheif. Other files are treated as with [`AsFile`](Self::AsFile).
     #[default]
     Standard,
     /// Keeps the content, and removes the metadata of pictures and videos. Of a photo that contains a
@@ -87,22 +90,22 @@ pub enum Treatment {
 /// The file cannot be read, or may keep location data, or the treatment is [`Treatment::Standard`] and the
 /// picture cannot be converted.
 pub fn prepare(file: &File, name: &str, treatment: Treatment) -> Result<Prepared, PrepareError> {
-    prepare_with(file, name, treatment, &Ffmpeg::default())
+    prepare_with(file, name, treatment, Programs::Installed)
 }
 
-/// Prepares a file with this installation of ffmpeg.
+/// Prepares a file with the help of these programs.
 pub(crate) fn prepare_with(
     file: &File,
     name: &str,
     treatment: Treatment,
-    ffmpeg: &Ffmpeg,
+    programs: Programs,
 ) -> Result<Prepared, PrepareError> {
     let metadata = file.metadata()?;
     if !metadata.is_file() {
         return Err(PrepareError::NotAFile);
     }
     let media_type = MediaType::of(BufReader::new(file), name)?;
-    let job = Job { file, len: metadata.len(), name: file_name::clean(name), treatment, ffmpeg };
+    let job = Job { file, len: metadata.len(), name: file_name::clean(name), treatment, programs };
     job.run(media_type)
 }
 
@@ -112,7 +115,7 @@ struct Job<'a> {
     len: u64,
     name: String,
     treatment: Treatment,
-    ffmpeg: &'a Ffmpeg,
+    programs: Programs,
 }
 
 impl Job<'_> {
@@ -130,8 +133,11 @@ impl Job<'_> {
                 let structure = picture_format::structure(self.reader(), format, Removal::Personal)?;
                 self.kept_picture(name, format, structure)
             }
-            Format::Heif(format) if is_standard => Err(PrepareError::UnsupportedPicture { format }),
-            Format::Heif(_) => self.kept(name, heif::without_metadata(self.reader())?),
+            Format::Heif(format) if is_standard => self.converted_heif(format),
+            Format::Heif(format) => {
+                let prepared = self.kept(name, heif::without_metadata(self.reader())?)?;
+                Ok(Prepared { about: about_kept(self.heif(format, PREVIEW_SOURCE)), ..prepared })
+            }
             Format::JpegXl => self.kept(name, jxl::without_metadata(self.reader())?),
             Format::OtherPicture => self.kept(name, Patches::partial()),
             Format::Mp4 => self.video_or_sound(name, mp4::read(self.reader())?),
@@ -177,7 +183,8 @@ impl Job<'_> {
         mut structure: Structure,
     ) -> Result<Prepared, PrepareError> {
         let prepared = self.kept(media_type, std::mem::take(&mut structure.patches))?;
-        Ok(Prepared { about: self.about_picture(format, &structure), ..prepared })
+        let picture = Picture::decode(&mut self.reader(), format, &structure, PREVIEW_SOURCE);
+        Ok(Prepared { about: about_kept(picture), ..prepared })
     }
 
     fn standard_picture(&self, media_type: String, format: ImageFormat) -> Result<Prepared, PrepareError> {
@@ -194,28 +201,38 @@ impl Job<'_> {
         };
         let about = About::of_picture(&picture.pixels);
         let len = self.len.saturating_sub(structure.patches.saved());
-        // Pictures from the web often have a wrong extension, with which some programs refuse them.
-        let name = |format: ImageFormat| file_name::with_extension(&self.name, format.extensions_str());
         Ok(match encoded(&picture, format, structure.lossless, len)? {
-            Some(Encoded { bytes, format }) => {
-                let (media_type, source) = (format.to_mime_type().to_owned(), Source::Bytes(bytes));
-                Prepared { name: name(format), media_type, source, about, notes: Vec::new() }
-            }
+            Some(encoded) => self.converted(encoded, about),
             None => {
                 let about = About { width: Some(picture.size.0), height: Some(picture.size.1), ..about };
-                Prepared { name: name(format), about, ..self.kept(media_type, structure.patches)? }
+                Prepared { name: self.name_as(format), about, ..self.kept(media_type, structure.patches)? }
             }
         })
     }
 
-    /// Returns what can be found out about a picture that is kept.
-    fn about_picture(&self, format: ImageFormat, structure: &Structure) -> About {
-        let (about, size) = match Picture::decode(&mut self.reader(), format, structure, PREVIEW_SOURCE) {
-            Ok(picture) => (About::of_picture(&picture.pixels), picture.size),
-            Err(PrepareError::PictureTooLarge { width, height }) => (About::default(), (width, height)),
-            Err(_) => return About::default(),
+    fn heif(&self, format: &'static str, bound: Bound) -> Result<Picture, PrepareError> {
+        HeifPicture::open(&mut self.reader(), format)?.decode(self.programs, Some(self.file), bound)
+    }
+
+    /// Few programs display these formats, so the result is sent although it is usually longer.
+    fn converted_heif(&self, format: &'static str) -> Result<Prepared, PrepareError> {
+        let pixels = self.heif(format, SENT)?.pixels;
+        let encoded = if picture::is_transparent(&pixels) {
+            Encoded::png(&pixels)
+        } else {
+            Encoded::jpeg(&pixels, QUALITY)
         };
-        About { width: Some(size.0), height: Some(size.1), ..about }
+        Ok(self.converted(encoded?, About::of_picture(&pixels)))
+    }
+
+    fn converted(&self, Encoded { bytes, format }: Encoded, about: About) -> Prepared {
+        let (media_type, source) = (format.to_mime_type().to_owned(), Source::Bytes(bytes));
+        Prepared { name: self.name_as(format), media_type, source, about, notes: Vec::new() }
+    }
+
+    /// Pictures from the web often have a wrong extension, with which some programs refuse them.
+    fn name_as(&self, format: ImageFormat) -> String {
+        file_name::with_extension(&self.name, format.extensions_str())
     }
 
     fn video_or_sound(&self, media_type: String, container: Container) -> Result<Prepared, PrepareError> {
@@ -250,7 +267,7 @@ impl Job<'_> {
     /// Returns the duration of a file that does not state it, milliseconds, if ffmpeg is installed and finds it.
     fn measured_ms(&self) -> Option<u64> {
         let mut reports = String::new();
-        let running = self.ffmpeg.convert(self.file, &[], &MEASURE, TIMEOUT).ok()?;
+        let running = ffmpeg::convert(self.programs, self.file, &[], &MEASURE, TIMEOUT).ok()?;
         running.take(MAX_REPORTS).read_to_string(&mut reports).ok()?;
         let mut lines = reports.strip_suffix("progress=end\n")?.lines().rev();
         milliseconds(lines.find_map(|line| line.strip_prefix("out_time_us="))?.parse().ok()?, 1_000_000)
@@ -261,7 +278,7 @@ impl Job<'_> {
         // The first picture is often black.
         let start = (duration_ms.unwrap_or(0) / 10).min(MAX_START);
         let start = format!("{}.{:03}", start / 1000, start % 1000);
-        let converted = self.ffmpeg.convert(self.file, &["-ss", &start], &FRAME, TIMEOUT).ok()?;
+        let converted = ffmpeg::convert(self.programs, self.file, &["-ss", &start], &FRAME, TIMEOUT).ok()?;
         let mut bytes = Vec::new();
         converted.take(MAX_FRAME).read_to_end(&mut bytes).ok()?;
         let structure = Structure::new(true, 1);
@@ -270,10 +287,34 @@ impl Job<'_> {
     }
 }
 
+/// Returns what was found out about a picture that is kept.
+fn about_kept(decoded: Result<Picture, PrepareError>) -> About {
+    let (about, size) = match decoded {
+        Ok(picture) => (About::of_picture(&picture.pixels), picture.size),
+        Err(PrepareError::PictureTooLarge { width, height }) => (About::default(), (width, height)),
+        Err(_) => return About::default(),
+    };
+    About { width: Some(size.0), height: Some(size.1), ..about }
+}
+
 /// New file of a picture.
 struct Encoded {
     bytes: Vec<u8>,
     format: ImageFormat,
+}
+
+impl Encoded {
+    fn png(pixels: &DynamicImage) -> Result<Self, PrepareError> {
+        Ok(Self { bytes: picture::png(pixels)?, format: ImageFormat::Png })
+    }
+
+    fn jpeg(pixels: &DynamicImage, quality: u8) -> Result<Self, PrepareError> {
+        Ok(Self { bytes: picture::jpeg(pixels, quality)?, format: ImageFormat::Jpeg })
+    }
+
+    fn len(&self) -> u64 {
+        self.bytes.len() as u64
+    }
 }
 
 /// Encodes a picture in the best format. Returns `None` if the original file is best. `len` is its
@@ -287,23 +328,31 @@ fn encoded(
     if picture.is_for_print {
         return Ok(None);
     }
-    let png = || Ok(Encoded { bytes: picture::png(&picture.pixels)?, format: ImageFormat::Png });
-    let is_usable = !picture.is_changed && !matches!(format, ImageFormat::Tiff | ImageFormat::Bmp);
-    let is_scaled = picture.size != (picture.pixels.width(), picture.pixels.height());
+    let pixels = &picture.pixels;
+    // A file that is kept has its colour profile, without which it still looks about right.
+    let is_usable = !picture.is_turned && !matches!(format, ImageFormat::Tiff | ImageFormat::Bmp);
+    let is_same = is_usable && !picture.is_recoloured && picture.size == (pixels.width(), pixels.height());
     // Scaling blurs edges, so a drawing can become longer although it has fewer pixels.
-    let unless_longer = |new: Encoded| (!is_usable || (new.bytes.len() as u64) < len).then_some(new);
-    if picture::is_transparent(&picture.pixels) {
-        return if is_usable && !is_scaled { Ok(None) } else { png().map(unless_longer) };
+    let unless_longer = |new: Encoded| (!is_usable || new.len() < len).then_some(new);
+    if picture::is_transparent(pixels) {
+        return if is_same { Ok(None) } else { Encoded::png(pixels).map(unless_longer) };
     }
-    let jpeg = Encoded { bytes: picture::jpeg(&picture.pixels, QUALITY)?, format: ImageFormat::Jpeg };
-    let limit = jpeg.bytes.len() as u64 * if is_lossless { LOSSLESS } else { 1 };
-    if is_usable && !is_scaled && len <= limit {
+    let mut jpeg = Encoded::jpeg(pixels, QUALITY)?;
+    let limit = jpeg.len() * if is_lossless { LOSSLESS } else { 1 };
+    if is_same && len <= limit {
         return Ok(None);
     }
     if is_lossless {
-        let png = png()?;
-        if png.bytes.len() as u64 <= limit {
+        let png = Encoded::png(pixels)?;
+        if png.len() <= limit {
             return Ok(unless_longer(png));
+        }
+    } else if picture.is_turned {
+        // A short original has lost the details that a high quality would keep.
+        for quality in LOWER_QUALITIES {
+            if jpeg.len() > len {
+                jpeg = Encoded::jpeg(pixels, quality)?;
+            }
         }
     }
     Ok(unless_longer(jpeg))
@@ -427,6 +476,37 @@ mod tests {
     }
 
     #[test]
+    fn a_photo_that_is_turned_does_not_grow() {
+        let mut original = Vec::new();
+        let mut encoder = jpeg_encoder::Encoder::new(&mut original, 60);
+        encoder.add_exif_metadata(&exif(6)).unwrap();
+        encoder.encode(photo(200, 150).as_bytes(), 200, 150, jpeg_encoder::ColorType::Rgb).unwrap();
+        let (_, bytes) = sent(&original, "a.jpg", Treatment::Standard);
+        assert!(bytes.len() <= original.len(), "{} {}", bytes.len(), original.len());
+        assert_eq!(image::load_from_memory(&bytes).unwrap().width(), 150);
+    }
+
+    #[test]
+    fn a_screenshot_in_wide_colours_keeps_its_pixels_if_scaling_makes_it_longer() {
+        let lines =
+            image::RgbImage::from_fn(240, 240, |x, y| Rgb([u8::from(x % 9 > 0 && y % 7 > 0) * 200, 180, 90]));
+        let mut original = Vec::new();
+        let mut encoder = image::codecs::png::PngEncoder::new_with_quality(
+            &mut original,
+            image::codecs::png::CompressionType::Best,
+            image::codecs::png::FilterType::Adaptive,
+        );
+        let profile = moxcms::ColorProfile::new_display_p3().encode().unwrap();
+        image::ImageEncoder::set_icc_profile(&mut encoder, profile).unwrap();
+        DynamicImage::from(lines).write_with_encoder(encoder).unwrap();
+        let (format, structure) = (ImageFormat::Png, Structure::new(true, 1));
+        let picture =
+            Picture::decode(&mut Cursor::new(&original), format, &structure, Bound::Side(229)).unwrap();
+        assert!(picture.is_recoloured);
+        assert!(encoded(&picture, format, true, original.len() as u64).unwrap().is_none());
+    }
+
+    #[test]
     fn a_jpeg_that_would_be_decoded_wrongly_is_kept() {
         let picture = photo(80, 60).into_rgb8();
         let mut original = Vec::new();
@@ -535,8 +615,12 @@ mod tests {
     }
 
     #[test]
-    fn heic_is_only_sent_as_a_file() {
-        assert!(matches!(refused(&heic(), "a.heic"), PrepareError::UnsupportedPicture { format: "HEIC" }));
+    fn heic_is_only_sent_as_a_file_without_a_decoder() {
+        let error =
+            prepare_with(&file(&tiled_heic()), "a.heic", Treatment::Standard, Programs::Missing).unwrap_err();
+        assert!(matches!(error, PrepareError::UnsupportedPicture { format: "HEIC" }));
+        assert!(error.to_string().contains("install ffmpeg"), "{error}");
+        assert!(matches!(refused(&heic(), "a.heic"), PrepareError::BrokenPicture { .. }));
         let (prepared, bytes) = sent(&heic(), "a.heic", Treatment::AsFile);
         assert!(contains(&heic(), &LATITUDE) && !contains(&bytes, &LATITUDE));
         assert_eq!((bytes.len(), prepared.notes), (heic().len(), Vec::new()));

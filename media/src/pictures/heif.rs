@@ -1,8 +1,7 @@
 //! Metadata of HEIC, HEIF and AVIF pictures (ISO/IEC 23008-12).
 //!
-//! The pictures themselves cannot be decoded here. Their orientation is not part of the metadata.
+//! The orientation of such a picture is not part of its metadata.
 
-use std::collections::BTreeMap;
 use std::io;
 use std::io::{BufRead, Seek};
 use std::ops::Range;
@@ -10,13 +9,11 @@ use std::ops::Range;
 use image::metadata::Orientation;
 
 use super::exif;
+use super::heif_tables::{Fields, MAX_TABLE, Places, entry, read_places};
 use crate::boxes::{BoxHeader, BoxReader};
 use crate::scanner::completed;
 use crate::source::Patches;
 use crate::video::mp4;
-
-/// Maximum length of the tables that list the items, bytes.
-const MAX_TABLE: usize = 4 * 1024 * 1024;
 
 /// Returns the replacements that remove the metadata.
 ///
@@ -61,11 +58,11 @@ enum Kind {
     Unknown,
 }
 
-/// Items of the file. The place of an item is `None` if it is not in this file.
+/// Items of the file.
 #[derive(Debug, Default)]
 struct Items {
     kinds: Vec<(u32, Kind)>,
-    places: BTreeMap<u32, Option<Vec<Range<u64>>>>,
+    places: Places,
 }
 
 impl Items {
@@ -103,7 +100,7 @@ impl Items {
             }
         }
         // An unreadable table leaves the list incomplete.
-        let _ = self.places(&mut Fields(&locations), &data);
+        let _ = read_places(&mut Fields(&locations), &data, &mut self.places);
         Ok(())
     }
 
@@ -117,50 +114,12 @@ impl Items {
         }
         Ok(())
     }
-
-    /// Reads the places of all items.
-    fn places(&mut self, fields: &mut Fields<'_>, data: &Range<u64>) -> Option<()> {
-        let version = fields.number(1)?;
-        fields.number(3)?;
-        let sizes = fields.number(2)? as usize;
-        let [offset, length, base, index] = [12, 8, 4, 0].map(|shift| sizes >> shift & 15);
-        let index = if version == 0 { 0 } else { index };
-        // Otherwise a short table could have any number of entries.
-        if length == 0 {
-            return None;
-        }
-        let wide = if version < 2 { 2 } else { 4 };
-        for _ in 0..fields.number(wide)? {
-            let id = fields.number(wide)? as u32;
-            let method = if version == 0 { 0 } else { fields.number(2)? & 15 };
-            let is_elsewhere = fields.number(2)? != 0;
-            let start = fields.number(base)?;
-            let start = if method == 1 { start.checked_add(data.start)? } else { start };
-            let mut places = Some(Vec::new());
-            for _ in 0..fields.number(2)? {
-                fields.number(index)?;
-                let start = start.checked_add(fields.number(offset)?)?;
-                let len = fields.number(length)?;
-                let is_elsewhere = is_elsewhere || method > 1 || (method == 1 && data.is_empty());
-                if is_elsewhere || len == 0 {
-                    places = None;
-                } else if let Some(places) = &mut places {
-                    places.push(start..start.checked_add(len)?);
-                }
-            }
-            self.places.insert(id, places);
-        }
-        Some(())
-    }
 }
 
 /// Reads number and kind of an item.
 fn item(fields: &mut Fields<'_>) -> Option<(u32, Kind)> {
-    let version = fields.number(1)?;
-    fields.number(3)?;
-    let id = fields.number(if version == 2 { 2 } else { 4 })?;
-    fields.number(2)?;
-    let kind = match &(fields.number(4)? as u32).to_be_bytes() {
+    let (id, kind) = entry(fields)?;
+    let kind = match &kind {
         b"Exif" => Kind::Exif,
         b"mime" | b"uri " => Kind::Text,
         // Encoded pictures, pictures that are made of others, and regions of them.
@@ -168,17 +127,5 @@ fn item(fields: &mut Fields<'_>) -> Option<(u32, Kind)> {
         | b"tmap" | b"sato" | b"rgan" | b"mski" => Kind::Picture,
         _ => Kind::Unknown,
     };
-    Some((id as u32, kind))
-}
-
-/// Numbers of a table.
-struct Fields<'a>(&'a [u8]);
-
-impl Fields<'_> {
-    /// Reads a number of 0 to 8 bytes.
-    fn number(&mut self, len: usize) -> Option<u64> {
-        let (bytes, rest) = self.0.split_at_checked(len)?;
-        self.0 = rest;
-        (len <= 8).then(|| bytes.iter().fold(0, |number, byte| number << 8 | u64::from(*byte)))
-    }
+    Some((id, kind))
 }

@@ -12,13 +12,13 @@ use jpeg_encoder::{
 
 use super::scale::Bound;
 use super::structure::Structure;
-use super::{colour, exif, scale};
+use super::{colour, exif, large_jpeg, scale};
 use crate::error::PrepareError;
 
 /// Maximum width and height of a picture that is decoded, pixels: what JPEG programs can store.
-const MAX_SIDE: u32 = 65_500;
+pub(crate) const MAX_SIDE: u32 = 65_500;
 /// Maximum memory for a decoded picture, bytes.
-const MAX_DECODED: u64 = 256 * 1024 * 1024;
+pub(crate) const MAX_DECODED: u64 = 256 * 1024 * 1024;
 /// Maximum memory for decoding a picture, bytes: for the result, copies, and sometimes the file.
 const MAX_MEMORY: u64 = 288 * 1024 * 1024;
 
@@ -38,8 +38,10 @@ pub(crate) struct Picture {
     pub(crate) pixels: DynamicImage,
     /// Original size when upright, pixels.
     pub(crate) size: (u32, u32),
-    /// True if it was turned, or its colours were converted.
-    pub(crate) is_changed: bool,
+    /// True if it was turned or mirrored.
+    pub(crate) is_turned: bool,
+    /// True if its colours were converted.
+    pub(crate) is_recoloured: bool,
     /// True if it has a profile for the inks of a press. The decoder does not use it, so the colours are only similar.
     pub(crate) is_for_print: bool,
 }
@@ -67,24 +69,49 @@ impl Picture {
 
         let size = decoder.dimensions();
         let upright = if exif::is_sideways(structure.orientation) { (size.1, size.0) } else { size };
-        let decoded = decoder.total_bytes();
-        let memory = decoded.saturating_mul(structure.memory).saturating_add(whole);
-        if size.0.max(size.1) > MAX_SIDE || decoded > MAX_DECODED || memory > MAX_MEMORY {
-            return Err(PrepareError::PictureTooLarge { width: upright.0, height: upright.1 });
+        let too_large = PrepareError::PictureTooLarge { width: upright.0, height: upright.1 };
+        if size.0.max(size.1) > MAX_SIDE {
+            return Err(too_large);
         }
         if size.0 == 0 || size.1 == 0 {
             return Err(PrepareError::BrokenPicture { why: "it has no pixels".to_owned() });
         }
         // A damaged profile is no reason to refuse the picture.
         let profile = decoder.icc_profile().ok().flatten();
-        let target = bound.fit(size);
-        let mut pixels = simplified(DynamicImage::from_decoder(decoder).map_err(broken)?, target);
+        let decoded = decoder.total_bytes();
+        let memory = decoded.saturating_mul(structure.memory).saturating_add(whole);
+        let pixels = if decoded <= MAX_DECODED && memory <= MAX_MEMORY {
+            DynamicImage::from_decoder(decoder).map_err(broken)?
+        } else if format == ImageFormat::Jpeg {
+            drop(decoder);
+            file.rewind()?;
+            large_jpeg::decode(file, whole, bound)?.ok_or(too_large)?
+        } else {
+            return Err(too_large);
+        };
+        Ok(Self::new(pixels, upright, profile.as_deref(), structure.orientation, bound))
+    }
 
-        let is_for_print = profile.as_deref().is_some_and(colour::is_for_print);
-        let is_recoloured = profile.is_some_and(|profile| colour::to_srgb(&mut pixels, &profile));
-        pixels.apply_orientation(structure.orientation);
-        let is_changed = is_recoloured || structure.orientation != Orientation::NoTransforms;
-        Ok(Self { pixels, size: upright, is_changed, is_for_print })
+    /// Makes a picture of decoded pixels, and scales it down to a limit. `size` is its original size when upright.
+    pub(crate) fn new(
+        decoded: DynamicImage,
+        size: (u32, u32),
+        profile: Option<&[u8]>,
+        orientation: Orientation,
+        bound: Bound,
+    ) -> Self {
+        let target = bound.fit((decoded.width(), decoded.height()));
+        let mut pixels = simplified(decoded, target);
+        let is_for_print = profile.is_some_and(colour::is_for_print);
+        let is_recoloured = profile.is_some_and(|profile| colour::to_srgb(&mut pixels, profile));
+        pixels.apply_orientation(orientation);
+        Self {
+            pixels,
+            size,
+            is_turned: orientation != Orientation::NoTransforms,
+            is_recoloured,
+            is_for_print,
+        }
     }
 }
 

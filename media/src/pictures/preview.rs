@@ -4,6 +4,7 @@ use std::io::Cursor;
 
 use image::{DynamicImage, RgbaImage};
 
+use super::heif_picture::HeifPicture;
 use super::picture::{Picture, jpeg, png};
 use super::picture_format;
 use super::png::Removal;
@@ -11,6 +12,7 @@ use super::scale::{Bound, fitting, scaled};
 use crate::error::PrepareError;
 use crate::media_type::{Format, MediaType};
 use crate::prepared::About;
+use crate::programs::Programs;
 
 /// Maximum length of a preview, bytes.
 pub(crate) const PREVIEW_BYTES: usize = 8 * 1024;
@@ -29,13 +31,17 @@ const MIN_SIDE: u32 = 16;
 /// # Errors
 /// The bytes are not a picture that can be decoded, or no recognizable picture is that small.
 pub fn picture_preview(bytes: &[u8], max_px: u32, max_bytes: usize) -> Result<Vec<u8>, PrepareError> {
-    let format = match MediaType::of(Cursor::new(bytes), "")?.format {
-        Format::Picture(format) => format,
-        Format::Heif(format) => return Err(PrepareError::UnsupportedPicture { format }),
+    let (mut file, bound) = (Cursor::new(bytes), Bound::Side(max_px.max(1)));
+    let picture = match MediaType::of(Cursor::new(bytes), "")?.format {
+        Format::Picture(format) => {
+            let structure = picture_format::structure(Cursor::new(bytes), format, Removal::All)?;
+            Picture::decode(&mut file, format, &structure, bound)?
+        }
+        Format::Heif(format) => {
+            HeifPicture::open(&mut file, format)?.decode(Programs::Installed, None, bound)?
+        }
         _ => return Err(PrepareError::BrokenPicture { why: "the format is unknown".to_owned() }),
     };
-    let structure = picture_format::structure(Cursor::new(bytes), format, Removal::All)?;
-    let picture = Picture::decode(&mut Cursor::new(bytes), format, &structure, Bound::Side(max_px.max(1)))?;
     small_jpeg(picture.pixels, max_bytes)?.ok_or(PrepareError::PreviewTooLarge { max_bytes })
 }
 

@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn a_small_picture_that_would_keep_its_place_is_refused() {
-        assert!(matches!(profile_picture(heic()), Err(PrepareError::UnsupportedPicture { .. })));
+        assert!(matches!(profile_picture(heic()), Err(PrepareError::BrokenPicture { .. })));
     }
 
     #[test]

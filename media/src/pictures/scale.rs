@@ -6,6 +6,11 @@ use image::{DynamicImage, GrayAlphaImage, GrayImage, RgbImage, RgbaImage};
 
 /// Number of original pixels, on each side, from which a pixel is computed if the size stays.
 const SUPPORT: f32 = 2.0;
+/// Maximum number of pixels of a picture that is reduced while it is decoded. It limits the time.
+pub(crate) const MAX_REDUCED_PIXELS: u64 = 256_000_000;
+/// Share of the allowed width and height that a reduced picture keeps at least, per cent. With it, photos of 48 and 200 megapixels
+/// become the 12 that their cameras make by default.
+const MIN_REDUCED: u64 = 84;
 
 /// Limit for the size of a picture.
 #[derive(Debug, Clone, Copy)]
@@ -27,6 +32,13 @@ impl Bound {
                 (scale(width), scale(height))
             }
         }
+    }
+
+    /// Returns the number by which a decoder may divide width and height of a picture: 1, 2, 4 or 8.
+    pub(crate) fn reduction(self, size: (u32, u32)) -> u32 {
+        let fitted = self.fit(size);
+        let [side, wanted] = [size, fitted].map(|(width, height)| u64::from(width.max(height)));
+        [8, 4, 2].into_iter().find(|by| side * 100 >= wanted * MIN_REDUCED * u64::from(*by)).unwrap_or(1)
     }
 }
 
@@ -193,6 +205,13 @@ mod tests {
         assert_eq!(fit((480, 12_000)), (480, 12_000));
         assert_eq!(fit((1280, 14_000)), (1238, 13_546));
         assert_eq!(fit((6000, 4000)), (5016, 3344));
+    }
+
+    #[test]
+    fn only_large_photos_are_reduced() {
+        let photos = [(4032, 3024), (5712, 4284), (8064, 6048), (12_000, 9000), (16_320, 12_240)];
+        assert_eq!(photos.map(|size| Bound::Area(4096 * 4096).reduction(size)), [1, 1, 2, 2, 4]);
+        assert_eq!(Bound::Side(480).reduction((4032, 3024)), 8);
     }
 
     #[test]

@@ -11,9 +11,10 @@ use super::resampler::Resampler;
 use super::wav::{Wav, WavError};
 use super::waveform::Waveform;
 use crate::error::PrepareError;
-use crate::ffmpeg::Ffmpeg;
+use crate::ffmpeg;
 use crate::media_type::{Format, MediaType};
 use crate::prepared::{About, Prepared};
+use crate::programs::Programs;
 use crate::source::Source;
 
 /// Maximum duration of a voice message, minutes.
@@ -38,11 +39,11 @@ const MEDIA_TYPE: &str = "audio/ogg; codecs=opus";
 /// # Errors
 /// The file is not a recording, is empty, damaged or too long, or `ffmpeg` is needed but not installed.
 pub fn voice(file: &File) -> Result<Prepared, PrepareError> {
-    voice_with(file, &Ffmpeg::default())
+    voice_with(file, Programs::Installed)
 }
 
-/// Prepares a voice message with this installation of ffmpeg.
-pub(crate) fn voice_with(mut file: &File, ffmpeg: &Ffmpeg) -> Result<Prepared, PrepareError> {
+/// Prepares a voice message with the help of these programs.
+pub(crate) fn voice_with(mut file: &File, programs: Programs) -> Result<Prepared, PrepareError> {
     if !file.metadata()?.is_file() {
         return Err(PrepareError::NotAFile);
     }
@@ -66,10 +67,11 @@ pub(crate) fn voice_with(mut file: &File, ffmpeg: &Ffmpeg) -> Result<Prepared, P
         return Err(PrepareError::BrokenRecording { why: format!("it is {}", media_type.name) });
     }
     let output = ["-map", "0:a:0", "-ac", "1", "-ar", "48000", "-c:a", "pcm_s16le", "-f", "wav"];
-    let converted = ffmpeg.convert(file, &[], &output, TIMEOUT).map_err(|error| match error.kind() {
-        io::ErrorKind::NotFound => PrepareError::NoConverter,
-        _ => error.into(),
-    })?;
+    let converted =
+        ffmpeg::convert(programs, file, &[], &output, TIMEOUT).map_err(|error| match error.kind() {
+            io::ErrorKind::NotFound => PrepareError::NoConverter,
+            _ => error.into(),
+        })?;
     match Wav::new(converted) {
         Ok(recording) => encode(recording),
         Err(WavError::Io(error)) => Err(unreadable(error)),
@@ -205,8 +207,8 @@ mod tests {
             Ok(message) => assert_eq!(message.about.duration_ms, Some(1000)),
             Err(error) => assert!(matches!(error, PrepareError::NoConverter), "{error}"),
         }
-        let missing = Ffmpeg::new("no-such-program");
-        assert!(matches!(voice_with(&recording, &missing), Err(PrepareError::NoConverter)));
+        let missing = Programs::Missing;
+        assert!(matches!(voice_with(&recording, missing), Err(PrepareError::NoConverter)));
     }
 
     #[test]

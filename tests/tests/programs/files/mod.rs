@@ -2,6 +2,7 @@
 
 mod faults;
 mod kills;
+mod photos;
 mod pictures;
 mod places;
 pub(super) mod s3_server;

@@ -24,7 +24,7 @@ const VIDEOS: [(&str, &str); 4] = [
 ];
 
 /// Runs a program in a folder, and returns its output.
-async fn run(folder: &Path, line: &str) -> Result<String> {
+pub(super) async fn run(folder: &Path, line: &str) -> Result<String> {
     let mut words = line.split(' ');
     let output =
         Command::new(words.next().context("no program")?).args(words).current_dir(folder).output().await?;
