@@ -41,6 +41,8 @@ pub(crate) struct SettingValues {
     pub(crate) autostart: bool,
     /// Minutes without a look at the window after which the vault is closed; 0: never.
     pub(crate) lock_after: u64,
+    /// Speed of voice messages, percent.
+    pub(crate) voice_speed: u16,
     /// Texts of notifications and of the tray, in the language of the page.
     pub(crate) texts: Texts,
     /// The last backup: the file, and when it was written.
@@ -65,6 +67,8 @@ pub(crate) struct SettingChanges {
     pub(crate) autostart: Option<bool>,
     /// Minutes without a look at the window after which the vault is closed; 0: never.
     lock_after: Option<u64>,
+    /// Speed of voice messages, percent.
+    voice_speed: Option<u16>,
     /// Texts of notifications and of the tray, in the language of the page.
     texts: Option<Texts>,
 }
@@ -87,6 +91,7 @@ impl SettingChanges {
         set(&mut values.notifications, self.notifications);
         set(&mut values.autostart, self.autostart);
         set(&mut values.lock_after, self.lock_after);
+        set(&mut values.voice_speed, self.voice_speed);
         set(&mut values.texts, self.texts);
     }
 }
@@ -134,6 +139,7 @@ impl Default for SettingValues {
             notifications: Notifications::default(),
             autostart: false,
             lock_after: 0,
+            voice_speed: 100,
             texts: Texts::default(),
             backup: None,
             emoji: EmojiChoices::default(),

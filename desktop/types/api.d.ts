@@ -1577,6 +1577,8 @@ export interface Methods {
       autostart?: boolean | null;
       /** Minutes without a look at the window after which the vault is closed; 0: never. */
       lock_after?: number | null;
+      /** Speed of voice messages, percent. */
+      voice_speed?: number | null;
       /** Texts of notifications and of the tray, in the language of the page. */
       texts?: Texts | null;
     };
@@ -3876,6 +3878,8 @@ export interface SettingValues {
   autostart: boolean;
   /** Minutes without a look at the window after which the vault is closed; 0: never. */
   lock_after: number;
+  /** Speed of voice messages, percent. */
+  voice_speed: number;
   /** Texts of notifications and of the tray, in the language of the page. */
   texts: Texts;
   /** The last backup: the file, and when it was written. */

@@ -100,9 +100,7 @@ await play(async (cast) => {
   await bob.page.getByRole('button', {name: 'Play'}).click();
   // Meanwhile the message becomes a read one.
   await bob.page.waitForFunction(
-    () =>
-      document.querySelector('.voice audio')?.played.length === 1 &&
-      document.querySelector('.voice audio').played.end(0) > 1.5,
+    () => document.querySelector('audio').played.length === 1 && document.querySelector('audio').played.end(0) > 1.5,
   );
 
   console.log('report');

@@ -1,4 +1,4 @@
-/** Updates a list of elements in place, so that unchanged ones keep their focus, selection and playback. */
+/** Updates a list of elements in place, so that unchanged ones keep their focus and selection. */
 
 /** @type {WeakMap<Element, {key: string, signature: string}>} */
 const rendered = new WeakMap();
@@ -21,7 +21,7 @@ export function reconcile(parent, items, view) {
     const signature = view.signature(item, index);
     let element = unused.get(key);
     unused.delete(key);
-    if (!element || (rendered.get(element)?.signature !== signature && !isPlaying(element))) {
+    if (!element || rendered.get(element)?.signature !== signature) {
       const fresh = view.render(item, index);
       fresh.dataset.key = key;
       rendered.set(fresh, {key, signature});
@@ -44,7 +44,3 @@ function replace(stale, fresh) {
   stale.replaceWith(fresh);
   if (hadFocus) fresh.focus({preventScroll: true});
 }
-
-/** @param {Element} element */
-const isPlaying = (element) =>
-  [...element.querySelectorAll('audio, video')].some((media) => media instanceof HTMLMediaElement && !media.paused);

@@ -7,6 +7,7 @@ import {t} from '../i18n/texts.js';
 import {arrowStep, fill, focused, h} from '../lib/dom.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
 import {requestKey} from '../state/chat-rows.js';
+import {SoundBar} from '../timeline/sound-bar.js';
 import {button, iconButton, plainButton} from '../widgets/controls.js';
 import {confirmDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
@@ -16,6 +17,7 @@ import {Conversation} from './conversation.js';
 import {ownAddress, ownButton} from './own-button.js';
 import {requestScreen} from './request.js';
 import {openSearch} from './search.js';
+import {settings} from './settings/apply.js';
 
 /** Screens that are not needed at the start are imported when the user opens them. */
 export class Shell {
@@ -27,10 +29,12 @@ export class Shell {
   /** @type {import('./details/panel.js').DetailsPanel | null} */
   #details = null;
   #root;
+  #soundBar;
 
   /** @param {HTMLElement} root */
   constructor(root) {
     this.#root = root;
+    this.#soundBar = new SoundBar(root, settings.voice_speed, (chat, local) => this.openChat(chat, local));
     fill(root, this.#sidebar(), this.#main, this.#panel);
     this.closeChat();
     showUnreadCount();
@@ -147,6 +151,7 @@ export class Shell {
     this.#root.classList.toggle('in-chat', key !== '');
     chats.openKey = key;
     this.#list.select(key);
+    this.#soundBar.setOpenChat(key);
   }
 
   #sidebar() {

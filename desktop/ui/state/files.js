@@ -2,10 +2,15 @@
 
 /** @import {Attachment} from '#api' */
 
+import {Signal} from '../lib/signal.js';
+
 /** Size of the chunks in which a file is downloaded, bytes. */
 const CHUNK_SIZE = 1024 * 1024;
 /** Maximum number of chunks that are read to check a file. */
 const MAX_SAMPLES = 5;
+
+/** Says that this window has read a view-once file, which changes its message. No event reports that. */
+export const onceOpened = new Signal();
 
 /**
  * Returns whether browsers can show a picture of this media type.

@@ -1,26 +1,27 @@
-/** The player of voice messages and other audio files. */
+/** The player of voice messages and other audio files. It shows and controls `playback`. */
 
 /** @import {Attachment, MessageView} from '#api' */
 
-import {fileUrl} from '../api/files.js';
 import {formatDuration} from '../i18n/format.js';
-import {t} from '../i18n/texts.js';
+import {locale, t} from '../i18n/texts.js';
 import {fromBase64url} from '../lib/base64url.js';
 import {h} from '../lib/dom.js';
-import {iconButton} from '../widgets/controls.js';
+import {iconButton, plainButton} from '../widgets/controls.js';
 import {FileError} from '../widgets/file-error.js';
 import {icon} from '../widgets/icons.js';
+import {playback} from './playback.js';
 
 /** Number of bars in a waveform. */
-const BARS = 40;
-/** Loudness of a file without a waveform, from 0 to 255. */
+const BARS = 32;
+/** Loudness of a voice message without a waveform, from 0 to 255. */
 const DEFAULT_LOUDNESS = 40;
 
 /**
- * The player that was started last. Only one plays at a time.
- * @type {HTMLAudioElement | null}
+ * What brings each player up to date. Players come and go with their messages, so none subscribes itself.
+ * @type {WeakMap<Element, () => void>}
  */
-let current = null;
+const renderers = new WeakMap();
+playback.changed.subscribe(() => document.querySelectorAll('.voice').forEach((player) => renderers.get(player)?.()));
 
 /**
  * Returns the player, and the line for its errors.
@@ -28,51 +29,64 @@ let current = null;
  * @param {Attachment} file
  */
 export function audioPlayer(message, file) {
-  const audio = h('audio', {src: fileUrl(message, file), preload: 'none'});
-  const seconds = (file.duration_ms ?? 0) / 1000;
-  const max = Math.max(seconds, 0.1);
-  const time = h('span.length', {}, formatDuration(seconds));
-  const bars = waveform(file);
-  const button = iconButton('play', t('voice.play'), () => toggle(audio), {class: 'main'});
-  const seek = h('input.seek', {
-    'type': 'range',
-    'min': 0,
-    max,
-    'step': 0.1,
-    'value': 0,
-    'aria-label': t('voice.position'),
-  });
-  const error = new FileError(message, file, () => audio.load());
+  const sound = {message, file};
+  const time = h('span.length');
+  const button = playButton(() => playback.toggle(sound), 'main');
+  const speed = file.voice ? speedButton() : null;
+  const seek = h('input.seek', {'type': 'range', 'min': 0, 'step': 'any', 'aria-label': t('voice.position')});
+  const shape = h('span', {'class': file.voice ? 'waveform' : 'groove', 'aria-hidden': 'true'});
+  const bars = file.voice ? waveform(file) : [];
+  shape.append(...bars);
+  const name = !file.voice && h('bdi.file-name', {title: file.name}, file.name);
+  const track = h('span.track', {}, shape, seek);
+  const player = h('div.voice', {}, button.element, h('span.voice-middle', {}, name, track), time, speed?.element);
+  let shown = '';
 
   function render() {
-    const {currentTime, paused} = audio;
-    bars.forEach((bar, index) => bar.classList.toggle('played', index / BARS < currentTime / max));
-    time.textContent = formatDuration(paused && currentTime === 0 ? seconds : currentTime);
-    seek.valueAsNumber = currentTime;
-    button.replaceChildren(icon(paused ? 'play' : 'pause'));
-    button.setAttribute('aria-label', t(paused ? 'voice.play' : 'voice.pause'));
+    const {isPlaying, position, length} = playback.stateOf(sound);
+    const state = [isPlaying, position, length, playback.speed].join();
+    if (state === shown) return;
+    shown = state;
+    const share = length > 0 ? position / length : 0;
+    bars.forEach((bar, index) => bar.classList.toggle('played', index / BARS < share));
+    shape.style.setProperty('--played', `${share * 100}%`);
+    time.textContent = formatDuration(isPlaying || position >= 1 ? position : length);
+    Object.assign(seek, {max: length, value: position, ariaValueText: formatDuration(position)});
+    button.render(isPlaying);
+    speed?.render();
   }
 
-  seek.addEventListener('input', () => (audio.currentTime = seek.valueAsNumber));
-  audio.addEventListener('playing', () => error.clear());
-  audio.addEventListener('ended', () => (audio.currentTime = 0));
-  audio.addEventListener('error', () => {
-    audio.pause();
-    void error.diagnose();
-  });
-  for (const type of ['play', 'pause', 'timeupdate', 'seeked', 'ended', 'error']) audio.addEventListener(type, render);
-  const track = h('span.track', {}, h('span.waveform', {'aria-hidden': 'true'}, bars), seek);
-  return [h('div.voice', {}, button, track, time, audio), error.element];
+  seek.addEventListener('input', () => playback.seek(sound, seek.valueAsNumber));
+  renderers.set(player, render);
+  render();
+  return [player, new FileError(message, file).element];
 }
 
-/** @param {HTMLAudioElement} audio */
-function toggle(audio) {
-  if (!audio.paused) return audio.pause();
-  if (current !== audio) current?.pause();
-  current = audio;
-  if (audio.error) audio.load();
-  // A failure also fires an `error` event.
-  audio.play().catch(() => undefined);
+/**
+ * @param {() => unknown} toggle
+ * @param {string} [look]
+ */
+export function playButton(toggle, look = '') {
+  const element = iconButton('play', t('voice.play'), toggle, {class: `play-button ${look}`});
+  const render = (/** @type {boolean} */ isPlaying) => {
+    const label = t(isPlaying ? 'voice.pause' : 'voice.play');
+    // A click is lost if the icon is replaced while the pointer is pressed on it.
+    if (element.ariaLabel === label) return;
+    element.ariaLabel = label;
+    element.replaceChildren(icon(isPlaying ? 'pause' : 'play'));
+  };
+  return {element, render};
+}
+
+export function speedButton() {
+  const element = plainButton('speed', () => playback.nextSpeed(), {});
+  const render = () => {
+    const speed = `${(playback.speed / 100).toLocaleString(locale)}×`;
+    if (element.textContent === speed) return;
+    element.textContent = speed;
+    element.ariaLabel = `${t('voice.speed')} ${speed}`;
+  };
+  return {element, render};
 }
 
 /** @param {Attachment} file */

@@ -14,6 +14,7 @@ import {reconcile} from '../lib/reconcile.js';
 import {debounce} from '../lib/timing.js';
 import {chats} from '../state/account.js';
 import {allows} from '../state/chats.js';
+import {onceOpened} from '../state/files.js';
 import {grouping} from '../state/messages.js';
 import {Timeline} from '../state/timeline.js';
 import {plainButton} from '../widgets/controls.js';
@@ -108,8 +109,6 @@ export class MessageList {
     };
     this.#viewport.addEventListener('scroll', onScroll, {passive: true});
     this.#viewport.addEventListener('keydown', (event) => this.#onKey(event));
-    // A message is not rendered again while it plays.
-    this.#viewport.addEventListener('pause', this.refresh, {capture: true});
     const resizes = new ResizeObserver(() => this.#keepPosition());
     resizes.observe(this.#viewport);
     resizes.observe(this.#entries);
@@ -133,6 +132,7 @@ export class MessageList {
       on('change', refreshRoom),
       on('marked', this.refresh),
       on('disappeared', this.refresh),
+      onceOpened.subscribe(this.refresh),
       on('caught-up', this.refresh),
     ];
   }
