@@ -11,6 +11,7 @@ import {t} from '../i18n/texts.js';
 import {fill, focused, h} from '../lib/dom.js';
 import {debounce} from '../lib/timing.js';
 import {chats, isOnline, me} from '../state/account.js';
+import {eventText} from '../state/event-text.js';
 import {excerpt, isSearchable} from '../state/excerpt.js';
 import {plainName, senderOf} from '../state/names.js';
 import {addressProblem, findPeople} from '../state/people.js';
@@ -154,7 +155,7 @@ async function findMessages(text, since, scope) {
 function messageResult(message, query, scope) {
   const key = message.chat ?? '';
   const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? t('chats.unnamed'));
-  const text = message.plain ?? message.text ?? '';
+  const text = message.content === 'event' ? eventText(message, chats) : (message.plain ?? message.text ?? '');
   const file = fileToName(message, query);
   const time = h('time', {}, formatShort(message.time));
   const content = [

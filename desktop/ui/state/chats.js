@@ -347,7 +347,7 @@ export class ChatStore {
     const merged = new Map(this.all.filter(stays).map((chat) => [chat.key, chat]));
     for (const view of views) {
       const shown = view.is_self ? plainName(t('self')) : (view.name ?? plainName(t('chats.unnamed')));
-      const chat = {draft_reply_to: undefined, ...view, shown, title: nameText(shown)};
+      const chat = {draft_reply_to: undefined, role: undefined, ...view, shown, title: nameText(shown)};
       merged.set(view.key, Object.assign(this.find(view.key) ?? {}, chat));
     }
     this.#byKey = merged;
