@@ -82,6 +82,8 @@ export class VoiceRecorder {
   async start() {
     if (this.#isOpening) return;
     this.#isOpening = true;
+    // The microphone would record it.
+    for (const audio of document.querySelectorAll('audio')) audio.pause();
     const microphone = await attempt(() =>
       openMicrophone(
         (block) => this.#onSamples(block),

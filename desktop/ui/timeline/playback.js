@@ -2,7 +2,7 @@
 
 /** @import {Attachment, MessageView} from '#api' */
 
-import {callQuietly, on} from '../api/connection.js';
+import {callQuietly, connectionClosed, on} from '../api/connection.js';
 import {fileUrl} from '../api/files.js';
 import {readHistory} from '../api/history.js';
 import {h} from '../lib/dom.js';
@@ -50,8 +50,8 @@ class Playback {
       audio.pause();
       void this.#error?.diagnose();
     });
-    // A video in the viewer.
-    document.addEventListener('play', ({target}) => target !== audio && audio.pause(), {capture: true});
+    document.addEventListener('play', pauseOthers, {capture: true});
+    connectionClosed.subscribe(() => this.stop());
     on('marked', ({message}) => message.deleted && this.#stopIfAmong([message.local]));
     on('disappeared', ({messages}) => this.#stopIfAmong(messages));
     // No event names the messages that the user deletes, or that go with their chat.
@@ -163,6 +163,15 @@ class Playback {
     const [found] = await readAfter(message, message.local - 1);
     if (found?.local !== message.local || found.deleted) this.#stopIfAmong([message.local]);
   }
+}
+
+/**
+ * Pauses all but the player that has started. The viewer and the recorder have their own.
+ * @param {Event} event
+ */
+function pauseOthers({target}) {
+  for (const tag of /** @type {const} */ (['audio', 'video']))
+    for (const player of document.querySelectorAll(tag)) if (player !== target) player.pause();
 }
 
 /**
