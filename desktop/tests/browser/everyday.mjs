@@ -47,7 +47,8 @@ async function messageMenu(alice) {
   await alice.act('Look', 'Pin for everybody');
   await alice.sees('You pinned a message');
   await alice.act('Look', 'Forward');
-  await page.getByRole('dialog').getByRole('button', {name: BOB}).click();
+  await page.getByRole('checkbox', {name: BOB}).check();
+  await page.getByRole('dialog').getByRole('button', {name: 'Forward'}).click();
   await page.locator('.chat-row', {hasText: BOB}).first().getByText('You: Look').waitFor();
   await alice.choose(BOB);
   await alice.sees('Forwarded');

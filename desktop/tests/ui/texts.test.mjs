@@ -13,7 +13,7 @@ import {eventText, spanText} from '../../ui/state/event-text.js';
 import {excerpt, isSearchable} from '../../ui/state/excerpt.js';
 import {sampleOffsets} from '../../ui/state/files.js';
 import {initials} from '../../ui/state/names.js';
-import {isOnlyEmoji, tokenize} from '../../ui/state/rich-text.js';
+import {isOnlyEmoji} from '../../ui/state/rich-text.js';
 import {chat, message, plain} from './fixtures.mjs';
 
 const PEOPLE = {ownAccount: 'alice'};
@@ -98,18 +98,6 @@ test('the last message of a chat is one line, with its sender where that is not 
   assert.equal(line('direct', {direction: 'out', content: 'deleted'}), 'You: Message deleted');
   assert.equal(line('direct', {text: '||He did it||', plain: '▒▒▒'}), '▒▒▒');
   assert.equal(line('group', {}), 'bob@b.example: text 1');
-});
-
-test('links end before punctuation, and only web links are links', () => {
-  const found = tokenize('(https://a.example/x), @bob@b.example. posthouse:join/abc ftp://a.example');
-  assert.deepEqual(
-    found.filter(({kind}) => kind !== 'text'),
-    [
-      {kind: 'url', text: 'https://a.example/x'},
-      {kind: 'mention', text: '@bob@b.example'},
-      {kind: 'invite', text: 'posthouse:join/abc'},
-    ],
-  );
 });
 
 test('up to three emoji without other text are large', () => {

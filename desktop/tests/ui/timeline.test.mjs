@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {grouping} from '../../ui/state/messages.js';
-import {MAX_MESSAGES, PAGE_SIZE, Timeline} from '../../ui/state/timeline.js';
+import {MAX_MESSAGES, PAGE_SIZE, Timeline, pageOf} from '../../ui/state/timeline.js';
 import {deferred, message} from './fixtures.mjs';
 
 /** Returns a timeline over a history whose last messages are unread. An answer waits for `vault.delay`. */
 function setUp(length, unread = 0) {
   const vault = {messages: Array.from({length}, (_, index) => message(index + 1, {unread: index >= length - unread}))};
-  const timeline = new Timeline(async ({before = Infinity, after, limit}) => {
-    const found = structuredClone(vault.messages.filter(({local}) => local < before && local > (after ?? 0)));
+  const timeline = new Timeline(async (range) => {
+    const page = structuredClone(pageOf(vault.messages, range));
     await vault.delay;
-    return after === undefined ? found.slice(-limit) : found.slice(0, limit);
+    return page;
   });
   return {vault, timeline};
 }

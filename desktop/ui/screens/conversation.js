@@ -1,20 +1,27 @@
-/** An open chat: its header, its timeline and its composer. */
+/** An open chat: its header, its pinned message, its timeline and its composer. */
 
 /** @import {MessageView} from '#api' */
 /** @import {Chat} from '../state/chats.js' */
+/** @import {Position} from '../timeline/scroller.js' */
 
 import {on} from '../api/connection.js';
+import {readHistory} from '../api/history.js';
 import {Composer} from '../composer/composer.js';
 import {t} from '../i18n/texts.js';
 import {announce, fill, h} from '../lib/dom.js';
+import {redirectTyping} from '../lib/redirect-typing.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
 import {subtitleOf, warningOf} from '../state/chat-texts.js';
+import {gist} from '../state/messages.js';
 import {nameText, senderOf} from '../state/names.js';
 import {MessageActions} from '../timeline/message-actions.js';
 import {MessageList} from '../timeline/message-list.js';
+import {PinnedBar} from '../timeline/pinned-bar.js';
+import {SelectionBar} from '../timeline/selection-bar.js';
 import {avatar} from '../widgets/avatar.js';
 import {iconButton, plainButton} from '../widgets/controls.js';
 import {nameElement} from '../widgets/name.js';
+import {attempt} from '../widgets/toast.js';
 import {applicantBar} from './details/applicants.js';
 
 /**
@@ -22,18 +29,34 @@ import {applicantBar} from './details/applicants.js';
  * @property {() => void} closeChat
  * @property {(key: string) => void} openChat
  * @property {(chat: Chat) => unknown} toggleDetails
+ * @property {(panel: {element: HTMLElement, close(): void}) => void} showPanel
+ * @property {() => void} closeDetails Closes whatever the panel shows.
  * @property {(chat: Chat) => unknown} search
  * @property {(link: string) => unknown} join
  */
 
+/**
+ * Where the user has left each chat, unless that was at its end.
+ * @type {WeakMap<Chat, Position | null>}
+ */
+const positions = new WeakMap();
+
 export class Conversation {
   element = h('main.conversation');
   #warning = h('p.chat-warning', {hidden: true});
+  #awaiting = h('p.chat-note', {hidden: true});
+  #readOnly = h('p.read-only', {hidden: true});
+  #isClosed = false;
+  #host;
   #title;
+  #pinned;
+  #selectionBar;
   /** @type {MessageList} */
   #list;
   /** @type {Composer} */
   #composer;
+  /** @type {import('./thread.js').Thread | undefined} */
+  #thread;
   #subscriptions;
 
   /**
@@ -42,42 +65,47 @@ export class Conversation {
    */
   constructor(chat, host) {
     this.chat = chat;
+    this.#host = host;
     this.#title = plainButton('title', () => host.toggleDetails(chat), {});
     const header = h('header.head', {}, [
       iconButton('back', t('chats'), () => host.closeChat(), {class: 'back'}),
-      this.#title,
+      h('h1', {}, this.#title),
       iconButton('search', t('search.here'), () => host.search(chat), {title: `${t('search.here')} (Ctrl+F)`}),
       iconButton('info', t('details'), () => host.toggleDetails(chat)),
     ]);
-    const onChanged = () => {
-      this.#list.refresh();
-      chats.invalidate(chat.key);
-    };
     const onSent = () => {
       void this.#list.showLatest();
-      onChanged();
+      this.#onChanged();
     };
     const actions = new MessageActions(chat, {
       reply: (message) => this.#composer.replyTo(message),
       edit: (message) => this.#composer.edit(message),
       jumpTo: (local) => this.jumpTo(local),
+      openThread: (message) => this.#openThread(message),
       openChat: (key) => host.openChat(key),
       join: (link) => host.join(link),
-      onChanged,
+      onChanged: () => this.#onChanged(),
       onSent,
       defaultAnchor: () => header,
     });
-    this.#list = new MessageList(chat, actions);
+    this.#pinned = new PinnedBar(chat, (local) => this.jumpTo(local));
+    this.#list = new MessageList(chat, actions, {
+      read: (range) => readChat(chat, range),
+      isThread: false,
+      onShown: (messages) => this.#pinned.compare(messages),
+    });
+    this.#selectionBar = new SelectionBar(actions, () => this.#composer.focus());
     this.#composer = new Composer(chat, {onSent, lastEditable: () => this.#list.lastEditable()});
     const dropHint = h('div.drop', {'aria-hidden': 'true'}, t('drop'));
-    this.element.append(header, this.#warning, this.#list.element, this.#composer.element, dropHint);
+    this.element.append(header, this.#pinned.element, this.#warning, this.#list.element, this.#awaiting);
+    this.element.append(this.#selectionBar.element, this.#readOnly, this.#composer.element, dropHint);
     this.#warning.after(applicantBar(chat, host));
-    acceptDrops(this.element, (transfer) => this.#composer.receive(transfer));
+    acceptDrops(this.element, (transfer) => chat.may_write && this.#composer.receive(transfer));
     this.#subscriptions = [
       chats.changed.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
-      on('chats-changed', ({erased}) => erased.includes(chat.key) && this.#list.refresh()),
       on('message', (message) => this.#announce(message)),
+      redirectTyping(this.element, () => this.#composer.focus()),
     ];
     this.#renderHeader();
     chats.loadPresence(chat).catch(() => undefined);
@@ -89,7 +117,9 @@ export class Conversation {
    */
   async open(local) {
     void chats.clearUnreadMark(this.chat);
-    await this.#list.open();
+    await this.#list.open(local ? null : positions.get(this.chat));
+    if (this.#isClosed) return;
+    void this.#pinned.load();
     // Another device may have read them. Then the list has nothing to mark, and the count would stay.
     if (this.chat.unread > 0) chats.invalidate(this.chat.key);
     if (local) await this.jumpTo(local);
@@ -107,9 +137,37 @@ export class Conversation {
   }
 
   close() {
+    this.#isClosed = true;
+    positions.set(this.chat, this.#list.position);
     this.#composer.close();
+    this.#pinned.close();
+    this.#selectionBar.close();
     this.#list.close();
     for (const unsubscribe of this.#subscriptions) unsubscribe();
+  }
+
+  #onChanged() {
+    this.#list.refresh();
+    this.#pinned.recheck();
+    this.#thread?.refresh();
+    chats.invalidate(this.chat.key);
+  }
+
+  /** @param {MessageView} message */
+  async #openThread(message) {
+    const {Thread} = await import('./thread.js');
+    if (this.#isClosed) return;
+    const host = this.#host;
+    this.#thread = new Thread(this.chat, message, {
+      edit: (message) => this.#composer.edit(message),
+      openChat: (key) => host.openChat(key),
+      join: (link) => host.join(link),
+      onChanged: () => this.#onChanged(),
+      leave: () => host.closeDetails(),
+      onClosed: () => this.#composer.focus(),
+    });
+    host.showPanel(this.#thread);
+    await attempt(() => this.#thread?.open());
   }
 
   #renderHeader() {
@@ -121,13 +179,32 @@ export class Conversation {
     const warning = warningOf(chat);
     this.#warning.hidden = !warning;
     this.#warning.textContent = warning;
-    this.#composer.element.hidden = chat.state === 'left' || chat.state === 'removed';
+    this.#awaiting.hidden = !chat.awaits_acceptance;
+    this.#awaiting.textContent = t('chat.awaits', {name: chat.shown.name});
+    this.#composer.element.hidden = !chat.may_write;
+    // The warning gives the reason if there is one.
+    this.#readOnly.hidden = chat.may_write || Boolean(warning);
+    this.#readOnly.textContent = t(chat.kind === 'direct' ? 'chat.unreachable' : 'chat.read-only');
   }
 
   /** @param {MessageView} message */
   #announce(message) {
     if (message.chat !== this.chat.key || message.direction !== 'in') return;
-    announce(`${nameText(senderOf(message))}: ${message.text ?? t('file')}`);
+    announce(`${nameText(senderOf(message))}: ${gist(message)}`);
+  }
+}
+
+/**
+ * @param {Chat} chat
+ * @param {{before?: number, after?: number, limit: number}} range
+ */
+async function readChat(chat, range) {
+  try {
+    return await readHistory({with: chat.key, ...range});
+  } catch (error) {
+    // A new chat is not in the vault before its first message.
+    if (chat.rooms.length === 0) return [];
+    throw error;
   }
 }
 

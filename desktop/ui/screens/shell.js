@@ -28,6 +28,8 @@ export class Shell {
   #conversation = null;
   /** @type {import('./details/panel.js').DetailsPanel | null} */
   #details = null;
+  /** @type {{element: HTMLElement, close(): void} | null} */
+  #panelContent = null;
   #root;
   #soundBar;
 
@@ -96,6 +98,7 @@ export class Shell {
 
   /** @param {Chat} chat */
   async toggleDetails(chat) {
+    if (this.#panelContent) this.closeDetails();
     if (!this.#panel.hidden) return this.closeDetails();
     this.#panel.hidden = false;
     const {DetailsPanel} = await import('./details/panel.js');
@@ -104,7 +107,21 @@ export class Shell {
     fill(this.#panel, this.#details.element);
   }
 
+  /**
+   * Shows something else in the place of the details.
+   * @param {{element: HTMLElement, close(): void}} content
+   */
+  showPanel(content) {
+    this.closeDetails();
+    this.#panelContent = content;
+    this.#panel.hidden = false;
+    fill(this.#panel, content.element);
+  }
+
   closeDetails() {
+    this.#panelContent?.close();
+    this.#panelContent?.element.remove();
+    this.#panelContent = null;
     this.#panel.hidden = true;
     this.#details?.close();
     this.#details = null;

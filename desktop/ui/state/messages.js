@@ -1,8 +1,10 @@
-/** How messages are arranged in a timeline. */
+/** How messages are arranged and worded in a timeline. */
 
 /** @import {MessageView, PeerRef} from '#api' */
 
-import {isSameDay} from '../i18n/format.js';
+import {formatTime, isSameDay} from '../i18n/format.js';
+import {t} from '../i18n/texts.js';
+import {nameText, plainName, senderOf} from './names.js';
 
 /** Maximum pause between messages of one sender that are shown as one block, milliseconds. */
 const MAX_BLOCK_PAUSE = 5 * 60 * 1000;
@@ -27,14 +29,46 @@ export function grouping(message, previous) {
 }
 
 /**
+ * Returns what a person whom a message names is called. The user is "You".
+ * @param {MessageView} message
+ * @param {{account: string | null, alias: string | null}} person
+ * @param {string} ownAccount
+ */
+export function nameIn({names}, {account, alias}, ownAccount) {
+  if (account === ownAccount) return plainName(t('you'));
+  return names[account ?? ''] ?? plainName(alias ?? t('event.somebody'));
+}
+
+/**
  * Sums up the people who gave a reaction or a vote.
+ * @param {MessageView} message
  * @param {PeerRef[]} people
  * @param {string} ownAccount
  */
-export function tally(people, ownAccount) {
+export function tally(message, people, ownAccount) {
   return {
     count: people.length,
-    names: people.map(({alias}) => alias ?? '').join(', '),
+    names: people.map((person) => nameText(nameIn(message, person, ownAccount))).join(', '),
     isOwn: people.some(({account}) => account === ownAccount),
   };
+}
+
+/**
+ * Returns what a message says, without markup and spoilers, and the names of its files.
+ * @param {MessageView} message
+ */
+export function gist({deleted, plain, text, files = []}) {
+  if (deleted) return t('message.deleted');
+  return [plain ?? text, ...files.map(({voice, name}) => (voice ? t('file.voice') : name))].filter(Boolean).join(', ');
+}
+
+/**
+ * Returns messages as a text for the clipboard. Of several, each has its time and its sender.
+ * @param {MessageView[]} messages
+ */
+export function transcript(messages) {
+  const words = (/** @type {MessageView} */ message) => message.text || gist(message);
+  if (messages.length === 1) return words(messages[0]);
+  const sender = (/** @type {MessageView} */ message) => nameText(senderOf(message));
+  return messages.map((message) => `[${formatTime(message.time)}] ${sender(message)}: ${words(message)}`).join('\n');
 }

@@ -15,6 +15,16 @@ const MAX_UNREAD = 900;
  */
 
 /**
+ * Returns the part of some messages that a `ReadHistory` returns for a range.
+ * @param {MessageView[]} messages
+ * @param {Parameters<ReadHistory>[0]} range
+ */
+export function pageOf(messages, {before = Infinity, after, limit}) {
+  const found = messages.filter(({local}) => local < before && local > (after ?? 0));
+  return after === undefined ? found.slice(-limit) : found.slice(0, limit);
+}
+
+/**
  * The loaded part of a chat's history: a window that slides as the user scrolls.
  *
  * A method that loads resolves with whether it has changed the window. It has not if the window was replaced or

@@ -1,24 +1,29 @@
-/** What the user can do with a message. The service says which actions a message allows. */
+/** What the user can do with messages. The service says which actions a message allows. */
 
 /** @import {MessageView, MessageAction} from '#api' */
 /** @import {Chat} from '../state/chats.js' */
-/** @import {Anchor} from '../widgets/menu.js' */
+/** @import {Anchor, MenuItem} from '../widgets/menu.js' */
 
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
-import {me} from '../state/account.js';
+import {chats, me} from '../state/account.js';
 import {allows} from '../state/chats.js';
 import {recentEmoji} from '../state/emoji.js';
-import {checkboxField, plainButton} from '../widgets/controls.js';
-import {confirmDialog} from '../widgets/dialog.js';
+import {isPicture, isVisual} from '../state/files.js';
+import {transcript} from '../state/messages.js';
+import {MessageSelection} from '../state/selection.js';
+import {plainButton} from '../widgets/controls.js';
 import {openEmojiPicker} from '../widgets/emoji-picker.js';
+import {copyPicture, saveFile} from '../widgets/file-actions.js';
 import {icon} from '../widgets/icons.js';
 import {openMenu} from '../widgets/menu.js';
-import {attempt} from '../widgets/toast.js';
+import {attempt, toast} from '../widgets/toast.js';
 
 /** Number of emoji in the menu of a message. */
 const QUICK_REACTIONS = 6;
+/** Maximum number of messages of which it is remembered what the user has opened. */
+const MAX_OPENED = 1000;
 
 /**
  * What the actions need from the screen around the timeline.
@@ -26,6 +31,7 @@ const QUICK_REACTIONS = 6;
  * @property {(message: MessageView) => void} reply
  * @property {(message: MessageView) => void} edit
  * @property {(local: number) => unknown} jumpTo
+ * @property {((message: MessageView) => unknown) | null} openThread It is `null` in a thread.
  * @property {(key: string) => void} openChat
  * @property {(link: string) => unknown} join
  * @property {() => void} onChanged A message has changed.
@@ -33,7 +39,12 @@ const QUICK_REACTIONS = 6;
  * @property {() => Element} defaultAnchor For a popover that has no element to appear at.
  */
 
+const dialogs = () => import('./message-dialogs.js');
+
 export class MessageActions {
+  selection = new MessageSelection();
+  /** @type {Map<number, {isUnfolded: boolean, spoilers: Set<string>}>} */
+  #opened = new Map();
   #chat;
   #host;
 
@@ -45,38 +56,79 @@ export class MessageActions {
     this.#chat = chat;
     this.#host = host;
     this.jumpTo = host.jumpTo;
+    this.openThread = host.openThread;
     this.openChat = host.openChat;
     this.join = host.join;
+  }
+
+  /**
+   * Returns whether an action is possible on each of some messages.
+   * @param {MessageView[]} messages
+   * @param {MessageAction} action
+   */
+  allow(messages, action) {
+    return messages.every((message) => allows(this.#chat, message, action));
+  }
+
+  /**
+   * Returns what the user has opened in a text. It stays open when a reaction or a receipt changes the message.
+   * @param {MessageView} message
+   */
+  openedOf({local}) {
+    const opened = this.#opened.get(local) ?? {isUnfolded: false, spoilers: new Set()};
+    this.#opened.delete(local);
+    this.#opened.set(local, opened);
+    if (this.#opened.size > MAX_OPENED) this.#opened.delete(this.#opened.keys().next().value ?? local);
+    return opened;
+  }
+
+  /**
+   * @param {MessageView} message
+   * @param {Anchor} anchor
+   * @param {number} [place] Of the picture that the user points at, among those of the message.
+   */
+  openMenu(message, anchor, place = 0) {
+    const one = [message];
+    const can = (/** @type {MessageAction} */ action) => this.allow(one, action);
+    const {pinned, starred, replies, answers, text} = message;
+    const {openThread} = this;
+    const isInThread = replies > 0 || Boolean(answers?.message);
+    openMenu(
+      anchor,
+      [
+        can('reply') && {label: t('reply'), icon: 'reply', shortcut: 'R', run: () => this.reply(message)},
+        isInThread && openThread !== null && {label: t('thread.open'), icon: 'thread', run: () => openThread(message)},
+        can('forward') && {label: t('forward'), icon: 'forward', run: () => this.forward(one)},
+        Boolean(text) && {label: t('copy'), icon: 'copy', run: () => this.copy(one)},
+        ...(can('save') ? fileItems(message, place) : []),
+        can('edit') && {label: t('edit'), icon: 'edit', shortcut: '↑', run: () => this.#host.edit(message)},
+        can('pin') && {label: t(pinned ? 'unpin' : 'pin'), icon: 'pin', run: () => this.#togglePin(message)},
+        can('star') && {label: t(starred ? 'unstar' : 'star'), icon: 'star', run: () => this.toggleStar(one)},
+        can('receipts') && {label: t('receipts'), icon: 'info', run: () => this.showReceipts(message)},
+        !this.selection.has(message.local) && {
+          label: t('select'),
+          icon: 'select',
+          run: () => this.selection.toggle(message),
+        },
+        {label: t('delete'), icon: 'trash', dangerous: true, run: () => this.delete(one)},
+      ],
+      can('react') && this.#quickReactions(message, anchor),
+    );
   }
 
   /**
    * @param {MessageView} message
    * @param {Anchor} anchor
    */
-  openMenu(message, anchor) {
-    const can = (/** @type {MessageAction} */ action) => allows(this.#chat, message, action);
-    const copy = () => navigator.clipboard.writeText(message.text ?? '');
-    const forward = async () => (await import('./message-dialogs.js')).openForwardDialog(message);
-    const {pinned, starred} = message;
-    openMenu(
-      anchor,
-      [
-        can('reply') && {label: t('reply'), icon: 'reply', shortcut: 'R', run: () => this.reply(message)},
-        Boolean(message.text) && {label: t('copy'), icon: 'copy', run: copy},
-        can('forward') && {label: t('forward'), icon: 'forward', run: forward},
-        can('edit') && {label: t('edit'), icon: 'edit', shortcut: '↑', run: () => this.#host.edit(message)},
-        can('pin') && {label: t(pinned ? 'unpin' : 'pin'), icon: 'pin', run: () => this.#togglePin(message)},
-        can('star') && {label: t(starred ? 'unstar' : 'star'), icon: 'star', run: () => this.#toggleStar(message)},
-        can('receipts') && {label: t('receipts'), icon: 'info', run: () => this.showReceipts(message)},
-        {label: t('delete'), icon: 'trash', dangerous: true, run: () => this.#delete(message)},
-      ],
-      can('react') && this.#quickReactions(message, anchor),
-    );
+  openReactions(message, anchor) {
+    openMenu(anchor, [], this.#quickReactions(message, anchor));
   }
 
   /** @param {MessageView} message */
   reply(message) {
-    if (allows(this.#chat, message, 'reply')) this.#host.reply(message);
+    if (!this.allow([message], 'reply')) return;
+    this.selection.clear();
+    this.#host.reply(message);
   }
 
   /**
@@ -85,15 +137,16 @@ export class MessageActions {
    */
   toggleReaction({local, reactions}, reaction) {
     const isOwn = reactions.some((other) => other.reaction === reaction && other.account === me.account);
-    return this.#change(call('react', {message: local, reaction, take_back: isOwn, timeout_ms: NO_WAIT}));
+    return this.#change(() => call('react', {message: local, reaction, take_back: isOwn, timeout_ms: NO_WAIT}));
   }
 
   /**
    * @param {MessageView} message
-   * @param {number} option From 1.
+   * @param {number | null} option From 1. `null` takes the vote back.
    */
   vote({local}, option) {
-    return this.#change(call('vote', {message: local, option, timeout_ms: NO_WAIT}));
+    const choice = option === null ? {take_back: true} : {option};
+    return this.#change(() => call('vote', {message: local, ...choice, timeout_ms: NO_WAIT}));
   }
 
   /** @param {MessageView} message */
@@ -103,8 +156,55 @@ export class MessageActions {
 
   /** @param {MessageView} message */
   async showReceipts(message) {
-    const {openReceiptsDialog} = await import('./message-dialogs.js');
-    await openReceiptsDialog(message);
+    await (await dialogs()).openReceiptsDialog(message);
+  }
+
+  /** @param {string} text */
+  copyText(text) {
+    return attempt(() => navigator.clipboard.writeText(text).then(() => toast(t('copied'))));
+  }
+
+  /** @param {MessageView[]} messages */
+  copy(messages) {
+    this.selection.clear();
+    return this.copyText(transcript(messages));
+  }
+
+  /** @param {MessageView[]} messages */
+  async forward(messages) {
+    const targets = await (await dialogs()).chooseChats();
+    if (targets.length === 0) return;
+    this.selection.clear();
+    await this.#change(async () => {
+      for (const {key} of targets)
+        for (const {local} of messages) await call('forward', {message: local, to: key, timeout_ms: NO_WAIT});
+      const [{title}] = targets;
+      toast(targets.length === 1 ? t('forwarded.to', {name: title}) : t('forwarded.to.several', {n: targets.length}));
+    });
+    for (const {key} of targets) chats.invalidate(key);
+  }
+
+  /**
+   * Marks messages, or removes the marks if all have one.
+   * @param {MessageView[]} messages
+   */
+  toggleStar(messages) {
+    const off = messages.every(({starred}) => starred);
+    this.selection.clear();
+    return this.#change(async () => {
+      for (const {local} of messages) await call('star', {message: local, off});
+    });
+  }
+
+  /** @param {MessageView[]} messages */
+  async delete(messages) {
+    const scope = await (await dialogs()).askToDelete(messages.length, this.#rightToDelete(messages));
+    if (!scope) return;
+    this.selection.clear();
+    await this.#change(async () => {
+      for (const {local} of messages)
+        await call('delete', {message: local, here: scope === 'here', timeout_ms: NO_WAIT});
+    });
   }
 
   /**
@@ -133,33 +233,41 @@ export class MessageActions {
     return bar;
   }
 
+  /** @param {MessageView[]} messages */
+  #rightToDelete(messages) {
+    if (this.allow(messages, 'delete')) return this.#chat.is_self ? 'self' : 'author';
+    return messages.every((one) => this.allow([one], 'delete') || this.allow([one], 'moderate')) ? 'admin' : null;
+  }
+
   /** @param {MessageView} message */
   #togglePin({local, pinned}) {
-    return this.#change(call('pin', {message: local, off: pinned, timeout_ms: NO_WAIT}));
+    return this.#change(() => call('pin', {message: local, off: pinned, timeout_ms: NO_WAIT}));
   }
 
-  /** @param {MessageView} message */
-  #toggleStar({local, starred}) {
-    return this.#change(call('star', {message: local, off: starred}));
+  /**
+   * Runs requests, and shows their result. If one fails, those before it have changed something.
+   * @param {() => Promise<unknown>} requests
+   */
+  async #change(requests) {
+    await attempt(requests);
+    this.#host.onChanged();
   }
+}
 
-  /** @param {MessageView} message */
-  async #delete(message) {
-    const isShared = allows(this.#chat, message, 'delete');
-    const forEverybody = h('input', {type: 'checkbox', checked: isShared});
-    const isConfirmed = await confirmDialog({
-      title: t('delete.question'),
-      text: isShared ? undefined : t('delete.here'),
-      details: isShared && checkboxField(t('delete.everybody'), forEverybody),
-      action: t('delete'),
-      dangerous: true,
-    });
-    if (!isConfirmed) return;
-    await this.#change(call('delete', {message: message.local, here: !forEverybody.checked, timeout_ms: NO_WAIT}));
-  }
-
-  /** @param {Promise<unknown>} request */
-  #change(request) {
-    return attempt(() => request.then(this.#host.onChanged));
-  }
+/**
+ * Returns the items of the menu for the files of a message.
+ * @param {MessageView} message
+ * @param {number} place Of the picture to copy, among the pictures and videos.
+ * @returns {(MenuItem | false)[]}
+ */
+function fileItems(message, place) {
+  const files = (message.files ?? []).filter(({once}) => !once);
+  const picture = [files.filter(isVisual)[place], ...files].find((file) => file && isPicture(file.media_type));
+  const saveAll = async () => {
+    for (const file of files) await saveFile(message, file);
+  };
+  return [
+    picture !== undefined && {label: t('message.copy.picture'), icon: 'copy', run: () => copyPicture(message, picture)},
+    files.length > 0 && {label: t('message.save', {n: files.length}), icon: 'download', run: saveAll},
+  ];
 }

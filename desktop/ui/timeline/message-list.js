@@ -1,15 +1,14 @@
-/** The scrolling list of a chat's messages. `Timeline` decides what is loaded, and `Scroller` where it is shown. */
+/** The messages of a chat or a thread. `Timeline` decides what is loaded, and `Scroller` where it is shown. */
 
 /** @import {Events, MessageView} from '#api' */
 /** @import {Chat} from '../state/chats.js' */
 /** @import {ReadHistory} from '../state/timeline.js' */
 /** @import {MessageActions} from './message-actions.js' */
+/** @import {Position} from './scroller.js' */
 
 import {on} from '../api/connection.js';
-import {readHistory} from '../api/history.js';
 import {t} from '../i18n/texts.js';
-import {arrowStep, childrenOf, focused, h} from '../lib/dom.js';
-import {clamp} from '../lib/numbers.js';
+import {h} from '../lib/dom.js';
 import {reconcile} from '../lib/reconcile.js';
 import {debounce} from '../lib/timing.js';
 import {chats} from '../state/account.js';
@@ -19,6 +18,7 @@ import {grouping} from '../state/messages.js';
 import {Timeline} from '../state/timeline.js';
 import {plainButton} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
+import {ListInput} from './list-input.js';
 import {messageElement} from './message.js';
 import {Scroller} from './scroller.js';
 
@@ -29,41 +29,60 @@ const HIGHLIGHT_DURATION = 2000;
 /** Time within which changes lead to one refresh, milliseconds. */
 const REFRESH_DELAY = 60;
 
+/**
+ * The messages that a list shows.
+ * @typedef {object} Source
+ * @property {ReadHistory} read
+ * @property {boolean} isThread Whether they are only the answers to one message.
+ * @property {(messages: MessageView[]) => void} [onShown]
+ */
+
 export class MessageList {
   #entries = h('ol.entries', {'aria-label': t('messages')});
   #viewport = h('div.messages', {'tabindex': 0, 'role': 'group', 'aria-label': t('messages')}, this.#entries);
-  #latestButton = plainButton(
-    'down',
-    () => this.showLatest(),
-    {'hidden': true, 'aria-label': t('chat.latest')},
-    icon('down'),
-  );
+  #unreadCount = h('span.badge', {hidden: true});
+  #latestButton = plainButton('down', () => this.showLatest(), {hidden: true}, icon('down'), this.#unreadCount);
   element = h('div.message-list', {'data-empty': t('chat.empty')}, this.#viewport, this.#latestButton);
   /** Reads the shown messages again, soon. */
   refresh = debounce(() => this.#refreshNow(), REFRESH_DELAY);
-  #timeline = new Timeline((range) => this.#readHistory(range));
+  #timeline = new Timeline((range) => this.#source.read(range));
   #scroller = new Scroller(this.#viewport, this.#entries, this.#timeline);
   #isClosed = false;
   #chat;
   #actions;
+  #source;
   #subscriptions;
 
   /**
    * @param {Chat} chat
    * @param {MessageActions} actions
+   * @param {Source} source
    */
-  constructor(chat, actions) {
+  constructor(chat, actions, source) {
     this.#chat = chat;
     this.#actions = actions;
+    this.#source = source;
+    new ListInput(this.#entries, this.#timeline, actions).listenTo(this.#viewport);
     this.#subscriptions = [...this.#followView(), ...this.#followAccount()];
   }
 
-  /** Shows the first unread message, or the newest. */
-  async open() {
+  /** Where the user reads. It is `null` at the newest message. */
+  get position() {
+    return this.#scroller.position;
+  }
+
+  /**
+   * Shows the first unread message, or the newest.
+   * @param {Position | null} [position] Is shown instead, if its message still exists.
+   */
+  async open(position) {
     if (!(await this.#timeline.open(this.#chat.unread))) return;
+    if (position) await this.#timeline.loadAround(Number(position.key));
+    if (this.#isClosed) return;
     this.#render();
     const unreadLine = this.#entries.querySelector('.unread-line');
-    if (unreadLine) this.#scroller.scrollTo(unreadLine, 1 / 4);
+    if (position && this.#entryOf(Number(position.key))) this.#scroller.stayAt(position);
+    else if (unreadLine) this.#scroller.scrollTo(unreadLine, 1 / 4);
     else this.#scroller.follow();
     this.#afterScroll();
   }
@@ -108,7 +127,7 @@ export class MessageList {
       this.#afterScroll();
     };
     this.#viewport.addEventListener('scroll', onScroll, {passive: true});
-    this.#viewport.addEventListener('keydown', (event) => this.#onKey(event));
+    this.#viewport.addEventListener('unfold', () => this.#scroller.stayAt());
     const resizes = new ResizeObserver(() => this.#keepPosition());
     resizes.observe(this.#viewport);
     resizes.observe(this.#entries);
@@ -134,18 +153,9 @@ export class MessageList {
       on('disappeared', this.refresh),
       onceOpened.subscribe(this.refresh),
       on('caught-up', this.refresh),
+      on('chats-changed', ({erased}) => erased.includes(this.#chat.key) && this.refresh()),
+      chats.changed.subscribe(() => this.#updateLatestButton()),
     ];
-  }
-
-  /** @type {ReadHistory} */
-  async #readHistory({before, after, limit}) {
-    try {
-      return await readHistory({with: this.#chat.key, before, after, limit});
-    } catch (error) {
-      // A new chat is not in the vault before its first message.
-      if (this.#chat.rooms.length === 0) return [];
-      throw error;
-    }
   }
 
   /** @param {number} local */
@@ -154,12 +164,13 @@ export class MessageList {
   }
 
   #render() {
-    const {messages, firstUnread, isLoading} = this.#timeline;
+    const {messages, firstUnread, hasEarlier, isLoading} = this.#timeline;
     const isGroup = this.#chat.kind !== 'direct';
     const placeOf = (/** @type {number} */ index) => ({
       ...grouping(messages[index], messages[index - 1]),
       isFirstUnread: messages[index].local === firstUnread,
       isGroup,
+      threadStart: this.#source.isThread && !hasEarlier ? messages[0].local : null,
     });
     reconcile(this.#entries, messages, {
       key: (message) => String(message.local),
@@ -167,6 +178,8 @@ export class MessageList {
       render: (message, index) => messageElement(message, placeOf(index), this.#actions),
     });
     this.element.classList.toggle('empty', messages.length === 0 && !isLoading);
+    this.#actions.selection.update(this.#timeline);
+    this.#source.onShown?.(messages);
   }
 
   #renderInPlace() {
@@ -180,7 +193,14 @@ export class MessageList {
   }
 
   #updateLatestButton() {
+    const n = this.#source.isThread ? 0 : this.#chat.unread;
+    const label = n > 0 ? `${t('chat.latest')}, ${t('chats.unread', {n})}` : t('chat.latest');
     this.#latestButton.hidden = this.#scroller.isFollowing;
+    // This runs at each scroll event, and a new text would need a new layout.
+    if (this.#latestButton.ariaLabel === label) return;
+    this.#latestButton.ariaLabel = label;
+    this.#unreadCount.hidden = n === 0;
+    this.#unreadCount.textContent = String(n);
   }
 
   #afterScroll() {
@@ -210,6 +230,9 @@ export class MessageList {
   /** @param {MessageView} message */
   #receive(message) {
     if (message.chat !== this.#chat.key) return;
+    // The message that it answers has one more reply.
+    if (message.answers) this.refresh();
+    if (this.#source.isThread) return;
     if (this.#timeline.receive(message, this.#scroller)) this.#renderInPlace();
     this.#markRead();
   }
@@ -238,34 +261,5 @@ export class MessageList {
       bar.hidden = true;
       this.#keepPosition();
     }, TRANSFER_TIMEOUT);
-  }
-
-  /** @param {KeyboardEvent} event */
-  #onKey(event) {
-    if (arrowStep(event)) {
-      event.preventDefault();
-      return this.#moveFocus(arrowStep(event));
-    }
-    // Keys in a button or a player belong to it.
-    const entry = childrenOf(this.#entries).find((entry) => entry === event.target);
-    const message = entry && this.#timeline.find(Number(entry.dataset.key));
-    if (!message || message.content === 'event') return;
-    if (event.key === 'Enter' || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
-      event.preventDefault();
-      this.#actions.openMenu(message, entry.querySelector('.bubble') ?? this.#viewport);
-    } else if (event.key === 'r' && !event.ctrlKey && !event.metaKey) {
-      event.preventDefault();
-      this.#actions.reply(message);
-    }
-  }
-
-  /** @param {number} step */
-  #moveFocus(step) {
-    const entries = childrenOf(this.#entries);
-    const last = entries.length - 1;
-    const current = entries.findIndex((entry) => entry.contains(focused()));
-    const next = entries[current < 0 ? last : clamp(current + step, 0, last)];
-    next?.focus({preventScroll: true});
-    next?.scrollIntoView({block: 'nearest'});
   }
 }

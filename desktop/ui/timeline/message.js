@@ -6,22 +6,33 @@
 
 import {formatDateTime, formatDay, formatTime} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
-import {classes, closestTo, h} from '../lib/dom.js';
+import {append, classes, closestTo, h} from '../lib/dom.js';
 import {chats, me} from '../state/account.js';
+import {failureText} from '../state/error-text.js';
 import {eventText} from '../state/event-text.js';
-import {tally} from '../state/messages.js';
+import {gist, nameIn, tally} from '../state/messages.js';
 import {nameText, senderOf} from '../state/names.js';
-import {avatar} from '../widgets/avatar.js';
+import {avatar, colourOf} from '../widgets/avatar.js';
 import {iconButton, linkButton, plainButton} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
 import {nameElement} from '../widgets/name.js';
 import {attachments} from './attachments.js';
-import {COLLAPSED_LENGTH, messageText} from './message-text.js';
+import {messageText} from './message-text.js';
 
 /** @type {Record<Progress, IconName>} */
 const PROGRESS_ICONS = {waiting: 'clock', sent: 'check', delivered: 'double', read: 'double', failed: 'warning'};
 
-/** @typedef {{isNewDay: boolean, isFirst: boolean, isFirstUnread: boolean, isGroup: boolean}} Place */
+/** Maximum length of the text in the label of a message, characters. */
+const MAX_SPOKEN = 3000;
+
+/**
+ * @typedef {object} Place
+ * @property {boolean} isNewDay
+ * @property {boolean} isFirst Whether it begins a block of one sender.
+ * @property {boolean} isFirstUnread
+ * @property {boolean} isGroup
+ * @property {number | null} threadStart In a thread, its first message.
+ */
 
 /**
  * Creates an entry, with the separators above it.
@@ -29,7 +40,8 @@ const PROGRESS_ICONS = {waiting: 'clock', sent: 'check', delivered: 'double', re
  * @param {Place} place
  * @param {MessageActions} actions
  */
-export function messageElement(message, {isNewDay, isFirst, isFirstUnread, isGroup}, actions) {
+export function messageElement(message, place, actions) {
+  const {isNewDay, isFirst, isFirstUnread, isGroup} = place;
   const separators = [
     isNewDay && h('div.day', {role: 'separator'}, h('span', {}, formatDay(message.time))),
     isFirstUnread && h('div.unread-line', {role: 'separator'}, h('span', {}, t('chat.unread'))),
@@ -40,24 +52,47 @@ export function messageElement(message, {isNewDay, isFirst, isFirstUnread, isGro
   }
   const isOwn = message.direction === 'out';
   const hasSender = isGroup && !isOwn;
-  const bubble = h('div.bubble', {}, hasSender && isFirst && senderButton(message, actions), content(message, actions));
-  const openMenu = () => actions.openMenu(message, menuButton);
-  const menuButton = iconButton('down', t('message.actions'), openMenu, {class: 'message-more', tabindex: -1});
+  const sender = hasSender && isFirst && senderButton(message, actions);
+  const bubble = h('div.bubble', {}, sender, content(message, place, actions));
+  const tools = h('span.tools');
   const senderAvatar =
     hasSender && h('span.beside', {}, isFirst && avatar(message.sender ?? '?', senderOf(message).name, 'small'));
   const look = classes({own: isOwn, first: isFirst, mentioned: message.mentioned});
   const entry = h('li.entry.message', {'class': look, 'tabindex': -1, 'aria-label': spokenText(message)}, [
     separators,
-    h('div.line', {}, senderAvatar, bubble, menuButton),
+    h('div.line', {}, senderAvatar, bubble, tools),
   ]);
+  // Few messages are ever pointed at, so the others do without these buttons.
+  entry.addEventListener('pointerover', () => append(tools, toolButtons(message, actions)), {once: true});
   entry.addEventListener('contextmenu', (event) => {
-    if (closestTo(event, 'a') || getSelection()?.toString()) return;
+    const selection = getSelection();
+    if (closestTo(event, 'a') || (selection?.toString() && selection.containsNode(bubble, true))) return;
     event.preventDefault();
+    const picture = [...bubble.querySelectorAll('.picture')].findIndex((one) => one === closestTo(event, '.picture'));
     // A key that opens the menu has no position.
-    actions.openMenu(message, event.clientX ? {x: event.clientX, y: event.clientY} : bubble);
+    actions.openMenu(message, event.clientX ? {x: event.clientX, y: event.clientY} : bubble, Math.max(0, picture));
   });
-  entry.addEventListener('dblclick', (event) => closestTo(event, 'button, a, .text') || actions.reply(message));
+  entry.addEventListener('dblclick', (event) => closestTo(event, 'button, a, .text, pre') || actions.reply(message));
   return entry;
+}
+
+/**
+ * Returns the buttons beside a message. The keyboard has the menu instead.
+ * @param {MessageView} message
+ * @param {MessageActions} actions
+ */
+function toolButtons(message, actions) {
+  /** @type {(name: IconName, label: string, run: (button: Element) => unknown) => Element} */
+  const tool = (name, label, run) => {
+    /** @type {Element} */
+    const button = iconButton(name, label, () => run(button), {title: label, tabindex: -1});
+    return button;
+  };
+  return [
+    actions.allow([message], 'react') && tool('smile', t('react'), (button) => actions.openReactions(message, button)),
+    actions.allow([message], 'reply') && tool('reply', t('reply'), () => actions.reply(message)),
+    tool('more', t('message.actions'), (button) => actions.openMenu(message, button)),
+  ];
 }
 
 /**
@@ -66,24 +101,25 @@ export function messageElement(message, {isNewDay, isFirst, isFirstUnread, isGro
  */
 function senderButton(message, actions) {
   const open = () => message.sender && actions.openChat(message.sender);
-  return plainButton('who', open, {tabindex: -1}, nameElement(senderOf(message)));
+  return plainButton(`who ${colourOf(message.sender ?? '?')}`, open, {tabindex: -1}, nameElement(senderOf(message)));
 }
 
 /**
  * @param {MessageView} message
+ * @param {Place} place
  * @param {MessageActions} actions
  */
-function content(message, actions) {
+function content(message, {threadStart}, actions) {
   const retry = () => linkButton(t('message.retry'), () => actions.retry(message));
   return [
     message.forwarded && h('span.forwarded', {}, icon('forward'), t('message.forwarded')),
-    quote(message, actions),
+    message.answers?.message?.local !== threadStart && quote(message, actions),
     !message.deleted && attachments(message),
-    messageText(message, actions),
-    meta(message, actions),
+    messageText(message, meta(message, actions), actions),
     Boolean(message.files?.length) && h('progress.transfer', {'hidden': true, 'max': 1, 'aria-label': t('transfer')}),
     reactions(message, actions),
-    message.state === 'failed' && h('p.error', {}, message.reason ?? t('state.failed'), retry()),
+    repliesButton(message, actions),
+    message.state === 'failed' && h('p.error', {}, failureText(message), ' ', retry()),
   ];
 }
 
@@ -91,24 +127,36 @@ function content(message, actions) {
  * @param {MessageView} message
  * @param {MessageActions} actions
  */
-function quote({answers}, actions) {
-  if (!answers) return null;
-  const quoted = answers.message;
+function quote(message, actions) {
+  if (!message.answers) return null;
+  const quoted = message.answers.message;
   if (!quoted) return h('div.quote', {}, h('span.quiet', {}, t('message.elsewhere')));
-  return plainButton('quote', () => actions.jumpTo(quoted.local), {}, [
-    h('bdi.who', {}, quoted.sender === me.alias ? t('you') : quoted.sender),
-    h('span', {dir: 'auto'}, quoted.deleted ? t('message.deleted') : quoted.text || t('file')),
+  const {local, account, sender, deleted, text} = quoted;
+  const colour = account === me.account ? '' : colourOf(sender ?? '?');
+  return plainButton(`quote ${colour}`, () => actions.jumpTo(local), {}, [
+    h('span.who', {}, nameElement(nameIn(message, {account, alias: sender}, me.account))),
+    h('span.excerpt', {dir: 'auto'}, deleted ? t('message.deleted') : (message.quote_plain ?? text) || t('file')),
   ]);
 }
 
 /**
- * Returns the line with the time and the marks of a message.
+ * @param {MessageView} message
+ * @param {MessageActions} actions
+ */
+function repliesButton(message, {openThread}) {
+  if (!openThread || !(message.replies > 0)) return null;
+  const label = t('thread.replies', {n: message.replies});
+  return plainButton('replies', () => openThread(message), {}, icon('thread'), label);
+}
+
+/**
+ * Returns the time and the marks of a message.
  * @param {MessageView} message
  * @param {MessageActions} actions
  */
 function meta(message, actions) {
   const {time, progress} = message;
-  return h('span.meta', {}, [
+  return h('span.meta', {dir: document.dir}, [
     message.pinned && icon('pin'),
     message.starred && icon('star'),
     Boolean(message.timer || message.expires) && icon('clock'),
@@ -139,7 +187,7 @@ function progressButton(progress, showReceipts) {
  */
 function reactions(message, actions) {
   const buttons = message.reaction_groups.map(({reaction, people}) => {
-    const {count, names, isOwn} = tally(people, me.account);
+    const {count, names, isOwn} = tally(message, people, me.account);
     const props = {'title': names, 'aria-pressed': String(isOwn), 'aria-label': `${reaction} ${names}`};
     const toggle = () => actions.toggleReaction(message, reaction);
     return plainButton(
@@ -158,11 +206,6 @@ function reactions(message, actions) {
  * @param {MessageView} message
  */
 function spokenText(message) {
-  const parts = [
-    message.direction === 'out' ? t('you') : nameText(senderOf(message)),
-    message.deleted ? t('message.deleted') : message.text?.slice(0, COLLAPSED_LENGTH),
-    ...(message.files ?? []).map((file) => (file.voice ? t('file.voice') : file.name)),
-    formatTime(message.time),
-  ];
-  return parts.filter(Boolean).join(', ');
+  const sender = message.direction === 'out' ? t('you') : nameText(senderOf(message));
+  return [sender, gist(message).slice(0, MAX_SPOKEN), formatTime(message.time)].filter(Boolean).join(', ');
 }

@@ -5,14 +5,16 @@ const FOLLOW_DISTANCE = 60;
 /** Distance from an end within which more is loaded, in heights of the viewport. */
 const PRELOAD_DISTANCE = 2;
 
+/**
+ * The first visible entry, and its distance from the top of the viewport.
+ * @typedef {{key: string | undefined, top: number}} Position
+ */
+
 /** Owns the scroll position of the timeline. Whatever changes, the message that the user reads stays in its place. */
 export class Scroller {
   /** Whether the newest message is in view, and stays so. */
   isFollowing = true;
-  /**
-   * The first visible entry, and its distance from the top of the viewport.
-   * @type {{key: string | undefined, top: number} | null}
-   */
+  /** @type {Position | null} */
   #anchor = null;
   #viewport;
   #entries;
@@ -27,6 +29,11 @@ export class Scroller {
     this.#viewport = viewport;
     this.#entries = entries;
     this.#timeline = timeline;
+  }
+
+  /** Where the user reads. It is `null` at the newest message. */
+  get position() {
+    return this.isFollowing ? null : this.#anchor;
   }
 
   get isNearTop() {
@@ -53,6 +60,16 @@ export class Scroller {
       if (entry) this.#viewport.scrollTop += this.#offsetOf(entry) - this.#anchor.top;
     }
     this.capture();
+  }
+
+  /**
+   * Stays at a position, even if the end of the list was in view.
+   * @param {Position | null} [position] By default the present one.
+   */
+  stayAt(position = this.#anchor) {
+    this.isFollowing = false;
+    this.#anchor = position;
+    this.restore();
   }
 
   /** Scrolls to the bottom. */

@@ -22,7 +22,7 @@ const avatars = new WeakMap();
 export function avatar(key, name, size = '') {
   // The user has the same initials where they are called "You" or "Note to self".
   const letters = initials(key === me.alias ? me.name || key : name);
-  const element = h('span.avatar', {'class': `colour-${hash(key) % COLOURS} ${size}`, 'aria-hidden': 'true'}, letters);
+  const element = h('span.avatar', {'class': `${colourOf(key)} ${size}`, 'aria-hidden': 'true'}, letters);
   avatars.set(element, {key, letters});
   if (!cache.has(key))
     cache.set(
@@ -34,6 +34,12 @@ export function avatar(key, name, size = '') {
   void render(element, key, letters);
   return element;
 }
+
+/**
+ * Returns the class that sets `--shade` to the colour of a person or a group.
+ * @param {string} key
+ */
+export const colourOf = (key) => `colour-${hash(key) % COLOURS}`;
 
 /**
  * Returns the small picture of a person or a group as base64url.

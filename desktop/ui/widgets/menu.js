@@ -29,8 +29,10 @@ for (const type of ['pointerdown', 'pointerup', 'pointercancel']) {
  */
 export function openMenu(anchor, items, header) {
   const opener = focused();
-  const menu = h('div.menu', {role: 'menu', popover: 'auto'}, header);
-  for (const item of items) if (item) menu.append(menuItem(menu, item));
+  const menu = h('div.menu', {popover: 'auto'}, header);
+  const rows = items.flatMap((item) => (item ? [menuItem(menu, item)] : []));
+  // The role `menu` allows only items, so the header stands outside.
+  if (rows.length > 0) menu.append(h('div', {role: 'menu'}, rows));
   menu.addEventListener('keydown', (event) => {
     if (!arrowStep(event)) return;
     event.preventDefault();
@@ -47,7 +49,7 @@ export function openMenu(anchor, items, header) {
   const show = () => {
     menu.showPopover();
     placePopover(menu, anchor);
-    /** @type {HTMLElement | null} */ (menu.querySelector('[role=menuitem]'))?.focus();
+    (rows[0] ?? menu.querySelector('button'))?.focus();
   };
   // The end of the press that opens a menu would close it again.
   if (isPointerDown) addEventListener('pointerup', () => setTimeout(show), {once: true});

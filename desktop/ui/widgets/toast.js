@@ -1,4 +1,4 @@
-/** Short messages at the bottom of the window. */
+/** Short messages at the bottom of the window, or above the field of the open chat. */
 
 import {h} from '../lib/dom.js';
 import {errorText} from '../state/error-text.js';
