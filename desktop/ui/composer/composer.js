@@ -85,14 +85,6 @@ export class Composer {
   }
 
   /**
-   * Inserts a text at the caret.
-   * @param {string} text
-   */
-  type(text) {
-    if (!this.#row.hidden) this.#field.type(text);
-  }
-
-  /**
    * Attaches what was dropped or pasted.
    * @param {DataTransfer} transfer
    */

@@ -100,7 +100,7 @@ export class Conversation {
     this.element.append(header, this.#pinned.element, this.#warning, this.#list.element, this.#awaiting);
     this.element.append(this.#selectionBar.element, this.#readOnly, this.#composer.element, dropHint);
     this.#warning.after(applicantBar(chat, host));
-    acceptDrops(this.element, (transfer) => chat.may_write && this.#composer.receive(transfer));
+    acceptDrops(this.element, (transfer) => this.#composer.receive(transfer));
     this.#subscriptions = [
       chats.changed.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
@@ -129,11 +129,6 @@ export class Conversation {
   /** @param {number} local */
   jumpTo(local) {
     return this.#list.jumpTo(local);
-  }
-
-  /** @param {string} text */
-  type(text) {
-    this.#composer.type(text);
   }
 
   close() {

@@ -4,7 +4,7 @@
 /** @import {Chat} from '../state/chats.js' */
 
 import {t} from '../i18n/texts.js';
-import {arrowStep, fill, focused, h} from '../lib/dom.js';
+import {arrowStep, fill, h} from '../lib/dom.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
 import {requestKey} from '../state/chat-rows.js';
 import {SoundBar} from '../timeline/sound-bar.js';
@@ -147,13 +147,11 @@ export class Shell {
     const {key, altKey} = event;
     const conversation = this.#conversation;
     const isCommand = event.ctrlKey || event.metaKey;
-    const isCharacter = !isCommand && !altKey && key.length === 1 && key !== ' ';
     if (isCommand && key === 'k') this.search();
     else if (isCommand && key === 'f' && conversation) this.search(conversation.chat);
     else if (altKey && arrowStep(event)) this.#list.openNeighbour(arrowStep(event));
-    else if (key === 'Escape' && !this.#panel.hidden) this.closeDetails();
+    else if (key === 'Escape' && !this.#panel.hidden && !event.defaultPrevented) this.closeDetails();
     else if (key === 'Escape' && this.#root.matches('.in-chat') && !event.defaultPrevented) this.closeChat();
-    else if (isCharacter && conversation && focused() === document.body) conversation.type(key);
     else return;
     event.preventDefault();
   }
