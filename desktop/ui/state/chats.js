@@ -334,7 +334,7 @@ export class ChatStore {
       // The chats that did not fit into the answer would count as gone.
       if (more) return this.invalidate();
       // The service also returns the chat with a person that it does not list.
-      const existing = chats.filter((view) => view.listed !== false || this.#staysUnlisted(this.find(view.key)));
+      const existing = chats.filter((view) => view.listed || this.#staysUnlisted(this.find(view.key)));
       this.#merge(existing, (chat) => !stale.keys.has(chat.key) || chat.key === this.#openKey);
     });
   }
