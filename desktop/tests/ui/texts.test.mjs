@@ -7,7 +7,7 @@ import en from '../../ui/i18n/en.js';
 import {formatDuration, formatSize} from '../../ui/i18n/format.js';
 import {loadLanguage, t} from '../../ui/i18n/texts.js';
 import {fromBase64url, toBase64url} from '../../ui/lib/base64url.js';
-import {lastMessageText, mutedText} from '../../ui/state/chat-texts.js';
+import {lastMessageLine, mutedText} from '../../ui/state/chat-texts.js';
 import {codeText, errorText, failureText} from '../../ui/state/error-text.js';
 import {eventText, spanText} from '../../ui/state/event-text.js';
 import {excerpt, isSearchable} from '../../ui/state/excerpt.js';
@@ -93,7 +93,8 @@ test('a mute names its end, if it has one', () => {
 });
 
 test('the last message of a chat is one line, with its sender where that is not obvious', () => {
-  const line = (kind, fields) => lastMessageText(chat('key', {kind, last: message(1, fields)}), PEOPLE);
+  const line = (kind, fields) =>
+    Object.values(lastMessageLine(chat('key', {kind, last: message(1, fields)}), PEOPLE)).join(': ');
   assert.equal(line('direct', {text: ' one\ntwo', files: [{media_type: 'image/png'}]}), 'Picture · one');
   assert.equal(line('direct', {direction: 'out', content: 'deleted'}), 'You: Message deleted');
   assert.equal(line('direct', {text: '||He did it||', plain: '▒▒▒'}), '▒▒▒');

@@ -8,7 +8,7 @@ import {formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
 import {chats, drafts} from '../state/account.js';
-import {lastMessageText, typingText} from '../state/chat-texts.js';
+import {lastMessageLine, typingText} from '../state/chat-texts.js';
 import {isMuted, isUnread} from '../state/chats.js';
 import {avatar} from '../widgets/avatar.js';
 import {icon} from '../widgets/icons.js';
@@ -24,11 +24,10 @@ const MAX_BADGE = 999;
 export function rowSignature(row) {
   if (row.kind !== 'chat') return row;
   const {last, ...chat} = row.chat;
-  const lastText = lastMessageText(row.chat, chats);
   return [
     chat,
     drafts.summary(row.chat),
-    lastText,
+    lastMessageLine(row.chat, chats),
     last?.time,
     last?.progress,
     chats.typingIn(row.chat),
@@ -80,7 +79,8 @@ function preview(chat) {
   if (typing) return h('span.typing', {}, typing);
   const draft = drafts.summary(chat);
   if (draft) return [h('span.draft', {}, t('chats.draft')), ' ', draft];
-  return lastMessageText(chat, chats);
+  const {sender, text} = lastMessageLine(chat, chats);
+  return [sender && [h('span.chat-sender', {title: sender}, sender), ': '], text];
 }
 
 /** @param {Chat} chat */

@@ -56,15 +56,17 @@ export function mutedText({muted_until: end}) {
 }
 
 /**
- * Returns the line below the name in the list.
+ * Returns the line below the name in the list. `sender` is there only for another member of a group.
  * @param {Chat} chat
  * @param {People} people
+ * @returns {{sender?: string, text: string}}
  */
-export function lastMessageText({last, kind, is_self}, people) {
-  if (!last) return '';
-  if (last.content === 'event') return eventText(last, people);
-  if (last.direction === 'out' && !is_self) return t('chats.you') + summaryOf(last);
-  return kind === 'direct' ? summaryOf(last) : `${nameText(senderOf(last))}: ${summaryOf(last)}`;
+export function lastMessageLine({last, kind, is_self}, people) {
+  if (!last) return {text: ''};
+  if (last.content === 'event') return {text: eventText(last, people)};
+  const text = summaryOf(last);
+  if (last.direction === 'out' && !is_self) return {text: t('chats.you') + text};
+  return kind === 'direct' ? {text} : {sender: nameText(senderOf(last)), text};
 }
 
 /**

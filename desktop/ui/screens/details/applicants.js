@@ -18,7 +18,7 @@ import {HUB_TIMEOUT, followChange} from './changes.js';
 /**
  * Returns the bar with the first applicant. It follows the chat until it leaves the document.
  * @param {Chat} chat
- * @param {{toggleDetails: (chat: Chat) => unknown}} host
+ * @param {{toggleDetails: (chat: Chat, options: {keepOpen: boolean}) => unknown}} host
  */
 export function applicantBar(chat, host) {
   const bar = h('div.applicant-bar', {role: 'status', hidden: true});
@@ -31,7 +31,7 @@ export function applicantBar(chat, host) {
     shown = state;
     bar.hidden = !first;
     if (!first) return bar.replaceChildren();
-    const more = linkButton(t('applicants.more', {n: others.length}), () => host.toggleDetails(chat));
+    const more = linkButton(t('applicants.more', {n: others.length}), () => host.toggleDetails(chat, {keepOpen: true}));
     const text = t('applicants.one', {name: nameText(chats.nameOf(first))});
     fill(bar, h('p', {}, text, others.length > 0 && [' · ', more]), answers(first));
   }
