@@ -241,6 +241,7 @@ await play(async (cast) => {
     await bar.getByText(sentence(`${dave.alias} wants to join`)).waitFor();
     const waiting = panel.locator('.person-row', {hasText: erin.alias});
     assert.ok((await waiting.locator('.shown-name').boundingBox()).height < 30, 'the address has one line');
+    await press(bar, '1 more');
     await review(page, 'applicants');
     await press(waiting, 'Refuse');
     await press(dialog, 'Refuse');

@@ -80,7 +80,7 @@ function preview(chat) {
   const draft = drafts.summary(chat);
   if (draft) return [h('span.draft', {}, t('chats.draft')), ' ', draft];
   const {sender, text} = lastMessageLine(chat, chats);
-  return [sender && [h('span.chat-sender', {title: sender}, sender), ': '], text];
+  return [sender && [h('span.chat-sender', {title: sender}, sender, ':'), ' '], text];
 }
 
 /** @param {Chat} chat */

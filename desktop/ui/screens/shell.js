@@ -26,8 +26,7 @@ export class Shell {
   #panel = h('div.side', {hidden: true});
   /** @type {Conversation | null} */
   #conversation = null;
-  /** @type {import('./details/panel.js').DetailsPanel | null} */
-  #details = null;
+  #showsDetails = false;
   /** @type {{element: HTMLElement, close(): void} | null} */
   #panelContent = null;
   #root;
@@ -97,18 +96,17 @@ export class Shell {
   }
 
   /** @param {Chat} chat */
-  async toggleDetails(chat) {
-    if (this.#panelContent) this.closeDetails();
-    if (!this.#panel.hidden) return this.closeDetails();
-    this.#panel.hidden = false;
+  async toggleDetails(chat, {keepOpen = false} = {}) {
+    if (this.#showsDetails) return keepOpen ? undefined : this.closeDetails();
+    this.#showsDetails = true;
     const {DetailsPanel} = await import('./details/panel.js');
-    if (this.#panel.hidden || this.#details || this.#conversation?.chat !== chat) return;
-    this.#details = new DetailsPanel(chat, this);
-    fill(this.#panel, this.#details.element);
+    if (!this.#showsDetails || this.#conversation?.chat !== chat) return;
+    this.showPanel(new DetailsPanel(chat, this));
+    this.#showsDetails = true;
   }
 
   /**
-   * Shows something else in the place of the details.
+   * Shows the details, or something else in their place, beside the chat.
    * @param {{element: HTMLElement, close(): void}} content
    */
   showPanel(content) {
@@ -123,8 +121,7 @@ export class Shell {
     this.#panelContent?.element.remove();
     this.#panelContent = null;
     this.#panel.hidden = true;
-    this.#details?.close();
-    this.#details = null;
+    this.#showsDetails = false;
   }
 
   /** @param {Chat} [chat] Limits the search to this chat. */

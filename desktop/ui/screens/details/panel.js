@@ -43,7 +43,6 @@ export class DetailsPanel {
   close() {
     this.#unsubscribe();
     this.#isStale = false;
-    this.element.remove();
   }
 
   /** Reads the details again. Changes during a read lead to one more. */
