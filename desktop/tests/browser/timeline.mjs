@@ -216,21 +216,22 @@ async function group(alice, bob, carol) {
 
   await step('a thread shows all answers, live, and has a field of its own', async () => {
     const thread = page.getByRole('complementary', {name: 'Thread'});
-    const open = () => page.locator('main .replies').first().click();
-    await open();
+    await page.getByRole('button', {name: '1 reply'}).first().click();
     await thread.getByText('has the key').waitFor();
     assert.equal(await thread.locator('.message').count(), 3);
     await thread.getByRole('textbox').fill('I bring the hose');
     await page.keyboard.press('Escape');
     await thread.waitFor({state: 'detached'});
+    await page.locator('.chat-row', {hasText: 'Draft: I bring the hose'}).waitFor();
     await alice.act('has the key', 'Show the thread');
     await thread.getByText('has the key').waitFor();
+    assert.equal(await fieldOf(page).inputValue(), '');
     await thread.getByRole('textbox').press('Enter');
     await thread.locator('.message', {hasText: 'I bring the hose'}).waitFor();
     await messageOf(page, 'I bring the hose').locator('.quote', {hasText: 'Who waters'}).waitFor();
     await does('carol', 'reply', question, 'Until Tuesday, then');
     await thread.getByText('Until Tuesday, then').waitFor();
-    await page.getByRole('button', {name: /^[34] replies$/}).waitFor();
+    await page.getByRole('button', {name: '3 replies'}).waitFor();
     await review(page, 'thread');
     const size = page.viewportSize();
     await page.setViewportSize({width: 400, height: 800});

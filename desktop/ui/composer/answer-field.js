@@ -4,6 +4,7 @@
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
+import {drafts} from '../state/account.js';
 import {allows} from '../state/chats.js';
 import {errorText} from '../state/error-text.js';
 import {form} from '../widgets/controls.js';
@@ -13,7 +14,7 @@ import {targetBanner} from './draft-parts.js';
 import {TextField} from './text-field.js';
 
 /**
- * What was written in each thread and not sent, by the first message of the thread.
+ * Unsent answers for which the draft of their chat had no room, by the first message of their thread.
  * @type {Map<number, {text: string, target: MessageView | null}>}
  */
 const unsent = new Map();
@@ -55,8 +56,7 @@ export class AnswerField {
 
   /** @param {MessageView[]} thread */
   showThread(thread) {
-    const earlier = this.#thread.length === 0 && unsent.get(thread[0].local);
-    if (earlier) [this.#field.text, this.#target] = [earlier.text, earlier.target];
+    if (this.#thread.length === 0) this.#resume(thread);
     this.#thread = thread;
     this.element.hidden = !this.#answered;
     this.#render();
@@ -67,6 +67,34 @@ export class AnswerField {
     this.#target = message;
     this.#onChange();
     this.focus();
+  }
+
+  /** An unsent answer becomes the draft of the chat, so that the list shows it and the vault keeps it. */
+  close() {
+    const [{text}, answered] = [this.#field, this.#answered];
+    if (!answered || text.trim() === '') return;
+    const draft = drafts.open(this.#chat);
+    if (!draft.isEmpty || draft.quote || draft.editing) return;
+    unsent.delete(this.#thread[0].local);
+    draft.text = text;
+    draft.replyTo(answered);
+  }
+
+  /**
+   * Takes over an answer to this thread that the user has begun.
+   * @param {MessageView[]} thread
+   */
+  #resume(thread) {
+    const draft = drafts.open(this.#chat);
+    const quote = thread.find(({local}) => local === draft.quote?.local);
+    let begun = unsent.get(thread[0].local);
+    if (!begun && quote && draft.written && draft.files.isEmpty && !draft.editing) {
+      begun = {text: draft.written, target: quote === thread[0] ? null : quote};
+      unsent.set(thread[0].local, begun);
+      draft.text = '';
+      draft.cancel();
+    }
+    if (begun) [this.#field.text, this.#target] = [begun.text, begun.target];
   }
 
   /** A first message that was deleted cannot be answered, but its thread goes on. */

@@ -350,6 +350,7 @@ export default {
   'keys.edit': 'Ihre letzte Nachricht bearbeiten',
   'keys.menu': 'Was mit einer Nachricht geschehen soll',
   'keys.messages': 'Von Nachricht zu Nachricht',
+  'keys.select': 'Mehrere Nachrichten auswählen',
   'keys.send': 'Senden, auch aus einem Codeblock',
   'keys.suggest': 'Emoji nach Namen, und Personen',
   'language': 'Sprache',

@@ -335,6 +335,7 @@ export default {
   'keys.edit': 'Edit your last message',
   'keys.menu': 'What to do with a message',
   'keys.messages': 'From message to message',
+  'keys.select': 'Select several messages',
   'keys.send': 'Send, also from a block of code',
   'keys.suggest': 'Emoji by name, and people',
   'language': 'Language',

@@ -133,6 +133,8 @@ export class Conversation {
 
   close() {
     this.#isClosed = true;
+    // The thread leaves its unsent answer to the composer.
+    if (this.#thread) this.#host.closeDetails();
     positions.set(this.chat, this.#list.position);
     this.#composer.close();
     this.#pinned.close();

@@ -84,6 +84,7 @@ export class Thread {
   }
 
   close() {
+    this.#field.close();
     this.#list.close();
     this.#selectionBar.close();
     this.#stopRedirecting();

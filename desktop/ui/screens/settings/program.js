@@ -26,6 +26,7 @@ const SHORTCUTS = [
   ['Shift Tab, ↑ ↓', 'keys.messages'],
   ['Enter', 'keys.menu'],
   ['R', 'reply'],
+  ['Shift ↑ ↓', 'keys.select'],
   [': @', 'keys.suggest'],
   ['Shift Enter', 'keys.break'],
   ['Ctrl Enter', 'keys.send'],
