@@ -11,7 +11,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use posthouse_client::{Client, NewPerson, OldDevices, Profile, Report, Unlock};
+use posthouse_client::{Client, ClientError, NewPerson, OldDevices, Profile, Report, Unlock};
 use posthouse_spec::Alias;
 use serde::Serialize;
 use tokio::sync::{Mutex, MutexGuard, watch};
@@ -226,7 +226,15 @@ impl Account {
     ) -> Result<(), Failure> {
         let (unlock, name) = (self.unlock_with(passphrase), self.0.platform.device_name());
         let _pending = self.begin(Attempt::Register(alias.clone()), &unlock).await?;
-        let account = self.enrolment(alias, relay_url, &name).register(unlock.clone(), invite).await?;
+        let enrolment = self.enrolment(alias, relay_url, &name);
+        let account = match enrolment.register(unlock.clone(), invite).await {
+            // An earlier run has left an attempt with another address.
+            Err(ClientError::OtherRegistration { .. }) => {
+                Client::delete_vault(&self.0.profile)?;
+                enrolment.register(unlock.clone(), invite).await?
+            }
+            registered => registered?,
+        };
         *self.0.unnoted.lock() = Some((account, unlock));
         Ok(())
     }

@@ -13,7 +13,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use crate::account_list::{self, ListedAccount};
 use crate::app::App;
-use crate::instance::{self, create_private};
+use crate::instance::{self, create_private, name_of};
 use crate::notifications;
 use crate::program::Program;
 use crate::summary::{self, AccountSummary};
@@ -129,7 +129,8 @@ impl Accounts {
         let mut number = 2;
         let profile = loop {
             let profile = self.locate(&format!("account-{number}"))?;
-            if !profile.dir().exists() {
+            let has_files = profile.dir().read_dir().is_ok_and(|mut files| files.next().is_some());
+            if !has_files && self.find(&name_of(&profile)).is_none() {
                 break profile;
             }
             number += 1;

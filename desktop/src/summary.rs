@@ -123,11 +123,13 @@ async fn read(service: &RpcService, profile: &Profile) -> Result<AccountSummary,
     })
 }
 
-/// Returns whether a chat counts as unread.
+/// Returns whether a chat counts as unread. `needsAttention` of the page says the same of the chats that it shows.
 fn waits(chat: &Value, now: u64) -> bool {
     let number = |name: &str| chat[name].as_u64().unwrap_or(0);
-    let is_unread = number("unread") > 0 || chat["marked_unread"] == true;
-    (is_unread && number("muted_until") <= now) || number("mentions") > 0 || number("applicants") > 0
+    if number("muted_until") > now {
+        return number("mentions") > 0;
+    }
+    number("unread") > 0 || chat["marked_unread"] == true || number("applicants") > 0
 }
 
 #[cfg(test)]
@@ -135,12 +137,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_muted_chat_counts_only_for_what_needs_the_person() {
+    fn a_muted_chat_counts_only_for_a_mention() {
         let counts = |chat| waits(&chat, 10);
         assert!(counts(json!({ "unread": 2 })) && counts(json!({ "marked_unread": true })));
         assert!(counts(json!({ "unread": 2, "muted_until": 9 })));
         assert!(!counts(json!({ "unread": 0 })) && !counts(json!({ "unread": 2, "muted_until": 11 })));
         assert!(counts(json!({ "unread": 2, "muted_until": 11, "mentions": 1 })));
-        assert!(counts(json!({ "muted_until": 11, "applicants": 1 })));
+        assert!(counts(json!({ "applicants": 1 })));
     }
 }

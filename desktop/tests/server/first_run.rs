@@ -108,9 +108,12 @@ async fn locking_hides_the_words_and_an_account_is_not_registered_over() -> Resu
     let mut network = Network::new()?;
     network.start("a.localhost").await?;
     let form = |alias: &str| json!({ "alias": alias, "relay": network.relays().next().map(|relay| relay.http_url()) });
-    let (mut page, _program, _home) = new_desktop().await?;
+    let (mut page, program, home) = new_desktop().await?;
     // This relay does not serve the domain, so the attempt leaves a vault without an account.
     fails_with(page.call("setup.register", form("alice@typo.localhost")).await, "other-relay")?;
+    program.kill().await?;
+    let program = Program::start(home.path(), Some(&home.path().join("key"))).await?;
+    let mut page = program.socket(&json!({ "ticket": program.ticket })).await?;
     page.call("setup.register", form(ALICE)).await?;
     let words = page.call("setup.words", json!({})).await?;
     fails_with(page.call("setup.register", form("bob@a.localhost")).await, "already-registered")?;
