@@ -1512,7 +1512,7 @@ export interface Methods {
     };
     result: Empty;
   };
-  /** Interrupts the running requests, and closes the vault. */
+  /** Interrupts the running requests, and closes the vault, also in the phase `words`. */
   'setup.lock': {
     params: Record<string, never>;
     result: Empty;
@@ -1665,6 +1665,19 @@ export interface Methods {
     params: Record<string, never>;
     result: VerifiedBackup;
   };
+  /** Writes a backup and checks it. The page fetches it once, at `/files/FILES/backup`. `file` is a name for it. */
+  'desktop.prepare_backup': {
+    params: Record<string, never>;
+    result: VerifiedBackup;
+  };
+  /** Notes that the page has saved the prepared backup, and returns the settings. */
+  'desktop.backup_saved': {
+    params: {
+      /** The name under which it was saved. */
+      file: string;
+    };
+    result: SettingValues;
+  };
   /** Derives the key for backups from the 24 words in `text`, after `no-backup-key`. */
   'desktop.learn_words': {
     params: {
@@ -1683,6 +1696,39 @@ export interface Methods {
   };
   /** Ends the program. */
   'desktop.quit': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Returns the accounts of the window. */
+  'desktop.accounts': {
+    params: Record<string, never>;
+    result: AccountSummaries;
+  };
+  /** Returns the profiles of this machine that have an account, and are not in the window. */
+  'desktop.other_profiles': {
+    params: Record<string, never>;
+    result: OtherProfiles;
+  };
+  /** Adds an account to the window, also for the next start. */
+  'desktop.add_account': {
+    params: {
+      /** A profile that has an account. Without it, an empty profile is added, whose phase is `new`. */
+      profile?: string | null;
+      /** For an empty profile: the profile that leaves the window when the new one is open. */
+      replaces?: string | null;
+    };
+    result: AccountSummary;
+  };
+  /** Closes an account, and takes it out of the window. Its vault stays, unless its first run has never succeeded. */
+  'desktop.remove_account': {
+    params: {
+      /** The name of its profile. */
+      profile: string;
+    };
+    result: Empty;
+  };
+  /** Calls `setup.lock` for each account. */
+  'desktop.lock_all': {
     params: Record<string, never>;
     result: Empty;
   };
@@ -1815,6 +1861,10 @@ export interface Events {
   /** A new window takes the place of this one, which has to close itself. */
   'close-window': {
     type: 'close-window';
+  };
+  /** The result of `desktop.accounts` has changed. */
+  'accounts-changed': {
+    type: 'accounts-changed';
   };
 }
 
@@ -2226,6 +2276,29 @@ export interface AccountStatus {
   phase: Phase;
   /** Why the vault did not open the last time, or has closed by itself. */
   why: ClosedReason | null;
+}
+
+export interface AccountSummaries {
+  /** In the order in which they were added. */
+  accounts: AccountSummary[];
+}
+
+/** An account of the window. */
+export interface AccountSummary {
+  /** The name of its profile. */
+  profile: string;
+  /** `new` until its first run is finished, then `open` or `locked`. */
+  phase: Phase;
+  /** Its address, if the vault was ever open in this window. */
+  address: string | null;
+  /** The person's name, while the vault is open. */
+  name: string | null;
+  /** The small picture as base64url, while the vault is open. */
+  picture: string | null;
+  /** Number of requests, and of chats that wait for the person. */
+  unread: number;
+  /** The profile that leaves the window when this new one is open. */
+  replaces: string | null;
 }
 
 /** An address, such as `alice@a.example`. */
@@ -2737,7 +2810,7 @@ export type Kind =
 
 /** A backup that was written. */
 export interface LastBackup {
-  /** The path of its file. */
+  /** The path of its file, or only the name if the browser has saved it. */
   file: string;
   /** Milliseconds since 1970. */
   written: number;
@@ -3067,6 +3140,11 @@ export type Notifications =
 export interface NumberToCompare {
   /** Six digits, which the other device shows too. */
   number: string;
+}
+
+export interface OtherProfiles {
+  /** Their names, in the order of the alphabet. */
+  profiles: string[];
 }
 
 /** A parameter. */
