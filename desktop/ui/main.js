@@ -15,9 +15,11 @@ import {codeOf} from './api/call-error.js';
 import {call, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
 import {t} from './i18n/texts.js';
 import {closestTo, fill, h} from './lib/dom.js';
+import {accountRail, onAccountKey} from './screens/account-rail.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
 import {Shell} from './screens/shell.js';
 import {followAccount, loadOwnName, me} from './state/account.js';
+import {followAccounts, leavingAccount} from './state/accounts.js';
 import {errorText} from './state/error-text.js';
 import {button} from './widgets/controls.js';
 import {attempt, toast} from './widgets/toast.js';
@@ -36,8 +38,9 @@ let firstRun;
 
 /** Shows the screen for the state of the vault. */
 async function showPhase() {
-  const status = await call('desktop.status');
+  const [status] = await Promise.all([call('desktop.status'), accountsLoaded]);
   await applySettings(status.settings);
+  if (!document.querySelector('.account-rail')) root.before(accountRail());
   // Both the step that has opened the vault and the event `vault-opened` lead here.
   if (isVaultOpen && status.phase === 'open') return;
   root.classList.remove('in-chat');
@@ -47,7 +50,7 @@ async function showPhase() {
   } else {
     const {FirstRun} = await import('./screens/first-run/first-run.js');
     firstRun ??= new FirstRun(root, showPhase);
-    firstRun.show(status);
+    await firstRun.show(status);
   }
   document.documentElement.dataset.ready = status.phase;
 }
@@ -102,6 +105,8 @@ root.addEventListener('click', openExternalLink);
 document.addEventListener('keydown', (event) => shell?.onKey(event));
 for (const type of ['focus', 'blur']) addEventListener(type, () => reportFocus(document.hasFocus()));
 addEventListener('pagehide', () => shell?.close());
+document.addEventListener('keydown', onAccountKey);
+leavingAccount.subscribe(() => shell?.close());
 
 // The reload removes all chats from the page's memory.
 on('vault-closed', () => isVaultOpen && location.reload());
@@ -111,8 +116,12 @@ on('close-window', () => {
   shell?.close();
   setTimeout(() => close(), CLOSE_DELAY);
 });
-connectionClosed.subscribe(() => showInstead(t('program.gone'), t('program.start')));
+connectionClosed.subscribe(() => {
+  document.querySelector('.account-rail')?.remove();
+  showInstead(t('program.gone'), t('program.start'));
+});
 
 await Promise.all([applyLanguage(null), connect()]);
 reportFocus(document.hasFocus());
+const accountsLoaded = followAccounts();
 await showPhase();

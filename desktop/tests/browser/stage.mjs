@@ -255,7 +255,7 @@ export class Person {
     await page.getByLabel('Choose a passphrase').fill('correct horse');
     await page.getByLabel('The passphrase again').fill('correct horse');
     await show('register');
-    await page.getByRole('button', {name: 'Create an account'}).click();
+    await page.getByRole('button', {name: 'Next'}).click();
     await page.locator('.words li').nth(23).waitFor();
     const words = await page.locator('.words li').allTextContents();
     await show('words');

@@ -4,7 +4,7 @@ import {test} from 'node:test';
 import {CallError} from '../../ui/api/call-error.js';
 import de from '../../ui/i18n/de.js';
 import en from '../../ui/i18n/en.js';
-import {formatDuration, formatSize} from '../../ui/i18n/format.js';
+import {formatDuration, formatSize, formatTime} from '../../ui/i18n/format.js';
 import {loadLanguage, t} from '../../ui/i18n/texts.js';
 import {fromBase64url, toBase64url} from '../../ui/lib/base64url.js';
 import {lastMessageLine, mutedText} from '../../ui/state/chat-texts.js';
@@ -28,6 +28,16 @@ test('the first preferred language that has texts is chosen, or else English', a
   assert.deepEqual(await loadLanguage([null, 'fr', 'de-AT', 'en']), {lang: 'de', dir: 'ltr'});
   assert.equal(t('cancel'), de.cancel);
   assert.equal((await loadLanguage(['fr'])).lang, 'en');
+});
+
+test('a language of the settings keeps the clock of the system', async (context) => {
+  context.after(() => loadLanguage([]));
+  const evening = async (...preferred) => {
+    await loadLanguage(preferred);
+    return formatTime(new Date(2030, 0, 1, 18, 51).getTime());
+  };
+  for (const system of ['en-GB', 'de-DE', 'fr', 'ja-JP']) assert.equal(await evening('en', system, 'en-US'), '18:51');
+  assert.match(await evening('en', 'en-US', 'en'), /^06:51\sPM$/);
 });
 
 test('a number selects the plural, and a name is isolated', () => {

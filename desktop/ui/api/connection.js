@@ -3,6 +3,7 @@
 /** @import {Events, Methods} from '#api' */
 
 import {Signal} from '../lib/signal.js';
+import {sleep} from '../lib/timing.js';
 import {CallError} from './call-error.js';
 
 /**
@@ -26,6 +27,7 @@ import {CallError} from './call-error.js';
  * @typedef {object} Session
  * @property {string} session Authorises uploads, and the socket after a reload.
  * @property {string} files The secret part of the URLs of files.
+ * @property {string} profile The profile of the account that the page shows.
  * @property {string | null} show The chat or invite link that the program was started with.
  */
 
@@ -35,11 +37,14 @@ import {CallError} from './call-error.js';
 /** The `timeout_ms` of a call that returns as soon as its work is stored, without waiting for the relay. */
 export const NO_WAIT = 1;
 
+/** Maximum time for which `answersTo` waits, milliseconds. */
+const LAST_CALLS = 3000;
+
 /** Fires when the socket closes, which happens only when the program ends. */
 export const connectionClosed = new Signal();
 
 /** @type {Session} */
-export let session = {session: '', files: '', show: null};
+export let session = {session: '', files: '', profile: '', show: null};
 
 /** @type {WebSocket | null} */
 let socket = null;
@@ -48,6 +53,7 @@ let nextId = 1;
 const pending = new Map();
 /** @type {Signal<{type: string}>} */
 const events = new Signal();
+const answered = new Signal();
 
 /**
  * Connects. Resolves when the program has accepted this page.
@@ -57,7 +63,9 @@ export function connect() {
   const ticket = location.hash.slice(1);
   // The ticket is a secret and valid once, so it leaves the address bar.
   if (ticket) history.replaceState(null, '', '/');
-  const proof = ticket ? {ticket} : {session: sessionStorage.getItem('session') ?? ''};
+  const stored = {session: sessionStorage.getItem('session') ?? '', profile: sessionStorage.getItem('next')};
+  const proof = ticket ? {ticket} : stored;
+  sessionStorage.removeItem('next');
   return new Promise((resolve) => {
     const opened = new WebSocket(`ws://${location.host}/socket`);
     opened.onopen = () => opened.send(JSON.stringify(proof));
@@ -80,6 +88,37 @@ export function connect() {
       connectionClosed.emit();
     };
   });
+}
+
+/**
+ * Chooses the account that the page shows after its next reload.
+ * @param {string} profile
+ */
+export function chooseProfile(profile) {
+  sessionStorage.setItem('previous', session.profile);
+  sessionStorage.setItem('next', profile);
+}
+
+/** Reloads the page, which then shows the chosen account, or the first one if that has left the window. */
+export const reconnect = () => location.reload();
+
+/** Returns the profile that this window has shown before, or an empty string. */
+export const previousProfile = () => sessionStorage.getItem('previous') ?? '';
+
+/**
+ * Runs an action, and waits for the answers to the calls that it makes. A reload would interrupt them.
+ * @param {() => void} action
+ */
+export async function answersTo(action) {
+  const first = nextId;
+  action();
+  const end = nextId;
+  const isDone = () => ![...pending.keys()].some((id) => id >= first && id < end);
+  if (isDone()) return;
+  await Promise.race([
+    new Promise((resolve) => answered.subscribe(() => isDone() && resolve(null))),
+    sleep(LAST_CALLS),
+  ]);
 }
 
 /**
@@ -141,4 +180,5 @@ function settle({id, result, error}) {
   pending.delete(id);
   if (error) caller?.reject(new CallError(error.data?.code ?? '', error.message));
   else caller?.resolve(result);
+  answered.emit();
 }

@@ -30,9 +30,22 @@ export async function loadLanguage(preferred) {
   const tag = preferred.find((tag) => tag && Object.hasOwn(LANGUAGES, languageOf(tag))) ?? 'en';
   const lang = languageOf(tag);
   texts = (await LANGUAGES[lang]()).default;
-  locale = tag;
+  // The settings name only a language. Its region, which decides about the clock, is the system's.
+  locale = tag === lang ? withRegion(lang, preferred) : tag;
   plurals = new Intl.PluralRules(lang);
   return {lang, dir: RIGHT_TO_LEFT.has(lang) ? 'rtl' : 'ltr'};
+}
+
+/**
+ * Returns a language with the region and the clock of the system.
+ * @param {string} lang
+ * @param {(string | null | undefined)[]} preferred
+ */
+function withRegion(lang, preferred) {
+  const system = preferred.find((tag) => tag && tag !== lang);
+  if (!system) return lang;
+  const {hourCycle} = new Intl.DateTimeFormat(system, {hour: 'numeric'}).resolvedOptions();
+  return new Intl.Locale(lang, {region: new Intl.Locale(system).maximize().region, hourCycle}).toString();
 }
 
 /**

@@ -3,6 +3,7 @@
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
 import {me, meChanged} from '../state/account.js';
+import {addAccount} from '../state/accounts.js';
 import {plainName} from '../state/names.js';
 import {avatar} from '../widgets/avatar.js';
 import {button, plainButton} from '../widgets/controls.js';
@@ -47,6 +48,7 @@ function openOwnMenu(anchor, host) {
     [
       {label: t('own.copy'), icon: 'copy', run: copyAddress},
       {label: t('self'), icon: 'edit', run: () => host.openChat(me.alias)},
+      {label: t('accounts.add'), icon: 'add', run: () => attempt(addAccount)},
     ],
     h('div.own-name', {}, nameElement(shown)),
   );

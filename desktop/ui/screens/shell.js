@@ -38,8 +38,6 @@ export class Shell {
     this.#soundBar = new SoundBar(root, settings.voice_speed, (chat, local) => this.openChat(chat, local));
     fill(root, this.#sidebar(), this.#main, this.#panel);
     this.closeChat();
-    showUnreadCount();
-    chats.changed.subscribe(showUnreadCount);
   }
 
   /**
@@ -188,9 +186,4 @@ export class Shell {
 async function openSettings() {
   const {openSettingsDialog} = await import('./settings/dialog.js');
   openSettingsDialog();
-}
-
-function showUnreadCount() {
-  const count = chats.unreadCount;
-  document.title = count > 0 ? `(${count}) Posthouse` : 'Posthouse';
 }

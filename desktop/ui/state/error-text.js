@@ -111,6 +111,7 @@ const CODES_OF_TEXT = {
   'error.search': ['bad-search'],
   'error.too-large': ['too-large'],
   'error.too-many': ['list-full', 'too-many-links', 'too-many-lists'],
+  'error.too-many-accounts': ['too-many-accounts'],
   'error.too-many-files': ['too-many-files'],
   'error.untrusted': ['untrusted-account', 'untrusted-relay'],
   'error.upload': ['file-changed', 'file-missing', 'file-unreadable', 'upload-failed'],

@@ -42,6 +42,18 @@ export function avatar(key, name, size = '') {
 export const colourOf = (key) => `colour-${hash(key) % COLOURS}`;
 
 /**
+ * Returns an avatar whose picture is given, because it is not known to the shown account.
+ * @param {string} key
+ * @param {string} name
+ * @param {string | null} picture Base64url.
+ */
+export function fixedAvatar(key, name, picture) {
+  const src = `data:image/jpeg;base64,${picture?.replaceAll('-', '+').replaceAll('_', '/')}`;
+  const content = picture ? h('img', {src, alt: ''}) : initials(name);
+  return h('span.avatar', {'class': colourOf(key), 'aria-hidden': 'true'}, content);
+}
+
+/**
  * Returns the small picture of a person or a group as base64url.
  * @param {string} key
  */

@@ -1,54 +1,63 @@
 /** The screens before the vault is open: register, link this computer, recover, or unlock. */
 
 /** @import {Result} from '../../api/connection.js' */
-/** @import {Key} from '../../i18n/texts.js' */
 /** @import {Child} from '../../lib/dom.js' */
-/** @import {IconName} from '../../widgets/icons.js' */
 /** @import {Flow} from './steps.js' */
 
-import {call} from '../../api/connection.js';
-import {t} from '../../i18n/texts.js';
-import {classes, fill, h} from '../../lib/dom.js';
-import {errorText} from '../../state/error-text.js';
-import {buttonRow, form, plainButton, submitButton} from '../../widgets/controls.js';
-import {icon} from '../../widgets/icons.js';
-import {showLink} from './link.js';
+import {call, session} from '../../api/connection.js';
+import {fill, h} from '../../lib/dom.js';
+import {accounts, isShown, removeAccount} from '../../state/accounts.js';
+import {codeText} from '../../state/error-text.js';
+import {attempt} from '../../widgets/toast.js';
 import {showRecover} from './recover.js';
-import {showRegister} from './register.js';
-import {errorLine, textField} from './steps.js';
+import {UNFINISHED, showUnlock} from './unlock.js';
+import {showWelcome} from './welcome.js';
 import {showWords} from './words.js';
 
 /** Codes for a vault that no passphrase opens. This computer needs a new account, or must join its account again. */
-const UNUSABLE_VAULT = ['no-vault', 'not-registered', 'not-enrolled', 'device-revoked', 'account-deleted'];
-
-/** @type {{icon: IconName, title: Key, hint: Key, show: (flow: Flow) => void}[]} */
-const WAYS = [
-  {icon: 'person', title: 'register', hint: 'register.about', show: showRegister},
-  {icon: 'device', title: 'link.this', hint: 'link.this.short', show: showLink},
-  {icon: 'lock', title: 'recover', hint: 'recover.short', show: showRecover},
-];
+const REFUSED = ['device-revoked', 'account-deleted'];
 
 /** @implements {Flow} */
 export class FirstRun {
   relayUrl = '';
+  invitation = '';
+  address = '';
   profileName = '';
+  passphrase = '';
+  /** @type {string[]} */
+  #profiles = [];
   #root;
+  #onFinished;
 
   /**
    * @param {HTMLElement} root
-   * @param {() => unknown} finish
+   * @param {() => unknown} onFinished
    */
-  constructor(root, finish) {
+  constructor(root, onFinished) {
     this.#root = root;
-    this.finish = finish;
+    this.#onFinished = onFinished;
   }
 
   /** @param {Result<'desktop.status'>} status */
-  show({phase, why, relay}) {
+  async show({phase, why, relay}) {
+    const account = accounts.find(isShown);
+    const code = why?.code ?? '';
+    const reason = why && ![...UNFINISHED, 'passphrase-needed'].includes(code) ? codeText(code, why.message) : '';
     this.relayUrl = relay ?? '';
-    if (phase === 'words') void showWords(this);
-    else if (phase !== 'locked' || UNUSABLE_VAULT.includes(why?.code ?? '')) this.showWelcome(why?.message);
-    else this.#showUnlock(why && why.code !== 'passphrase-needed' ? why.message : '');
+    this.address = account?.address ?? '';
+    if (phase === 'words') return showWords(this);
+    if (phase === 'locked' && why && [...UNFINISHED, ...REFUSED].includes(code)) return this.showWelcome(reason);
+    // After an attempt that has failed there is a vault, but nothing to unlock.
+    if (phase === 'locked' && (why || account?.phase !== 'new')) return showUnlock(this, reason);
+    const replaced = account?.replaces;
+    if (replaced) return showRecover(this, () => attempt(() => removeAccount(session.profile, replaced)));
+    this.#profiles = (await call('desktop.other_profiles')).profiles;
+    this.showWelcome(reason);
+  }
+
+  finish() {
+    this.passphrase = '';
+    this.#onFinished();
   }
 
   /**
@@ -58,43 +67,14 @@ export class FirstRun {
   showStep(title, ...children) {
     const logo = h('img.logo', {src: '/icon.svg', alt: ''});
     fill(this.#root, h('main.first-run', {}, logo, h('h1', {}, title), children));
-    /** @type {HTMLElement | null} */ (this.#root.querySelector('input, button.main'))?.focus();
+    /** @type {HTMLElement | null} */ (this.#root.querySelector('input, .main, .choice'))?.focus();
   }
 
-  /** @param {string} [error] */
-  showWelcome(error) {
-    const ways = WAYS.map((way, index) =>
-      plainButton(classes({way: true, main: index === 0}), () => way.show(this), {}, [
-        icon(way.icon),
-        h('span', {}, h('strong', {}, t(way.title)), h('small', {}, t(way.hint))),
-      ]),
-    );
-    this.showStep(t('welcome'), [
-      h('p', {}, t('welcome.about')),
-      error && h('p.error', {role: 'alert'}, error),
-      h('div.ways', {}, ways),
-    ]);
-  }
-
-  /** @param {string} reason Why the vault could not be opened, or an empty string. */
-  #showUnlock(reason) {
-    const passphrase = textField(t('passphrase'), {
-      type: 'password',
-      autocomplete: 'current-password',
-      autofocus: true,
-    });
-    const error = errorLine();
-    error.show(reason);
-    const unlock = async () => {
-      error.show('');
-      try {
-        await call('setup.unlock', {passphrase: passphrase.input.value});
-        this.finish();
-      } catch (reason) {
-        error.show(errorText(reason));
-        passphrase.input.select();
-      }
-    };
-    this.showStep(t('locked'), form(unlock, passphrase.element, error.element, buttonRow(submitButton(t('unlock')))));
+  /**
+   * @param {string} [error]
+   * @param {string} [invitationError]
+   */
+  showWelcome(error, invitationError) {
+    showWelcome(this, {profiles: this.#profiles, error, invitationError});
   }
 }

@@ -2,24 +2,32 @@
 
 /** @import {Flow} from './steps.js' */
 
+import {codeOf} from '../../api/call-error.js';
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {errorText} from '../../state/error-text.js';
-import {button, buttonRow} from '../../widgets/controls.js';
+import {button, buttonRow, linkButton} from '../../widgets/controls.js';
 import {qrCode} from '../../widgets/icons.js';
-import {aliasField, backButton, relayField, stepForm} from './steps.js';
+import {addressField, relayField} from './fields.js';
+import {showForm} from './steps.js';
 
 /** @param {Flow} flow */
 export function showLink(flow) {
-  const alias = aliasField(t('address'));
-  const relay = relayField(flow);
-  const submit = async (/** @type {string} */ passphrase) => {
-    await showCode(flow, await call('setup.link', {alias: alias.input.value, relay: relay.input.value, passphrase}));
-    const {number} = await call('setup.link_number');
-    showNumber(flow, number);
+  const address = addressField(t('address'), {value: flow.address});
+  const relay = relayField(flow.relayUrl);
+  const action = async () => {
+    const account = {alias: address.input.value, relay: relay.input.value, passphrase: flow.passphrase};
+    await showCode(flow, await call('setup.link', account));
+    try {
+      showNumber(flow, (await call('setup.link_number')).number);
+    } catch (error) {
+      // `no-link` means that the user has gone back.
+      if (codeOf(error) !== 'no-link') flow.showWelcome(errorText(error));
+    }
   };
-  flow.showStep(t('link.this'), h('p', {}, t('link.this.about')), stepForm(flow, [alias, relay], t('next'), submit));
+  const fields = [address, relay];
+  showForm(flow, {title: t('link.this'), about: t('link.this.about'), fields, label: t('next'), action});
 }
 
 /**
@@ -32,7 +40,7 @@ async function showCode(flow, {code, scan}) {
     qrCode(await call('desktop.qr', {text: scan}), t('link.code')),
     h('p.link-code', {dir: 'ltr'}, code),
     h('p.quiet', {}, t('link.command'), ' ', h('code', {dir: 'ltr'}, `posthouse device link ${code}`)),
-    buttonRow(backButton(flow)),
+    buttonRow(linkButton(t('back'), () => call('setup.link_cancel').finally(() => flow.showWelcome()))),
   ]);
 }
 

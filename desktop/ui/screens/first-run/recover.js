@@ -6,38 +6,40 @@ import {call} from '../../api/connection.js';
 import {upload} from '../../api/files.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
-import {button, buttonRow, checkboxField, field} from '../../widgets/controls.js';
+import {recoveryWords, wordsFault} from '../../state/first-run.js';
+import {button, buttonRow, checkboxField} from '../../widgets/controls.js';
 import {openDialog} from '../../widgets/dialog.js';
-import {aliasField, relayField, stepForm, textField} from './steps.js';
+import {addressField, checkedField, relayField, textField} from './fields.js';
+import {showForm} from './steps.js';
 
-/** @param {Flow} flow */
-export function showRecover(flow) {
-  const alias = aliasField(t('address'));
-  const words = h('textarea', {rows: 3, required: true, dir: 'ltr', autocomplete: 'off', spellcheck: 'false'});
-  const backup = textField(t('recover.backup'), {type: 'file'}, t('recover.backup.about'));
+/**
+ * @param {Flow} flow
+ * @param {() => unknown} [backToLocked] Given if the user has forgotten the passphrase of a vault.
+ */
+export function showRecover(flow, backToLocked) {
+  const address = addressField(t('address'), {value: flow.address});
+  const area = h('textarea', {rows: 3, dir: 'ltr', autocomplete: 'off', spellcheck: 'false'});
+  const words = checkedField(t('words'), area, {fault: wordsFault, codes: ['wrong-words']});
+  const backupCodes = ['backup-damaged', 'backup-newer', 'no-backup', 'upload', 'upload-failed'];
+  const backup = textField(t('recover.backup.optional'), {type: 'file', dir: null}, {codes: backupCodes});
   const revoke = h('input', {type: 'checkbox'});
-  const relay = relayField(flow);
-  const submit = async (/** @type {string} */ passphrase) => {
+  const relay = relayField(flow.relayUrl);
+  const action = async () => {
     const file = backup.input.files?.[0];
     const losses = await call('desktop.recover', {
-      alias: alias.input.value,
+      alias: address.input.value,
       relay: relay.input.value,
-      words: words.value,
+      words: recoveryWords(area.value).join(' '),
       revoke: revoke.checked,
-      passphrase,
+      passphrase: flow.passphrase,
       backup: file && (await upload(file, file.name)),
     });
     flow.finish();
     if (losses.missing_files > 0 || losses.damaged) showLosses(losses);
   };
-  const fields = [
-    alias,
-    {element: field(t('words'), words)},
-    backup,
-    {element: checkboxField(t('recover.revoke'), revoke)},
-    relay,
-  ];
-  flow.showStep(t('recover'), h('p', {}, t('recover.about')), stepForm(flow, fields, t('recover'), submit));
+  const fields = [address, words, backup, {element: checkboxField(t('recover.revoke'), revoke)}, relay];
+  const about = t(backToLocked ? 'recover.forgot' : 'recover.about');
+  showForm(flow, {title: t('recover'), about, fields, label: t('recover'), action, back: backToLocked});
 }
 
 /**

@@ -8,30 +8,49 @@ import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {sleep} from '../../lib/timing.js';
 import {errorText} from '../../state/error-text.js';
-import {buttonRow} from '../../widgets/controls.js';
-import {aliasField, backButton, relayField, stepForm, textField} from './steps.js';
+import {invitedDomain} from '../../state/first-run.js';
+import {buttonRow, linkButton} from '../../widgets/controls.js';
+import {addressField, emptyFault, relayField, textField} from './fields.js';
+import {showForm} from './steps.js';
 import {showWords} from './words.js';
 
 /** @typedef {{alias: string, relay: string, invite: string, passphrase: string}} Registration */
 
-/** @param {Flow} flow */
+/**
+ * Asks for the new address. The link of an invitation has settled its domain and the relay.
+ * @param {Flow} flow
+ */
 export function showRegister(flow) {
-  const alias = aliasField(t('address.new'), t('address.new.about'));
-  const name = textField(t('profile.name'), {dir: 'auto', autocomplete: 'name'}, t('profile.name.about'));
-  const invite = textField(t('invite'), {dir: 'ltr'}, t('invite.about'));
-  const relay = relayField(flow);
-  const submit = async (/** @type {string} */ passphrase) => {
-    const registration = {alias: alias.input.value, relay: relay.input.value, invite: invite.input.value, passphrase};
+  const domain = invitedDomain(flow.invitation);
+  const value = domain ? flow.address.split('@')[0] : flow.address;
+  const address = addressField(t('address.new'), {
+    value,
+    domain,
+    hint: t(domain ? 'address.fixed' : 'address.new.about'),
+  });
+  const nameProps = {value: flow.profileName, dir: 'auto', autocomplete: 'name'};
+  const name = textField(t('profile.name'), nameProps, {hint: t('profile.name.about')});
+  const relay = relayField(flow.relayUrl);
+  const action = async () => {
+    const {invitation: invite, passphrase} = flow;
+    flow.address = address.input.value.trim();
     flow.profileName = name.input.value.trim();
+    flow.relayUrl = relay.input.value;
+    const registration = {alias: flow.address, relay: domain ? '' : flow.relayUrl, invite, passphrase};
     try {
       await register(flow, registration);
     } catch (error) {
-      if (codeOf(error) !== 'proof-required') throw error;
+      const code = codeOf(error);
+      if (['bad-invitation', 'invalid-invite'].includes(code)) {
+        return flow.showWelcome('', invite ? errorText(error) : t('invite.needed'));
+      }
+      if (code !== 'proof-required') throw error;
       const rules = await call('setup.rules', {passphrase});
       await (rules.registration === 'sign-in' ? signIn : askForAddress)(flow, registration);
     }
   };
-  flow.showStep(t('register'), stepForm(flow, [alias, name, invite, relay], t('register'), submit));
+  const fields = domain ? [address, name] : [address, name, relay];
+  showForm(flow, {title: t('register.title'), fields, label: t('register'), action});
 }
 
 /**
@@ -48,14 +67,20 @@ async function register(flow, registration) {
  * @param {Registration} registration
  */
 function askForAddress(flow, registration) {
-  const props = {required: true, dir: 'ltr', autocomplete: 'email'};
-  const address = textField(t('proof.address'), props, t('proof.address.about'));
-  const submit = async () => {
+  const rules = {hint: t('proof.address.about'), fault: emptyFault, codes: ['policy']};
+  const address = textField(t('proof.address'), {autocomplete: 'email'}, rules);
+  const action = async () => {
     const {invite, passphrase} = registration;
     await call('setup.send_code', {address: address.input.value, invite, passphrase});
     askForCode(flow, registration, address.input.value);
   };
-  flow.showStep(t('proof'), stepForm(flow, [address], t('proof.send'), submit));
+  showForm(flow, {
+    title: t('proof'),
+    fields: [address],
+    label: t('proof.send'),
+    action,
+    back: () => showRegister(flow),
+  });
 }
 
 /**
@@ -64,13 +89,14 @@ function askForAddress(flow, registration) {
  * @param {string} address Where the code was sent.
  */
 function askForCode(flow, registration, address) {
-  const props = {required: true, dir: 'ltr', inputmode: 'numeric', autocomplete: 'one-time-code'};
-  const code = textField(t('proof.code'), props, t('proof.code.about', {address}));
-  const submit = async () => {
+  const rules = {hint: t('proof.code.about', {address}), fault: emptyFault, codes: ['wrong-code']};
+  const code = textField(t('proof.code'), {inputmode: 'numeric', autocomplete: 'one-time-code'}, rules);
+  const action = async () => {
     await call('setup.enter_code', {code: code.input.value, passphrase: registration.passphrase});
     await register(flow, registration);
   };
-  flow.showStep(t('proof'), stepForm(flow, [code], t('next'), submit));
+  const back = () => askForAddress(flow, registration);
+  showForm(flow, {title: t('proof'), fields: [code], label: t('next'), action, back});
 }
 
 /**
@@ -86,7 +112,10 @@ async function signIn(flow, registration) {
   flow.showStep(t('sign-in'), [
     h('p', {}, t('sign-in.about')),
     h('p.code', {dir: 'ltr'}, code),
-    buttonRow(backButton(flow), link),
+    buttonRow(
+      linkButton(t('back'), () => showRegister(flow)),
+      link,
+    ),
   ]);
   try {
     do {

@@ -1,111 +1,112 @@
 /** What the steps of the first run share. */
 
-/** @import {Child, Props} from '../../lib/dom.js' */
+/** @import {Child} from '../../lib/dom.js' */
+/** @import {Field} from './fields.js' */
 
 import {codeOf} from '../../api/call-error.js';
-import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {errorText} from '../../state/error-text.js';
-import {buttonRow, field, form, linkButton, submitButton} from '../../widgets/controls.js';
+import {isWeak} from '../../state/first-run.js';
+import {buttonRow, form, linkButton, submitButton} from '../../widgets/controls.js';
+import {checkFields, emptyFault, errorLine, textField} from './fields.js';
 
 /** Codes with which the program says that the new vault needs a passphrase. */
-const NEEDS_PASSPHRASE = ['no-keyring', 'other-unlock', 'passphrase-needed'];
+const NEEDS_PASSPHRASE = ['no-keyring', 'other-unlock', 'passphrase-needed', 'wrong-passphrase'];
 
 /**
+ * The first run, with what the user has entered so far.
  * @typedef {object} Flow
- * @property {string} relayUrl The URL that the program was started with, or an empty string.
+ * @property {string} relayUrl The relay's URL, or an empty string.
+ * @property {string} invitation
+ * @property {string} address
  * @property {string} profileName The name for the profile of a new account.
+ * @property {string} passphrase Empty until the program has asked for one.
  * @property {(title: string, ...children: Child[]) => void} showStep
- * @property {(error?: string) => void} showWelcome
+ * @property {(error?: string, invitationError?: string) => void} showWelcome
  * @property {() => unknown} finish Called when the vault is open.
  */
 
 /**
- * Returns an input and the labelled field around it.
- * @param {string} label
- * @param {Props} props
- * @param {string} [hint]
+ * @typedef {object} Step
+ * @property {string} title
+ * @property {string} [about]
+ * @property {(Partial<Field> & {element: HTMLElement})[]} fields
+ * @property {string} label Of the button.
+ * @property {() => Promise<unknown>} action Shows the next step if it succeeds.
+ * @property {() => unknown} [back] The default leads to the first screen.
  */
-export function textField(label, props, hint) {
-  const input = h('input', {autocomplete: 'off', spellcheck: 'false', ...props});
-  return {input, element: field(label, input, hint)};
-}
 
 /**
- * @param {string} label
- * @param {string} [hint]
- */
-export const aliasField = (label, hint) =>
-  textField(label, {required: true, placeholder: 'alice@a.example', dir: 'ltr'}, hint);
-
-/**
- * Returns the field for the relay's URL. It is collapsed, because few people need it.
+ * Shows a form. If its action needs a passphrase, a step for that comes in between. Another error is shown at the
+ * field that it is about.
  * @param {Flow} flow
+ * @param {Step} step
  */
-export function relayField({relayUrl}) {
-  const {input, element} = textField(
-    t('relay'),
-    {placeholder: 'https://', dir: 'ltr', value: relayUrl},
-    t('relay.about'),
-  );
-  return {input, element: h('details', {}, h('summary', {}, t('more')), element)};
-}
-
-/** @param {Flow} flow */
-export const backButton = (flow) =>
-  linkButton(t('back'), () => call('setup.link_cancel').finally(() => flow.showWelcome()));
-
-/** Returns a line for an error. It is hidden until `show` gets a text. */
-export function errorLine() {
-  const element = h('p.error', {role: 'alert', hidden: true});
-  const show = (/** @type {string} */ text) => {
-    element.textContent = text;
-    element.hidden = text === '';
-  };
-  return {element, show};
-}
-
-/**
- * Creates a form that shows why its action has failed, and asks for a passphrase if there is no keyring.
- * @param {Flow} flow
- * @param {{element: HTMLElement}[]} fields
- * @param {string} label Of the button.
- * @param {(passphrase: string) => Promise<unknown>} action
- */
-export function stepForm(flow, fields, label, action) {
-  const secret = {type: 'password', autocomplete: 'new-password'};
-  const passphrase = textField(t('passphrase.new'), secret, t('passphrase.about'));
-  const repeated = textField(t('passphrase.again'), secret);
-  passphrase.element.hidden = repeated.element.hidden = true;
+export function showForm(flow, {title, about, fields, label, action, back = () => flow.showWelcome()}) {
   const error = errorLine();
   const button = submitButton(label);
+  const elements = [...fields, error].map(({element}) => element);
+  const submit = () => checkFields(fields) && run(button);
+  const content = form(submit, elements, buttonRow(linkButton(t('back'), back), button));
+  const show = () => flow.showStep(title, about && h('p', {}, about), content);
 
-  async function submit() {
-    button.disabled = true;
+  /** @param {HTMLButtonElement} pressed */
+  async function run(pressed) {
     error.show('');
-    try {
-      if (passphrase.input.value !== repeated.input.value) throw new Error(t('passphrase.differs'));
-      await action(passphrase.input.value);
-    } catch (reason) {
-      onError(reason);
-    }
-    button.disabled = false;
+    await whileBusy(pressed, () => action().catch((reason) => pressed.isConnected && onError(reason)));
   }
 
   /** @param {unknown} reason */
   function onError(reason) {
-    if (NEEDS_PASSPHRASE.includes(codeOf(reason)) && passphrase.element.hidden) {
-      passphrase.element.hidden = repeated.element.hidden = false;
-      passphrase.input.focus();
-    } else if (button.isConnected) {
-      error.show(errorText(reason));
-    } else if (codeOf(reason) !== 'no-link') {
-      // The next step has replaced this form. `no-link` means that the user has gone back.
-      flow.showWelcome(errorText(reason));
-    }
+    const code = codeOf(reason);
+    if (NEEDS_PASSPHRASE.includes(code)) return askForPassphrase(flow, run, show, flow.passphrase && errorText(reason));
+    if (!content.isConnected) show();
+    (fields.find(({codes}) => codes?.includes(code))?.showError ?? error.show)(errorText(reason));
   }
 
-  const elements = [...fields, passphrase, repeated, error].map(({element}) => element);
-  return form(submit, elements, buttonRow(backButton(flow), button));
+  show();
+}
+
+/**
+ * Runs the action of a button, which cannot be pressed again meanwhile. Disabled, it would lose the focus.
+ * @param {HTMLButtonElement} button
+ * @param {() => Promise<unknown>} action
+ */
+export async function whileBusy(button, action) {
+  if (button.ariaDisabled) return;
+  button.ariaDisabled = 'true';
+  await action().finally(() => (button.ariaDisabled = null));
+}
+
+/**
+ * @param {Flow} flow
+ * @param {(pressed: HTMLButtonElement) => unknown} proceed
+ * @param {() => unknown} back
+ * @param {string} error Why the last passphrase was refused, or an empty string.
+ */
+function askForPassphrase(flow, proceed, back, error) {
+  const secret = {type: 'password', autocomplete: 'new-password'};
+  const first = textField(t('passphrase.new'), secret, {fault: emptyFault});
+  const fault = (/** @type {string} */ text) => (text === first.input.value ? undefined : 'passphrase.differs');
+  const second = textField(t('passphrase.again'), secret, {fault});
+  const advice = h('p.advice', {role: 'status'}, t('passphrase.advice'));
+  const button = submitButton(t('next'));
+  first.input.addEventListener('input', () => {
+    const warns = first.input.value !== '' && isWeak(first.input.value);
+    if (warns === advice.classList.contains('warning')) return;
+    advice.classList.toggle('warning', warns);
+    advice.textContent = t(warns ? 'passphrase.weak' : 'passphrase.advice');
+    button.textContent = t(warns ? 'passphrase.anyway' : 'next');
+  });
+  const submit = () => {
+    if (!checkFields([first, second])) return;
+    flow.passphrase = first.input.value;
+    proceed(button);
+  };
+  flow.showStep(t('passphrase.title'), [
+    h('p', {}, t('passphrase.about')),
+    form(submit, first.element, advice, second.element, buttonRow(linkButton(t('back'), back), button)),
+  ]);
+  first.showError(error);
 }

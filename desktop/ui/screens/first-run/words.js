@@ -6,7 +6,8 @@ import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {button, buttonRow, form, linkButton, submitButton} from '../../widgets/controls.js';
-import {errorLine, textField} from './steps.js';
+import {attempt, toast} from '../../widgets/toast.js';
+import {checkFields, textField} from './fields.js';
 
 /** Number of words that the user must type. */
 const CHECKED_WORDS = 3;
@@ -14,6 +15,7 @@ const CHECKED_WORDS = 3;
 /** @param {Flow} flow */
 export async function showWords(flow) {
   const {words} = await call('setup.words');
+  const copy = () => navigator.clipboard.writeText(words.join(' ')).then(() => toast(t('words.copied')));
   flow.showStep(t('words'), [
     h('p', {}, t('words.about')),
     h(
@@ -22,7 +24,12 @@ export async function showWords(flow) {
       words.map((word) => h('li', {}, word)),
     ),
     buttonRow(
-      linkButton(t('words.print'), () => print()),
+      h(
+        'span.links',
+        {},
+        linkButton(t('copy'), () => attempt(copy)),
+        linkButton(t('words.print'), () => print()),
+      ),
       button(t('words.noted'), () => checkWords(flow, words), 'main'),
     ),
   ]);
@@ -33,19 +40,13 @@ export async function showWords(flow) {
  * @param {string[]} words
  */
 function checkWords(flow, words) {
-  const questions = randomIndexes(words.length, CHECKED_WORDS).map((index) => ({
-    word: words[index],
-    ...textField(t('words.which', {n: index + 1}), {'required': true, 'dir': 'ltr', 'data-word': index}),
-  }));
-  const error = errorLine();
-  const check = async () => {
-    const isRight = questions.every(({word, input}) => input.value.trim().toLowerCase() === word);
-    error.show(isRight ? '' : t('words.wrong'));
-    if (!isRight) return;
-    await call('setup.words_noted');
-    flow.finish();
-  };
-  const elements = [...questions, error].map(({element}) => element);
+  const questions = randomIndexes(words.length, CHECKED_WORDS).map((index) => {
+    const fault = (/** @type {string} */ text) =>
+      text.trim().toLowerCase() === words[index] ? undefined : 'words.wrong';
+    return textField(t('words.which', {n: index + 1}), {'data-word': index}, {fault});
+  });
+  const check = () => checkFields(questions) && attempt(() => call('setup.words_noted').then(() => flow.finish()));
+  const elements = questions.map(({element}) => element);
   const buttons = buttonRow(
     linkButton(t('words.again'), () => showWords(flow)),
     submitButton(t('next')),

@@ -1,17 +1,14 @@
-/** The settings of the account: profile, privacy and backup. */
+/** The settings of the account: profile and privacy. */
 
-import {codeOf} from '../../api/call-error.js';
 import {call} from '../../api/connection.js';
-import {formatDateTime} from '../../i18n/format.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {loadOwnName, me} from '../../state/account.js';
 import {avatarEditor} from '../../widgets/avatar-editor.js';
 import {button, buttonRow, choice, field, form, submitButton} from '../../widgets/controls.js';
-import {promptDialog} from '../../widgets/dialog.js';
 import {icon} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
-import {applySettings, settings} from './apply.js';
+import {settings} from './apply.js';
 import {changeSettings, selectRow, switchRow} from './controls.js';
 
 export async function profilePage() {
@@ -55,20 +52,8 @@ export async function privacyPage() {
     switchRow(t('privacy.seen'), privacy.last_seen, (last_seen) => call('privacy', {last_seen})),
     blocked.length > 0 && h('section', {}, h('h3', {}, t('privacy.blocked')), blocked.map(blockedRow)),
     selectRow(t('lock.after'), lockDelays, settings.lock_after, (lock_after) => changeSettings({lock_after})),
-    choice(() => call('setup.lock'), icon('lock'), t('lock')),
+    choice(() => call('desktop.lock_all'), icon('lock'), t('lock')),
   ];
-}
-
-export function backupPage() {
-  const status = h('p', {}, lastBackupText());
-  const backUp = async () => {
-    const report = await writeBackup();
-    if (!report) return;
-    await applySettings((await call('desktop.status')).settings);
-    status.textContent = lastBackupText();
-    toast(report.files.missing ? t('backup.lacks', {n: report.files.missing}) : t('backup.done'));
-  };
-  return [h('p.quiet', {}, t('backup.about')), status, button(t('backup.now'), () => attempt(backUp), 'main')];
 }
 
 /** @param {string} alias */
@@ -82,23 +67,4 @@ function blockedRow(alias) {
     button(t('unblock'), () => attempt(unblock)),
   );
   return row;
-}
-
-function lastBackupText() {
-  const {backup} = settings;
-  return backup ? t('backup.last', {time: formatDateTime(backup.written), file: backup.file}) : t('backup.none');
-}
-
-/** Writes a backup. Asks for the 24 words if the vault has no backup key yet; resolves with `null` without them. */
-async function writeBackup() {
-  try {
-    return await call('desktop.backup');
-  } catch (error) {
-    if (codeOf(error) !== 'no-backup-key') throw error;
-  }
-  const question = {title: t('backup'), text: t('backup.words'), label: t('words'), action: t('next'), password: true};
-  const words = await promptDialog(question);
-  if (!words) return null;
-  await call('desktop.learn_words', {text: words});
-  return call('desktop.backup');
 }

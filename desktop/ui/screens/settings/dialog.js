@@ -1,4 +1,4 @@
-/** The dialog of the settings, with a tab for each page. */
+/** The dialog of the settings, with a tab for each page. A narrow window shows either the tabs or a page. */
 
 /** @import {Key} from '../../i18n/texts.js' */
 /** @import {Child} from '../../lib/dom.js' */
@@ -7,17 +7,20 @@
 import {t} from '../../i18n/texts.js';
 import {arrowStep, fill, focused, h} from '../../lib/dom.js';
 import {wrap} from '../../lib/numbers.js';
-import {plainButton} from '../../widgets/controls.js';
+import {iconButton, plainButton} from '../../widgets/controls.js';
 import {openDialog} from '../../widgets/dialog.js';
 import {icon} from '../../widgets/icons.js';
 import {attempt} from '../../widgets/toast.js';
-import {backupPage, privacyPage, profilePage} from './account.js';
+import {privacyPage, profilePage} from './account.js';
+import {accountsPage} from './accounts.js';
+import {backupPage} from './backup.js';
 import {devicesPage} from './devices.js';
 import {aboutPage, appearancePage, notificationsPage} from './program.js';
 
 /** @type {{title: Key, icon: IconName, render: () => Child | Promise<Child>}[]} */
 const PAGES = [
   {title: 'profile', icon: 'person', render: profilePage},
+  {title: 'accounts', icon: 'group', render: accountsPage},
   {title: 'devices', icon: 'device', render: devicesPage},
   {title: 'privacy', icon: 'lock', render: privacyPage},
   {title: 'notifications', icon: 'bell', render: notificationsPage},
@@ -27,19 +30,39 @@ const PAGES = [
 ];
 
 export function openSettingsDialog() {
-  const content = h('div.settings-page', {role: 'tabpanel'});
+  const content = h('div.settings-page', {role: 'tabpanel', tabindex: 0});
   const tabs = PAGES.map((page, index) =>
-    plainButton('', () => select(index), {role: 'tab'}, icon(page.icon), h('span', {}, t(page.title))),
+    plainButton('', () => enter(index), {role: 'tab'}, icon(page.icon), h('span', {}, t(page.title)), icon('back')),
   );
+  const back = iconButton('back', t('back'), leave, {class: 'settings-back'});
+  let current = 0;
 
   /** @param {number} selected */
   function select(selected) {
+    current = selected;
     tabs.forEach((tab, index) => {
       tab.setAttribute('aria-selected', String(index === selected));
       tab.tabIndex = index === selected ? 0 : -1;
     });
     const {title, render} = PAGES[selected];
-    void attempt(async () => fill(content, h('h3', {}, t(title)), await render()));
+    const body = h('div');
+    content.setAttribute('aria-label', t(title));
+    // A page that loads slowly fills its own body, and so never replaces a later one.
+    fill(content, h('header', {}, back, h('h3', {}, t(title))), body);
+    void attempt(async () => fill(body, await render()));
+  }
+
+  /** @param {number} index */
+  function enter(index) {
+    select(index);
+    frame.classList.add('in-page');
+    // Does nothing in a wide window, which hides the button.
+    back.focus();
+  }
+
+  function leave() {
+    frame.classList.remove('in-page');
+    tabs[current].focus();
   }
 
   /** @param {KeyboardEvent} event */
@@ -52,6 +75,13 @@ export function openSettingsDialog() {
   }
 
   const tabList = h('div.settings-tabs', {'role': 'tablist', 'aria-orientation': 'vertical', onkeydown}, tabs);
-  openDialog(t('settings'), h('div.settings', {}, tabList, content)).classList.add('wide');
+  const frame = h('div.settings', {}, tabList, content);
+  const dialog = openDialog(t('settings'), frame);
+  dialog.classList.add('wide');
+  dialog.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' || !back.checkVisibility() || dialog.querySelector(':popover-open')) return;
+    event.preventDefault();
+    leave();
+  });
   select(0);
 }

@@ -22,6 +22,7 @@ const SHORTCUTS = [
   ['Ctrl K', 'search'],
   ['Ctrl F', 'search.here'],
   ['Alt ↑ ↓', 'keys.chat'],
+  ['Ctrl 1 … 9', 'keys.account'],
   ['↑', 'keys.edit'],
   ['Shift Tab, ↑ ↓', 'keys.messages'],
   ['Enter', 'keys.menu'],

@@ -1,0 +1,255 @@
+/** The first run, several accounts in one window, and the settings. */
+
+import assert from 'node:assert/strict';
+import {execFileSync, spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {existsSync, readFileSync, writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+
+const SMALL = {width: 400, height: 700};
+const PASSPHRASE = 'correct horse';
+const CLUB = 'ally@b.localhost';
+
+/** Starts a relay that takes people only by invitation. Returns its URL and the link of an invitation. */
+async function startClosedRelay(cast) {
+  const [data, file] = [join(setup.folder, 'closed'), join(setup.folder, 'closed.json')];
+  const settings = {POSTHOUSE_DOMAIN: 'c.localhost', POSTHOUSE_DATA: data, POSTHOUSE_REGISTRATION: 'invite'};
+  const env = {...process.env, ...settings, POSTHOUSE_LOG_LEVEL: 'error'};
+  const listen = ['--listen', '127.0.0.1:0', '--peer-listen', '127.0.0.1:0'];
+  const args = ['serve', ...listen, '--overrides', setup.overrides, '--ready-file', file];
+  const relay = spawn(setup.relay, args, {env, stdio: ['ignore', 'pipe', 'inherit']});
+  const ended = once(relay, 'exit');
+  cast({name: 'relay', problems: [], end: () => (relay.kill('SIGKILL'), ended)});
+  await Promise.race([once(relay.stdout, 'data'), ended]);
+  const url = JSON.parse(readFileSync(file, 'utf8')).http;
+  const {token} = JSON.parse(execFileSync(setup.relay, ['invite', '--json'], {env, encoding: 'utf8'}));
+  return {url, link: `${url}/join#c.localhost/${token}`};
+}
+
+const press = (page, name) => page.getByRole('button', {name}).click();
+
+/** Waits until a field has the focus, and an error with this text. */
+async function hasError(page, label, text) {
+  const alert = page.getByRole('alert').filter({hasText: text});
+  const id = await alert.getAttribute('id');
+  await page
+    .getByLabel(label)
+    .and(page.locator(`[aria-describedby=${id}][aria-invalid=true]:focus`))
+    .waitFor();
+}
+
+/** Reviews a step of the first run, which must fit its window. */
+async function reviewStep(page, name) {
+  const hidden = await page.locator('#app').evaluate((app) => app.scrollHeight - app.clientHeight);
+  assert.equal(hidden, 0, `${name} is too high`);
+  await review(page, name);
+}
+
+async function choosePassphrase(page, passphrase, button = 'Next') {
+  await page.getByLabel('Choose a passphrase').fill(passphrase);
+  await page.getByLabel('The passphrase again').fill(passphrase);
+  await press(page, button);
+}
+
+async function openSettings(page, tab) {
+  await press(page, 'Settings');
+  await page.getByRole('tab', {name: tab}).click();
+}
+
+async function firstRun(cast) {
+  const dora = cast(new Person('dora', 'c.localhost'));
+  const [{url, link}] = await Promise.all([startClosedRelay(cast), dora.start({context: {viewport: SMALL}})]);
+  const {page} = dora;
+
+  console.log('a name with a space gets plain advice');
+  await page.getByLabel('Paste your invitation').and(page.locator(':focus')).waitFor();
+  await reviewStep(page, 'welcome');
+  await press(page, 'Create an account');
+  await page.getByLabel('Your new address').fill('Dora Dahl@c.localhost');
+  await press(page, 'Create an account');
+  await hasError(page, 'Your new address', 'No spaces in the name');
+
+  console.log('the passphrase is a step of its own, and a weak one gets a warning');
+  await page.getByLabel('Your new address').fill('dahl@c.localhost');
+  await page.getByLabel('Your name').fill('Dora Dahl');
+  await page.getByText('More', {exact: true}).click();
+  await page.getByLabel('Address of the relay').fill(url);
+  await reviewStep(page, 'address');
+  await press(page, 'Create an account');
+  await page.getByLabel('Choose a passphrase').fill('a');
+  await page.getByText('easy to guess').waitFor();
+  await press(page, 'Use it anyway');
+  await hasError(page, 'The passphrase again', 'differ');
+  await reviewStep(page, 'passphrase');
+  await choosePassphrase(page, PASSPHRASE);
+
+  console.log('a relay that needs an invitation says so, and its link completes another name');
+  await hasError(page, 'Paste your invitation', 'You need an invitation');
+  await page.evaluate((text) => navigator.clipboard.writeText(text), link);
+  await page.keyboard.press('Control+v');
+  await page.getByText('@c.localhost').waitFor();
+  await page.getByLabel('Your new address').fill('dora');
+  await reviewStep(page, 'invited');
+  await press(page, 'Create an account');
+
+  console.log('the words can be copied');
+  await press(page, 'Copy');
+  const words = await page.locator('.words li').allTextContents();
+  await page.getByText('password manager').waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), words.join(' '));
+  await reviewStep(page, 'words');
+  await press(page, 'I have noted them');
+  for (const field of await page.locator('[data-word]').all())
+    await field.fill(words[Number(await field.getAttribute('data-word'))]);
+  await press(page, 'Next');
+  await page.getByRole('button', {name: dora.alias}).getByText('DD').waitFor();
+
+  await narrowSettings(page);
+
+  console.log('a forgotten passphrase leads to the recovery, and the locked vault stays');
+  await openSettings(page, 'Privacy');
+  await press(page, 'Lock Posthouse');
+  await page.getByLabel('Passphrase').fill('wrong');
+  await press(page, 'Unlock');
+  await hasError(page, 'Passphrase', 'is wrong');
+  await reviewStep(page, 'locked');
+  await press(page, 'Forgot the passphrase?');
+  await press(page, /^Back$/);
+  await press(page, 'Forgot the passphrase?');
+  await page.getByLabel('24 words').fill(words.join(' '));
+  assert.equal(await page.getByLabel('Address', {exact: true}).inputValue(), dora.alias);
+  await reviewStep(page, 'recover');
+  await page.getByText('More', {exact: true}).click();
+  await page.getByLabel('Address of the relay').fill(url);
+  await press(page, 'Recover my account');
+  await choosePassphrase(page, 'a', 'Use it anyway');
+  await page.getByRole('navigation', {name: 'Chats'}).waitFor();
+  await page.getByRole('navigation', {name: 'Accounts'}).waitFor({state: 'hidden'});
+  assert.ok(existsSync(join(dora.env.POSTHOUSE_HOME, 'default/vault.db')));
+  checkProblems(dora);
+  await dora.context.close();
+}
+
+async function narrowSettings(page) {
+  console.log('the settings of a narrow window are a list that leads to pages, and back');
+  await press(page, 'Settings');
+  await page.getByRole('tab', {name: 'About'}).waitFor();
+  await review(page, 'settings');
+  for (const tab of await page.getByRole('tab').all()) {
+    const {x, width} = await tab.boundingBox();
+    assert.ok(x >= 0 && x + width <= SMALL.width);
+    await tab.click();
+    const shown = page.getByRole('tabpanel');
+    await shown.locator('> div > *').first().waitFor();
+    assert.ok(await shown.evaluate((panel) => panel.scrollWidth <= panel.clientWidth));
+    await review(page, `settings ${await shown.getAttribute('aria-label')}`);
+    await shown.getByRole('button', {name: 'Back', exact: true}).click();
+  }
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', {name: 'About'}).and(page.locator(':focus')).waitFor();
+  await page.keyboard.press('Escape');
+}
+
+async function severalAccounts(alice, bob) {
+  const {page} = alice;
+  const rail = page.getByRole('navigation', {name: 'Accounts'});
+  const shows = (alias) => page.getByRole('button', {name: `Your account: \u2068${alias}`}).waitFor();
+  const add = async () => {
+    await press(page, 'Your account');
+    await page.getByRole('menuitem', {name: 'Add an account'}).click();
+  };
+
+  console.log('adding an account can be cancelled');
+  await add();
+  await page.getByRole('heading', {name: 'Add an account'}).waitFor();
+  await review(page, 'add an account');
+  await press(page, 'Cancel');
+  await shows(alice.alias);
+  assert.ok(await rail.isHidden());
+
+  console.log('a profile of this computer is added, and counts while the other one is shown');
+  await add();
+  await press(page, 'Open an existing account');
+  await press(page, 'club');
+  await shows(CLUB);
+  assert.equal(await page.locator('.chat-row', {hasText: bob.alias}).count(), 0);
+  await rail.getByRole('button', {name: `${alice.alias}, 1 unread chat`}).waitFor();
+  await does('bob', 'send', CLUB, 'Choir on Monday');
+  await page.waitForFunction(() => document.title === '(2) Posthouse');
+  await review(page, 'accounts');
+
+  console.log('a key switches, and the draft stays');
+  await page.keyboard.press('Control+1');
+  await shows(alice.alias);
+  await alice.choose(bob.alias);
+  await page.waitForFunction(() => document.title === '(1) Posthouse');
+  await page.getByLabel('Write a message').fill('not yet sent');
+  await rail.getByRole('button', {name: CLUB}).click();
+  await shows(CLUB);
+  await page.keyboard.press('Control+1');
+  await page.locator('.chat-row', {hasText: 'not yet sent'}).waitFor();
+
+  console.log('an account is removed after a question');
+  await openSettings(page, 'Accounts');
+  await page.getByRole('tabpanel').getByText('1 unread chat').waitFor();
+  await review(page, 'settings of accounts');
+  await page.getByRole('button', {name: new RegExp(`Remove .${CLUB}`)}).click();
+  await press(page, 'Remove from this window');
+  await page.waitForFunction(() => document.title === 'Posthouse');
+  await page.getByRole('dialog', {name: 'Settings'}).getByRole('button', {name: 'Close'}).click();
+  await does('alice', '--profile', 'club', 'whoami');
+}
+
+async function backup({page, alias}) {
+  const verify = async (file) => {
+    const lines = await run('alice', [...keyOf('alice'), 'backup', 'verify', file]);
+    assert.equal(lines.at(-1).done, 'verified');
+  };
+  await openSettings(page, 'Backup');
+  // No test can operate the picker of the system. This one is cancelled once, and then picks a file of the browser.
+  await page.evaluate(() => {
+    const answers = [
+      () => Promise.reject(new DOMException('', 'AbortError')),
+      async () => (await navigator.storage.getDirectory()).getFileHandle('on a stick', {create: true}),
+    ];
+    window.showSaveFilePicker = () => answers.shift()();
+  });
+  await press(page, 'Write a backup');
+  await press(page, 'Save the backup');
+  await press(page, 'Save the backup');
+  await page.getByText(/Last backup.*on a stick/).waitFor();
+  const bytes = await page.evaluate(async () => {
+    const handle = await (await navigator.storage.getDirectory()).getFileHandle('on a stick');
+    return [...new Uint8Array(await (await handle.getFile()).arrayBuffer())];
+  });
+  writeFileSync(join(setup.folder, 'picked'), Buffer.from(bytes));
+  await verify(join(setup.folder, 'picked'));
+
+  await page.evaluate(() => (window.showSaveFilePicker = undefined));
+  await press(page, 'Write a backup');
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the backup')]);
+  assert.equal(download.suggestedFilename(), `${alias}.posthouse-backup`);
+  await verify(await download.path());
+  await page.keyboard.press('Escape');
+}
+
+async function britishClock({page}) {
+  await openSettings(page, 'Appearance');
+  await Promise.all([page.waitForEvent('load'), page.getByLabel('Language').selectOption('English')]);
+  assert.match(await page.locator('.chat-row time').first().textContent(), /^(\d\d:\d\d|[A-Z][a-z]{2})$/);
+}
+
+await play(async (cast) => {
+  await step('the first run, in a small window', () => firstRun(cast));
+
+  const [alice, bob] = [cast(new Person('alice', 'a.localhost')), new Person('bob', 'b.localhost')];
+  await Promise.all([alice.enrol('Alice Adler'), bob.enrol()]);
+  await Promise.all([alice.befriend(bob), does('alice', '--profile', 'club', 'register', CLUB, '--relay', bob.relay)]);
+  await alice.enter();
+  await step('several accounts in one window', () => severalAccounts(alice, bob));
+  await step('a backup goes where the user chooses', () => backup(alice));
+  await step('English keeps the clock of a British system', () => britishClock(alice));
+  checkProblems(alice);
+});

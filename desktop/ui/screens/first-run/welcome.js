@@ -1,0 +1,85 @@
+/** The first screen: the invitation, and the other ways into an account. */
+
+/** @import {IconName} from '../../widgets/icons.js' */
+/** @import {Flow} from './steps.js' */
+
+import {call, session} from '../../api/connection.js';
+import {t} from '../../i18n/texts.js';
+import {h} from '../../lib/dom.js';
+import {accounts, removeAccount} from '../../state/accounts.js';
+import {invitationFault, invitedDomain} from '../../state/first-run.js';
+import {buttonRow, choice, form, linkButton, plainButton, submitButton} from '../../widgets/controls.js';
+import {icon} from '../../widgets/icons.js';
+import {attempt} from '../../widgets/toast.js';
+import {checkFields, checkedField, textInput} from './fields.js';
+import {showLink} from './link.js';
+import {showRecover} from './recover.js';
+import {showRegister} from './register.js';
+
+/**
+ * @param {Flow} flow
+ * @param {{profiles: string[], error?: string, invitationError?: string}} state
+ *   `profiles` are on this computer, but not in the window.
+ */
+export function showWelcome(flow, {profiles, error, invitationError = ''}) {
+  const input = textInput({value: flow.invitation, placeholder: 'https://…/join#…'});
+  const invitation = checkedField(t('invite.paste'), input, {fault: invitationFault});
+  const register = (/** @type {string} */ text) => {
+    flow.invitation = text.trim();
+    showRegister(flow);
+  };
+  input.addEventListener('input', (event) => {
+    const isPasted = event instanceof InputEvent && event.inputType === 'insertFromPaste';
+    if (isPasted && invitedDomain(input.value)) register(input.value);
+  });
+  const invited = form(
+    () => checkFields([invitation]) && register(input.value),
+    invitation.element,
+    submitButton(t('next')),
+  );
+  invited.classList.add('invitation');
+  const isAdded = accounts.length > 1;
+  flow.showStep(t(isAdded ? 'accounts.add' : 'welcome'), [
+    !isAdded && h('p', {}, t('welcome.about')),
+    error && h('p.error', {role: 'alert'}, error),
+    invited,
+    h('div.ways', {}, [
+      way('person', t('register'), t('register.about'), () => register('')),
+      way('device', t('link.this'), t('link.this.short'), () => showLink(flow)),
+      way('lock', t('recover'), t('recover.short'), () => showRecover(flow)),
+      profiles.length > 0 && way('archive', t('profiles'), t('profiles.short'), () => showProfiles(flow, profiles)),
+    ]),
+    isAdded && buttonRow(linkButton(t('cancel'), () => attempt(() => removeAccount(session.profile)))),
+  ]);
+  invitation.showError(invitationError);
+}
+
+/**
+ * @param {IconName} name
+ * @param {string} title
+ * @param {string} hint
+ * @param {() => unknown} action
+ */
+function way(name, title, hint, action) {
+  return plainButton('way', action, {}, icon(name), h('span', {}, h('strong', {}, title), h('small', {}, hint)));
+}
+
+/**
+ * Offers the profiles of this computer. The chosen one takes the place of the empty one.
+ * @param {Flow} flow
+ * @param {string[]} profiles
+ */
+function showProfiles(flow, profiles) {
+  const open = async (/** @type {string} */ profile) => {
+    await call('desktop.add_account', {profile});
+    await removeAccount(session.profile, profile);
+  };
+  const rows = profiles.map((profile) =>
+    choice(() => attempt(() => open(profile)), icon('person'), h('bdi', {}, profile)),
+  );
+  flow.showStep(t('profiles'), [
+    h('p', {}, t('profiles.about')),
+    h('div.ways', {}, rows),
+    buttonRow(linkButton(t('back'), () => flow.showWelcome())),
+  ]);
+}

@@ -1,0 +1,71 @@
+/** The accounts of the window. The page reloads to show another one, so that nothing of the last stays in memory. */
+
+/** @import {AccountSummary} from '#api' */
+
+import {answersTo, call, chooseProfile, on, previousProfile, reconnect, session} from '../api/connection.js';
+import {t} from '../i18n/texts.js';
+import {Signal} from '../lib/signal.js';
+
+/**
+ * In the order in which they were added.
+ * @type {AccountSummary[]}
+ */
+export let accounts = [];
+export const accountsChanged = new Signal();
+/** Fires before the page leaves its account. The calls that listeners make are answered first. */
+export const leavingAccount = new Signal();
+
+/** @param {AccountSummary} account */
+export const isShown = ({profile}) => profile === session.profile;
+
+/**
+ * Returns what an account is called: its address, as soon as that is known.
+ * @param {AccountSummary} account
+ */
+export const accountTitle = ({phase, address, profile}) => (phase === 'new' ? t('accounts.new') : (address ?? profile));
+
+/** Loads the accounts, and follows their changes. */
+export function followAccounts() {
+  // A failure means that the program has ended, which the page says by itself.
+  on('accounts-changed', () => load().catch(() => undefined));
+  return load();
+}
+
+/** @param {string} profile */
+export async function showAccount(profile) {
+  if (profile === session.profile) return;
+  await answersTo(() => leavingAccount.emit());
+  chooseProfile(profile);
+  reconnect();
+}
+
+/** Shows the first run of another account. One that was begun earlier goes on. */
+export async function addAccount() {
+  const begun = accounts.find(({phase, replaces}) => phase === 'new' && !replaces);
+  await showAccount((begun ?? (await call('desktop.add_account'))).profile);
+}
+
+/** Shows the recovery of the shown account, in a new profile. The locked vault stays as it is. */
+export async function recoverShownAccount() {
+  const begun = accounts.find(({replaces}) => replaces === session.profile);
+  await showAccount((begun ?? (await call('desktop.add_account', {replaces: session.profile}))).profile);
+}
+
+/**
+ * Takes an account out of the window.
+ * @param {string} profile
+ * @param {string} [next] The profile that takes its place if it is shown.
+ */
+export async function removeAccount(profile, next = previousProfile()) {
+  if (profile === session.profile) {
+    await answersTo(() => leavingAccount.emit());
+    chooseProfile(next);
+  }
+  await call('desktop.remove_account', {profile});
+}
+
+async function load() {
+  ({accounts} = await call('desktop.accounts'));
+  if (accounts.some(isShown)) accountsChanged.emit();
+  else reconnect();
+}
