@@ -31,7 +31,11 @@ pub(super) fn roles(text: &str) -> Vec<Role> {
     let (mut at, mut before, mut is_in_link) = (0, Edge::Space, false);
     while let Some(c) = text[at..].chars().next() {
         if !is_delimiter(c) {
-            before = if "([{\"'".contains(c) { before } else { edge(c) };
+            before = match c {
+                '(' | '[' | '{' | '"' | '\'' => before,
+                '/' if joins_styles(text, at) => Edge::Symbol,
+                _ => edge(c),
+            };
             is_in_link = !is_separator(c) && (is_in_link || begins_link(&text[at..]));
             at += c.len_utf8();
             continue;
@@ -74,6 +78,7 @@ fn edges_after(text: &str) -> Vec<Edge> {
     for (at, c) in text.char_indices().rev() {
         edges[at] = match c {
             '\'' | '-' | ']' => edges[at + 1].max(Edge::Symbol),
+            '/' if joins_styles(text, at) => Edge::Symbol,
             _ if is_delimiter(c) || ".,;:!?)}\"".contains(c) => edges[at + 1],
             _ => edge(c),
         };
@@ -88,6 +93,12 @@ fn edge(c: char) -> Edge {
         _ if c.is_ascii() || c.is_alphanumeric() => Edge::None,
         _ => Edge::Symbol,
     }
+}
+
+/// Returns whether a slash is that of `*yes*/*no*`, and not one of `src/**/*test*`.
+fn joins_styles(text: &str, slash: usize) -> bool {
+    let before = text[..slash].trim_end_matches('*');
+    before.len() < slash && before.ends_with(char::is_alphanumeric) && text[slash + 1..].starts_with('*')
 }
 
 /// Returns whether a styled text may begin so. `~/a`, `*.rs` and `(*)` do not.

@@ -111,7 +111,9 @@ impl Marked<'_> {
         let Some(typed) = self.text.get(range.clone()) else { return };
         let code = typed.trim_matches('`');
         let fence = (typed.len() - code.len()) / 2;
-        if !code.trim().is_empty() && (fence >= 3 || !code.contains('\n')) {
+        // Compilers quote `like this', so the second backtick begins another quotation.
+        let is_quotation = code.contains('\'') && code.ends_with(' ') && !code.starts_with(' ');
+        if !code.trim().is_empty() && !is_quotation && (fence >= 3 || !code.contains('\n')) {
             let padding = usize::from(code.starts_with(' ') && code.ends_with(' '));
             self.mark(range, CODE, fence + padding);
         }

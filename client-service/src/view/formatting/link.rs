@@ -56,23 +56,31 @@ impl Link {
         Some((Self::to(word.get(..length)?)?, length))
     }
 
-    /// Appends a span that leads here, and the place after it unless the span says it.
+    /// Appends a span that leads here, and after it what that span does not say.
     pub(super) fn append(&self, label: Span, spans: &mut Vec<Span>) {
-        let place = (!self.is_named_by(&label.text)).then(|| label.with_text(&format!(" ({})", self.place)));
+        let note = self.unsaid_by(&label.text).map(|unsaid| label.with_text(&format!(" ({unsaid})")));
         spans.push(Span { link: Some(self.target.clone()), ..label });
-        spans.extend(place.map(|place| Span { code: false, ..place }));
+        spans.extend(note.map(|note| Span { code: false, ..note }));
     }
 
-    /// Returns whether a label begins with the place, and nothing makes that look like a part of another.
-    fn is_named_by(&self, label: &str) -> bool {
-        let label = label.to_ascii_lowercase();
-        let named = ["https://", "http://", MAIL].iter().find_map(|scheme| label.strip_prefix(scheme));
-        let Some(rest) = named.unwrap_or(&label).strip_prefix(&self.place.to_ascii_lowercase()) else {
-            return false;
-        };
-        let rest =
-            rest.strip_prefix(':').map_or(rest, |port| port.trim_start_matches(|c: char| c.is_ascii_digit()));
-        (rest.is_empty() || rest.starts_with(['/', '?', '#'])) && !rest.contains(char::is_whitespace)
+    /// Returns what a reader of a label has to be told: the place, or all of the target if the label poses as another one.
+    fn unsaid_by(&self, label: &str) -> Option<&str> {
+        match Self::to(label) {
+            Some(posed) if posed.target != self.target => Some(&self.target),
+            Some(_) if self.is_legible_in(label) => None,
+            _ if label.eq_ignore_ascii_case(&self.place) => None,
+            _ => Some(&self.place),
+        }
+    }
+
+    /// Returns whether a typed target begins with the place, and nothing makes that look like a part of another.
+    fn is_legible_in(&self, typed: &str) -> bool {
+        let typed = typed.to_ascii_lowercase();
+        let named = ["https://", "http://", MAIL].iter().find_map(|scheme| typed.strip_prefix(scheme));
+        named.unwrap_or(&typed).strip_prefix(&self.place.to_ascii_lowercase()).is_some_and(|rest| {
+            let rest = rest.trim_start_matches(|c: char| c == ':' || c.is_ascii_digit());
+            rest.is_empty() || rest.starts_with(['/', '?', '#'])
+        })
     }
 }
 

@@ -259,7 +259,9 @@ fn hostile_texts_take_linear_time() {
         start.elapsed()
     };
     for piece in HOSTILE {
-        let [short, long] = [MAX_TEXT / 10, MAX_TEXT].map(|length| piece.repeat(length / piece.len()));
+        // The underscore keeps the text off the fast paths.
+        let [short, long] =
+            [MAX_TEXT / 10, MAX_TEXT].map(|length| "_ ".to_owned() + &piece.repeat(length / piece.len()));
         check_laws(&long);
         // Quadratic time would grow a hundredfold. Other programs can only slow a run down, so one good run is proof.
         let is_linear = |_| time(&long) < 30 * time(&short) + Duration::from_millis(5);
