@@ -3,6 +3,7 @@
 mod account_deletion;
 mod broadcast_lists;
 mod consent;
+mod content;
 mod devices;
 mod digests;
 mod event_times;
