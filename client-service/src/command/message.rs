@@ -357,7 +357,7 @@ impl MessageCommand {
     ) -> Result<(), Failure> {
         let client = session.client();
         let (message, action) = match &self {
-            Self::Send { to, texts, .. } => {
+            Self::Send { to, texts, reply_to, .. } => {
                 let to = Recipient::find(session, to, options, output).await.map_err(|failure| {
                     let alias = texts.first().and_then(|text| address(text.trim()).ok());
                     match alias.filter(|_| failure.exit == Exit::NotFound) {
@@ -371,6 +371,13 @@ impl MessageCommand {
                         None => failure,
                     }
                 })?;
+                if let Some(message) = *reply_to
+                    && Recipient::of(session, message).await? != to
+                {
+                    let why =
+                        format!("message {message} is in another conversation: `reply` answers it there");
+                    return Err(Failure::usage("usage", why));
+                }
                 let messages = self.new_messages();
                 if messages.is_empty() {
                     return Err(nothing_to_send());

@@ -13,7 +13,7 @@ use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
 
 /// Recipient of a message.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Recipient {
     /// A person.
     Person(Alias),

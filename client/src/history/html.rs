@@ -102,6 +102,7 @@ impl<'a> HtmlExport<'a> {
             quote: quoted.map(|quoted| legible(quoted.text.as_deref().unwrap_or("(deleted)"))),
             text: legible(match (&message.text, &message.reason) {
                 (None, _) if message.deleted.is_some() => "(deleted)",
+                (None, _) if message.opened => "(opened: it was to be seen once)",
                 (Some(text), _) => text,
                 (None, Some(reason)) => reason,
                 (None, None) => "(unsupported kind of message)",
