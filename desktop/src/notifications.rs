@@ -52,7 +52,10 @@ fn describe(event: &Value, wanted: Notifications, texts: &Texts) -> Option<Shown
         "message" if event["direction"] == "in" && event["unread"] == true && !is_muted => {
             let title = text("room_name").filter(|_| event["peer"].is_null());
             let title = title.map_or_else(|| who.to_owned(), |room| format!("{who} · {room}"));
-            let body = text("text").or_else(|| event["files"][0]["name"].as_str()).unwrap_or_default();
+            let body = text("plain")
+                .or_else(|| text("text"))
+                .or_else(|| event["files"][0]["name"].as_str())
+                .unwrap_or_default();
             (title, body.chars().take(MAX_TEXT).collect())
         }
         "request" => (who.to_owned(), texts.request.clone()),
