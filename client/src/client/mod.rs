@@ -17,6 +17,7 @@ mod enrolment;
 mod files;
 mod history;
 mod invite_links;
+mod link_previews;
 mod message_actions;
 mod new_message;
 mod new_person;

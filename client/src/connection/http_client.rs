@@ -33,13 +33,15 @@ pub(super) fn for_untrusted_domain(url: &RelayUrl) -> Result<Client, ClientError
     build(url, out(url, Resolver { foreign: Some(url.host().to_owned()) }))
 }
 
-fn out(url: &RelayUrl, resolver: Resolver) -> ClientBuilder {
+/// Returns what all clients have in common. None follows a redirect by itself.
+pub(crate) fn builder() -> ClientBuilder {
     // Fails if another part of the program installed a provider already. That one is used then.
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-    let mut builder = Client::builder()
-        .connect_timeout(CONNECT_TIMEOUT)
-        .redirect(reqwest::redirect::Policy::none())
-        .dns_resolver(resolver);
+    Client::builder().connect_timeout(CONNECT_TIMEOUT).redirect(reqwest::redirect::Policy::none())
+}
+
+fn out(url: &RelayUrl, resolver: Resolver) -> ClientBuilder {
+    let mut builder = builder().dns_resolver(resolver);
     if url.is_loopback() {
         builder = builder.no_proxy();
     }

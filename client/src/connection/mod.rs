@@ -4,7 +4,7 @@
 mod diagnosis;
 pub(crate) mod domains;
 pub(crate) mod http;
-mod http_client;
+pub(crate) mod http_client;
 pub(crate) mod link_channel;
 mod resolver;
 pub(crate) mod socket;

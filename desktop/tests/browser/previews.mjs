@@ -1,0 +1,113 @@
+/** Link previews. The programs reach a web server of this script through a proxy, which knows no other server. */
+
+import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
+import {once} from 'node:events';
+import {readFileSync} from 'node:fs';
+import {createServer as createProxy} from 'node:http';
+import {createServer} from 'node:https';
+import {join} from 'node:path';
+import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+
+const HOST = 'garden.example';
+const TITLE = 'When to cut <b>roses</b>';
+const PAGE = `<!doctype html><title>Plain</title><meta property="og:title" content="${TITLE}">
+  <meta name="description" content="In early spring, above a bud that faces outwards. What else you need, and why.">
+  <meta property="og:image" content="/roses.png">`;
+
+/** Starts the server and the proxy. Returns the list of all that they were asked for. */
+async function startWeb(picture) {
+  const [key, cert] = ['web.key', 'web.pem'].map((name) => join(setup.folder, name));
+  const request = `req -x509 -newkey ed25519 -nodes -days 2 -subj /CN=${HOST} -addext subjectAltName=DNS:${HOST}`;
+  const files = ['-addext', 'basicConstraints=critical,CA:FALSE', '-keyout', key, '-out', cert];
+  execFileSync('openssl', [...request.split(' '), ...files], {stdio: 'ignore'});
+  const asked = [];
+  const server = createServer({key: readFileSync(key), cert: readFileSync(cert)}, ({url}, response) => {
+    asked.push(url);
+    if (url === '/roses.png') response.end(picture);
+    else if (url === '/inside') response.writeHead(302, {location: 'https://a.localhost/'}).end();
+    else if (url !== '/slow') response.setHeader('content-type', 'text/html').end(PAGE);
+  });
+  const proxy = createProxy().on('connect', ({url}, socket) => {
+    if (url !== `${HOST}:443`) return (asked.push(url), socket.destroy());
+    socket.write('HTTP/1.1 200 OK\r\n\r\n');
+    server.emit('connection', socket);
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  for (const name of Object.keys(process.env)) if (/_proxy$/i.test(name)) delete process.env[name];
+  Object.assign(process.env, {HTTPS_PROXY: `http://127.0.0.1:${proxy.address().port}`, SSL_CERT_FILE: cert});
+  return asked;
+}
+
+async function paint(person) {
+  const page = await person.context.newPage();
+  await page.setContent('<body style="background: radial-gradient(#e8607a 18%, #b8304f 34%, #3f7d4e 36%, #1f4d33)">');
+  const picture = await page.screenshot({clip: {x: 0, y: 0, width: 1200, height: 800}});
+  await page.close();
+  return picture;
+}
+
+await play(async (cast) => {
+  const [alice, bob] = ['alice', 'bob'].map((name) => cast(new Person(name, 'a.localhost')));
+  await Promise.all([alice.enrol('Alice Adler'), bob.enrol('Bob Birke')]);
+  await alice.befriend(bob);
+  await bob.enter();
+  const asked = await startWeb(await paint(bob));
+  // From here on, both would reach the server.
+  await bob.end();
+  await Promise.all([alice.enter(), bob.enter({context: {}})]);
+  await Promise.all([alice.choose(bob.alias), bob.choose(alice.alias)]);
+  const input = alice.page.getByLabel('Write a message');
+  const draft = alice.page.locator('.draft-preview');
+  const cards = bob.page.locator('a.link-preview');
+
+  await step('previews are off at first', async () => {
+    await does('alice', 'send', bob.alias, `First https://${HOST}/first`);
+    await bob.sees('First');
+    assert.deepEqual([asked, await cards.count()], [[], 0]);
+  });
+
+  await step('the sender makes a preview, and the receiver loads nothing', async () => {
+    await alice.page.getByRole('button', {name: 'Settings'}).click();
+    await alice.page.getByRole('tab', {name: 'Privacy'}).click();
+    await alice.page.getByRole('switch', {name: 'Previews of links'}).check();
+    await alice.page.keyboard.press('Escape');
+    await input.fill(`Have you seen https://${HOST}/roses?`);
+    await draft.getByText(TITLE).waitFor();
+    await review(alice.page, 'preview in a draft');
+    await input.press('Enter');
+    await cards.getByText(TITLE).waitFor();
+    await cards.getByText(HOST, {exact: true}).waitFor();
+    assert.equal(await cards.getAttribute('href'), `https://${HOST}/roses`);
+    assert.ok(await cards.locator('img').evaluate((image) => image.decode().then(() => image.naturalWidth > 100)));
+    await review(bob.page, 'preview in a message');
+    assert.deepEqual(asked.splice(0), ['/roses', '/roses.png']);
+  });
+
+  await step('a removed preview is not sent', async () => {
+    await input.fill(`Removed https://${HOST}/removed`);
+    await draft.getByRole('button', {name: 'Remove the preview'}).click();
+    await input.press('Enter');
+    await bob.sees('Removed');
+    assert.equal(await cards.count(), 1);
+    asked.length = 0;
+  });
+
+  await step('the command line makes previews of public links only, and a slow one holds up no message', async () => {
+    for (const text of [`||https://${HOST}/secret||`, `\`https://${HOST}/code\``, 'https://a.localhost/'])
+      await does('alice', 'send', bob.alias, text);
+    await does('alice', 'send', bob.alias, `https://${HOST}/unwanted`, '--no-preview');
+    for (const path of ['inside', 'slow', 'last']) await does('alice', 'send', bob.alias, `https://${HOST}/${path}`);
+    await bob.sees('/last');
+    assert.deepEqual([asked, await cards.count()], [['/inside', '/slow', '/last', '/roses.png'], 2]);
+  });
+
+  await step('a preview goes with its link', async () => {
+    const history = await run('alice', [...keyOf('alice'), 'history', bob.alias]);
+    const [first, last] = history.filter(({preview}) => preview?.title === TITLE).map(({local}) => String(local));
+    await does('alice', 'edit', first, 'No link any more');
+    await does('alice', 'delete', last);
+    await cards.first().waitFor({state: 'detached'});
+  });
+  checkProblems(alice, bob);
+});

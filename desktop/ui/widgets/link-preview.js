@@ -1,0 +1,37 @@
+/** The preview of a link. All of it came with the message: nothing is loaded. */
+
+/** @import {LinkPreview} from '#api' */
+
+import {h} from '../lib/dom.js';
+
+/**
+ * Returns the address to which a preview leads. A link may begin with `www.` in place of a scheme.
+ * @param {LinkPreview} preview
+ */
+export const targetOf = ({url}) => new URL(/^www\./i.test(url) ? `https://${url}` : url);
+
+/**
+ * Returns the picture and the texts of a preview. The host is always among them, because the sender chooses all else.
+ * @param {LinkPreview} preview
+ */
+export function previewParts(preview) {
+  const {title, description, picture} = preview;
+  const base64 = picture?.replaceAll('-', '+').replaceAll('_', '/');
+  return [
+    base64 && h('img', {src: `data:image/jpeg;base64,${base64}`, alt: ''}),
+    h('span.preview-texts', {}, [
+      h('strong', {dir: 'auto'}, title),
+      description && h('span', {dir: 'auto'}, description),
+      h('small', {dir: 'ltr'}, targetOf(preview).hostname),
+    ]),
+  ];
+}
+
+/**
+ * Returns the card in a message.
+ * @param {LinkPreview} preview
+ */
+export function previewCard(preview) {
+  const {href} = targetOf(preview);
+  return h('a.link-preview', {href, title: href, target: '_blank', rel: 'noopener noreferrer'}, previewParts(preview));
+}
