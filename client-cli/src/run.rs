@@ -120,9 +120,11 @@ async fn dispatch(
         Request::Message(MessageCommand::Send { ref files, .. }) if !files.is_empty() => {
             send::run_files(request, global, profile, output).await
         }
-        Request::Message(MessageCommand::Send { to, text, lines, is_literal, reply_to, .. }) => {
+        Request::Message(MessageCommand::Send {
+            to, text, lines, is_literal, reply_to, no_preview, ..
+        }) => {
             let text = text.unwrap_or_default();
-            let typed = TypedText { text: &text, is_literal, lines, reply_to };
+            let typed = TypedText { text: &text, is_literal, lines, reply_to, no_preview };
             send::run(&to, typed, global, profile, output).await
         }
         Request::History(HistoryCommand::Export { file: Some(ref mut name), .. }) => {

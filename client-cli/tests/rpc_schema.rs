@@ -121,6 +121,7 @@ async fn messages(alice: &mut Checked, network: &Network) -> Result<()> {
     alice.call("thread", json!({ "message": message })).await?;
     alice.call("history", json!({ "with": BOB, "previews": true })).await?;
     alice.call("search", json!({ "text": "dot", "limit": 1 })).await?;
+    ensure!(alice.call("preview", json!({ "text": "no link" })).await?["previews"] == json!([]));
     alice.call("export", json!({})).await?;
     alice.call("delete", json!({ "message": message })).await?;
     alice.call("delete", json!({ "message": poll, "here": true })).await?;

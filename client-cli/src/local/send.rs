@@ -26,6 +26,8 @@ pub(crate) struct TypedText<'a> {
     pub(crate) lines: bool,
     /// The message that it replies to.
     pub(crate) reply_to: Option<u64>,
+    /// Whether a link in it gets no preview.
+    pub(crate) no_preview: bool,
 }
 
 /// Sends a typed text, or texts from standard input.
@@ -39,7 +41,7 @@ pub(crate) async fn run(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let TypedText { text, is_literal, lines, reply_to } = typed;
+    let TypedText { text, is_literal, lines, reply_to, no_preview } = typed;
     let is_stdin = text == "-" && !is_literal;
     if lines && !is_stdin {
         return Err(Failure::usage("usage", "--lines reads standard input: write - in place of the text"));
@@ -52,7 +54,9 @@ pub(crate) async fn run(
     if text.trim().is_empty() {
         return Err(Failure::usage("empty-text", "there is nothing to send: write a text, or - to read one"));
     }
-    run_one(send(to, vec![text], reply_to), global, profile, output).await
+    let send =
+        MessageCommand::send(to.to_owned(), vec![text]).replying_to(reply_to).with_preview(!no_preview);
+    run_one(Request::Message(send), global, profile, output).await
 }
 
 /// Sends files, one of which may be standard input.
@@ -144,7 +148,7 @@ async fn send_lines(
                     is_reported |= matches!(item, OutputItem::Line(Line::Sent(_)));
                     output.item(item)
                 };
-                let sent = vault.run(global.timed(send(to, batch.texts, None)), output, print).await;
+                let sent = vault.run(global.timed(lines_to(to, batch.texts)), output, print).await;
                 match (sent, single) {
                     (Ok(()), _) => {}
                     // A script has to know which text was not stored.
@@ -163,6 +167,7 @@ async fn send_lines(
     done.and(vault.close().await)
 }
 
-fn send(to: &str, texts: Vec<String>, reply_to: Option<u64>) -> Request {
-    Request::Message(MessageCommand::send(to.to_owned(), texts).replying_to(reply_to))
+/// The links in a log are not the user's choice, so none of them is loaded.
+fn lines_to(to: &str, texts: Vec<String>) -> Request {
+    Request::Message(MessageCommand::send(to.to_owned(), texts).with_preview(false))
 }

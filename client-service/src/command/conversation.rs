@@ -196,6 +196,10 @@ Each works both ways: if you switch it off, you do not see it of others either."
         /// Whether contacts see when you were connected last.
         #[arg(long, value_name = "on|off", value_parser = switch)]
         last_seen: Option<bool>,
+        /// Whether links that you send get a preview. Your device then loads their pages, whose servers see its address.
+        #[arg(long, value_name = "on|off", value_parser = switch, conflicts_with = "with")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        link_previews: Option<bool>,
         /// First removes the settings of the conversation, so that the general ones apply.
         #[arg(long)]
         #[serde(default)]
@@ -293,7 +297,10 @@ impl ConversationCommand {
                 let days = client.retention(&conversation).await?;
                 output.line(Line::Retention { with, days, deleted }).await
             }
-            Self::Privacy { with, receipts, typing, last_seen, reset } => {
+            Self::Privacy { with, receipts, typing, last_seen, link_previews, reset } => {
+                if let Some(on) = link_previews {
+                    client.set_link_previews(on).await?;
+                }
                 let change = PrivacyChange { receipts, typing, last_seen, reset };
                 let conversation = match &with {
                     Some(with) => Some(resolve::conversation(session, with, local, output).await?),
@@ -304,7 +311,8 @@ impl ConversationCommand {
                 } else {
                     client.set_privacy(conversation.as_ref(), &change).await?
                 };
-                output.line(Line::Privacy(PrivacyLine { with, privacy })).await
+                let link_previews = client.makes_link_previews().await?;
+                output.line(Line::Privacy(PrivacyLine { with, privacy, link_previews })).await
             }
             Self::Picture { with, to, offline } => {
                 session.refresh(options.offline(offline), output).await?;

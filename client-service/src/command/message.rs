@@ -13,6 +13,7 @@ use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
 use crate::session::delivery::{OutgoingAction, send_and_report};
+use crate::session::link_previews::{WHILE_SENDING, WHILE_WRITING};
 use crate::session::recipient::Recipient;
 use crate::session::vault_session::{RequestOptions, VaultSession};
 
@@ -86,6 +87,18 @@ pub enum MessageCommand {
         #[arg(long, value_name = "MESSAGE", value_parser = message_number, conflicts_with = "lines")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reply_to: Option<u64>,
+        /// Makes no preview of a link, even if `privacy` has switched previews on.
+        #[arg(long)]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        no_preview: bool,
+    },
+    /// Returns the preview of the first link in a text, if `privacy` has switched previews on and the page has one. The next
+    /// `send` with that link uses it.
+    #[command(skip)]
+    #[schema(title = "previews: [link-preview]")]
+    Preview {
+        /// The text.
+        text: String,
     },
     /// Saves the files of a message.
     #[command(
@@ -279,6 +292,7 @@ impl MessageCommand {
             voice: false,
             once: false,
             reply_to: None,
+            no_preview: false,
         }
     }
 
@@ -287,6 +301,15 @@ impl MessageCommand {
     pub fn replying_to(mut self, message: Option<u64>) -> Self {
         if let Self::Send { reply_to, .. } = &mut self {
             *reply_to = message;
+        }
+        self
+    }
+
+    /// Lets a `send` make the preview of a link, or not.
+    #[must_use]
+    pub fn with_preview(mut self, is_wanted: bool) -> Self {
+        if let Self::Send { no_preview, .. } = &mut self {
+            *no_preview = !is_wanted;
         }
         self
     }
@@ -357,7 +380,7 @@ impl MessageCommand {
     ) -> Result<(), Failure> {
         let client = session.client();
         let (message, action) = match &self {
-            Self::Send { to, texts, reply_to, .. } => {
+            Self::Send { to, texts, reply_to, no_preview, .. } => {
                 let to = Recipient::find(session, to, options, output).await.map_err(|failure| {
                     let alias = texts.first().and_then(|text| address(text.trim()).ok());
                     match alias.filter(|_| failure.exit == Exit::NotFound) {
@@ -378,13 +401,17 @@ impl MessageCommand {
                         format!("message {message} is in another conversation: `reply` answers it there");
                     return Err(Failure::usage("usage", why));
                 }
-                let messages = self.new_messages();
+                let mut messages = self.new_messages();
+                if let ([message], false) = (&mut messages[..], no_preview) {
+                    *message = with_preview(session, message.clone()).await?;
+                }
                 if messages.is_empty() {
                     return Err(nothing_to_send());
                 }
                 let actions: Vec<_> = messages.iter().map(OutgoingAction::Send).collect();
                 return send_and_report(session, to, &actions, options, output).await;
             }
+            Self::Preview { text } => return preview(session, text, output).await,
             Self::Save { message, file, to } => {
                 return Box::pin(files::save(session, *message, *file, to.as_deref(), options, output)).await;
             }
@@ -417,7 +444,7 @@ impl MessageCommand {
             }
             Self::Reply { message, text, files } => {
                 let to = Recipient::of(session, *message).await?;
-                let reply = reply(text.as_deref(), files)?.reply_to(*message);
+                let reply = with_preview(session, reply(text.as_deref(), files)?.reply_to(*message)).await?;
                 return send_and_report(session, to, &[OutgoingAction::Send(&reply)], options, output).await;
             }
             Self::Edit { message, text } => {
@@ -472,6 +499,22 @@ fn reply(text: Option<&str>, paths: &[PathBuf]) -> Result<NewMessage, Failure> {
         once: false,
     };
     Ok(NewMessage::new(text.unwrap_or_default()).files(paths.iter().map(file).collect()))
+}
+
+async fn preview(session: &VaultSession, text: &str, output: &OutputSender) -> Result<(), Failure> {
+    let Some(preview) = session.previews.of_text(session.client(), text, WHILE_WRITING).await? else {
+        return Ok(());
+    };
+    session.previews.keep(preview.clone());
+    output.line(Line::LinkPreview(preview)).await
+}
+
+async fn with_preview(session: &VaultSession, message: NewMessage) -> Result<NewMessage, Failure> {
+    if message.has_files() {
+        return Ok(message);
+    }
+    let preview = session.previews.of_text(session.client(), message.text(), WHILE_SENDING).await?;
+    Ok(message.preview(preview))
 }
 
 fn nothing_to_send() -> Failure {

@@ -4,7 +4,7 @@
 //! types in the lines, are the text of `docs/integrate/json-output.md` and of the page's TypeScript types.
 
 use posthouse_client::{
-    AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, HistoryProgress, Join, Message,
+    AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, HistoryProgress, Join, LinkPreview, Message,
     MessageReceipts, MessageState, MessageUpdate, Notice, PeerRef, Person, PersonProfile, Presence, Privacy,
     ReceiptUpdate, Report, Request, RevokedDevice, RoomLink, RoomMember, RoomProfile, RoomRules, RoomSummary,
     SafetyNumber, ShownName, Transfer, TypingUpdate, Whoami,
@@ -62,6 +62,8 @@ pub enum Line {
     Preview(PreviewLine),
     /// The picture of a person or a room. Printed by `picture`.
     Picture(PictureLine),
+    /// The preview of a link. Returned by the method `preview`.
+    LinkPreview(LinkPreview),
     /// A part of a file. Returned by the method `read_file`.
     FilePart(FilePartLine),
     /// A file was saved. Printed by `save`, once for each file.
@@ -302,6 +304,9 @@ pub struct PrivacyLine {
     /// The settings that apply.
     #[serde(flatten)]
     pub privacy: Privacy,
+    /// Whether links that the user sends get a preview. It is the same in all conversations.
+    #[serde(default)]
+    pub link_previews: bool,
 }
 
 /// What was done with a backup.

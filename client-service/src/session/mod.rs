@@ -2,6 +2,7 @@
 
 pub(crate) mod delivery;
 pub(crate) mod events;
+pub(crate) mod link_previews;
 pub(crate) mod recipient;
 pub mod resolve;
 pub(crate) mod room_changes;

@@ -7,6 +7,7 @@ use tokio::sync::{broadcast, mpsc, watch};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
+use super::link_previews::LinkPreviews;
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
@@ -56,17 +57,18 @@ impl RequestOptions {
 pub(crate) struct VaultSession {
     client: Client,
     live: Option<LiveSync>,
+    pub(crate) previews: LinkPreviews,
 }
 
 impl VaultSession {
     /// A vault that commands synchronise when they need it.
     pub(crate) fn on_demand(client: Client) -> Self {
-        Self { client, live: None }
+        Self { client, live: None, previews: LinkPreviews::default() }
     }
 
     /// A vault that a live sync keeps up to date.
     pub(crate) fn with_live_sync(client: Client, live: LiveSync) -> Self {
-        Self { client, live: Some(live) }
+        Self { client, live: Some(live), previews: LinkPreviews::default() }
     }
 
     pub(crate) fn client(&self) -> &Client {

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::formatting::{Block, Formatted, People};
 use super::poll::{Poll, author};
-use super::serde_names;
+use super::{link_preview, serde_names};
 
 /// Length at which the SDK cuts off a quoted text, characters.
 const QUOTED: usize = 160;
@@ -142,11 +142,14 @@ impl MessageAction {
 }
 
 impl From<Message> for MessageView {
-    fn from(message: Message) -> Self {
+    fn from(mut message: Message) -> Self {
         let poll = Poll::of(&message).filter(|_| message.kind == MessageKind::Text);
         let content = content(&message, poll.is_some());
         let text = message.text.as_deref().filter(|_| content == MessageContent::Text);
         let Formatted { blocks, plain } = Formatted::of(text.unwrap_or_default(), People::of(&message));
+        message
+            .preview
+            .take_if(|preview| !link_preview::links(blocks.as_deref()).any(|link| link == preview.url));
         Self {
             chat: message.peer.clone().map(Conversation::With).or(message.room.map(Conversation::Room)),
             order: order(&message),

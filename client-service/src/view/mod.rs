@@ -5,6 +5,7 @@
 
 mod chat;
 mod formatting;
+mod link_preview;
 mod message;
 mod poll;
 mod serde_names;
@@ -13,6 +14,7 @@ mod tests;
 
 pub use chat::{Chat, GroupRole};
 pub use formatting::{Block, BlockKind, Span, SpanMention};
+pub(crate) use link_preview::previewed_link;
 pub use message::{MessageAction, MessageContent, MessageView, Progress, ReactionGroup};
 pub use poll::{Poll, PollAnswer};
 pub use serde_names::chat_key;

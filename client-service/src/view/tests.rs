@@ -120,6 +120,25 @@ fn votes_belong_to_answers_and_other_reactions_to_groups() {
 }
 
 #[test]
+fn a_preview_is_shown_only_with_a_visible_link_to_its_target() {
+    let is_shown = |text: &str, url: &str| {
+        view(&json!({ "text": text, "preview": { "url": url, "title": "Bank" } })).preview.is_some()
+    };
+    for text in ["See https://www.a.example.", "www.a.example", "[here](https://www.a.example)"] {
+        assert!(is_shown(text, "https://www.a.example/"), "{text}");
+        assert_eq!(super::previewed_link(text).unwrap(), "https://www.a.example/");
+    }
+    for text in
+        ["no link", "https://a.example.evil.example/", "||https://a.example/||", "`https://a.example/`"]
+    {
+        assert!(!is_shown(text, "https://a.example/"), "{text}");
+    }
+    for url in ["javascript:alert(1)", "http://a.example/", "mailto:bob@b.example"] {
+        assert!(!is_shown(url, url), "{url}");
+    }
+}
+
+#[test]
 fn progress_needs_every_recipient() {
     let receipts = |people, delivered, read| json!({ "receipts": { "people": people, "delivered": delivered, "read": read } });
     for (fields, progress) in [

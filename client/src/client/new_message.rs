@@ -7,6 +7,7 @@ use super::files::FileToSend;
 use crate::error::ClientError;
 use crate::error::message::MarkFault;
 use crate::model::body::MessageBody;
+use crate::model::link_preview::LinkPreview;
 use crate::model::message::Conversation;
 use crate::text::printable::legible_line;
 use crate::vault::delivery::outgoing::To;
@@ -24,6 +25,7 @@ pub struct NewMessage {
     files: Vec<FileToSend>,
     reply_to: Option<u64>,
     is_poll: bool,
+    preview: Option<LinkPreview>,
 }
 
 /// A message that was stored, and waits for a sync.
@@ -45,7 +47,7 @@ pub struct BadPoll;
 impl NewMessage {
     /// Returns a message with a text. With files, the text is their caption, and may be empty.
     pub fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), files: Vec::new(), reply_to: None, is_poll: false }
+        Self { text: text.into(), files: Vec::new(), reply_to: None, is_poll: false, preview: None }
     }
 
     /// Returns a poll. Its text has the question and each numbered answer on one line, so that every client can show it.
@@ -76,6 +78,11 @@ impl NewMessage {
         Self { reply_to: local.into(), ..self }
     }
 
+    /// Sets the preview of a link in the text. It is not sent with files, or with a text of more than 32 KiB.
+    pub fn preview(self, preview: Option<LinkPreview>) -> Self {
+        Self { preview, ..self }
+    }
+
     /// Returns the text.
     #[must_use]
     pub fn text(&self) -> &str {
@@ -92,6 +99,7 @@ impl NewMessage {
     fn body(&self) -> MessageBody {
         let mut body = MessageBody::of(&self.text);
         body.details.poll = self.is_poll;
+        body.details.preview.clone_from(&self.preview);
         body
     }
 }

@@ -16,7 +16,7 @@ use self::page::Head;
 use self::web::{Body, PublicWeb, Web};
 use crate::blocking;
 use crate::error::preview::PreviewError;
-use crate::model::link_preview::{LinkPreview, web_url};
+use crate::model::link_preview::LinkPreview;
 
 /// Maximum number of bytes that are read of a page. Some have a megabyte of scripts before their title.
 const MAX_PAGE: usize = 2 * 1024 * 1024;
@@ -31,7 +31,7 @@ pub(crate) fn make(link: &str, patience: Duration) -> BoxFuture<'_, Result<LinkP
 }
 
 async fn make_in(web: &dyn Web, link: &str, deadline: Instant) -> Result<LinkPreview, PreviewError> {
-    let url = web_url(link).filter(|_| link.len() <= MAX_LINK).ok_or(PreviewError::NotHttps)?;
+    let url = Url::parse(link).ok().filter(|_| link.len() <= MAX_LINK).ok_or(PreviewError::NotHttps)?;
     let (url, head) = timeout_at(deadline, head(web, url)).await.map_err(|_| PreviewError::Slow)??;
     let title = head.title.ok_or(PreviewError::NoTitle)?;
     let picture = match head.picture.and_then(|picture| url.join(&picture).ok()) {

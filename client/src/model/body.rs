@@ -12,6 +12,10 @@ use posthouse_spec::{AccountId, MessageId, Millis};
 use serde::{Deserialize, Serialize};
 
 use super::file::StoredFile;
+use super::link_preview::LinkPreview;
+
+/// Maximum length of a text that is sent with its preview, bytes. Both must fit into one message.
+const MAX_PREVIEWED_TEXT: usize = 32 * 1024;
 
 /// Accounts that a text mentions.
 pub(crate) type Mentions = List<AccountId, MAX_MENTIONS>;
@@ -52,6 +56,9 @@ pub(crate) struct Details {
     /// Whether the text was sent as a poll.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) poll: bool,
+    /// The preview of a link in the text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) preview: Option<LinkPreview>,
     /// Whether its view-once files were opened. This is not sent.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) opened: bool,
@@ -71,6 +78,7 @@ impl MessageBody {
     /// # Errors
     /// The text is too long.
     pub(crate) fn to_content(&self, written: Millis) -> Result<MimiContent, Malformed> {
+        let has_room = self.text.len() <= MAX_PREVIEWED_TEXT && self.details.files.is_empty();
         let extras = Extras {
             revision: None,
             mentions: (!self.mentions.is_empty()).then(|| self.mentions.clone()),
@@ -82,7 +90,7 @@ impl MessageBody {
             },
             caption: (!self.details.files.is_empty()).then_some(self.text.len() as u64),
             poll: self.details.poll.then_some(true),
-            preview: None,
+            preview: self.details.preview.as_ref().filter(|_| has_room).and_then(LinkPreview::to_content),
         };
         let seconds = |value: u64| u32::try_from(value).unwrap_or(u32::MAX);
         let expires = self.expiry.map(|expiry| match expiry {
@@ -129,6 +137,7 @@ impl MessageBody {
                 forwarded: extras.forwarded == Some(true),
                 files,
                 poll: extras.poll == Some(true),
+                preview: extras.preview.as_ref().map(LinkPreview::from_content),
                 ..Details::default()
             },
         }))

@@ -9,11 +9,12 @@ use url::Url;
 /// The first bytes of a JPEG file.
 const JPEG: [u8; 3] = [0xff, 0xd8, 0xff];
 
-/// What the sender's device has found behind a link. The sender may have made it up.
+/// What the sender's device has found behind a link. The sender may have made it up: show it only if the text has a
+/// link to its `url`, and with its host.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LinkPreview {
-    /// The link, as it stands in the text.
+    /// The target of a link in the text.
     pub url: String,
     /// The title of the page.
     pub title: String,
@@ -26,29 +27,19 @@ pub struct LinkPreview {
 }
 
 impl LinkPreview {
-    /// Creates a preview. Texts that are too long are cut when it is sent.
-    #[must_use]
-    pub fn new(url: String, title: String, description: Option<String>, picture: Option<Vec<u8>>) -> Self {
+    pub(crate) fn new(
+        url: String,
+        title: String,
+        description: Option<String>,
+        picture: Option<Vec<u8>>,
+    ) -> Self {
         Self { url, title, description, picture: picture.map(Base64) }
     }
 
     /// Returns the host to which the link leads, in ASCII, so that no other script can imitate a known name.
     #[must_use]
     pub fn host(&self) -> Option<String> {
-        web_url(&self.url)?.host_str().map(str::to_owned)
-    }
-
-    /// Returns whether it may be shown with a text. A preview of anything but a whole word of the text could lead elsewhere
-    /// than the text says.
-    pub(crate) fn belongs_to(&self, text: &str) -> bool {
-        let continues = |rest: &str| {
-            let mut rest = rest.trim_start_matches(['.', ':']).chars();
-            rest.next().is_some_and(|next| next.is_alphanumeric() || matches!(next, '@' | '-' | '/'))
-        };
-        let is_whole = |(at, link): (usize, &str)| {
-            !continues(&text[at + link.len()..]) && !text[..at].ends_with(['/', '=', '@', '.'])
-        };
-        self.host().is_some() && text.match_indices(&self.url).any(is_whole)
+        Url::parse(&self.url).ok()?.host_str().map(str::to_owned)
     }
 
     pub(crate) fn to_content(&self) -> Option<content::LinkPreview> {
@@ -71,13 +62,6 @@ impl LinkPreview {
     }
 }
 
-/// Returns the URL of a link to a web page, which may begin with `www.` in place of a scheme.
-pub(crate) fn web_url(link: &str) -> Option<Url> {
-    let is_bare = link.get(..4).is_some_and(|start| start.eq_ignore_ascii_case("www."));
-    let url = if is_bare { Url::parse(&format!("https://{link}")) } else { Url::parse(link) };
-    url.ok().filter(|url| url.scheme() == "https" && url.username().is_empty() && url.password().is_none())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -87,32 +71,8 @@ mod tests {
     }
 
     #[test]
-    fn a_preview_belongs_only_to_a_text_with_its_whole_link() {
-        let preview = of("https://a.example");
-        for text in
-            ["https://a.example", "See https://a.example.", "(https://a.example)", "*https://a.example*"]
-        {
-            assert!(preview.belongs_to(text), "{text}");
-        }
-        for text in [
-            "no link",
-            "https://a.example.evil.example",
-            "https://a.example@evil.example",
-            "https://a.example:x@evil.example",
-            "https://a.examples.example",
-            "https://evil.example/?https=https://a.example",
-        ] {
-            assert!(!preview.belongs_to(text), "{text}");
-        }
-        for url in ["javascript:alert(1)", "file:///etc/passwd", "https://bank.example@evil.example", ""] {
-            assert!(!of(url).belongs_to(url), "{url}");
-        }
-    }
-
-    #[test]
     fn the_host_is_in_ascii() {
         assert_eq!(of("https://\u{430}pple.example/x").host().unwrap(), "xn--pple-43d.example");
-        assert_eq!(of("www.a.example/x").host().unwrap(), "www.a.example");
     }
 
     #[test]

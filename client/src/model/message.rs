@@ -9,6 +9,7 @@ use strum::{EnumString, IntoStaticStr};
 
 use super::address::address;
 use super::file::Attachment;
+use super::link_preview::LinkPreview;
 use super::reaction::{Quote, Reaction};
 use super::room::{MessageKind, RoomEvent};
 use super::shown_name::{Names, ShownName};
@@ -173,6 +174,9 @@ pub struct Message {
     /// Stable code of `reason`, if it has failed. Absent if an earlier version or an import has stored the failure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure: Option<String>,
+    /// The preview of a link in its text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub preview: Option<LinkPreview>,
     /// Whether its view-once files were opened. They are gone then, and so is its text.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub opened: bool,

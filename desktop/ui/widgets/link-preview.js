@@ -5,12 +5,6 @@
 import {h} from '../lib/dom.js';
 
 /**
- * Returns the address to which a preview leads. A link may begin with `www.` in place of a scheme.
- * @param {LinkPreview} preview
- */
-export const targetOf = ({url}) => new URL(/^www\./i.test(url) ? `https://${url}` : url);
-
-/**
  * Returns the picture and the texts of a preview. The host is always among them, because the sender chooses all else.
  * @param {LinkPreview} preview
  */
@@ -22,7 +16,7 @@ export function previewParts(preview) {
     h('span.preview-texts', {}, [
       h('strong', {dir: 'auto'}, title),
       description && h('span', {dir: 'auto'}, description),
-      h('small', {dir: 'ltr'}, targetOf(preview).hostname),
+      h('small', {dir: 'ltr'}, new URL(preview.url).hostname),
     ]),
   ];
 }
@@ -32,6 +26,6 @@ export function previewParts(preview) {
  * @param {LinkPreview} preview
  */
 export function previewCard(preview) {
-  const {href} = targetOf(preview);
+  const href = preview.url;
   return h('a.link-preview', {href, title: href, target: '_blank', rel: 'noopener noreferrer'}, previewParts(preview));
 }

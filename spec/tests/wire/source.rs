@@ -11,6 +11,7 @@ pub(crate) const FILES: &[&str] = &[
     "room.rs",
     "card.rs",
     "content/attachment.rs",
+    "content/link_preview.rs",
     "content/extras.rs",
     "content/fact.rs",
     "content/room_info.rs",

@@ -74,7 +74,7 @@ pub(super) fn presence(presence: &Presence, style: Style) -> String {
     let who = style.bold(&who(presence.alias.as_ref(), &presence.account));
     match presence.last_seen {
         Some(_) if presence.now => format!("{who}  here now"),
-        Some(at) => format!("{who}  last seen {}", time(at)),
+        Some(at) => format!("{who}  last seen {}, link previews {}", time(at)),
         None => format!("{who}  {}", style.dim("last seen not known")),
     }
 }
@@ -116,7 +116,8 @@ pub(super) fn privacy(line: &PrivacyLine) -> String {
         "{place}: receipts {}, typing {}, last seen {}",
         switch(receipts),
         switch(typing),
-        switch(last_seen)
+        switch(last_seen),
+        switch(line.link_previews)
     )
 }
 

@@ -16,7 +16,7 @@ pub(in crate::view) struct People<'a> {
 }
 
 impl<'a> People<'a> {
-    pub(super) const NOBODY: People<'static> = People { mentions: &[], names: &BTreeMap::new() };
+    pub(in crate::view) const NOBODY: People<'static> = People { mentions: &[], names: &BTreeMap::new() };
 
     /// Returns those of a message and its quote.
     pub(in crate::view) fn of(message: &'a Message) -> Self {

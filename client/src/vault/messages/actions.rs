@@ -241,7 +241,8 @@ pub(crate) async fn apply_edit(
     edit: &ActionRow,
 ) -> Result<(), VaultError> {
     sqlx::query(
-        "UPDATE messages SET text = ?, reason = NULL, revision = ?, revised_by = ?, edited = ?, mentioned = ? WHERE local = ?",
+        "UPDATE messages SET text = ?, reason = NULL, revision = ?, revised_by = ?, edited = ?, mentioned = ?,
+             details = json_remove(details, '$.preview') WHERE local = ?",
     )
     .bind(&edit.text)
     .bind(int(edit.revision))

@@ -72,6 +72,7 @@ pub(crate) async fn insert(
         forwarded: message.forwarded,
         files,
         poll: message.is_poll,
+        preview: message.preview.clone(),
         opened: message.opened,
         ..Details::default()
     };

@@ -127,6 +127,7 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         is_poll: details.poll,
         replies: number(row, "replies")?,
         failure: details.failure.filter(|_| state == MessageState::Failed),
+        preview: details.preview,
         opened: details.opened,
         mentions: Vec::new(),
         names: BTreeMap::new(),
