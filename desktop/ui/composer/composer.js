@@ -15,6 +15,7 @@ import {icon} from '../widgets/icons.js';
 import {openMenu} from '../widgets/menu.js';
 import {toast} from '../widgets/toast.js';
 import {DraftParts} from './draft-parts.js';
+import {PreviewBar} from './preview-bar.js';
 import {Sender} from './sender.js';
 import {TextField} from './text-field.js';
 import {filesOf, hasOwnText} from './transfer.js';
@@ -42,6 +43,7 @@ export class Composer {
   #conversation;
   #draft;
   #parts;
+  #preview;
   #sender;
   #field;
   /** @type {VoiceRecorder} */
@@ -56,7 +58,8 @@ export class Composer {
     this.#conversation = conversation;
     this.#draft = drafts.open(chat);
     this.#parts = new DraftParts(this.#draft, () => this.focus());
-    this.#sender = new Sender(chat.key, this.#draft, conversation.onSent);
+    this.#preview = new PreviewBar(this.#draft, () => this.focus());
+    this.#sender = new Sender(chat.key, this.#draft, this.#preview, conversation.onSent);
     this.#field = new TextField(chat, t('write'), {
       onInput: () => this.#onInput(),
       onKey: (event) => this.#onKey(event),
@@ -70,6 +73,7 @@ export class Composer {
       [
         this.#sender.element,
         this.#parts.elements,
+        this.#preview.element,
         h('div.write-area', {}, overlays, this.#row, this.#recorder.element),
         this.#fileInput,
       ],
@@ -127,6 +131,7 @@ export class Composer {
 
   #onInput() {
     this.#draft.text = this.#field.text;
+    this.#preview.follow();
     this.#renderButton();
     this.#storeDraft();
     const due = this.#typing.next(this.#field.text, Date.now());
@@ -192,6 +197,7 @@ export class Composer {
     this.#field.text = text;
     this.#field.input.placeholder = t(files.isEmpty || editing ? 'write' : 'caption');
     this.#parts.render();
+    if (!this.#draft.isEmpty) this.#preview.follow();
     this.#recorder.render();
     this.#row.hidden = !this.#recorder.element.hidden;
     this.#renderButton();

@@ -1,5 +1,7 @@
 /** The preview of a link above the text field. */
 
+/** @import {Draft} from '../state/draft.js' */
+
 import {call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
@@ -14,17 +16,18 @@ const DELAY = 700;
 export class PreviewBar {
   element = h('div.link-preview.draft-preview', {hidden: true});
   #state = new DraftPreview(async (text) => (await call('preview', {text})).previews[0] ?? null);
+  #update = debounce(() => this.element.isConnected && this.#state.update(this.#text), DELAY);
+  #draft;
 
-  /** @param {HTMLTextAreaElement} input */
-  constructor(input) {
-    const update = debounce(() => input.isConnected && this.#state.update(input.value), DELAY);
-    input.addEventListener('input', () => {
-      this.#state.check(input.value);
-      update();
-    });
+  /**
+   * @param {Draft} draft
+   * @param {() => void} onDismissed
+   */
+  constructor(draft, onDismissed) {
+    this.#draft = draft;
     const dismiss = () => {
       this.#state.dismiss();
-      input.focus();
+      onDismissed();
     };
     this.#state.changed.subscribe(() => {
       const {preview} = this.#state;
@@ -33,9 +36,20 @@ export class PreviewBar {
     });
   }
 
-  /** Returns the parameters of `send`: a message has the preview that the user has seen, or none. */
+  /** Follows a change of the draft. */
+  follow() {
+    this.#state.check(this.#text);
+    this.#update();
+  }
+
+  /** Returns the preview that is shown, and removes it. */
   take() {
-    const preview = this.#state.take();
-    return preview ? {preview} : {no_preview: true};
+    return this.#state.take();
+  }
+
+  /** Edits and captions have no preview. */
+  get #text() {
+    const {editing, files, text} = this.#draft;
+    return editing || !files.isEmpty ? '' : text;
   }
 }

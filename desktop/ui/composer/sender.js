@@ -2,6 +2,7 @@
 
 /** @import {FileOptions} from '#api' */
 /** @import {Draft, Outgoing, Question} from '../state/draft.js' */
+/** @import {PreviewBar} from './preview-bar.js' */
 
 import {CallError} from '../api/call-error.js';
 import {NO_WAIT, call} from '../api/connection.js';
@@ -18,13 +19,16 @@ export class Sender {
   #chat;
   #draft;
   #onSent;
+  #preview;
 
   /**
    * @param {string} chat
    * @param {Draft} draft
+   * @param {PreviewBar} preview
    * @param {() => void} onSent
    */
-  constructor(chat, draft, onSent) {
+  constructor(chat, draft, preview, onSent) {
+    this.#preview = preview;
     this.#chat = chat;
     this.#draft = draft;
     this.#onSent = onSent;
@@ -63,14 +67,15 @@ export class Sender {
   /** @param {Outgoing} outgoing */
   async #deliver({text, files, options, quote, edited, isVoice}) {
     const to = this.#chat;
+    // A message has the preview that the user has seen, or none.
+    const no_preview = isVoice || !this.#preview.take();
     if (files.length > 0) {
       const params = {to, text, reply_to: quote?.local, voice: isVoice, ...options};
       const {warnings} = await sendFiles(files, params, this.element);
       const note = warnings?.find(({code}) => code === 'file-note');
       if (note) toast(note.message);
     } else if (edited) await call('edit', {message: edited.local, text, timeout_ms: NO_WAIT});
-    else if (quote) await call('reply', {message: quote.local, text, timeout_ms: NO_WAIT});
-    else await call('send', {to, texts: [text], timeout_ms: NO_WAIT});
+    else await call('send', {to, texts: [text], reply_to: quote?.local, no_preview, timeout_ms: NO_WAIT});
   }
 
   /**

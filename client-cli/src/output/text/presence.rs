@@ -74,7 +74,7 @@ pub(super) fn presence(presence: &Presence, style: Style) -> String {
     let who = style.bold(&who(presence.alias.as_ref(), &presence.account));
     match presence.last_seen {
         Some(_) if presence.now => format!("{who}  here now"),
-        Some(at) => format!("{who}  last seen {}, link previews {}", time(at)),
+        Some(at) => format!("{who}  last seen {}", time(at)),
         None => format!("{who}  {}", style.dim("last seen not known")),
     }
 }
@@ -113,7 +113,7 @@ pub(super) fn privacy(line: &PrivacyLine) -> String {
     let switch = |on| if on { "on" } else { "off" };
     let Privacy { receipts, typing, last_seen } = line.privacy;
     format!(
-        "{place}: receipts {}, typing {}, last seen {}",
+        "{place}: receipts {}, typing {}, last seen {}, link previews {}",
         switch(receipts),
         switch(typing),
         switch(last_seen),

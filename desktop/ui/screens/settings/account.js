@@ -50,6 +50,8 @@ export async function privacyPage() {
     switchRow(t('privacy.receipts'), privacy.receipts, (receipts) => call('privacy', {receipts})),
     switchRow(t('privacy.typing'), privacy.typing, (typing) => call('privacy', {typing})),
     switchRow(t('privacy.seen'), privacy.last_seen, (last_seen) => call('privacy', {last_seen})),
+    switchRow(t('privacy.previews'), privacy.link_previews, (link_previews) => call('privacy', {link_previews})),
+    h('p.quiet', {}, t('privacy.previews.about')),
     blocked.length > 0 && h('section', {}, h('h3', {}, t('privacy.blocked')), blocked.map(blockedRow)),
     selectRow(t('lock.after'), lockDelays, settings.lock_after, (lock_after) => changeSettings({lock_after})),
     choice(() => call('desktop.lock_all'), icon('lock'), t('lock')),
