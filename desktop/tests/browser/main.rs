@@ -135,32 +135,32 @@ async fn a_recovery_says_how_many_files_the_backup_lacks() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn area_accounts() -> Result<()> {
+async fn accounts_are_set_up_and_share_a_window() -> Result<()> {
     run("accounts.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn area_chats() -> Result<()> {
+async fn chats_are_listed_and_managed() -> Result<()> {
     run("chats.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn area_composer() -> Result<()> {
+async fn the_composer_keeps_all_of_a_draft() -> Result<()> {
     run("composer.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn area_media() -> Result<()> {
+async fn pictures_and_sound_are_shown_and_played() -> Result<()> {
     run("media.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn area_previews() -> Result<()> {
+async fn link_previews_are_made_by_the_sender_alone() -> Result<()> {
     run("previews.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn area_timeline() -> Result<()> {
+async fn the_timeline_shows_formatting_and_threads() -> Result<()> {
     run("timeline.mjs").await
 }
 

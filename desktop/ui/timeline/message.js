@@ -15,6 +15,7 @@ import {nameText, senderOf} from '../state/names.js';
 import {avatar, colourOf} from '../widgets/avatar.js';
 import {iconButton, linkButton, plainButton} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
+import {previewCard} from '../widgets/link-preview.js';
 import {nameElement} from '../widgets/name.js';
 import {attachments} from './attachments.js';
 import {messageText} from './message-text.js';
@@ -115,6 +116,7 @@ function content(message, {threadStart}, actions) {
     message.forwarded && h('span.forwarded', {}, icon('forward'), t('message.forwarded')),
     message.answers?.message?.local !== threadStart && quote(message, actions),
     !message.deleted && attachments(message),
+    message.preview && previewCard(message.preview),
     messageText(message, meta(message, actions), actions),
     Boolean(message.files?.length) && h('progress.transfer', {'hidden': true, 'max': 1, 'aria-label': t('transfer')}),
     reactions(message, actions),

@@ -7,7 +7,7 @@ use crate::record;
 record! {
     /// What the sender's device has found behind a link. All fields are claims of the sender.
     pub struct LinkPreview {
-        /// The link, as it stands in the text.
+        /// The target of a link in the text.
         1 => url: Text<MAX_LINK>,
         /// The title of the page.
         2 => title: Text<MAX_LINK_TEXT>,

@@ -1,6 +1,6 @@
 //! One message, as rows.
 
-use posthouse_client::{Direction, Moment};
+use posthouse_client::{Direction, Moment, legible_line};
 use posthouse_service::view::{MessageContent, MessageView, Poll, Progress};
 use posthouse_spec::{AccountId, Millis};
 use ratatui::layout::Size;
@@ -109,6 +109,10 @@ fn body(message: &MessageView, is_whole: bool, context: Context) -> Vec<Row> {
         (_, None) => text::rows(message, is_whole, theme, width),
     });
     rows.extend(attachments::rows(message, context.picture, theme, width));
+    if let Some(preview) = &message.preview {
+        let line = format!("▎{} · {}", legible_line(&preview.title), preview.host().unwrap_or_default());
+        rows.extend(paragraph(&line, theme.dim(), width));
+    }
     let notes = notes(message).join("  ");
     if !notes.is_empty() {
         let style =
