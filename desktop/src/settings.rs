@@ -104,6 +104,10 @@ pub(crate) struct Texts {
     pub(crate) message: String,
     /// Follows the name of a stranger in a notification.
     pub(crate) request: String,
+    /// Follows the name of somebody who asks to join a group.
+    pub(crate) applicant: String,
+    /// Follows the name of a chat in which a message has failed.
+    pub(crate) failed: String,
     /// The item of the tray that opens the window.
     pub(crate) open: String,
     /// The item of the tray that ends the program.
@@ -115,6 +119,8 @@ impl Default for Texts {
         Self {
             message: "New message".into(),
             request: "wants to write to you".into(),
+            applicant: "wants to join".into(),
+            failed: "A message was not sent".into(),
             open: "Open".into(),
             quit: "Quit".into(),
         }

@@ -4052,6 +4052,10 @@ export interface Texts {
   message: string;
   /** Follows the name of a stranger in a notification. */
   request: string;
+  /** Follows the name of somebody who asks to join a group. */
+  applicant: string;
+  /** Follows the name of a chat in which a message has failed. */
+  failed: string;
   /** The item of the tray that opens the window. */
   open: string;
   /** The item of the tray that ends the program. */

@@ -440,6 +440,8 @@ export default {
   'mute.week': 'Für eine Woche',
   'next': 'Weiter',
   'notification': 'Neue Nachricht',
+  'notification.applicant': 'möchte beitreten',
+  'notification.failed': 'Eine Nachricht wurde nicht gesendet',
   'notifications': 'Mitteilungen',
   'notifications.about': 'Posthouse empfängt Nachrichten, während das Fenster geschlossen ist.',
   'notifications.hidden': 'Nur, dass es eine Nachricht gibt',

@@ -424,6 +424,8 @@ export default {
   'mute.week': 'For a week',
   'next': 'Next',
   'notification': 'New message',
+  'notification.applicant': 'wants to join',
+  'notification.failed': 'A message was not sent',
   'notifications': 'Notifications',
   'notifications.about': 'Posthouse receives messages while its window is closed.',
   'notifications.hidden': 'Only that there is a message',

@@ -22,7 +22,14 @@ export async function applySettings(current) {
   document.documentElement.style.fontSize = `${current.text_size}%`;
   await applyLanguage(current.language);
   // The program shows notifications and the tray in the language of the page.
-  const texts = {message: t('notification'), request: t('request.short'), open: t('open'), quit: t('quit')};
+  const texts = {
+    message: t('notification'),
+    request: t('request.short'),
+    applicant: t('notification.applicant'),
+    failed: t('notification.failed'),
+    open: t('open'),
+    quit: t('quit'),
+  };
   if (JSON.stringify(texts) !== JSON.stringify(current.texts)) callQuietly('desktop.settings', {texts});
 }
 
