@@ -12,9 +12,13 @@ use posthouse_service::rpc::typed::Empty;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use crate::accounts::Accounts;
 use crate::app::App;
 use crate::files::percent_decoded;
 use crate::uploads::{Decrypted, FileOptions, Upload, UploadLabel};
+
+/// What a window is opened with, in the place of a chat, so that it asks whether to quit.
+const QUIT_TARGET: &str = "posthouse:quit";
 
 /// Takes a file that is to be sent. Its name and its chat are in headers, because addresses end up in logs.
 pub(crate) async fn upload(app: App, headers: HeaderMap, body: Body) -> Response {
@@ -69,6 +73,26 @@ pub(crate) struct DraftOptionsParams {
 pub(crate) async fn set_options(app: App, params: DraftOptionsParams) -> Result<Empty, Failure> {
     app.uploads.set_options(&params.chat, params.options);
     Ok(Empty {})
+}
+
+pub(crate) async fn try_quit(accounts: Accounts, _: Empty) -> Result<Empty, Failure> {
+    if account_with_files(&accounts).is_some() {
+        return Err(Failure::new(Exit::Other, "unsent-files", "drafts have files, which would be lost"));
+    }
+    accounts.program.quit.cancel();
+    Ok(Empty {})
+}
+
+/// Ends the program. If files of drafts would be lost, it opens a window that asks instead.
+pub(crate) async fn quit_or_ask(accounts: Accounts) {
+    match account_with_files(&accounts) {
+        Some(app) => app.raise(QUIT_TARGET).await,
+        None => accounts.program.quit.cancel(),
+    }
+}
+
+fn account_with_files(accounts: &Accounts) -> Option<App> {
+    accounts.all().into_iter().find(|app| !app.uploads.of_drafts().is_empty())
 }
 
 #[derive(Deserialize)]

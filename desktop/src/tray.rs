@@ -5,6 +5,7 @@ use ksni::{MenuItem, ToolTip, Tray, TrayMethods as _};
 use tokio::runtime::Handle;
 
 use crate::accounts::Accounts;
+use crate::drafts;
 
 /// Sides of the pictures for a panel whose theme lacks the icon, pixels.
 const SIDES: [u8; 3] = [22, 32, 64];
@@ -27,6 +28,10 @@ impl Icon {
         let waiting = self.accounts.summaries().into_iter().find(|account| account.unread > 0);
         let app = self.accounts.find_or_first(&waiting.map(|account| account.profile).unwrap_or_default());
         self.runtime.spawn(async move { app.raise("").await });
+    }
+
+    fn quit(&self) {
+        self.runtime.spawn(drafts::quit_or_ask(self.accounts.clone()));
     }
 }
 
@@ -62,10 +67,7 @@ impl Tray for Icon {
                 .into()
         };
         let texts = self.accounts.program.settings.values().texts;
-        vec![
-            item(&texts.open, |icon| icon.open()),
-            item(&texts.quit, |icon| icon.accounts.program.quit.cancel()),
-        ]
+        vec![item(&texts.open, |icon| icon.open()), item(&texts.quit, |icon| icon.quit())]
     }
 }
 

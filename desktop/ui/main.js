@@ -17,6 +17,7 @@ import {t} from './i18n/texts.js';
 import {closestTo, fill, h} from './lib/dom.js';
 import {accountRail, onAccountKey} from './screens/account-rail.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
+import {QUIT_TARGET, quit} from './screens/settings/quit.js';
 import {Shell} from './screens/shell.js';
 import {followAccount, loadOwnName, me} from './state/account.js';
 import {followAccounts, leavingAccount} from './state/accounts.js';
@@ -67,7 +68,7 @@ async function showChats() {
     toast(t('words.unseen'), {label: t('words.show'), run: showWords});
   }
   if (firstRun?.profileName) void attempt(() => call('profile_set', {name: firstRun?.profileName}).then(loadOwnName));
-  if (session.show) await shell.openTarget(session.show);
+  if (session.show && session.show !== QUIT_TARGET) await shell.openTarget(session.show);
 }
 
 /** @param {unknown} error */
@@ -125,3 +126,4 @@ await Promise.all([applyLanguage(null), connect()]);
 reportFocus(document.hasFocus());
 const accountsLoaded = followAccounts();
 await showPhase();
+if (session.show === QUIT_TARGET) await attempt(quit);

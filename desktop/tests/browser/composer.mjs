@@ -250,6 +250,16 @@ await play(async (cast) => {
     await input.fill('');
   });
 
+  await step('Quit asks before it loses the files of a draft', async () => {
+    const isStored = page.waitForResponse('**/upload');
+    await attach(picture);
+    await isStored;
+    const asking = await alice.open(await alice.again('posthouse:quit'));
+    await asking.getByRole('dialog', {name: 'lose unsent files'}).getByRole('button', {name: 'Cancel'}).click();
+    await asking.close();
+    await page.getByRole('button', {name: 'Remove \u2068roses.png'}).click();
+  });
+
   await step('recent emoji and the skin tone outlast a reload, and German words find emoji', async () => {
     await page.evaluate(async () => (await import('/api/connection.js')).call('desktop.settings', {language: 'de'}));
     await reload();

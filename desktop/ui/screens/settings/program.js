@@ -12,6 +12,7 @@ import {icon} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
 import {settings} from './apply.js';
 import {changeSettings, selectRow, switchRow} from './controls.js';
+import {quit} from './quit.js';
 
 const THEMES = /** @type {const} */ (['system', 'light', 'dark']);
 const NOTIFICATIONS = /** @type {const} */ (['text', 'sender', 'hidden', 'off']);
@@ -83,6 +84,6 @@ export function aboutPage() {
     h('section', {}, h('h3', {}, t('keys')), h('dl.keys', {}, shortcuts)),
     h('p', {}, `Posthouse · ${me.domain}`),
     h('p.quiet', {}, t('about')),
-    choice(() => call('desktop.quit'), icon('close'), t('quit')),
+    choice(() => attempt(quit), icon('close'), t('quit')),
   ];
 }
