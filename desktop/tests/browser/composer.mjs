@@ -147,14 +147,10 @@ await play(async (cast) => {
   });
 
   await step('an album with a picture that cannot be converted asks once, and no key answers', async () => {
-    const header = Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex');
-    await attach(picture, {
-      name: 'huge.png',
-      mimeType: 'image/png',
-      buffer: Buffer.concat([header, picture.buffer.subarray(16, 200), picture.buffer.subarray(-12)]),
-    });
+    const torn = Buffer.concat([picture.buffer.subarray(0, 200), picture.buffer.subarray(-12)]);
+    await attach(picture, {...picture, name: 'torn.png', buffer: torn});
     await input.press('Enter');
-    const question = composer.getByRole('status').filter({hasText: /huge\.png.*Send as a file\?/});
+    const question = composer.getByRole('status').filter({hasText: /torn\.png.*Send as a file\?/});
     await question.waitFor();
     await page.keyboard.type('y ');
     await hasText('y ');

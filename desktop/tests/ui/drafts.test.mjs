@@ -146,6 +146,7 @@ test('the next page has the text, the quote, the files, their switches and the r
   first.files.record(new Blob(['sound']));
   await settle();
   const {drafts, draft} = await loadPage();
+  await drafts.load();
   assert.deepEqual([draft.text, draft.quote.local, names(draft.files.items)], ['Look', 2, ['a', 'b']]);
   assert.deepEqual(
     [draft.files.options, await (await draft.files.recording.content()).text()],

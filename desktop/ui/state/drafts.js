@@ -15,6 +15,7 @@ export class DraftStore {
    * @type {Map<string, {draft: Draft, stored: Stored}>}
    */
   #entries = new Map();
+  #isLoaded = false;
   #call;
   #store;
   #chats;
@@ -30,8 +31,10 @@ export class DraftStore {
     this.#chats = chats;
   }
 
-  /** Takes over the files that earlier pages have attached. */
+  /** Takes over the files that earlier pages have attached. A second call would find this page's own. */
   async load() {
+    if (this.#isLoaded) return;
+    this.#isLoaded = true;
     // Each is put before the others.
     for (const upload of (await this.#store.list()).reverse()) {
       if (upload.chat) this.#entry(upload.chat).draft.files.adopt(upload);
