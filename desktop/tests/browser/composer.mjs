@@ -26,6 +26,18 @@ await play(async (cast) => {
     page.waitForFunction((text) => document.querySelector('.composer textarea').value === text, text);
   const focusedName = () => page.evaluate(() => document.activeElement.ariaLabel);
 
+  const call = (method, params) =>
+    page.evaluate(async (request) => (await import('/api/connection.js')).call(...request), [method, params]);
+
+  /** Waits until the program has this many files of drafts, and each meets a condition. */
+  async function isStored(count, condition = () => true) {
+    for (const end = Date.now() + 20_000; Date.now() < end; await page.waitForTimeout(50)) {
+      const {files} = await call('desktop.draft_files');
+      if (files.length === count && files.every(condition)) return;
+    }
+    assert.fail('the program does not have the files of the draft');
+  }
+
   async function reload() {
     await page.reload();
     await page.locator('html[data-ready=open]').waitFor();
@@ -56,7 +68,7 @@ await play(async (cast) => {
     await rowOf('Draft: 2 files · Here they are').waitFor();
     await alice.choose(GROUP);
     await composer.getByText('Who has a picture?').waitFor();
-    await composer.locator('progress:not([hidden])').first().waitFor({state: 'detached'});
+    await isStored(2, ({options}) => options.as_file);
     await reload();
     await rowOf('Draft: 2 files · Here they are').click();
     await composer.getByText('Who has a picture?').waitFor();
@@ -65,9 +77,9 @@ await play(async (cast) => {
     const stored = await page.evaluate(async () => [localStorage.length, (await indexedDB.databases()).length]);
     assert.deepEqual(stored, [0, 0]);
     await review(page, 'draft');
-    const {text, files, quote} = await sent(() => input.press('Enter'));
+    const {text, files, answers} = await sent(() => input.press('Enter'));
     assert.deepEqual([text, files.map(({name}) => name)], ['Here they are', ['roses.png', 'tulips.png']]);
-    assert.ok(quote);
+    assert.equal(answers.message.text, 'Who has a picture?');
     await rowOf('Draft').waitFor({state: 'detached'});
   });
 
@@ -82,26 +94,26 @@ await play(async (cast) => {
   });
 
   await step('a recording outlasts Esc, another chat, a reload and a slip onto Discard', async () => {
-    const record = async (time) => {
+    const record = async () => {
       await page.getByRole('button', {name: 'Record a voice message'}).click();
       await recorder.getByRole('button', {name: 'Stop recording'}).waitFor();
-      await page.getByRole('timer').filter({hasText: time}).waitFor();
+      await page.getByRole('timer').filter({hasNotText: '0:00'}).waitFor();
     };
-    await record(/0:0[1-9]/);
+    await record();
     await page.keyboard.press('Escape');
     await recorder.getByRole('button', {name: 'Play'}).waitFor();
     await recorder.getByRole('button', {name: 'Discard the recording'}).click();
     await page.getByRole('button', {name: 'Undo'}).click();
     await recorder.getByRole('button', {name: 'Discard the recording'}).click();
 
-    await record(/0:0[1-9]/);
+    await record();
     await alice.choose(BOB);
     await rowOf('Draft: Voice message').click();
     await recorder.getByRole('button', {name: 'Discard the recording'}).click();
 
-    const isStored = page.waitForResponse(/\/upload\/./);
-    await record(/0:0[2-9]/);
-    await isStored;
+    await isStored(0);
+    await record();
+    await isStored(1, ({size}) => size > 80_000);
     await reload();
     await rowOf('Draft: Voice message').click();
     await recorder.locator('audio[src]').waitFor({state: 'attached'});
@@ -247,9 +259,8 @@ await play(async (cast) => {
   });
 
   await step('Quit asks before it loses the files of a draft', async () => {
-    const isStored = page.waitForResponse('**/upload');
     await attach(picture);
-    await isStored;
+    await isStored(1);
     const asking = await alice.open(await alice.again('posthouse:quit'));
     await asking.getByRole('dialog', {name: 'lose unsent files'}).getByRole('button', {name: 'Cancel'}).click();
     await asking.close();
@@ -257,7 +268,7 @@ await play(async (cast) => {
   });
 
   await step('recent emoji and the skin tone outlast a reload, and German words find emoji', async () => {
-    await page.evaluate(async () => (await import('/api/connection.js')).call('desktop.settings', {language: 'de'}));
+    await call('desktop.settings', {language: 'de'});
     await reload();
     await alice.choose(GROUP);
     await page

@@ -11,8 +11,8 @@ import {nameText, senderOf} from '../state/names.js';
 import {button, iconButton} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
 
-/** The switches beside the files. */
-const OPTIONS = /** @type {const} */ (['as_file', 'original', 'once']);
+/** The switches beside the files. The one that appears with the first is the last, out of reach of a double click. */
+const OPTIONS = /** @type {const} */ (['as_file', 'once', 'original']);
 
 /**
  * Returns the content of the line that names the message that is answered or edited.
