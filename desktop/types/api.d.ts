@@ -1732,6 +1732,11 @@ export interface Methods {
     params: Record<string, never>;
     result: Empty;
   };
+  /** Ends the program, or fails with `unsent-files` if a draft of any account has files. */
+  'desktop.try_quit': {
+    params: Record<string, never>;
+    result: Empty;
+  };
   /** Says whether this window has the focus. It gets no answer. */
   'desktop.focus': {
     params: {
