@@ -117,5 +117,10 @@ pub(super) async fn clear(
     };
     options.confirm(output, format!("{what} and files, on all your devices? This cannot be undone.")).await?;
     let messages = client.clear_chat(&conversation, remove).await?;
-    output.line(Line::Cleared { with, messages, removed: remove }).await
+    output.line(Line::Cleared { with, messages, removed: remove }).await?;
+    // The user expects the messages to be gone from the other devices now, not with the next command.
+    if session.live().is_none() {
+        session.refresh(options, output).await?;
+    }
+    Ok(())
 }

@@ -214,12 +214,6 @@ impl Chat {
         let disabled = vec![MessageAction::Receipts];
         Self { account: Some(account), members: 1, is_self: true, disabled, ..Self::empty(alias, None) }
     }
-
-    /// Returns the number of unread messages that ask for attention: in a muted chat only those that mention the user.
-    #[must_use]
-    pub fn attention(&self) -> u64 {
-        if self.muted_until.is_some() { self.mentions } else { self.unread }
-    }
 }
 
 impl Entry {

@@ -255,3 +255,46 @@ fn a_chat_passes_through_the_socket_of_listen() {
     let line = Line::Chat(Box::new(list(vec![with_bob(1, &json!({ "last": last(3) }))]).remove(0)));
     assert_eq!(serde_json::from_str::<Line>(&serde_json::to_string(&line).unwrap()).unwrap(), line);
 }
+
+#[test]
+fn pinned_chats_are_first_and_a_cleared_one_keeps_its_place() {
+    let rooms = vec![
+        room(1, &json!({ "last": last(900) })),
+        room(2, &json!({ "pinned": true, "last": last(1) })),
+        room(3, &json!({ "pinned": true, "archived": true, "last": last(950) })),
+        room(4, &json!({ "last": last(10) })),
+        room(5, &json!({ "cleared": 20 })),
+    ];
+    let chats = list(rooms);
+    assert_eq!(chats.iter().map(|chat| chat_key(&chat.with)).collect::<Vec<_>>(), [2, 1, 5, 4, 3].map(id));
+    assert!(!chats[4].pinned);
+}
+
+#[test]
+fn a_removed_chat_is_listed_again_with_a_message_in_any_room_or_a_draft() {
+    let removed = |number| with_bob(number, &json!({ "removed": true }));
+    assert!(!list(vec![removed(1), removed(2)])[0].listed);
+    assert!(list(vec![removed(1), with_bob(2, &json!({ "last": last(3) }))])[0].listed);
+    assert!(list(vec![with_bob(1, &json!({ "removed": true, "draft": "Dear Bob" }))])[0].listed);
+}
+
+#[test]
+fn the_rules_of_a_group_decide_who_writes_pins_and_moderates() {
+    let rights = |role: &str, write: &str, change: &str| {
+        let rules = json!({ "write": write, "add": "admin", "change": change, "banned": [] });
+        let chat = list(vec![room(1, &json!({ "role": role, "rules": rules }))]).remove(0);
+        (chat.may_write, chat.disabled)
+    };
+    assert_eq!(rights("member", "member", "member"), (true, vec![Moderate]));
+    assert_eq!(rights("member", "admin", "admin"), (false, vec![Reply, Edit, Retry, Pin, Moderate]));
+    assert_eq!(rights("admin", "admin", "owner"), (true, vec![Pin]));
+    assert_eq!(rights("owner", "owner", "owner"), (true, vec![]));
+}
+
+#[test]
+fn an_earlier_failure_is_counted_and_hides_no_later_message() {
+    let failed = own(&json!({ "state": "failed", "local": 5, "sent": 5 })).message;
+    let unsent = serde_json::from_value(json!({ "last": failed, "failed": 2 })).unwrap();
+    let chat = Chat::list(vec![room(1, &json!({ "last": last(9) }))], vec![unsent], &[]).remove(0);
+    assert_eq!((chat.failed, chat.last.unwrap().local), (2, 9));
+}

@@ -14,6 +14,7 @@ use crate::error::history::BadLine;
 use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::text::encoding::NotText;
+use crate::vault::messages::notes;
 
 /// Maximum length of a line, bytes: a message of the maximum length with every byte escaped, and
 /// its other fields.
@@ -172,8 +173,9 @@ fn parse(line: &[u8], owner: &AccountId) -> Result<Box<Message>, String> {
     if message.direction == Direction::In && message.account == Some(*owner) {
         return Err("it is an incoming message from this vault's own account".to_owned());
     }
-    if message.peer_account == Some(*owner) {
-        return Err("it names a conversation of this account with itself".to_owned());
+    let is_note = message.direction == Direction::Out && message.room == Some(notes::room_id(owner));
+    if (message.peer_account == Some(*owner)) != is_note {
+        return Err("it names a conversation of this account with itself, but is no note to self".to_owned());
     }
     Ok(Box::new(message))
 }

@@ -2,6 +2,7 @@
 
 mod account_deletion;
 mod broadcast_lists;
+mod chats;
 mod consent;
 mod content;
 mod devices;
@@ -12,6 +13,7 @@ mod group_outages;
 mod groups;
 mod invite_links;
 mod messages;
+mod notes;
 mod receipts;
 mod recovery;
 mod roles;
