@@ -147,6 +147,7 @@ fn words(text: &str) -> Vec<String> {
 enum Match {
     ShortName,
     WordOfName,
+    KeywordThatStartsName,
     Keyword,
     StartOfName,
     StartOfKeyword,
@@ -197,7 +198,10 @@ impl Entry {
             matches.min()
         };
         let in_name = best(&self.names, Match::WordOfName, Match::StartOfName);
-        in_name.into_iter().chain(best(&self.keywords, Match::Keyword, Match::StartOfKeyword)).min()
+        match (in_name, best(&self.keywords, Match::Keyword, Match::StartOfKeyword)) {
+            (Some(Match::StartOfName), Some(Match::Keyword)) => Some(Match::KeywordThatStartsName),
+            (in_name, in_keywords) => in_name.into_iter().chain(in_keywords).min(),
+        }
     }
 }
 
