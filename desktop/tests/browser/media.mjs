@@ -209,7 +209,7 @@ await play(async (add) => {
     await page.waitForFunction((left) => document.querySelector('audio').currentTime > left, left);
     await bar.getByRole('button', {name: 'Pause'}).click();
     await review(page, 'sound bar');
-    await bar.getByRole('button', {name: /Voice message from .alice/i}).click();
+    await bar.getByRole('button', {name: /alice.*: voice message/i}).click();
     await page.locator('.found .voice').getByRole('button', {name: 'Play'}).click();
     assert.ok(await bar.isHidden());
   });

@@ -616,7 +616,7 @@ export default {
     'Dieses Relay ist für die Leute einer Organisation. Melden Sie sich dort im Browser an, und geben Sie diesen Code ein:',
   'sign-in.open': 'Anmelden',
   'sound': 'Wiedergabe',
-  'sound.from': 'Sprachnachricht von {name}',
+  'sound.from': '{name}: Sprachnachricht',
   'sound.own': 'Ihre Sprachnachricht',
   'sound.show': 'Nachricht zeigen',
   'sound.stop': 'Wiedergabe beenden',

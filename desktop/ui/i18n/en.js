@@ -595,7 +595,7 @@ export default {
   'sign-in.about': 'This relay is for people of an organisation. Sign in there in your browser, and enter this code:',
   'sign-in.open': 'Sign in',
   'sound': 'Now playing',
-  'sound.from': 'Voice message from {name}',
+  'sound.from': '{name}: voice message',
   'sound.own': 'Your voice message',
   'sound.show': 'Show the message',
   'sound.stop': 'Stop playing',
