@@ -81,7 +81,7 @@ pub(crate) struct Grid {
 }
 
 impl Layout {
-    /// Reads the layout. Returns `None` if the tables describe no picture.
+    /// Reads the layout. Returns `None` if the tables describe no picture, or the file ends before its items.
     ///
     /// # Errors
     /// Reading the file failed, or it ends within its tables.
@@ -182,6 +182,9 @@ impl<'a> Items<'a> {
     }
 
     fn layout<R: BufRead + Seek>(&self, file: &mut Scanner<R>, is_animated: bool) -> Option<Layout> {
+        if self.places.values().flatten().flatten().any(|place| place.end > file.len()) {
+            return None;
+        }
         let (size, steps) = self.steps(self.primary)?;
         let coding = self.colour(b"nclx").and_then(Coding::read);
         let profile = self.colour(b"prof").or_else(|| self.colour(b"rICC"));
@@ -294,7 +297,7 @@ impl<'a> Items<'a> {
     fn content<R: BufRead + Seek>(&self, file: &mut Scanner<R>, item: u32, max: usize) -> Option<Vec<u8>> {
         let mut bytes = Vec::new();
         for place in self.places.get(&item)?.as_ref()? {
-            if place.end > file.len() || place.end - place.start > (max - bytes.len()) as u64 {
+            if place.end - place.start > (max - bytes.len()) as u64 {
                 return None;
             }
             bytes.extend(file.part(place, max).ok()?);
@@ -347,6 +350,12 @@ mod tests {
         assert_eq!((colour.size, colour.tile, colour.count), ((100, 60), (64, 64), (2, 1)));
         assert_eq!(colour.stream, b"\0\0\0\x01SPS\0\0\0\x01left\0\0\0\x01SPS\0\0\0\x01right");
         assert!(alpha.is_none());
+    }
+
+    #[test]
+    fn a_photo_that_is_cut_off_has_no_layout() {
+        let photo = tiled_heic();
+        assert!(Layout::read(Cursor::new(&photo[..photo.len() - 1])).unwrap().is_none());
     }
 
     #[test]

@@ -36,7 +36,7 @@ impl HeifPicture {
     /// # Errors
     /// The picture is damaged or too large, or would lose its motion or its colours.
     pub(crate) fn open(file: &mut dyn Input, format: &'static str) -> Result<Self, PrepareError> {
-        let broken = || PrepareError::BrokenPicture { why: "its tables describe no picture".to_owned() };
+        let broken = || PrepareError::BrokenPicture { why: "parts of it are missing".to_owned() };
         let layout = Layout::read(file).ok().flatten().ok_or_else(broken)?;
         let (width, height) = layout.size;
         if layout.is_animated {
