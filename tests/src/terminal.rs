@@ -47,6 +47,8 @@ pub struct Terminal {
     child: Child,
     keys: OwnedWritePty,
     screen: Arc<Mutex<vt100::Parser>>,
+    /// All that the program has written.
+    written: Arc<Mutex<Vec<u8>>>,
     /// Changes with every output of the program.
     changed: watch::Receiver<u64>,
     _reader: AbortOnDropHandle<()>,
@@ -99,18 +101,20 @@ impl Terminal {
         let (Some(rows), Some(columns)) = size else { bail!("a terminal has at least one cell") };
         let screen = Arc::new(Mutex::new(vt100::Parser::new(rows, columns, 0)));
         let (changes, changed) = watch::channel(0);
+        let written = Arc::new(Mutex::new(Vec::new()));
         let reader = tokio::spawn({
-            let screen = screen.clone();
+            let (screen, written) = (screen.clone(), written.clone());
             async move {
                 let mut bytes = vec![0; 64 * 1024];
                 // A terminal whose program has ended fails to read.
                 while let Ok(count @ 1..) = output.read(&mut bytes).await {
+                    written.lock().extend_from_slice(&bytes[..count]);
                     screen.lock().process(&bytes[..count]);
                     changes.send_modify(|count| *count += 1);
                 }
             }
         });
-        Ok(Self { child, keys, screen, changed, _reader: AbortOnDropHandle::new(reader) })
+        Ok(Self { child, keys, screen, written, changed, _reader: AbortOnDropHandle::new(reader) })
     }
 
     /// Types a text.
@@ -137,6 +141,12 @@ impl Terminal {
         let rows: Vec<String> =
             parser.screen().rows(0, columns.get()).map(|row| row.trim_end().to_owned()).collect();
         rows.join("\n")
+    }
+
+    /// Returns all that the program has written, with its escape sequences.
+    #[must_use]
+    pub fn output(&self) -> String {
+        String::from_utf8_lossy(&self.written.lock()).into_owned()
     }
 
     /// Waits until the screen fulfils a condition, and returns it.

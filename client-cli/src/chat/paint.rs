@@ -197,9 +197,9 @@ mod tests {
         canvas
     }
 
-    fn square() -> Arc<Thumbnail> {
+    fn upright() -> Arc<Thumbnail> {
         let mut png = Vec::new();
-        RgbImage::from_pixel(64, 64, Rgb([200, 0, 0]))
+        RgbImage::from_pixel(32, 64, Rgb([200, 0, 0]))
             .write_to(&mut Cursor::new(&mut png), ImageFormat::Png)
             .unwrap();
         Arc::new(Thumbnail::decode(&png).unwrap())
@@ -229,7 +229,7 @@ mod tests {
 
     #[test]
     fn half_blocks_scroll_are_clipped_and_vanish() {
-        let (picture, mut painter) = (square(), Painter::new(Protocol::Blocks(Colours::All)));
+        let (picture, mut painter) = (upright(), Painter::new(Protocol::Blocks(Colours::All)));
         let mut terminal = vt100::Parser::new(8.try_into().unwrap(), 20.try_into().unwrap(), 0);
         let mut painted_rows = |canvas: &Canvas| -> Vec<usize> {
             terminal.process(painter.paint(canvas).as_bytes());
@@ -249,7 +249,7 @@ mod tests {
             (Graphics::Iterm, ";height=2:", "\x1b[2;1H\x1b[2K"),
             (Graphics::Sixel, "\x1bP0;1q", "\x1b[2;1H\x1b[2K"),
         ] {
-            let (picture, mut painter) = (square(), Painter::new(Protocol::Graphics(graphics)));
+            let (picture, mut painter) = (upright(), Painter::new(Protocol::Graphics(graphics)));
             assert!(painter.paint(&with_picture(&picture, 0, 1..3)).contains(two_rows), "{graphics:?}");
             assert_eq!(painter.paint(&with_picture(&picture, 0, 1..3)), "", "{graphics:?}");
             assert!(painter.paint(&canvas(&[])).contains(eraser), "{graphics:?}");

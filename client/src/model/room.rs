@@ -238,7 +238,7 @@ impl RoomEvent {
     }
 
     /// Formats the event as a sentence. `name` returns the display name of an account.
-    pub(crate) fn line(&self, name: &dyn Fn(&AccountId) -> String) -> String {
+    pub fn line(&self, name: &dyn Fn(&AccountId) -> String) -> String {
         let who = |by: &Option<AccountId>| by.as_ref().map_or_else(|| "somebody".to_owned(), name);
         let let_messages = |by: &Option<AccountId>| match who(by).as_str() {
             "you" => "you let messages".to_owned(),

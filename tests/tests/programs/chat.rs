@@ -1,7 +1,10 @@
 //! `chat`, the full-screen client, in a pseudo-terminal.
 
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
+
 use anyhow::{Result, ensure};
-use posthouse_tests::{CliUser, Key, Network, Terminal};
+use posthouse_tests::{CliUser, Key, Network, Terminal, until};
 
 /// Returns a screen with `hh:mm` for each time, and `(day)` for the heading of a day.
 fn timeless(screen: &str) -> String {
@@ -51,7 +54,8 @@ async fn two_people_meet_and_chat() -> Result<()> {
     his.expect("asks").await?;
     his.press(Key::Enter).await?;
     his.expect("What they wrote is shown after you accept").await?;
-    his.write("a").await?;
+    his.press(Key::Down).await?;
+    his.press(Key::Enter).await?;
     his.expect("Hello Bob, do you have a map?").await?;
     hers.expect("read").await?;
 
@@ -94,14 +98,17 @@ async fn two_people_meet_and_chat() -> Result<()> {
     his.expect("▌ not for you").await?;
     his.press(Key::Enter).await?;
     his.write("d").await?;
-    his.expect("Delete your message for everybody? [y/N]").await?;
-    his.write("y").await?;
+    his.expect("Delete for everybody").await?;
+    his.press(Key::Down).await?;
+    his.press(Key::Enter).await?;
+    his.press(Key::Down).await?;
     hers.expect("(deleted)").await?;
 
     let is_settled = |screen: &str| {
         screen.contains("(deleted)")
             && screen.contains("last seen")
             && !screen.contains("typing")
+            && screen.contains("Enter send")
             && screen.matches("✓✓ read").count() >= 1
     };
     let screen = hers.wait_for("her last screen", is_settled).await?;
@@ -197,6 +204,150 @@ async fn the_screen_goes_through_a_running_listen_and_outlives_it() -> Result<()
     Ok(())
 }
 
+/// Types a line, and presses Enter.
+async fn enter(screen: &mut Terminal, line: &str) -> Result<()> {
+    screen.write(line).await?;
+    screen.press(Key::Enter).await
+}
+
+#[tokio::test]
+async fn typing_on_a_request_decides_nothing() -> Result<()> {
+    let network = Network::with_two_relays().await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@b.localhost").await?;
+    bob.ok(&["send", alice.alias(), "about the job"]).await?;
+    let mut screen = Terminal::start(&alice, &["chat"], 80, 24)?;
+    screen.expect("asks").await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("wants to talk to you").await?;
+    enter(&mut screen, "Hi Bob, are you ready").await?;
+    screen.expect("you can write after you accept").await?;
+    screen.press(Key::Down).await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("about the job").await?;
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_long_link_reaches_the_terminal_whole_and_is_opened_and_copied() -> Result<()> {
+    const LINK: &str = "https://example.org/a/very/long/path/to/the/document/that/we/spoke/about?with=query&and=more#section-12";
+    let network = Network::with_two_relays().await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@b.localhost").await?;
+    alice.befriend(&bob).await?;
+    let (programs, opened) = (bob.home().join("bin"), bob.home().join("opened"));
+    std::fs::create_dir(&programs)?;
+    std::fs::write(programs.join("xdg-open"), format!("#!/bin/sh\necho \"$1\" >'{}'\n", opened.display()))?;
+    std::fs::set_permissions(programs.join("xdg-open"), std::fs::Permissions::from_mode(0o755))?;
+    bob.set_variable("PATH", &programs.display().to_string());
+    alice.send(&bob, LINK).await?;
+    let mut screen = Terminal::start(&bob, &["chat", alice.alias()], 80, 24)?;
+    screen.expect("section-12").await?;
+    let output = screen.output();
+    ensure!(output.contains(&format!(";{LINK}\x1b\\")) && output.matches(LINK).count() >= 2, "{output:?}");
+    screen.press(Key::Up).await?;
+    screen.press(Key::Enter).await?;
+    screen.write("c").await?;
+    screen.expect("copied").await?;
+    ensure!(screen.output().contains("\x1b]52;c;aHR0cHM6Ly9leGFtcGxlLm9yZy9h"));
+    screen.press(Key::Enter).await?;
+    screen.write("o").await?;
+    screen.expect("opened the link").await?;
+    // The program may be slower than the note.
+    until("the opener has the link", async || {
+        Ok(std::fs::read_to_string(&opened).is_ok_and(|link| link.trim() == LINK).then_some(()))
+    })
+    .await
+}
+
+/// Pastes the path of a file, as a terminal does when the file is dropped on it, and attaches it.
+async fn drop_file(screen: &mut Terminal, path: &Path) -> Result<()> {
+    screen.write(&format!("\x1b[200~'{}' \x1b[201~", path.display())).await?;
+    screen.expect("Keep the path as text").await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("Files: ").await.map(drop)
+}
+
+#[tokio::test]
+async fn pictures_are_shown_and_one_that_cannot_be_converted_goes_as_a_file() -> Result<()> {
+    let network = Network::with_two_relays().await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let (picture, damaged) = (alice.home().join("red.png"), alice.home().join("cut.png"));
+    image::RgbImage::from_fn(200, 150, |x, y| image::Rgb([200, (x * y % 251) as u8, 0])).save(&picture)?;
+    // The file keeps its structure, but its pixels cannot be decoded.
+    let mut bytes = std::fs::read(&picture)?;
+    bytes[100..200].fill(0xff);
+    std::fs::write(&damaged, bytes)?;
+    let mut screen = Terminal::start(&alice, &["chat", "--pictures", "blocks"], 80, 24)?;
+    screen
+        .wait_for("the list", |shown| shown.contains("No chats yet") && shown.contains(alice.alias()))
+        .await?;
+    enter(&mut screen, "/notes").await?;
+    screen.expect("Note to self").await?;
+    drop_file(&mut screen, &picture).await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("▀▀▀▀▀▀▀▀").await?;
+    drop_file(&mut screen, &damaged).await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("▌ Send it as a file").await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("[cut.png, ").await?;
+    enter(&mut screen, "/help").await?;
+    screen
+        .wait_for("the help without a picture", |shown| shown.contains("Commands") && !shown.contains('▀'))
+        .await?;
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_group_is_run_without_a_second_terminal() -> Result<()> {
+    let network = Network::with_two_relays().await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@b.localhost").await?;
+    alice.befriend(&bob).await?;
+    let mut screen = Terminal::start(&alice, &["chat", bob.alias()], 140, 40)?;
+    screen.expect("Enter send").await?;
+    enter(&mut screen, "/create Rose garden @bob").await?;
+    screen.expect("2 people").await?;
+    screen.expect("│   bob@b.localhost").await?;
+    enter(&mut screen, "@b\t*look*").await?;
+    screen.expect("@bob@b.localhost look").await?;
+    enter(&mut screen, "/poll Who's in? | me | not me").await?;
+    screen.expect("2. not me").await?;
+    enter(&mut screen, "/remove bob").await?;
+    screen.expect("Remove bob@b.localhost from Rose garden?").await?;
+    screen.press(Key::Down).await?;
+    screen.press(Key::Enter).await?;
+    screen.expect("only you").await?;
+    screen.expect("you removed bob@b.localhost").await?;
+    Ok(())
+}
+
+#[tokio::test]
+async fn other_commands_work_while_the_screen_is_suspended() -> Result<()> {
+    let network = Network::with_two_relays().await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let command = alice.command(&[]);
+    let variables =
+        command.as_std().get_envs().filter_map(|(name, value)| Some((name.to_str()?, value?.to_str()?)));
+    let variables: Vec<_> = variables.collect();
+    let program = command.as_std().get_program().to_string_lossy();
+    // With `-m`, the shell controls jobs as an interactive one does.
+    let script = r#""$0" chat alice@a.localhost; "$0" send alice@a.localhost meanwhile && fg"#;
+    let mut screen = Terminal::run(Path::new("bash"), &["-mc", script, &program], &variables, (80, 24))?;
+    screen.expect("Enter send").await?;
+    screen.write("half a sentence").await?;
+    screen.press(Key::Control('z')).await?;
+    screen
+        .wait_for("the screen after `fg`", |shown| {
+            shown.contains("meanwhile") && shown.contains("> half a sentence")
+        })
+        .await?;
+    screen.press(Key::Control('q')).await?;
+    ensure!(screen.end().await? == Some(0), "{}", screen.screen());
+    Ok(())
+}
+
 /// What Alice sees in the end, on 80 columns.
 const HERS: &str = "
   alice@a.localhost     │ bob@b.localhost                        last seen hh:mm
@@ -211,18 +362,18 @@ const HERS: &str = "
                         │
                         │
                         │
-                        │
-                        │
                         │ (day)
                         │   you hh:mm
-                        │   Hello Bob, do you have a compass?  edited  ✓✓ read
+                        │   Hello Bob, do you have a compass?
+                        │   edited  1 reply  ✓✓ read
                         │   bob@b.localhost hh:mm
                         │   │ you: Hello Bob, do you have a compass?
                         │   Yes 🌹 and a compass
                         │   👍
                         │   (deleted)
+                        │ ──────────────────────────────────────────────────────
                         │ >
- Enter send  Up message  Tab chats  Ctrl+O file  F1 keys  Ctrl+Q leave
+ Enter send  Up message  Tab chats  Ctrl+O file  F1 help  Ctrl+Q leave
 ";
 
 /// What Bob sees in the end, on 120 columns.
@@ -240,15 +391,15 @@ const HIS: &str = "
                                   │
                                   │
                                   │
-                                  │
                                   │ (day)
                                   │   alice@a.localhost hh:mm
-                                  │   Hello Bob, do you have a compass?  edited
+                                  │   Hello Bob, do you have a compass?  edited  1 reply
                                   │   you hh:mm
                                   │   │ alice@a.localhost: Hello Bob, do you have a compass?
                                   │   Yes 🌹 and a compass  ✓✓ read
                                   │   👍
                                   │   (deleted)  ✓✓ read
+                                  │ ────────────────────────────────────────────────────────────────────────────────────
                                   │ >
- Enter send  Up message  Tab chats  Ctrl+O file  Ctrl+F search  F1 keys  Ctrl+Q leave
+ Enter send  Up message  Tab chats  / commands  Ctrl+O file  Ctrl+F search  F1 help  Ctrl+Q leave
 ";

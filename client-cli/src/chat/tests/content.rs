@@ -81,7 +81,7 @@ fn only_visible_pictures_are_loaded_and_none_that_is_to_be_seen_once() {
     view::settle(&mut state);
     let loaded: Vec<Value> =
         state.take_tasks().iter().map(|task| json!(task.request)["message"].clone()).collect();
-    assert_eq!(loaded, [47, 48, 49]);
+    assert_eq!(loaded, [48, 49]);
     view::settle(&mut state);
     assert_eq!(state.take_tasks(), []);
 }

@@ -48,11 +48,7 @@ pub(super) fn rows(messages: &Messages, index: usize, context: Context) -> Vec<R
     }
     let inner = Context { width: width.saturating_sub(2), ..context };
     let body = if message.content == MessageContent::Event {
-        paragraph(
-            &format!("· {}", clean(message.text.as_deref().unwrap_or_default())),
-            theme.dim(),
-            inner.width,
-        )
+        paragraph(&format!("· {}", event(message, context.own)), theme.dim(), inner.width)
     } else {
         if is_new_day || is_first_unread || !before.is_some_and(|before| goes_on(before, message)) {
             rows.push(heading(message, theme));
@@ -68,6 +64,15 @@ pub(super) fn rows(messages: &Messages, index: usize, context: Context) -> Vec<R
 /// Returns what stands in front of an entry of a list.
 pub(super) fn bar(is_selected: bool, theme: Theme) -> Piece {
     if is_selected { Piece::new("▌ ", theme.colour(Color::Cyan)) } else { Piece::new("  ", Style::new()) }
+}
+
+/// Returns an event in words, with the names that people have everywhere else.
+fn event(message: &MessageView, own: Option<AccountId>) -> String {
+    let name = |account: &AccountId| {
+        if Some(*account) == own { "you".to_owned() } else { name(message, Some(account), None) }
+    };
+    let words = message.news.as_ref().map(|news| news.line(&name));
+    clean(words.as_deref().or(message.text.as_deref()).unwrap_or_default())
 }
 
 fn goes_on(before: &MessageView, message: &MessageView) -> bool {

@@ -85,7 +85,7 @@ pub(crate) fn areas(state: &State) -> Areas {
     };
     let left = if across >= WIDE && list > 0 { list + 2 } else { list };
     let members = if across >= WITH_MEMBERS && !is_page && state.is_group() { MEMBERS } else { 0 };
-    let width = across - left - if members > 0 { members + 2 } else { 0 };
+    let width = across - left - if members > 0 { members + 3 } else { 0 };
     let input_rows = input(state)
         .map_or(0, |(_, editor)| editor::rows(editor.text(), usize::from(width.saturating_sub(2))).len());
     let title = body.min(1);
