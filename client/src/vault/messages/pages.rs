@@ -17,6 +17,10 @@ use crate::vault::db::columns::{int, optional_id, optional_name};
 /// Rank of messages that were not imported, as in migration 4.
 const LIVE: i64 = 1 << 62;
 
+/// Begins with the few pins, so that a long conversation is not read as a whole.
+const ONLY_PINNED: &str = " AND pinned = 1 AND m.local IN (SELECT p.local FROM facts f CROSS JOIN messages p
+    ON p.id = unhex(substr(f.subject, 5)) WHERE f.subject GLOB 'pin/*' AND f.value = 1)";
+
 /// Selection of conversations.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Scope {
@@ -172,7 +176,7 @@ fn statement(scope: &Scope, filter: &Filter<'_>, order: Order) -> String {
         None => " AND ?11 IS NULL",
     });
     // SQLite allows conditions on the result columns.
-    sql.push_str(if filter.pinned { " AND pinned = 1" } else { "" });
+    sql.push_str(if filter.pinned { ONLY_PINNED } else { "" });
     sql.push_str(if filter.starred { " AND starred = 1" } else { "" });
     sql.push_str(match order {
         Order::NewestFirst => " ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT ?12",
