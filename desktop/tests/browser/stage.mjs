@@ -122,7 +122,7 @@ async function checkAccessibility(page, name) {
   assert.deepEqual(findings, [], `${name}: ${findings.join('\n')}`);
 }
 
-/** Checks the screen that a page shows. With `PICTURES` it does so at each width, light and dark, and takes pictures. */
+/** Checks the screen of a page. With `PICTURES` it does so at each width, light and dark, and takes pictures. */
 export async function review(page, name) {
   await checkFit(page, name);
   await checkAccessibility(page, name);
