@@ -42,7 +42,7 @@ pub(crate) async fn is_there(
     }
     Ok(sqlx::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room IS ? AND sent = ? AND peer IS ? AND account IS ?
-             AND id IS ? AND outgoing = ? AND text IS ? AND received IS ?)",
+             AND id IS ? AND outgoing = ? AND (text IS ? OR news = ?) AND received IS ?)",
     )
     .bind(room)
     .bind(int(message.sent.0))
@@ -51,6 +51,8 @@ pub(crate) async fn is_there(
     .bind(message.id.as_ref().map(|id| id.as_bytes().as_slice()))
     .bind(message.direction == Direction::Out)
     .bind(message.text.as_deref())
+    // The text of an event changes with the names of its people.
+    .bind(system_messages::written(message.news.as_ref())?)
     .bind(message.received.map(|received| int(received.0)))
     .fetch_one(db)
     .await?)
