@@ -18,10 +18,10 @@ import {attempt, toast} from '../widgets/toast.js';
  * @param {Host} host
  */
 export function ownButton(host) {
-  const label = t('own.button', {alias: me.alias});
-  const props = {'aria-label': label, 'aria-haspopup': 'menu', 'title': me.alias};
+  const label = h('span.hidden-text', {}, t('own.button', {alias: me.alias}));
+  const props = {'aria-haspopup': 'menu', 'title': me.alias};
   /** @type {HTMLElement} */
-  const element = plainButton('own-button', () => openOwnMenu(element, host), props);
+  const element = plainButton('own-button', () => openOwnMenu(element, host), props, label);
   const picture = element.appendChild(h('span'));
   const render = () => fill(picture, avatar(me.alias, me.name || me.alias));
   meChanged.subscribe(render);
