@@ -66,15 +66,14 @@ impl Suggestions {
 
     /// Returns the emoji that have this in their names.
     pub(crate) fn emoji(begun: &str) -> Option<Self> {
-        Self::of(
-            emoji::find(begun, &std::env::var("LANG").unwrap_or_default(), MAX_SUGGESTIONS).into_iter().map(
-                |found| Suggestion {
-                    word: found.emoji.to_owned(),
-                    label: found.emoji.to_owned(),
-                    hint: found.name.to_owned(),
-                },
-            ),
-        )
+        let mut found = emoji::find(begun, &std::env::var("LANG").unwrap_or_default(), MAX_SUGGESTIONS);
+        // Behind a colon, people type the beginning of a short name: `thumb` is `thumbsup`.
+        found.sort_by_key(|found| !found.short_names.iter().any(|name| name.starts_with(begun)));
+        Self::of(found.into_iter().map(|found| Suggestion {
+            word: found.emoji.to_owned(),
+            label: found.emoji.to_owned(),
+            hint: found.name.to_owned(),
+        }))
     }
 
     /// Selects the previous or the next one.
