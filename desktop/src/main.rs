@@ -17,6 +17,7 @@ mod browser;
 mod connections;
 mod drafts;
 mod emoji;
+mod emoji_choices;
 mod files;
 mod instance;
 mod launcher;

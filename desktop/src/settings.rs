@@ -7,7 +7,7 @@ use parking_lot::Mutex;
 use posthouse_client::Profile;
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::emoji::EmojiChoices;
+use crate::emoji_choices::EmojiChoices;
 use crate::instance::{folder, write_private};
 
 /// What a notification shows.

@@ -496,7 +496,8 @@ export default {
   'privacy': 'Privatsphäre',
   'privacy.blocked': 'Blockiert',
   'privacy.previews': 'Vorschau für gesendete Links',
-  'privacy.previews.about': 'Dieser Computer lädt dann die Seite, und ihr Server sieht seine Internetadresse. Wer die Nachricht bekommt, lädt nichts.',
+  'privacy.previews.about':
+    'Dieser Computer lädt dann die Seite, und ihr Server sieht seine Internetadresse. Wer die Nachricht bekommt, lädt nichts.',
   'privacy.receipts': 'Anderen zeigen, was Sie gelesen haben',
   'privacy.seen': 'Kontakten zeigen, wann Sie da waren',
   'privacy.typing': 'Anderen zeigen, dass Sie schreiben',

@@ -480,7 +480,8 @@ export default {
   'privacy': 'Privacy',
   'privacy.blocked': 'Blocked',
   'privacy.previews': 'Previews of links that you send',
-  'privacy.previews.about': 'This computer then loads the page, whose server sees your internet address. Those who get the message load nothing.',
+  'privacy.previews.about':
+    'This computer then loads the page, whose server sees your internet address. Those who get the message load nothing.',
   'privacy.receipts': 'Show others what you have read',
   'privacy.seen': 'Show contacts when you were here',
   'privacy.typing': 'Show others that you are typing',
