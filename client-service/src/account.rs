@@ -229,7 +229,9 @@ impl Account {
         let enrolment = self.enrolment(alias, relay_url, &name);
         let account = match enrolment.register(unlock.clone(), invite).await {
             // An earlier run has left an attempt with another address.
-            Err(ClientError::OtherRegistration { .. }) => {
+            Err(ClientError::OtherRegistration { .. })
+                if !Client::has_unanswered_registration(&self.0.profile) =>
+            {
                 Client::delete_vault(&self.0.profile)?;
                 enrolment.register(unlock.clone(), invite).await?
             }
@@ -382,6 +384,9 @@ impl Account {
     async fn discard_unfinished(&self, next: Option<&Attempt>) -> Result<(), Failure> {
         let begun = self.0.begun.lock().take_if(|(earlier, _)| Some(&*earlier) != next);
         let Some((_, unlock)) = begun else { return Ok(()) };
+        if Client::has_unanswered_registration(&self.0.profile) {
+            return Ok(());
+        }
         // Only the vault knows whether it has an account by now: another process may have finished the attempt.
         match Box::pin(Client::open(&self.0.profile, unlock)).await.map_err(Failure::from) {
             Ok(client) => Ok(client.close().await?),

@@ -82,6 +82,11 @@ impl Profile {
         self.dir.join("vault.key")
     }
 
+    /// Returns the path of the empty file that exists while a registration was sent, and its outcome is unknown.
+    pub(crate) fn registration_mark(&self) -> PathBuf {
+        self.dir.join("registration.sent")
+    }
+
     /// Returns the folder for the encrypted chunks of files.
     #[must_use]
     pub fn files(&self) -> PathBuf {

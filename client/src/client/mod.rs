@@ -136,7 +136,7 @@ impl Client {
             RelayUrl::parse(url)?;
         }
         let vault = Vault::create(profile, &unlock).await?;
-        match Self::register_in(&vault, alias, relay_url, invite).await {
+        match Self::register_in(profile, &vault, alias, relay_url, invite).await {
             Ok((owner, relay)) => {
                 let recovery_code = owner.recovery.clone().unwrap_or_default();
                 let client = Self::with(vault, relay, Domains::from_environment(), owner);
@@ -155,6 +155,7 @@ impl Client {
     }
 
     fn register_in<'a>(
+        profile: &'a Profile,
         vault: &'a Vault,
         alias: &'a Alias,
         relay_url: Option<&'a str>,
@@ -172,9 +173,16 @@ impl Client {
                     _ => {}
                 }
             }
-            register::confirm(vault, &relay, &mut owner, invite).await?;
+            register::confirm(vault, &relay, &mut owner, invite, &profile.registration_mark()).await?;
             Ok((owner, relay))
         })
+    }
+
+    /// Returns true if a registration was sent from this profile, and no answer has arrived. The relay may have created the
+    /// account, whose only keys are in this vault.
+    #[must_use]
+    pub fn has_unanswered_registration(profile: &Profile) -> bool {
+        profile.registration_mark().exists()
     }
 
     /// Deletes the vault of a profile, with all history. No process may have it open.

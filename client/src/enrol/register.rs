@@ -4,6 +4,9 @@
 //! same registration in the same way. So an interrupted registration can be repeated. The same
 //! request also restores an account that the relay has lost.
 
+use std::fs;
+use std::path::Path;
+
 use posthouse_crypto::identity::genesis;
 use posthouse_crypto::{Account, RecoveryCode, SealSecret, SigningKey, Verified, follow, verify};
 use posthouse_spec::account::{AliasBinding, AliasClaim, Chain, DeviceKeys};
@@ -19,6 +22,7 @@ use crate::error::{ClientError, VaultError};
 use crate::vault::Vault;
 use crate::vault::account::owner::{OwnAccount, Owner};
 use crate::vault::account::{backup_key, owner};
+use crate::vault::db::file::file_error;
 use crate::vault::people::{contacts, relays, wanted_chains};
 use crate::vault::rooms::own_key_packages;
 
@@ -112,18 +116,25 @@ pub(crate) async fn fetch_manifest(
     Ok((offered, manifest))
 }
 
-/// Registers the account at the relay.
+/// Registers the account at the relay. The file `mark` exists for as long as the outcome of a request is unknown.
 pub(crate) async fn confirm(
     vault: &Vault,
     relay: &Relay,
     owner: &mut Owner,
     invite: Option<&str>,
+    mark: &Path,
 ) -> Result<(), ClientError> {
     if owner.registered.is_some() {
         return Ok(());
     }
     let doing = format!("register {}", owner.alias);
-    let answer = submit(vault, relay, owner, &owner.claim, invite, &doing).await;
+    let was_sent = mark.exists();
+    let answer = submit(vault, relay, owner, &owner.claim, invite, &doing, Some(mark)).await;
+    // A refusal says nothing about an earlier request, unless it is for the name. A mark that stays only keeps the vault.
+    if matches!(&answer, Err(ClientError::Refused { reason, .. }) if !was_sent || *reason == Refusal::AliasTaken)
+    {
+        let _ = fs::remove_file(mark);
+    }
     if let Err(ClientError::Refused { reason: Refusal::AliasTaken, .. }) = &answer {
         // The relay recognises a registration that it accepted earlier. So this one was never
         // accepted, and can be dropped in favour of another alias.
@@ -137,6 +148,7 @@ pub(crate) async fn confirm(
     relays::pin(tx.db()?, &owner.alias.domain, &offered, now).await?;
     owner::confirm(tx.db()?, &binding, now).await?;
     tx.commit().await?;
+    let _ = fs::remove_file(mark);
     owner.registered = Some(now);
     Ok(())
 }
@@ -163,7 +175,7 @@ pub(crate) async fn register_again(
         owner.device.sign(&AliasClaim { alias: alias.clone(), account, created })
     };
     let (offered, binding) =
-        submit(vault, relay, owner, &claim, invite, &doing).await.map_err(|error| match error {
+        submit(vault, relay, owner, &claim, invite, &doing, None).await.map_err(|error| match error {
             ClientError::Refused { reason: Refusal::InvalidInvite, detail, doing } => ClientError::Refused {
                 doing,
                 reason: Refusal::InvalidInvite,
@@ -195,6 +207,7 @@ async fn submit(
     claim: &Signed<AliasClaim>,
     invite: Option<&str>,
     doing: &str,
+    mark: Option<&Path>,
 ) -> Result<(Signed<Manifest>, Signed<AliasBinding>), ClientError> {
     let domain = &owner.alias.domain;
     let pinned = relays::pinned(vault.read().await?.db()?, domain).await?;
@@ -206,6 +219,9 @@ async fn submit(
         claim: Base64::of(claim),
         invite: invite.map(str::to_owned),
     };
+    if let Some(mark) = mark {
+        fs::File::create(mark).and_then(|file| file.sync_all()).map_err(file_error("create", mark))?;
+    }
     let answer: RegisterResponse = relay.post_unauthenticated(doing, "/v1/accounts", &request).await?;
     let wrong = |why: String| relay.wrong(doing, &format!("the binding of the alias: {why}"));
     let binding: Signed<AliasBinding> = answer.binding.read().map_err(|fault| wrong(fault.to_string()))?;

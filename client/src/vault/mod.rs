@@ -174,7 +174,14 @@ pub(crate) fn delete(profile: &Profile) -> Result<(), VaultError> {
     let database = profile.database();
     let beside = |ending: &str| database.with_file_name(format!("vault.db{ending}"));
     // The header goes first, because nothing can be decrypted without it.
-    for path in [profile.header(), beside("-wal"), beside("-shm"), database.clone(), profile.socket()] {
+    for path in [
+        profile.header(),
+        beside("-wal"),
+        beside("-shm"),
+        database.clone(),
+        profile.socket(),
+        profile.registration_mark(),
+    ] {
         match std::fs::remove_file(&path) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
                 return Err(db::file::file_error("delete", &path)(error));

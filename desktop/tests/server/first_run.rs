@@ -4,6 +4,8 @@ use anyhow::{Context as _, Result, ensure};
 use posthouse_tests::{CliUser, Network};
 use serde_json::{Value, json};
 use tempfile::TempDir;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::{TcpListener, TcpStream};
 
 use crate::{Program, Socket};
 
@@ -150,5 +152,46 @@ async fn a_failed_attempt_never_deletes_an_account_that_another_program_has_fini
     fails_with(page.call("setup.register", other).await, "already-registered")?;
     page.call("setup.unlock", json!({})).await?;
     ensure!(page.call("whoami", json!({})).await?["alias"] == ALICE);
+    Ok(())
+}
+
+/// Passes requests on to a relay, and cuts the connection in place of the answer to a registration.
+async fn lose_the_registration(listener: TcpListener, relay: String) -> Result<()> {
+    let (mut request, mut answer) = (vec![0; 65_536], vec![0; 65_536]);
+    loop {
+        let (mut client, _) = listener.accept().await?;
+        let (mut relay, mut is_registration) = (TcpStream::connect(&relay).await?, false);
+        loop {
+            tokio::select! {
+                read = client.read(&mut request) => {
+                    let Ok(count @ 1..) = read else { break };
+                    is_registration |= request[..count].starts_with(b"POST /v1/accounts ");
+                    relay.write_all(&request[..count]).await?;
+                }
+                read = relay.read(&mut answer) => {
+                    let (Ok(count @ 1..), false) = (read, is_registration) else { break };
+                    client.write_all(&answer[..count]).await?;
+                }
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_keys_of_a_registration_without_an_answer_are_kept() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let relay = network.relay("a.localhost").http_url();
+    let listener = TcpListener::bind("127.0.0.1:0").await?;
+    let lossy = format!("http://{}", listener.local_addr()?);
+    let proxy = tokio::spawn(lose_the_registration(listener, relay.replace("http://", "")));
+    let (mut page, _program, _home) = new_desktop().await?;
+    ensure!(page.call("setup.register", json!({ "alias": ALICE, "relay": lossy })).await.is_err());
+    proxy.abort();
+
+    let other = json!({ "alias": "bob@a.localhost", "relay": relay });
+    fails_with(page.call("setup.register", other).await, "other-registration")?;
+    // With other keys, the name would be taken.
+    page.call("setup.register", json!({ "alias": ALICE, "relay": relay })).await?;
     Ok(())
 }
