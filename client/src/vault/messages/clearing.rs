@@ -65,7 +65,8 @@ pub(crate) async fn all(
 /// Deletes the messages that another device has cleared, among the local numbers from `first` to `last`. `at_here` is the
 /// time of the clearing by this device's clock. Returns whether there were any.
 ///
-/// A failed message stays: the user could not see it on the other device.
+/// A failed message stays: the user could not see it on the other device. So does an imported one, whose date does not tell
+/// whether it was there.
 pub(crate) async fn follow(
     db: &mut SqliteConnection,
     conversation: &[u8],
@@ -76,8 +77,8 @@ pub(crate) async fn follow(
     let rows = sqlx::query(
         "SELECT local FROM messages WHERE local BETWEEN ?6 AND ?7 AND coalesce(peer, room) = ?1
              AND kind IN ('text', 'room') AND state NOT IN ('queued', 'sealed', 'failed') AND CASE
-                 WHEN rank < 4611686018427387904 THEN sent <= ?4
-                 WHEN kind = 'text' AND outgoing = 0 THEN sent <= ?2
+                 WHEN rank < 4611686018427387904 THEN FALSE
+                 WHEN kind = 'text' AND outgoing = 0 THEN sent <= min(?2, ?4)
                  WHEN moment >> 20 > ?3 THEN FALSE
                  WHEN kind = 'room' THEN TRUE
                  WHEN received IS NOT NULL THEN sent <= ?4
