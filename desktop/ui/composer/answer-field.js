@@ -130,7 +130,13 @@ export class AnswerField {
     this.#field.text = '';
     this.answer(null);
     try {
-      await call('reply', {message: answered.local, text, timeout_ms: NO_WAIT});
+      await call('send', {
+        to: this.#chat.key,
+        texts: [text],
+        reply_to: answered.local,
+        no_preview: true,
+        timeout_ms: NO_WAIT,
+      });
       this.#onSent();
     } catch (error) {
       this.#field.text = [text, this.#field.text].filter(Boolean).join('\n');

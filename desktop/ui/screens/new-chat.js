@@ -141,7 +141,7 @@ async function openBroadcastLists() {
 async function broadcast(list, people) {
   const text = await promptDialog({title: list, text: people.join(', '), label: t('write'), action: t('send')});
   if (!text) return;
-  await call('send', {to: list, texts: [text], timeout_ms: NO_WAIT});
+  await call('send', {to: list, texts: [text], no_preview: true, timeout_ms: NO_WAIT});
   toast(t('list.sent', {n: people.length}));
 }
 
