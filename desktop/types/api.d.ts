@@ -35,6 +35,8 @@ export interface Methods {
       name?: string | null;
       /** The name of each file for the others, in the same order. */
       names?: string[] | null;
+      /** Makes no preview of a link, even if `privacy` has switched previews on. */
+      no_preview?: boolean | null;
       /** Asks the others' clients to delete the files after they were opened. Nobody can enforce this. */
       once?: boolean | null;
       /** Changes nothing, so that also the metadata is sent, such as the place where a picture was taken. */
@@ -53,6 +55,23 @@ export interface Methods {
     };
     result: {
       sent: Lines['sent'][];
+      more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /**
+   * Returns the preview of the first link in a text, if `privacy` has switched previews on and the page has one.
+   * The next `send` with that link uses it.
+   */
+  preview: {
+    params: {
+      /** The text. */
+      text: string;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      previews: Lines['link-preview'][];
       more: boolean;
       warnings: Warning[];
     };
@@ -596,6 +615,11 @@ export interface Methods {
     params: {
       /** Whether contacts see when you were connected last. */
       last_seen?: boolean | null;
+      /**
+       * Whether links that you send get a preview. Your device then loads their pages, whose servers see its
+       * address.
+       */
+      link_previews?: boolean | null;
       /** Whether others see which messages you have received and read. */
       receipts?: boolean | null;
       /** First removes the settings of the conversation, so that the general ones apply. */
@@ -1947,6 +1971,10 @@ export interface Lines {
   picture: {
     type: 'picture';
   } & PictureLine;
+  /** The preview of a link. Returned by the method `preview`. */
+  'link-preview': {
+    type: 'link-preview';
+  } & LinkPreview;
   /** A part of a file. Returned by the method `read_file`. */
   'file-part': {
     type: 'file-part';
@@ -2834,6 +2862,21 @@ export interface LinkOpened {
   opened: boolean;
 }
 
+/**
+ * What the sender's device has found behind a link. The sender may have made it up: show it only if the text has a
+ * link to its `url`, and with its host.
+ */
+export interface LinkPreview {
+  /** The target of a link in the text. */
+  url: string;
+  /** The title of the page. */
+  title: string;
+  /** Its description. */
+  description?: string;
+  /** A small JPEG picture. */
+  picture?: Base64;
+}
+
 /** An event of the protocol. */
 export interface ListedEvent {
   type: string;
@@ -2942,6 +2985,8 @@ export interface Message {
   replies: number;
   /** Stable code of `reason`, if it has failed. Absent if an earlier version or an import has stored the failure. */
   failure?: string;
+  /** The preview of a link in its text. */
+  preview?: LinkPreview;
   /** Whether its view-once files were opened. They are gone then, and so is its text. */
   opened?: boolean;
   /** The known people whom its text or its quote mentions with `@`. */
@@ -3286,6 +3331,8 @@ export interface Privacy {
 export type PrivacyLine = Privacy & {
   /** The conversation, as the command named it; `null` for the general settings. */
   with: string | null;
+  /** Whether links that the user sends get a preview. It is the same in all conversations. */
+  link_previews: boolean;
 };
 
 /** The profile of a person. */

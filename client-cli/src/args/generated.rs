@@ -120,7 +120,10 @@ mod tests {
         let program = text("posthouse.1");
         for command in Cli::command().get_subcommands() {
             let name = command.get_name();
-            assert!(program.contains(&format!("posthouse\\-{name}(1)")), "{program} does not name {name}");
+            assert!(
+                program.contains(&format!("posthouse-{name}(1)").replace('-', "\\-")),
+                "{program} does not name {name}"
+            );
             let page = text(&format!("posthouse-{name}.1"));
             assert!(page.contains("Examples:"), "the page of {name} has no examples");
         }
