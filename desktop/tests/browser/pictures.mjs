@@ -86,7 +86,10 @@ await play(async (cast) => {
     await friend.sees('Who waters');
   }
   await bob.say('I can do it in the evening.');
-  await carol.say('@alice@a.localhost I can do Wednesday, and the link is https://a.example/plan');
+  await carol.page
+    .getByLabel('Write a message')
+    .fill('@alice@a.localhost I can do *Wednesday*: https://a.example/plan');
+  await carol.page.keyboard.press('Enter');
   await alice.sees('Wednesday');
   await alice.page.getByRole('button', {name: 'Add files or a poll'}).click();
   await alice.page.getByRole('menuitem', {name: 'Poll'}).click();
