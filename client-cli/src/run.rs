@@ -47,7 +47,7 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
     let stop = on_signal()?;
     match command {
         // These end in their own way when they are stopped.
-        Command::Vault(Request::History(HistoryCommand::Listen)) => {
+        Command::Vault(Request::History(HistoryCommand::Listen { .. })) => {
             listen::run(&global, &profile, output, stop).await
         }
         Command::Chat(args) => chat::run(args, &global, &profile, output, stop).await,
@@ -120,9 +120,11 @@ async fn dispatch(
         Request::Message(MessageCommand::Send { ref files, .. }) if !files.is_empty() => {
             send::run_files(request, global, profile, output).await
         }
-        Request::Message(MessageCommand::Send { to, text, lines, is_literal, .. }) => {
+        Request::Message(MessageCommand::Send {
+            to, text, lines, is_literal, reply_to, no_preview, ..
+        }) => {
             let text = text.unwrap_or_default();
-            let typed = TypedText { text: &text, is_literal, lines };
+            let typed = TypedText { text: &text, is_literal, lines, reply_to, no_preview };
             send::run(&to, typed, global, profile, output).await
         }
         Request::History(HistoryCommand::Export { file: Some(ref mut name), .. }) => {
@@ -131,9 +133,9 @@ async fn dispatch(
             *name = path.display().to_string().into();
             export::run(request, &path, global, profile, output).await
         }
-        Request::History(HistoryCommand::History { .. } | HistoryCommand::Search { .. }) => {
-            read_messages(request, global, profile, output).await
-        }
+        Request::History(
+            HistoryCommand::History { .. } | HistoryCommand::Thread { .. } | HistoryCommand::Search { .. },
+        ) => read_messages(request, global, profile, output).await,
         Request::Device(DeviceCommand::Link { code }) => {
             devices::link_other(code, global, profile, output).await
         }
@@ -157,7 +159,8 @@ async fn read_messages(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    let is_history = matches!(request, Request::History(HistoryCommand::History { .. }));
+    let is_history =
+        matches!(request, Request::History(HistoryCommand::History { .. } | HistoryCommand::Thread { .. }));
     let mut limit = None;
     if let Request::History(HistoryCommand::History { limit: wanted, .. }) = &mut request
         && output.is_on_screen()

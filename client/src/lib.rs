@@ -48,6 +48,7 @@ mod files;
 mod former_names;
 mod history;
 mod identity;
+mod link_preview;
 mod model;
 mod profile;
 mod rooms;
@@ -59,14 +60,16 @@ mod vault;
 
 pub use backup::{BackupFiles, Contents, Report};
 pub use client::{
-    AbuseReport, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson, Picture, Recovered,
-    Recovery, Registered, StoredFiles,
+    AbuseReport, ChatChanges, Client, ConversationFlag, CreatedRoom, FileToSend, NewDevice, NewPerson,
+    Picture, Recovered, Recovery, Registered, StoredFiles,
 };
+pub use client::{BadPoll, NewMessage, QueuedMessage};
 pub use enrol::recovery::OldDevices;
 pub use error::device::DeviceFault;
 pub use error::file::FileFault;
 pub use error::history::{BadLine, HistoryError};
 pub use error::message::MarkFault;
+pub use error::preview::PreviewError;
 pub use error::room::RoomFault;
 pub use error::{Category, ClientError, VaultError};
 pub use files::{SaveTo, profile_picture};
@@ -76,14 +79,17 @@ pub use history::import::Imported;
 pub use history::search::{Found, Search};
 pub use model::address::{address, new_address};
 pub use model::broadcast_list::{BroadcastList, ListFault};
+pub use model::chat::{ChangedChats, ChatRoom, UnsentInChat};
 pub use model::device::{AddedDevices, Device, RevokedDevice};
 pub use model::event::{
     Event, HistoryProgress, MessageUpdate, MessageUpdateKind, Notice, SyncReport, UnsentMessage, Until,
 };
 pub use model::file::{Attachment, size_in_words};
 pub use model::invite_link::{Applicant, Join, JoinState, LinkFault, LinkTerms, RoomLink};
+pub use model::link_preview::LinkPreview;
 pub use model::message::Conversation;
 pub use model::message::Direction;
+pub use model::message::Mention;
 pub use model::message::Message;
 pub use model::message::MessageState;
 pub use model::message::Page;
@@ -114,6 +120,7 @@ pub use posthouse_media::Treatment;
 pub use profile::{Profile, Unlock};
 pub use text::encoding::{NotText, decoded, is_utf16};
 pub use text::folding::{folded, folded_name};
+pub use text::mention::mentions_in;
 pub use text::printable::{legible, legible_line};
 pub use text::recovery_words::recovery_words;
 

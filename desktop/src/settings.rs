@@ -7,6 +7,7 @@ use parking_lot::Mutex;
 use posthouse_client::Profile;
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::emoji_choices::EmojiChoices;
 use crate::instance::{folder, write_private};
 
 /// What a notification shows.
@@ -40,10 +41,14 @@ pub(crate) struct SettingValues {
     pub(crate) autostart: bool,
     /// Minutes without a look at the window after which the vault is closed; 0: never.
     pub(crate) lock_after: u64,
+    /// Speed of voice messages, percent.
+    pub(crate) voice_speed: u16,
     /// Texts of notifications and of the tray, in the language of the page.
     pub(crate) texts: Texts,
     /// The last backup: the file, and when it was written.
     pub(crate) backup: Option<LastBackup>,
+    /// Recent emoji, and the skin tone.
+    pub(crate) emoji: EmojiChoices,
 }
 
 /// Settings to change. The others stay as they are.
@@ -62,6 +67,8 @@ pub(crate) struct SettingChanges {
     pub(crate) autostart: Option<bool>,
     /// Minutes without a look at the window after which the vault is closed; 0: never.
     lock_after: Option<u64>,
+    /// Speed of voice messages, percent.
+    voice_speed: Option<u16>,
     /// Texts of notifications and of the tray, in the language of the page.
     texts: Option<Texts>,
 }
@@ -84,6 +91,7 @@ impl SettingChanges {
         set(&mut values.notifications, self.notifications);
         set(&mut values.autostart, self.autostart);
         set(&mut values.lock_after, self.lock_after);
+        set(&mut values.voice_speed, self.voice_speed);
         set(&mut values.texts, self.texts);
     }
 }
@@ -96,6 +104,10 @@ pub(crate) struct Texts {
     pub(crate) message: String,
     /// Follows the name of a stranger in a notification.
     pub(crate) request: String,
+    /// Follows the name of somebody who asks to join a group.
+    pub(crate) applicant: String,
+    /// Follows the name of a chat in which a message has failed.
+    pub(crate) failed: String,
     /// The item of the tray that opens the window.
     pub(crate) open: String,
     /// The item of the tray that ends the program.
@@ -107,6 +119,8 @@ impl Default for Texts {
         Self {
             message: "New message".into(),
             request: "wants to write to you".into(),
+            applicant: "wants to join".into(),
+            failed: "A message was not sent".into(),
             open: "Open".into(),
             quit: "Quit".into(),
         }
@@ -116,7 +130,7 @@ impl Default for Texts {
 /// A backup that was written.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastBackup {
-    /// The path of its file.
+    /// The path of its file, or only the name if the browser has saved it.
     pub(crate) file: String,
     /// Milliseconds since 1970.
     pub(crate) written: u64,
@@ -131,8 +145,10 @@ impl Default for SettingValues {
             notifications: Notifications::default(),
             autostart: false,
             lock_after: 0,
+            voice_speed: 100,
             texts: Texts::default(),
             backup: None,
+            emoji: EmojiChoices::default(),
         }
     }
 }

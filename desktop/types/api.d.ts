@@ -35,10 +35,17 @@ export interface Methods {
       name?: string | null;
       /** The name of each file for the others, in the same order. */
       names?: string[] | null;
+      /** Makes no preview of a link, even if `privacy` has switched previews on. */
+      no_preview?: boolean | null;
       /** Asks the others' clients to delete the files after they were opened. Nobody can enforce this. */
       once?: boolean | null;
       /** Changes nothing, so that also the metadata is sent, such as the place where a picture was taken. */
       original?: boolean | null;
+      /**
+       * Sends it as a reply to this message of the same conversation: its number in `history`, which is `local` in
+       * JSON.
+       */
+      reply_to?: number | null;
       /** Texts, each a message of its own, sent in this order. With files, the first one is their caption. */
       texts?: string[] | null;
       /** Sends a recording as a voice message. */
@@ -48,6 +55,23 @@ export interface Methods {
     };
     result: {
       sent: Lines['sent'][];
+      more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /**
+   * Returns the preview of the first link in a text, if `privacy` has switched previews on and the page has one.
+   * The next `send` with that link uses it.
+   */
+  preview: {
+    params: {
+      /** The text. */
+      text: string;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      previews: Lines['link-preview'][];
       more: boolean;
       warnings: Warning[];
     };
@@ -110,8 +134,13 @@ export interface Methods {
     params: {
       /** The message: its number in `history`, which is `local` in JSON. */
       message: number;
-      /** The reply. */
-      text: string;
+      /**
+       * Files that belong to the reply. On the command line, each has a --file of its own. `send` has more options
+       * for them.
+       */
+      files?: string[] | null;
+      /** The reply. With files, it is their caption. */
+      text?: string | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
     };
@@ -237,7 +266,9 @@ export interface Methods {
       /** The poll: its number in `history`, which is `local` in JSON. */
       message: number;
       /** The number of the answer. */
-      option: number;
+      option?: number | null;
+      /** Removes your vote. */
+      take_back?: boolean | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
     };
@@ -275,7 +306,7 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Lists the rooms, the last used first. */
+  /** Lists the rooms: pinned ones first, then the last used. */
   rooms: {
     params: {
       /** Shows what the vault holds without asking the relay first. */
@@ -291,7 +322,7 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Lists the chats as a client shows them: groups, and one chat for all direct rooms with a person. */
+  /** Lists the chats: groups, people, your notes, and what waits for you in each. */
   chats: {
     params: {
       /** Shows what the vault holds without asking the relay first. */
@@ -340,6 +371,20 @@ export interface Methods {
     };
     result: {
       messages: (Lines['message'] | Lines['preview'])[];
+      more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /** Shows the thread of a message: its first message and all replies, also those to replies. */
+  thread: {
+    params: {
+      /** Any message of the thread: its number in `history`, which is `local` in JSON. */
+      message: number;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      messages: Lines['message'][];
       more: boolean;
       warnings: Warning[];
     };
@@ -458,6 +503,8 @@ export interface Methods {
     params: {
       /** The conversation: a person, or a room (name, id, or the beginning of the id). */
       with: string;
+      /** The message that the draft answers: its number in `history`. A text without it answers none. */
+      reply_to?: number | null;
       /** The draft. An empty text deletes it; without a text it is shown. */
       text?: string | null;
       /** How long to try to reach the relay, milliseconds. */
@@ -478,6 +525,20 @@ export interface Methods {
       timeout_ms?: number | null;
     };
     result: (Lines['room'] | object) & {
+      warnings: Warning[];
+    };
+  };
+  /** Pins a chat to the top of the list. */
+  pin_chat: {
+    params: {
+      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      with: string;
+      /** Removes the pin. */
+      off?: boolean | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: (Lines['chat'] | object) & {
       warnings: Warning[];
     };
   };
@@ -509,6 +570,32 @@ export interface Methods {
       warnings: Warning[];
     };
   };
+  /** Deletes all messages and files of a chat, on all your devices. */
+  clear: {
+    params: {
+      /** The conversation: a person, or a room (name, id, or the beginning of the id). */
+      with: string;
+      /** Also removes it from the list, until its next message. A group must be left first. */
+      remove?: boolean | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['cleared'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Asks whether an address exists. Its owner is not notified. */
+  lookup: {
+    params: {
+      /** The address. */
+      alias: Alias;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['lookup'] & {
+      warnings: Warning[];
+    };
+  };
   /** Shows or sets after how many days a conversation's messages are deleted from this vault. */
   retention: {
     params: {
@@ -528,6 +615,11 @@ export interface Methods {
     params: {
       /** Whether contacts see when you were connected last. */
       last_seen?: boolean | null;
+      /**
+       * Whether links that you send get a preview. Your device then loads their pages, whose servers see its
+       * address.
+       */
+      link_previews?: boolean | null;
       /** Whether others see which messages you have received and read. */
       receipts?: boolean | null;
       /** First removes the settings of the conversation, so that the general ones apply. */
@@ -1444,7 +1536,7 @@ export interface Methods {
     };
     result: Empty;
   };
-  /** Interrupts the running requests, and closes the vault. */
+  /** Interrupts the running requests, and closes the vault, also in the phase `words`. */
   'setup.lock': {
     params: Record<string, never>;
     result: Empty;
@@ -1509,6 +1601,8 @@ export interface Methods {
       autostart?: boolean | null;
       /** Minutes without a look at the window after which the vault is closed; 0: never. */
       lock_after?: number | null;
+      /** Speed of voice messages, percent. */
+      voice_speed?: number | null;
       /** Texts of notifications and of the tray, in the language of the page. */
       texts?: Texts | null;
     };
@@ -1529,21 +1623,17 @@ export interface Methods {
   };
   /** Sends uploads as one message, and deletes them. The other parameters are those of `send`. */
   'desktop.send_files': {
-    params: {
+    params: FileOptions & {
       /** The recipient. */
       to: string;
       /** The ids of the uploads. */
       uploads: string[];
       /** The caption. */
       text?: string;
+      /** The message that this one answers. */
+      reply_to?: number | null;
       /** Sends the file as a voice message. */
       voice?: boolean;
-      /** Sends pictures as files, in their full size. */
-      as_file?: boolean;
-      /** Sends the files unchanged, with their metadata. */
-      original?: boolean;
-      /** The files can be viewed only once. */
-      once?: boolean;
     };
     result: {
       sent: Lines['sent'][];
@@ -1559,10 +1649,58 @@ export interface Methods {
     };
     result: Empty;
   };
+  /** Returns the uploads that belong to drafts. */
+  'desktop.draft_files': {
+    params: Record<string, never>;
+    result: DraftFiles;
+  };
+  /** Notes how the uploads in the draft of a chat are to be sent. */
+  'desktop.draft_options': {
+    params: FileOptions & {
+      /** The key of the chat. */
+      chat: string;
+    };
+    result: Empty;
+  };
+  /** Returns all emoji, or searches them. */
+  'desktop.emoji': {
+    params: {
+      /** The language of names and keywords, such as `de`. */
+      language: string;
+      /** Words to search for. Without them, all emoji are returned in the order of Unicode. */
+      query?: string | null;
+      /** Maximum number of emoji. */
+      limit?: number | null;
+    };
+    result: EmojiList;
+  };
+  /** Remembers an emoji or a skin tone. */
+  'desktop.choose_emoji': {
+    params: {
+      /** An emoji that was just used. */
+      used?: string | null;
+      /** From 1, light, to 5, dark; 0: none. */
+      skin_tone?: number | null;
+    };
+    result: EmojiChoices;
+  };
   /** Writes a backup into the folder for documents, and checks it. */
   'desktop.backup': {
     params: Record<string, never>;
     result: VerifiedBackup;
+  };
+  /** Writes a backup and checks it. The page fetches it once, at `/files/FILES/backup`. `file` is a name for it. */
+  'desktop.prepare_backup': {
+    params: Record<string, never>;
+    result: VerifiedBackup;
+  };
+  /** Notes that the page has saved the prepared backup, and returns the settings. */
+  'desktop.backup_saved': {
+    params: {
+      /** The name under which it was saved. */
+      file: string;
+    };
+    result: SettingValues;
   };
   /** Derives the key for backups from the 24 words in `text`, after `no-backup-key`. */
   'desktop.learn_words': {
@@ -1582,6 +1720,44 @@ export interface Methods {
   };
   /** Ends the program. */
   'desktop.quit': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Returns the accounts of the window. */
+  'desktop.accounts': {
+    params: Record<string, never>;
+    result: AccountSummaries;
+  };
+  /** Returns the profiles of this machine that have an account, and are not in the window. */
+  'desktop.other_profiles': {
+    params: Record<string, never>;
+    result: OtherProfiles;
+  };
+  /** Adds an account to the window, also for the next start. */
+  'desktop.add_account': {
+    params: {
+      /** A profile that has an account. Without it, an empty profile is added, whose phase is `new`. */
+      profile?: string | null;
+      /** For an empty profile: the profile that leaves the window when the new one is open. */
+      replaces?: string | null;
+    };
+    result: AccountSummary;
+  };
+  /** Closes an account, and takes it out of the window. Its vault stays, unless its first run has never succeeded. */
+  'desktop.remove_account': {
+    params: {
+      /** The name of its profile. */
+      profile: string;
+    };
+    result: Empty;
+  };
+  /** Calls `setup.lock` for each account. */
+  'desktop.lock_all': {
+    params: Record<string, never>;
+    result: Empty;
+  };
+  /** Ends the program, or fails with `unsent-files` if a draft of any account has files. */
+  'desktop.try_quit': {
     params: Record<string, never>;
     result: Empty;
   };
@@ -1689,6 +1865,8 @@ export interface Events {
   presence: Lines['presence'];
   /** A room was created or joined, or its members changed. */
   'room-changed': Lines['room-changed'];
+  /** Another device or a command has changed entries of the list of chats. */
+  'chats-changed': Lines['chats-changed'];
   /** A requested change of a room was done or refused, or waits for another reason than before. */
   change: Lines['change'];
   /** Somebody asks to be let into a room by an invite link. */
@@ -1712,6 +1890,10 @@ export interface Events {
   /** A new window takes the place of this one, which has to close itself. */
   'close-window': {
     type: 'close-window';
+  };
+  /** The result of `desktop.accounts` has changed. */
+  'accounts-changed': {
+    type: 'accounts-changed';
   };
 }
 
@@ -1765,8 +1947,8 @@ export interface Lines {
     type: 'sent';
   } & SentLine;
   /**
-   * A message. Printed by `history`, `inbox`, `search`, `star` and `listen`. One that could not be decrypted is
-   * printed again with the same `local` when it arrives again.
+   * A message. Printed by `history`, `thread`, `inbox`, `search`, `star` and `listen`. One that could not be
+   * decrypted is printed again with the same `local` when it arrives again.
    */
   message: {
     type: 'message';
@@ -1789,6 +1971,10 @@ export interface Lines {
   picture: {
     type: 'picture';
   } & PictureLine;
+  /** The preview of a link. Returned by the method `preview`. */
+  'link-preview': {
+    type: 'link-preview';
+  } & LinkPreview;
   /** A part of a file. Returned by the method `read_file`. */
   'file-part': {
     type: 'file-part';
@@ -1828,6 +2014,28 @@ export interface Lines {
     with: string;
     /** The text, if there is one. */
     text: string | null;
+    /** The `local` of the message that it answers. */
+    reply_to?: number;
+  };
+  /** The messages of a chat were deleted. Printed by `clear`. */
+  cleared: {
+    type: 'cleared';
+    /** The conversation, as the command named it. */
+    with: string;
+    /** Number of deleted messages. */
+    messages: number;
+    /** Whether the chat was also removed from the list. */
+    removed: boolean;
+  };
+  /** Whether an address exists. Printed by `lookup`. */
+  lookup: {
+    type: 'lookup';
+    /** The address. */
+    alias: Alias;
+    /** Whether somebody has it. */
+    exists: boolean;
+    /** Their account. */
+    account: AccountId | null;
   };
   /** A person, with the name and note that this account gave them. Printed by `contact`. */
   person: {
@@ -1845,10 +2053,21 @@ export interface Lines {
   room: {
     type: 'room';
   } & RoomSummary;
-  /** An entry of the list of chats. Returned by the method `chats`. */
+  /** An entry of the list of chats. Printed by `chats` and `pin-chat`. */
   chat: {
     type: 'chat';
   } & Chat;
+  /**
+   * Entries of the list of chats have changed, on another device or by any command. A message that arrives is
+   * reported as `message` instead. Printed by `listen`.
+   */
+  'chats-changed': {
+    type: 'chats-changed';
+    /** The `key` of each chat to read again, with `chats` and `only`. If it is empty, read the whole list again. */
+    chats: string[];
+    /** The `key` of each chat that has lost messages. Read its history again. */
+    erased: string[];
+  };
   /** A new room. Printed by `room create`. */
   'room-created': {
     type: 'room-created';
@@ -2092,6 +2311,29 @@ export interface AccountStatus {
   why: ClosedReason | null;
 }
 
+export interface AccountSummaries {
+  /** In the order in which they were added. */
+  accounts: AccountSummary[];
+}
+
+/** An account of the window. */
+export interface AccountSummary {
+  /** The name of its profile. */
+  profile: string;
+  /** `new` until its first run is finished, then `open` or `locked`. */
+  phase: Phase;
+  /** Its address, if the vault was ever open in this window. */
+  address: string | null;
+  /** The person's name, while the vault is open. */
+  name: string | null;
+  /** The small picture as base64url, while the vault is open. */
+  picture: string | null;
+  /** Number of requests, and of chats that wait for the person. */
+  unread: number;
+  /** The profile that leaves the window when this new one is open. */
+  replaces: string | null;
+}
+
 /** An address, such as `alice@a.example`. */
 export type Alias = string;
 
@@ -2174,6 +2416,31 @@ export type BackupLine = Report & {
 /** Bytes, as base64url without padding. */
 export type Base64 = string;
 
+/** One or more whole lines of a formatted text. Blocks do not nest. */
+export interface Block {
+  /** What it is. */
+  kind: BlockKind;
+  /** Number of quotes that it is in. */
+  quote: number;
+  /** Number of lists that it is in: 1 for an item of the outermost list, 0 for all that is no item. */
+  level: number;
+  /** What stands before an item: `•`, or its number as typed, such as `3.`. */
+  marker?: string;
+  /** The language that the author named for a block of code. */
+  language?: string;
+  /** Its text. A paragraph without spans is an empty line. */
+  spans: Span[];
+}
+
+/** Kind of a block. */
+export type BlockKind =
+  /** Ordinary lines. */
+  | 'paragraph'
+  /** Code, in one span. */
+  | 'code'
+  /** An item of a list. */
+  | 'item';
+
 /** People who get the same message, each in a direct chat. */
 export interface BroadcastList {
   /** Name of the list, known to this account's devices only. */
@@ -2205,13 +2472,13 @@ export type ChangeStatus = RoomChange & {
   reason: string | null;
 };
 
-/** A group, or all direct rooms with one person. */
+/** A group, all direct rooms with one person, or the notes to self. */
 export interface Chat {
   /** Identifies it. Methods take it as `with` and `to`. */
   key: Conversation;
   /**
-   * Sort key: the list is in ascending order of these strings. The last used chat is first, archived ones are last.
-   * Chats without messages have equal keys, and keep their order.
+   * Sort key: the list is in ascending order of these strings. Pinned chats are first and archived ones last;
+   * within each part the last used one is first. Chats without messages have equal keys, and keep their order.
    */
   order: string;
   /** What it is called; `null` for a group without a name. */
@@ -2228,7 +2495,7 @@ export interface Chat {
   state: RoomState;
   /** Reason of the state. */
   reason: string | null;
-  /** Actions on its messages that its state rules out. */
+  /** Actions on its messages that its state, its rules or the user's role rule out. */
   disabled: MessageAction[];
   /** Number of members. */
   members: number;
@@ -2236,16 +2503,42 @@ export interface Chat {
   unread: number;
   /** Whether it was marked as unread. */
   marked_unread: boolean;
-  /** The last message. */
+  /** The last message, also if it waits to be sent or has failed. */
   last: MessageView | null;
   /** Time at which the other person of a direct chat was connected last. */
   last_seen: Millis | null;
-  /** Time until which it is muted. */
+  /** Time until which it is muted; `null` if that is over. */
   muted_until: Millis | null;
   /** Whether it is archived. */
   archived: boolean;
   /** The unfinished text, or an empty one. */
   draft: string;
+  /** The `local` of the message that the draft answers. */
+  draft_reply_to?: number;
+  /**
+   * Whether it belongs in the list. `chats` with `only` also returns the chat with a person that was removed, or
+   * has not begun.
+   */
+  listed: boolean;
+  /** Whether it is pinned to the top of the list. */
+  pinned: boolean;
+  /** Whether these are the notes to self. Their `key` is the own alias. */
+  is_self: boolean;
+  /** The user's role in a group: `member`, `admin` or `owner`. */
+  role?: GroupRole;
+  /**
+   * Whether the user can send a message. Not to a person who is blocked or deleted, not in a group that is over,
+   * and not where the rules need a higher role.
+   */
+  may_write: boolean;
+  /** Number of unread messages that mention the user. They count even if the chat is muted. */
+  mentions: number;
+  /** Number of people who wait for the user to let them in. Only the device that made the invite link has them. */
+  applicants: number;
+  /** Number of own messages that have failed. */
+  failed: number;
+  /** Whether the other person has neither accepted nor answered the first message, as far as this device knows. */
+  awaits_acceptance: boolean;
 }
 
 /** Why a vault is closed. */
@@ -2366,6 +2659,61 @@ export type Direction =
 /** Domain of a relay, such as `a.example`. */
 export type Domain = string;
 
+export interface DraftFiles {
+  /** The files, oldest first. */
+  files: Upload[];
+}
+
+/** An emoji with its name in a language. */
+export interface Emoji {
+  /** The emoji itself, without a skin tone. */
+  emoji: string;
+  /** Its name, such as "red heart". */
+  name: string;
+  /** Its short names, such as `heart`. They are the same in all languages. */
+  short_names: string[];
+  /** Where a picker lists it. */
+  category: EmojiCategory;
+  /** The version of Unicode Emoji that has added it, times ten. Older fonts cannot draw it. */
+  version: number;
+  /** The emoji in the five skin tones from light to dark, if it has them. */
+  skin_tones: string[];
+}
+
+/** A category of emoji. */
+export type EmojiCategory =
+  /** Smileys and emotion. */
+  | 'smileys'
+  /** People and body. */
+  | 'people'
+  /** Animals and nature. */
+  | 'nature'
+  /** Food and drink. */
+  | 'food'
+  /** Travel and places. */
+  | 'travel'
+  /** Activities. */
+  | 'activities'
+  /** Objects. */
+  | 'objects'
+  /** Symbols. */
+  | 'symbols'
+  /** Flags. */
+  | 'flags';
+
+/** What the user has chosen in the emoji picker. */
+export interface EmojiChoices {
+  /** The emoji that were used last, newest first. */
+  recent: string[];
+  /** From 1, light, to 5, dark; 0: none. */
+  skin_tone: number;
+}
+
+export interface EmojiList {
+  /** The emoji. The best match is the first. */
+  emoji: Emoji[];
+}
+
 /** An object without fields. */
 export type Empty = Record<string, never>;
 
@@ -2386,6 +2734,16 @@ export interface Enrolled {
 /** Number of the last change of a room's members or keys. */
 export type Epoch = number;
 
+/** How the files of a message are sent. */
+export interface FileOptions {
+  /** Sends pictures as files, in their full size. */
+  as_file?: boolean;
+  /** Sends the files unchanged, with their metadata. */
+  original?: boolean;
+  /** The files can be viewed only once. */
+  once?: boolean;
+}
+
 /** A part of a file. */
 export interface FilePartLine {
   /** The `local` of the message. */
@@ -2403,6 +2761,15 @@ export interface FilePartLine {
   /** The content from `offset` on. Empty at the end of the file. */
   bytes: Base64;
 }
+
+/** A role in a group. */
+export type GroupRole =
+  /** An ordinary member. */
+  | 'member'
+  /** May remove people, and delete the messages of others. */
+  | 'admin'
+  /** May also change roles. */
+  | 'owner';
 
 /** Progress of a history transfer between two devices of the account. */
 export interface HistoryProgress {
@@ -2476,7 +2843,7 @@ export type Kind =
 
 /** A backup that was written. */
 export interface LastBackup {
-  /** The path of its file. */
+  /** The path of its file, or only the name if the browser has saved it. */
   file: string;
   /** Milliseconds since 1970. */
   written: number;
@@ -2495,6 +2862,21 @@ export interface LinkOpened {
   opened: boolean;
 }
 
+/**
+ * What the sender's device has found behind a link. The sender may have made it up: show it only if the text has a
+ * link to its `url`, and with its host.
+ */
+export interface LinkPreview {
+  /** The target of a link in the text. */
+  url: string;
+  /** The title of the page. */
+  title: string;
+  /** Its description. */
+  description?: string;
+  /** A small JPEG picture. */
+  picture?: Base64;
+}
+
 /** An event of the protocol. */
 export interface ListedEvent {
   type: string;
@@ -2505,6 +2887,18 @@ export interface ListedEvent {
 export interface Listing {
   methods: Method[];
   events: ListedEvent[];
+}
+
+/** A person whom a text mentions. */
+export interface Mention {
+  /** The word in the text, in lower case: `@bob`, or `@bob@b.example`. */
+  text: string;
+  /** Their account. */
+  account: AccountId;
+  /** Their alias. */
+  alias: Alias;
+  /** Whether it is this account. */
+  own: boolean;
 }
 
 /** An entry in the history of a conversation. */
@@ -2585,6 +2979,25 @@ export interface Message {
   timer: number | null;
   /** Time at which it disappears, once that is known. */
   expires: Millis | null;
+  /** Whether it was sent as a poll. Then its text is a question, with a numbered answer on each line below it. */
+  is_poll?: boolean;
+  /** Number of messages that reply to it directly. */
+  replies: number;
+  /** Stable code of `reason`, if it has failed. Absent if an earlier version or an import has stored the failure. */
+  failure?: string;
+  /** The preview of a link in its text. */
+  preview?: LinkPreview;
+  /** Whether its view-once files were opened. They are gone then, and so is its text. */
+  opened?: boolean;
+  /** The known people whom its text or its quote mentions with `@`. */
+  mentions?: Mention[];
+  /**
+   * Display names of the people in its event, quote, reactions, votes and mentions, by account. A person whose
+   * address is not known yet has none: call them "somebody".
+   */
+  names: Record<AccountId, ShownName>;
+  /** In the result of a search: the name of the file by which it was found, if its text alone does not match. */
+  matched_file?: string;
 }
 
 /** An action on a message. The rules of a group may still refuse it. */
@@ -2620,7 +3033,7 @@ export type MessageAction =
 export type MessageContent =
   /** Its `text`, and its `files` if it has any. */
   | 'text'
-  /** Its `files`, which have no caption. */
+  /** Its `files`, which have no caption. If it is `opened`, a note that they are gone. */
   | 'files'
   /** Its `poll`. */
   | 'poll'
@@ -2711,6 +3124,15 @@ export type MessageView = Message & {
   time: Millis;
   /** What it shows. */
   content: MessageContent;
+  /** Its `text` with formatting, links and mentions. Absent if it has none: then show `text`. */
+  blocks?: Block[];
+  /**
+   * Its `text` for rows and notifications: without markup, with names for mentions, and with spoilers masked.
+   * Absent if that is `text`.
+   */
+  plain?: string;
+  /** The same as `plain`, for the quoted text in `answers`. */
+  quote_plain?: string;
   /** Question, answers and votes, if `content` is `poll`. */
   poll: Poll | null;
   /** The reactions by kind, without the votes of a poll. */
@@ -2735,6 +3157,12 @@ export interface Method {
 
 /** A time, milliseconds since 1970. */
 export type Millis = number;
+
+/** A person with the name to show. */
+export type NamedPerson = PeerRef & {
+  /** Their name; `null` while this device knows neither a name nor the address. */
+  shown: ShownName | null;
+};
 
 /** Information or a warning for the user. */
 export interface Notice {
@@ -2762,6 +3190,11 @@ export type Notifications =
 export interface NumberToCompare {
   /** Six digits, which the other device shows too. */
   number: string;
+}
+
+export interface OtherProfiles {
+  /** Their names, in the order of the alphabet. */
+  profiles: string[];
 }
 
 /** A parameter. */
@@ -2898,6 +3331,8 @@ export interface Privacy {
 export type PrivacyLine = Privacy & {
   /** The conversation, as the command named it; `null` for the general settings. */
   with: string | null;
+  /** Whether links that the user sends get a preview. It is the same in all conversations. */
+  link_previews: boolean;
 };
 
 /** The profile of a person. */
@@ -3253,6 +3688,10 @@ export type RoomDetails = RoomSummary & {
   people: RoomMember[];
   /** Changes that wait, oldest first. */
   changes: ChangeStatus[];
+  /** The banned people of `rules`, with their names. */
+  banned: NamedPerson[];
+  /** The people who wait for this device to let them in, in the order in which they asked. */
+  applicants: NamedPerson[];
 };
 
 /** Event in a room, as it is stored in the history. */
@@ -3569,10 +4008,14 @@ export interface SettingValues {
   autostart: boolean;
   /** Minutes without a look at the window after which the vault is closed; 0: never. */
   lock_after: number;
+  /** Speed of voice messages, percent. */
+  voice_speed: number;
   /** Texts of notifications and of the tray, in the language of the page. */
   texts: Texts;
   /** The last backup: the file, and when it was written. */
   backup: LastBackup | null;
+  /** Recent emoji, and the skin tone. */
+  emoji: EmojiChoices;
 }
 
 /** Display name of a person. */
@@ -3604,6 +4047,39 @@ export interface SignInStatus {
   signed_in: boolean;
 }
 
+/** A piece of text in one style. */
+export interface Span {
+  /** The text to show. A line break is a line feed. */
+  text: string;
+  /** Whether it is bold. */
+  bold?: boolean;
+  /** Whether it is italic. */
+  italic?: boolean;
+  /** Whether it is struck through. */
+  struck?: boolean;
+  /** Whether it is code within a line. */
+  code?: boolean;
+  /** Whether it is hidden until the reader asks for it. */
+  spoiler?: boolean;
+  /**
+   * Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:join/` link. If `text` does not say so,
+   * the next span does.
+   */
+  link?: string;
+  /** The person whom it mentions. Then `text` is `@` and their name. */
+  mention?: SpanMention;
+}
+
+/** A person whom a span mentions. */
+export interface SpanMention {
+  /** Their address. */
+  alias: Alias;
+  /** Their name. */
+  name: ShownName;
+  /** Whether it is this account. */
+  own: boolean;
+}
+
 /** The last event of an `rpc` that ends with an error. */
 export interface Stopped {
   type: 'stopped';
@@ -3628,6 +4104,10 @@ export interface Texts {
   message: string;
   /** Follows the name of a stranger in a notification. */
   request: string;
+  /** Follows the name of somebody who asks to join a group. */
+  applicant: string;
+  /** Follows the name of a chat in which a message has failed. */
+  failed: string;
   /** The item of the tray that opens the window. */
   open: string;
   /** The item of the tray that ends the program. */
@@ -3673,6 +4153,28 @@ export interface TypingUpdate {
   typing: boolean;
   /** Validity of this state unless it is repeated, milliseconds. */
   for_ms: number;
+}
+
+/** A file of a page. */
+export type Upload = UploadLabel & {
+  /** The id by which methods take it. */
+  id: string;
+  /** Its length, bytes. */
+  size: number;
+  /** What `desktop.draft_options` has set. */
+  options: FileOptions;
+};
+
+/** What a page says about a file. */
+export interface UploadLabel {
+  /** The name of the file. */
+  name: string;
+  /** Its media type, as the browser knows it. */
+  media_type: string;
+  /** The key of the chat to whose draft it belongs. */
+  chat: string | null;
+  /** Whether the page has recorded it. */
+  is_recording: boolean;
 }
 
 /** The object `backup` of `posthouse backup verify`. */

@@ -28,12 +28,12 @@ const TOPICS: &[Topic] = &[
     },
     Topic {
         title: "Read messages",
-        commands: &["inbox", "listen", "history", "search", "open", "save"],
+        commands: &["inbox", "listen", "history", "thread", "search", "open", "save"],
         family: Some(HistoryCommand::has_subcommand),
     },
     Topic {
         title: "Chats and groups",
-        commands: &["rooms", "room", "list"],
+        commands: &["chats", "rooms", "room", "list"],
         family: Some(ConversationCommand::has_subcommand),
     },
     Topic { title: "People", commands: &["contact"], family: Some(PersonCommand::has_subcommand) },

@@ -1,16 +1,16 @@
-//! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `archive`, `unread`, `retention`, `privacy`,
-//! `picture`.
+//! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `pin-chat`, `archive`, `unread`, `clear`,
+//! `lookup`, `retention`, `privacy`, `picture`.
 
-use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use posthouse_client::{Conversation, ConversationFlag, PrivacyChange, RoomSummary};
+use posthouse_client::{Conversation, ConversationFlag, NewMessage, PrivacyChange, RoomSummary, address};
+use posthouse_spec::Alias;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::values::{Retention, retention, switch};
-use super::{duration, files, picture};
+use super::values::{Retention, message_number, retention, switch};
+use super::{chats, duration, files, picture};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, PrivacyLine};
@@ -18,9 +18,6 @@ use crate::session::delivery::{OutgoingAction, send_and_report};
 use crate::session::recipient::Recipient;
 use crate::session::resolve;
 use crate::session::vault_session::{RequestOptions, VaultSession};
-
-/// Maximum number of answers of a poll.
-const MAX_ANSWERS: usize = 20;
 
 /// A command on one conversation.
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
@@ -84,6 +81,10 @@ A dishonest program may keep the message."
         /// The draft. An empty text deletes it; without a text it is shown.
         #[arg(allow_hyphen_values = true)]
         text: Option<String>,
+        /// The message that the draft answers: its number in `history`. A text without it answers none.
+        #[arg(long, value_name = "MESSAGE", value_parser = message_number)]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        reply_to: Option<u64>,
     },
     /// Stops showing a conversation's messages as they arrive.
     #[command(
@@ -98,6 +99,20 @@ A dishonest program may keep the message."
         /// A duration such as 8h or 1w, or `off`. Without it the conversation is muted until you end it.
         #[arg(value_name = "TIME|off")]
         until: Option<String>,
+    },
+    /// Pins a chat to the top of the list.
+    #[command(
+        after_help = "Examples:\n  posthouse pin-chat Garden\n  posthouse pin-chat me\n  posthouse pin-chat Garden --off"
+    )]
+    #[schema(title = "chat | nothing")]
+    PinChat {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// Removes the pin.
+        #[arg(long)]
+        #[serde(default)]
+        off: bool,
     },
     /// Archives a conversation: it is listed after the others.
     #[command(after_help = "Examples:\n  posthouse archive Garden\n  posthouse archive Garden --off")]
@@ -122,6 +137,31 @@ A dishonest program may keep the message."
         #[arg(long)]
         #[serde(default)]
         off: bool,
+    },
+    /// Deletes all messages and files of a chat, on all your devices.
+    #[command(
+        after_help = "Examples:\n  posthouse clear bob@b.example\n  posthouse clear bob@b.example --remove\n\n\
+Other people keep theirs. Messages that wait to be sent stay."
+    )]
+    #[schema(title = "cleared")]
+    Clear {
+        /// The conversation: a person, or a room (name, id, or the beginning of the id).
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: String,
+        /// Also removes it from the list, until its next message. A group must be left first.
+        #[arg(long)]
+        #[serde(default)]
+        remove: bool,
+    },
+    /// Asks whether an address exists. Its owner is not notified.
+    #[command(
+        after_help = "Examples:\n  posthouse lookup bob@b.example\n  posthouse --json lookup bob@b.example | jq .exists"
+    )]
+    #[schema(title = "lookup")]
+    Lookup {
+        /// The address.
+        #[arg(value_parser = address)]
+        alias: Alias,
     },
     /// Shows or sets after how many days a conversation's messages are deleted from this vault.
     #[command(
@@ -156,6 +196,10 @@ Each works both ways: if you switch it off, you do not see it of others either."
         /// Whether contacts see when you were connected last.
         #[arg(long, value_name = "on|off", value_parser = switch)]
         last_seen: Option<bool>,
+        /// Whether links that you send get a preview. Your device then loads their pages, whose servers see its address.
+        #[arg(long, value_name = "on|off", value_parser = switch, conflicts_with = "with")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        link_previews: Option<bool>,
         /// First removes the settings of the conversation, so that the general ones apply.
         #[arg(long)]
         #[serde(default)]
@@ -213,17 +257,18 @@ impl ConversationCommand {
                 Ok(())
             }
             Self::Poll { to, question, options: answers } => {
-                let text = poll(&question, &answers)?;
+                let poll = NewMessage::poll(&question, &answers);
+                let poll = poll.map_err(|why| Failure::usage("bad-poll", why.to_string()))?;
                 let to = Recipient::find(session, &to, options, output).await?;
-                send_and_report(session, to, &[OutgoingAction::Send(&text)], options, output).await
+                send_and_report(session, to, &[OutgoingAction::Send(&poll)], options, output).await
             }
             Self::Disappear { with, after } => disappear(session, with, after, options, output).await,
-            Self::Draft { with, text } => {
-                let conversation = resolve::conversation(session, &with, local, output).await?;
-                if let Some(text) = &text {
-                    client.set_draft(&conversation, text).await?;
-                }
-                output.line(Line::Draft { text: client.draft(&conversation).await?, with }).await
+            Self::Draft { with, text, reply_to } => draft(session, with, text, reply_to, local, output).await,
+            Self::PinChat { with, off } => pin_chat(session, &with, !off, local, output).await,
+            Self::Clear { with, remove } => chats::clear(session, with, remove, options, output).await,
+            Self::Lookup { alias } => {
+                let account = client.look_up(&alias).await?;
+                output.line(Line::Lookup { alias, exists: account.is_some(), account }).await
             }
             Self::Mute { with, until } => {
                 let time = until.as_deref().map(duration::seconds).transpose()?;
@@ -252,7 +297,10 @@ impl ConversationCommand {
                 let days = client.retention(&conversation).await?;
                 output.line(Line::Retention { with, days, deleted }).await
             }
-            Self::Privacy { with, receipts, typing, last_seen, reset } => {
+            Self::Privacy { with, receipts, typing, last_seen, link_previews, reset } => {
+                if let Some(on) = link_previews {
+                    client.set_link_previews(on).await?;
+                }
                 let change = PrivacyChange { receipts, typing, last_seen, reset };
                 let conversation = match &with {
                     Some(with) => Some(resolve::conversation(session, with, local, output).await?),
@@ -263,13 +311,52 @@ impl ConversationCommand {
                 } else {
                     client.set_privacy(conversation.as_ref(), &change).await?
                 };
-                output.line(Line::Privacy(PrivacyLine { with, privacy })).await
+                let link_previews = client.makes_link_previews().await?;
+                output.line(Line::Privacy(PrivacyLine { with, privacy, link_previews })).await
             }
             Self::Picture { with, to, offline } => {
                 session.refresh(options.offline(offline), output).await?;
                 Box::pin(picture::run(session, with.as_deref(), to, local, output)).await
             }
         }
+    }
+}
+
+/// Shows a draft, after replacing its text or the message that it answers.
+async fn draft(
+    session: &VaultSession,
+    with: String,
+    text: Option<String>,
+    reply_to: Option<u64>,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let client = session.client();
+    let conversation = resolve::conversation(session, &with, options, output).await?;
+    // The text comes first, so that it is kept if the message was deleted meanwhile.
+    if let Some(text) = &text {
+        client.set_draft(&conversation, text).await?;
+    }
+    if text.is_some() || reply_to.is_some() {
+        client.set_draft_reply(&conversation, reply_to).await?;
+    }
+    let text = client.draft(&conversation).await?;
+    let reply_to = client.draft_reply(&conversation).await?;
+    output.line(Line::Draft { with, text, reply_to }).await
+}
+
+async fn pin_chat(
+    session: &VaultSession,
+    with: &str,
+    is_on: bool,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let conversation = resolve::conversation(session, with, options, output).await?;
+    session.client().pin_chat(&conversation, is_on).await?;
+    match chats::entry(session.client(), &conversation).await? {
+        Some(chat) => output.line(Line::Chat(Box::new(chat))).await,
+        None => Ok(()),
     }
 }
 
@@ -311,32 +398,4 @@ async fn disappear(
         send_and_report(session, to, &[action], options, output).await?;
     }
     output.line(Line::Disappear { seconds: session.client().timer(&conversation).await?, with }).await
-}
-
-/// Returns a poll as text: every client shows it, and a vote is a reaction with the number of the answer.
-fn poll(question: &str, answers: &[String]) -> Result<String, Failure> {
-    let is_blank = question.trim().is_empty() || answers.iter().any(|answer| answer.trim().is_empty());
-    if is_blank || !(2..=MAX_ANSWERS).contains(&answers.len()) {
-        let message = format!("a poll has a question and 2 to {MAX_ANSWERS} answers, none of them empty");
-        return Err(Failure::usage("bad-poll", message));
-    }
-    let mut text = question.to_owned();
-    for (number, answer) in (1..).zip(answers) {
-        // Writing to a string cannot fail.
-        let _ = write!(text, "\n{number}. {answer}");
-    }
-    Ok(text)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_poll_is_a_text_that_people_can_read() {
-        let answers = ["Monday".to_owned(), "Tuesday".to_owned()];
-        assert_eq!(poll("When?", &answers).unwrap(), "When?\n1. Monday\n2. Tuesday");
-        assert_eq!(poll("When?", &answers[..1]).unwrap_err().code, "bad-poll");
-        assert_eq!(poll(" ", &answers).unwrap_err().code, "bad-poll");
-    }
 }

@@ -1,9 +1,9 @@
-//! Commands that read messages: `listen`, `inbox`, `rooms`, `chats`, `history`, `search`, `receipts`, `export`, `import`.
+//! Commands that read messages: `listen`, `inbox`, `rooms`, `chats`, `history`, `thread`, `search`, `receipts`, `export`, `import`.
 
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use posthouse_client::{Page, Search};
+use posthouse_client::{Message, Page, Search};
 use posthouse_spec::Millis;
 use posthouse_spec::client::http::Base64;
 use serde::{Deserialize, Serialize};
@@ -28,7 +28,12 @@ pub enum HistoryCommand {
     #[command(
         after_help = "Examples:\n  posthouse listen\n  posthouse --json listen | jq 'select(.type == \"message\")'"
     )]
-    Listen,
+    Listen {
+        /// Whether the reader knows the line `chats-changed`. An earlier version that follows this one does not.
+        #[arg(skip = true)]
+        #[serde(default)]
+        chats: bool,
+    },
     /// Shows unread messages.
     #[command(after_help = "Examples:\n  posthouse inbox\n  posthouse --json inbox --offline")]
     #[schema(title = "messages: [message]")]
@@ -53,7 +58,7 @@ pub enum HistoryCommand {
         /// The `local` of each message.
         locals: Vec<u64>,
     },
-    /// Lists the rooms, the last used first.
+    /// Lists the rooms: pinned ones first, then the last used.
     #[command(after_help = "Examples:\n  posthouse rooms\n  posthouse --json rooms | jq .unread")]
     #[schema(title = "rooms: [room]")]
     Rooms {
@@ -66,17 +71,22 @@ pub enum HistoryCommand {
         #[serde(default)]
         offline: bool,
     },
-    /// Lists the chats as a client shows them: groups, and one chat for all direct rooms with a person.
-    #[command(skip)]
+    /// Lists the chats: groups, people, your notes, and what waits for you in each.
+    #[command(
+        after_help = "Examples:\n  posthouse chats\n  posthouse --json chats | jq 'select(.failed > 0).key'"
+    )]
     #[schema(title = "chats: [chat]")]
     Chats {
         /// Only these chats, each named by its `key` or by the id of one of its rooms.
+        #[arg(skip)]
         #[serde(default)]
         only: Vec<String>,
         /// Leaves out this many chats, which an earlier page had.
+        #[arg(skip)]
         #[serde(default)]
         skip: usize,
         /// Shows what the vault holds without asking the relay first.
+        #[arg(long)]
         #[serde(default)]
         offline: bool,
     },
@@ -126,6 +136,21 @@ pub enum HistoryCommand {
         #[arg(skip = true)]
         #[serde(default = "yes")]
         #[schema(required = false)]
+        mark_read: bool,
+    },
+    /// Shows the thread of a message: its first message and all replies, also those to replies.
+    #[command(
+        after_help = "Examples:\n  posthouse thread 120\n\nIt shows what the vault holds. `history` and `inbox` fetch new messages."
+    )]
+    #[schema(title = "messages: [message]")]
+    Thread {
+        /// Any message of the thread: its number in `history`, which is `local` in JSON.
+        #[arg(value_parser = message_number)]
+        message: u64,
+        /// Whether the timers of the messages start. Programs use `mark_read`.
+        #[arg(skip = true)]
+        #[serde(default)]
+        #[schema(ignore)]
         mark_read: bool,
     },
     /// Searches the text of all messages, newest first.
@@ -236,14 +261,14 @@ impl HistoryCommand {
         output: &OutputSender,
     ) -> Result<(), Failure> {
         match self {
-            Self::Listen => events::follow(session, output).await,
+            Self::Listen { chats } => events::follow(session, chats, output).await,
             Self::Inbox { offline, mark_read, limit: _ } => {
                 inbox(session, mark_read, options.offline(offline), output).await
             }
             Self::MarkRead { locals } => Ok(session.client().mark_read(&locals).await?),
             Self::Rooms { offline, skip } => {
                 session.refresh(options.offline(offline), output).await?;
-                for room in session.client().rooms().await?.into_iter().skip(skip) {
+                for room in chats::rooms(session.client()).await?.into_iter().skip(skip) {
                     output.line(Line::Room(Box::new(room))).await?;
                 }
                 show_requests(session, options, output).await
@@ -271,6 +296,12 @@ impl HistoryCommand {
                 let page = Page { after, before, limit, pinned, starred };
                 let how = Shown { since, mark_read, previews };
                 history(session, &with, page, how, options.offline(offline), output).await
+            }
+            Self::Thread { message, mark_read } => {
+                let messages = session.client().thread(message).await?;
+                show(session, messages, Shown { since: None, mark_read, previews: false }, output)
+                    .await
+                    .map(drop)
             }
             Self::Search { text, with, before, after, since, until, limit } => {
                 let within = match with {
@@ -368,24 +399,40 @@ async fn history(
     session: &VaultSession,
     with: &str,
     mut page: Page,
-    Shown { since, mark_read, previews }: Shown,
+    how: Shown,
     options: RequestOptions,
     output: &OutputSender,
 ) -> Result<(), Failure> {
     resolve::person(session, with).await?;
     let is_connected = session.refresh(options, output).await?;
     let conversation = resolve::conversation(session, with, options.offline(true), output).await?;
-    if mark_read {
+    if how.mark_read {
         session.client().clear_unread_mark(&conversation).await?;
     }
-    if let Some(since) = since {
+    if let Some(since) = how.since {
         match session.client().first_since(&conversation, since).await? {
             Some(first) => page.after = Some(first.saturating_sub(1)),
             None => return Ok(()),
         }
     }
+    let messages = session.client().history(&conversation, page).await?;
+    let has_started_timers = show(session, messages, how, output).await?;
+    // The account's other devices must learn now when the messages disappear.
+    if has_started_timers && is_connected && session.live().is_none() {
+        session.refresh(options, output).await?;
+    }
+    Ok(())
+}
+
+/// Shows messages. Returns whether that has started the timer of one.
+async fn show(
+    session: &VaultSession,
+    messages: Vec<Message>,
+    Shown { mark_read, previews, .. }: Shown,
+    output: &OutputSender,
+) -> Result<bool, Failure> {
     let mut disappearing = Vec::new();
-    for message in session.client().history(&conversation, page).await? {
+    for message in messages {
         if message.unread && message.timer.is_some() {
             disappearing.push(message.local);
         }
@@ -401,16 +448,12 @@ async fn history(
         }
     }
     if disappearing.is_empty() || !mark_read {
-        return Ok(());
+        return Ok(false);
     }
     // The timer of a disappearing message starts when it has been seen.
     output.shown().await?;
     session.client().mark_read(&disappearing).await?;
-    // The account's other devices must learn now when the messages disappear.
-    if is_connected && session.live().is_none() {
-        session.refresh(options, output).await?;
-    }
-    Ok(())
+    Ok(true)
 }
 
 async fn search(session: &VaultSession, search: &Search, output: &OutputSender) -> Result<(), Failure> {

@@ -4,13 +4,17 @@
 //! own language.
 
 mod chat;
+mod formatting;
+mod link_preview;
 mod message;
 mod poll;
 mod serde_names;
 #[cfg(test)]
 mod tests;
 
-pub use chat::Chat;
+pub use chat::{Chat, GroupRole};
+pub use formatting::{Block, BlockKind, Span, SpanMention};
+pub(crate) use link_preview::previewed_link;
 pub use message::{MessageAction, MessageContent, MessageView, Progress, ReactionGroup};
 pub use poll::{Poll, PollAnswer};
 pub use serde_names::chat_key;

@@ -1,6 +1,6 @@
 //! Tests of the views, on rooms and messages as the vault returns them.
 
-use posthouse_client::{Message, Person, RoomState, RoomSummary};
+use posthouse_client::{ChatRoom, Message, Person, RoomState};
 use serde_json::{Value, json};
 
 use super::MessageAction::{
@@ -39,7 +39,7 @@ fn file(once: bool) -> Value {
     json!([{ "number": 1, "name": "rose.jpg", "media_type": "image/jpeg", "size": 9, "once": once }])
 }
 
-fn room(number: u64, fields: &Value) -> RoomSummary {
+fn room(number: u64, fields: &Value) -> ChatRoom {
     let room = json!({
         "room": id(number), "kind": "group", "state": "active", "members": 3, "epoch": 1, "suite": "0x004e",
         "hub": "a.example", "unread": 0
@@ -47,12 +47,12 @@ fn room(number: u64, fields: &Value) -> RoomSummary {
     serde_json::from_value(with(room, fields)).unwrap()
 }
 
-fn with_bob(number: u64, fields: &Value) -> RoomSummary {
+fn with_bob(number: u64, fields: &Value) -> ChatRoom {
     let direct = json!({ "kind": "direct", "peer": { "alias": "bob@b.example", "account": id(2) } });
     room(number, &with(direct, fields))
 }
 
-fn list(rooms: Vec<RoomSummary>) -> Vec<Chat> {
+fn list(rooms: Vec<ChatRoom>) -> Vec<Chat> {
     Chat::list(rooms, Vec::new(), &[])
 }
 
@@ -80,9 +80,11 @@ fn the_content_says_what_to_show() {
         (json!({}), MessageContent::Text),
         (json!({ "files": file(false) }), MessageContent::Text),
         (json!({ "text": "", "files": file(false) }), MessageContent::Files),
-        (json!({ "text": "When?\n1. Monday\n2. Tuesday" }), MessageContent::Poll),
-        (json!({ "text": "When?\n1. Monday" }), MessageContent::Text),
-        (json!({ "text": "When?\n1. Monday\n3. Tuesday" }), MessageContent::Text),
+        (json!({ "text": null, "opened": true }), MessageContent::Files),
+        (json!({ "text": "When?\n1. Monday\n2. Tuesday", "is_poll": true }), MessageContent::Poll),
+        (json!({ "text": "To install:\n1. Download the file\n2. Run it" }), MessageContent::Text),
+        (json!({ "text": "When?\n1. Monday", "is_poll": true }), MessageContent::Text),
+        (json!({ "text": "When?\n1. Monday\n3. Tuesday", "is_poll": true }), MessageContent::Text),
         (json!({ "kind": "room", "text": "named\n1. a\n2. b" }), MessageContent::Event),
         (json!({ "text": null, "deleted": 5 }), MessageContent::Deleted),
         (json!({ "text": null, "state": "undecryptable" }), MessageContent::Undecryptable),
@@ -104,7 +106,8 @@ fn votes_belong_to_answers_and_other_reactions_to_groups() {
     let counts = |view: &MessageView| -> Vec<(String, usize)> {
         view.reaction_groups.iter().map(|group| (group.reaction.clone(), group.people.len())).collect()
     };
-    let asked = view(&json!({ "text": "When?\n1. Monday\n2. Tuesday", "reactions": reactions }));
+    let asked =
+        view(&json!({ "text": "When?\n1. Monday\n2. Tuesday", "is_poll": true, "reactions": reactions }));
     let poll = asked.poll.as_ref().unwrap();
     let answers: Vec<_> =
         poll.answers.iter().map(|it| (it.number, it.text.as_str(), it.voters.len())).collect();
@@ -114,6 +117,25 @@ fn votes_belong_to_answers_and_other_reactions_to_groups() {
         counts(&view(&json!({ "reactions": reactions }))),
         [("2".to_owned(), 2), ("👍".to_owned(), 2)]
     );
+}
+
+#[test]
+fn a_preview_is_shown_only_with_a_visible_link_to_its_target() {
+    let is_shown = |text: &str, url: &str| {
+        view(&json!({ "text": text, "preview": { "url": url, "title": "Bank" } })).preview.is_some()
+    };
+    for text in ["See https://www.a.example.", "www.a.example", "[here](https://www.a.example)"] {
+        assert!(is_shown(text, "https://www.a.example/"), "{text}");
+        assert_eq!(super::previewed_link(text).unwrap(), "https://www.a.example/");
+    }
+    for text in
+        ["no link", "https://a.example.evil.example/", "||https://a.example/||", "`https://a.example/`"]
+    {
+        assert!(!is_shown(text, "https://a.example/"), "{text}");
+    }
+    for url in ["javascript:alert(1)", "http://a.example/", "mailto:bob@b.example"] {
+        assert!(!is_shown(url, url), "{url}");
+    }
 }
 
 #[test]
@@ -146,7 +168,9 @@ fn actions_are_those_that_can_succeed() {
     assert_eq!(own(&json!({ "id": null, "state": "failed" })).actions, [Forward, Retry, Delete, DeleteHere]);
     assert_eq!(view(&json!({ "text": null, "deleted": 5 })).actions, [Star, DeleteHere]);
     assert_eq!(view(&json!({ "kind": "room", "id": null })).actions, [DeleteHere]);
-    assert!(view(&json!({ "text": "When?\n1. Monday\n2. Tuesday" })).actions.contains(&Vote));
+    assert_eq!(view(&json!({ "text": null, "opened": true })).actions, [Star, Moderate, DeleteHere]);
+    let poll = own(&json!({ "text": "When?\n1. Monday\n2. Tuesday", "is_poll": true })).actions;
+    assert!(poll.contains(&Vote) && !poll.contains(&Edit));
     let [photo, once] = [false, true].map(|once| view(&json!({ "text": "", "files": file(once) })).actions);
     assert!(photo.contains(&Forward) && !once.contains(&Forward) && once.contains(&Save));
 }
@@ -193,7 +217,9 @@ fn the_last_used_chat_is_first_and_archived_ones_are_last() {
 #[test]
 fn a_queued_message_counts_before_it_has_a_room() {
     let queued = |peer: &str, sent: u64| {
-        own(&json!({ "peer": peer, "room": null, "state": "queued", "local": sent, "sent": sent })).message
+        let last =
+            own(&json!({ "peer": peer, "room": null, "state": "queued", "local": sent, "sent": sent }));
+        serde_json::from_value(json!({ "last": last.message, "failed": 0 })).unwrap()
     };
     let rooms = vec![room(1, &json!({ "last": last(20) })), with_bob(2, &json!({ "last": last(10) }))];
     let chats = Chat::list(rooms, vec![queued("bob@b.example", 30), queued("new@b.example", 15)], &[]);
@@ -228,4 +254,47 @@ fn a_chat_that_was_left_allows_only_private_actions() {
 fn a_chat_passes_through_the_socket_of_listen() {
     let line = Line::Chat(Box::new(list(vec![with_bob(1, &json!({ "last": last(3) }))]).remove(0)));
     assert_eq!(serde_json::from_str::<Line>(&serde_json::to_string(&line).unwrap()).unwrap(), line);
+}
+
+#[test]
+fn pinned_chats_are_first_and_a_cleared_one_keeps_its_place() {
+    let rooms = vec![
+        room(1, &json!({ "last": last(900) })),
+        room(2, &json!({ "pinned": true, "last": last(1) })),
+        room(3, &json!({ "pinned": true, "archived": true, "last": last(950) })),
+        room(4, &json!({ "last": last(10) })),
+        room(5, &json!({ "cleared": 20 })),
+    ];
+    let chats = list(rooms);
+    assert_eq!(chats.iter().map(|chat| chat_key(&chat.with)).collect::<Vec<_>>(), [2, 1, 5, 4, 3].map(id));
+    assert!(!chats[4].pinned);
+}
+
+#[test]
+fn a_removed_chat_is_listed_again_with_a_message_in_any_room_or_a_draft() {
+    let removed = |number| with_bob(number, &json!({ "removed": true }));
+    assert!(!list(vec![removed(1), removed(2)])[0].listed);
+    assert!(list(vec![removed(1), with_bob(2, &json!({ "last": last(3) }))])[0].listed);
+    assert!(list(vec![with_bob(1, &json!({ "removed": true, "draft": "Dear Bob" }))])[0].listed);
+}
+
+#[test]
+fn the_rules_of_a_group_decide_who_writes_pins_and_moderates() {
+    let rights = |role: &str, write: &str, change: &str| {
+        let rules = json!({ "write": write, "add": "admin", "change": change, "banned": [] });
+        let chat = list(vec![room(1, &json!({ "role": role, "rules": rules }))]).remove(0);
+        (chat.may_write, chat.disabled)
+    };
+    assert_eq!(rights("member", "member", "member"), (true, vec![Moderate]));
+    assert_eq!(rights("member", "admin", "admin"), (false, vec![Reply, Edit, Retry, Pin, Moderate]));
+    assert_eq!(rights("admin", "admin", "owner"), (true, vec![Pin]));
+    assert_eq!(rights("owner", "owner", "owner"), (true, vec![]));
+}
+
+#[test]
+fn an_earlier_failure_is_counted_and_hides_no_later_message() {
+    let failed = own(&json!({ "state": "failed", "local": 5, "sent": 5 })).message;
+    let unsent = serde_json::from_value(json!({ "last": failed, "failed": 2 })).unwrap();
+    let chat = Chat::list(vec![room(1, &json!({ "last": last(9) }))], vec![unsent], &[]).remove(0);
+    assert_eq!((chat.failed, chat.last.unwrap().local), (2, 9));
 }

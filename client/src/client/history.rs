@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::BufReader;
 use std::path::Path;
 
-use posthouse_spec::{AccountId, Millis, RoomId};
+use posthouse_spec::{AccountId, Alias, Millis, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
@@ -18,10 +18,11 @@ use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;
 use crate::text::encoding::Utf8Reader;
+use crate::vault::account::owner;
 use crate::vault::delivery::receipts;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;
-use crate::vault::messages::{expiry, imports, message, pages, retention, search_forms};
+use crate::vault::messages::{expiry, imports, message, pages, retention, search_forms, threads};
 use crate::vault::people::contacts;
 use crate::vault::rooms::{profiles, room};
 
@@ -60,6 +61,17 @@ impl Client {
         // Other pages may have messages, even if this one is empty.
         let known = known || !messages.is_empty() || !pages::page(db, &scope, ONE).await?.is_empty();
         if known { Ok(messages) } else { Err(unknown(of)) }
+    }
+
+    /// Returns the thread that a message belongs to: its first message and all replies, also those to replies, in order.
+    ///
+    /// # Errors
+    /// There is no such message, or the vault cannot be read.
+    pub async fn thread(&self, local: u64) -> Result<Vec<Message>, ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        let mut messages = threads::of(reader.db()?, local).await?;
+        receipts::count(reader.db()?, &self.0.owner.account.id(), &mut messages).await?;
+        if messages.is_empty() { Err(ClientError::UnknownMessage(local)) } else { Ok(messages) }
     }
 
     /// Returns the number of the first message of a conversation that was sent at this time or later.
@@ -110,7 +122,7 @@ impl Client {
             let page = if terms.are_indexed() { limit + 1 } else { u64::from(PAGE) };
             let candidates = pages::read(db, &scope, filter, order, page).await?;
             let (count, mut last) = (candidates.len() as u64, None);
-            for message in candidates {
+            for mut message in candidates {
                 if found.messages.len() as u64 == limit {
                     found.more = found.messages.last().map(|message| message.local);
                     return Ok(newest_first(found, order));
@@ -118,6 +130,7 @@ impl Client {
                 last = Some(message.local);
                 let names = message.files.iter().map(|file| file.name.as_str());
                 if terms.match_rest(message.text.as_deref().into_iter().chain(names)) {
+                    message.matched_file = terms.matched_file(&message).map(str::to_owned);
                     found.messages.push(message);
                 }
             }
@@ -252,6 +265,7 @@ impl Client {
     /// Returns the title of a conversation.
     async fn title(&self, scope: &Scope) -> Result<String, ClientError> {
         Ok(match scope {
+            Scope::Peer(account) if *account == self.0.owner.account.id() => "Note to self".to_owned(),
             Scope::Peer(account) => {
                 let (alias, _) =
                     contacts::alias_and_standing(self.0.vault.read().await?.db()?, account).await?;
@@ -366,7 +380,7 @@ async fn scope_of(db: &mut SqliteConnection, of: &Conversation) -> Result<(Scope
     Ok(match of {
         Conversation::Room(room) => (Scope::Room(*room), room::by_id(db, room).await?.is_some()),
         Conversation::With(alias) => {
-            let peer = contacts::by_alias(db, alias).await?.map(|contact| contact.account.id());
+            let peer = account_of(db, alias).await?;
             (pages::with(db, alias, peer).await?, peer.is_some())
         }
     })
@@ -380,11 +394,17 @@ pub(super) async fn conversation_key(
 ) -> Result<ConversationId, ClientError> {
     let found = match of {
         Conversation::Room(room) => room::by_id(db, room).await?.map(|row| row.conversation()),
-        Conversation::With(alias) => {
-            contacts::by_alias(db, alias).await?.map(|contact| ConversationId::Peer(contact.account.id()))
-        }
+        Conversation::With(alias) => account_of(db, alias).await?.map(ConversationId::Peer),
     };
     found.ok_or_else(|| unknown(of))
+}
+
+/// Returns the account of a known person, or this account for its own alias.
+async fn account_of(db: &mut SqliteConnection, alias: &Alias) -> Result<Option<AccountId>, VaultError> {
+    match contacts::named(db, alias).await? {
+        Some((account, _)) => Ok(Some(account)),
+        None => owner::account_of(db, alias).await,
+    }
 }
 
 /// Returns the peer's account of an imported message.

@@ -8,6 +8,7 @@ mod abuse_report;
 mod account_deletion;
 mod backup;
 mod broadcast_lists;
+mod chats;
 mod consent;
 mod contacts;
 mod conversation_settings;
@@ -16,7 +17,9 @@ mod enrolment;
 mod files;
 mod history;
 mod invite_links;
+mod link_previews;
 mod message_actions;
+mod new_message;
 mod new_person;
 mod pictures;
 mod presence;
@@ -38,9 +41,11 @@ use tokio::sync::{Mutex, mpsc};
 use zeroize::Zeroizing;
 
 pub use self::abuse_report::AbuseReport;
+pub use self::chats::ChatChanges;
 pub use self::conversation_settings::ConversationFlag;
 pub use self::enrolment::{NewDevice, Recovered, Recovery};
 pub use self::files::{FileToSend, StoredFiles};
+pub use self::new_message::{BadPoll, NewMessage, QueuedMessage};
 pub use self::new_person::NewPerson;
 pub use self::pictures::Picture;
 pub use self::rooms::CreatedRoom;
@@ -131,7 +136,7 @@ impl Client {
             RelayUrl::parse(url)?;
         }
         let vault = Vault::create(profile, &unlock).await?;
-        match Self::register_in(&vault, alias, relay_url, invite).await {
+        match Self::register_in(profile, &vault, alias, relay_url, invite).await {
             Ok((owner, relay)) => {
                 let recovery_code = owner.recovery.clone().unwrap_or_default();
                 let client = Self::with(vault, relay, Domains::from_environment(), owner);
@@ -150,6 +155,7 @@ impl Client {
     }
 
     fn register_in<'a>(
+        profile: &'a Profile,
         vault: &'a Vault,
         alias: &'a Alias,
         relay_url: Option<&'a str>,
@@ -167,9 +173,16 @@ impl Client {
                     _ => {}
                 }
             }
-            register::confirm(vault, &relay, &mut owner, invite).await?;
+            register::confirm(vault, &relay, &mut owner, invite, &profile.registration_mark()).await?;
             Ok((owner, relay))
         })
+    }
+
+    /// Returns true if a registration was sent from this profile, and no answer has arrived. The relay may have created the
+    /// account, whose only keys are in this vault.
+    #[must_use]
+    pub fn has_unanswered_registration(profile: &Profile) -> bool {
+        profile.registration_mark().exists()
     }
 
     /// Deletes the vault of a profile, with all history. No process may have it open.
@@ -497,7 +510,7 @@ fn summary(listed: ListedRoom, last: Option<Message>) -> RoomSummary {
         reason: row.reason,
         retention_days: listed.retention_days,
         last_seen: listed.last_seen,
-        muted_until: listed.muted_until,
+        muted_until: listed.muted_until.filter(|until| *until > clock::now()),
         archived: listed.archived,
         marked_unread: listed.marked_unread,
         draft: listed.draft,

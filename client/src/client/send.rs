@@ -37,11 +37,11 @@ use crate::vault::rooms::{facts, members, room};
 const NOT_LET_IN: &str = "waiting for a member to let this device in";
 
 impl Client {
-    /// Queues a text for a person. A sync sends it, and creates the direct room if there is none.
+    /// Queues a text for a person. A sync sends it, and creates the direct room if there is none. A text for the
+    /// own alias is a note to self, which only the account's other devices get.
     ///
     /// # Errors
-    /// The text is too long, the person is blocked, deleted or this account itself, or the vault cannot be
-    /// written.
+    /// The text is too long, the person is blocked or deleted, or the vault cannot be written.
     ///
     /// # Examples
     /// ```
@@ -108,14 +108,17 @@ impl Client {
     /// Returns a message as it is forwarded.
     pub(super) async fn forwarded_body(&self, local: u64) -> Result<MessageBody, ClientError> {
         let text = self.message(local).await?.text.ok_or(MarkFault::NoText(local))?;
-        let files = message::details(self.0.vault.read().await?.db()?, local).await?.files;
-        if files.iter().any(|file| file.once) {
+        let details = message::details(self.0.vault.read().await?.db()?, local).await?;
+        if details.files.iter().any(|file| file.once) {
             return Err(MarkFault::ViewOnce(local).into());
         }
-        if text.is_empty() && files.is_empty() {
+        if text.is_empty() && details.files.is_empty() {
             return Err(MarkFault::NoText(local).into());
         }
-        Ok(MessageBody { details: Details { forwarded: true, files }, ..MessageBody::of(&text) })
+        Ok(MessageBody {
+            details: Details { forwarded: true, failure: None, ..details },
+            ..MessageBody::of(&text)
+        })
     }
 
     /// Stores that the own relay is to keep the files of `body` for each of these messages, and commits.
@@ -151,7 +154,7 @@ impl Client {
         }
         let text =
             failed.text.filter(|_| failed.kind == MessageKind::Text).ok_or(MarkFault::NoText(local))?;
-        let details = message::details(tx.vault.db()?, local).await?;
+        let details = Details { failure: None, ..message::details(tx.vault.db()?, local).await? };
         let blobs: Vec<_> = details.files.iter().map(|file| file.blob).collect();
         let in_reply_to = failed.answers.map(|answered| answered.id);
         let body = MessageBody { in_reply_to, details, ..MessageBody::of(&text) };
@@ -171,7 +174,7 @@ impl Client {
         Ok(new)
     }
 
-    async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
+    pub(super) async fn queue_message(&self, to: &To, body: MessageBody) -> Result<u64, ClientError> {
         let mut tx = self.begin_message(to, &body.text).await?;
         let local = store_or_hold(&mut tx, to, body).await?;
         self.finish(tx).await?;
@@ -205,6 +208,9 @@ impl Client {
             let room = message.room.ok_or(ClientError::UnknownMessage(message.local))?;
             return Ok(To::Room(room));
         };
+        if *peer == self.0.owner.account.id() {
+            return Ok(To::Person(self.0.owner.alias.clone()));
+        }
         let mut reader = self.0.vault.read().await?;
         alias_of(reader.db()?, peer).await
     }
@@ -237,6 +243,9 @@ pub(super) async fn store_outgoing(
         let timer = facts::find(db, within, &Subject::Timer).await?.and_then(|fact| fact.value);
         body.expiry = timer.map(Expiry::AfterReading);
         finish_draft(db, within, &body.text, now).await?;
+        if let Some(answered) = &body.in_reply_to {
+            finish_draft_reply(db, within, answered, now).await?;
+        }
     }
     body.mentions = mentions(tx, to, &body.text).await?;
     let (own, now) = (tx.owner.account.id(), tx.now);
@@ -267,6 +276,18 @@ async fn finish_draft(
     Ok(())
 }
 
+/// Deletes the draft's reference to a message that is being answered.
+async fn finish_draft_reply(
+    db: &mut SqliteConnection,
+    within: &ConversationId,
+    answered: &MessageId,
+    now: Millis,
+) -> Result<(), VaultError> {
+    let name = format!("draft-reply/{within}");
+    let stored = records::find(&mut *db, &name).await?.and_then(|record| record.value);
+    if stored == Some(format!("\"{answered}\"")) { records::clear(db, &name, now).await } else { Ok(()) }
+}
+
 /// Returns an account's current alias. An alias that has passed to another account does not count.
 async fn alias_of(db: &mut SqliteConnection, peer: &AccountId) -> Result<To, ClientError> {
     let (alias, _) = contacts::alias_and_standing(db, peer).await?;
@@ -283,7 +304,7 @@ pub(super) fn check_length(text: &str) -> Result<(), ClientError> {
 /// Checks that this account may write to a person.
 pub(super) async fn check_person(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
     if *alias == tx.owner.alias {
-        return Err(ClientError::OwnAlias(alias.clone()));
+        return Ok(());
     }
     match contacts::named(tx.vault.db()?, alias).await? {
         Some((_, Relationship::Blocked)) => Err(ClientError::Blocked(alias.clone())),
@@ -316,6 +337,7 @@ async fn introduce(
     within: Option<&ConversationId>,
 ) -> Result<(), ClientError> {
     match within {
+        Some(ConversationId::Peer(peer)) if *peer == tx.owner.account.id() => return Ok(()),
         Some(ConversationId::Peer(peer)) if !message::has_written(tx.vault.db()?, peer).await? => {
             return Ok(());
         }
@@ -340,6 +362,7 @@ async fn introduce(
 async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
     Ok(match to {
         To::Room(room) => Some(ConversationId::Room(*room)),
+        To::Person(alias) if *alias == tx.owner.alias => Some(ConversationId::Peer(tx.owner.account.id())),
         To::Person(alias) => {
             contacts::named(tx.vault.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
         }

@@ -4,10 +4,12 @@
 pub(crate) mod address;
 pub(crate) mod body;
 pub(crate) mod broadcast_list;
+pub(crate) mod chat;
 pub(crate) mod device;
 pub(crate) mod event;
 pub(crate) mod file;
 pub(crate) mod invite_link;
+pub(crate) mod link_preview;
 pub(crate) mod message;
 pub(crate) mod person;
 pub(crate) mod presence;

@@ -47,7 +47,8 @@ async function messageMenu(alice) {
   await alice.act('Look', 'Pin for everybody');
   await alice.sees('You pinned a message');
   await alice.act('Look', 'Forward');
-  await page.getByRole('dialog').getByRole('button', {name: BOB}).click();
+  await page.getByRole('checkbox', {name: BOB}).check();
+  await page.getByRole('dialog').getByRole('button', {name: 'Forward'}).click();
   await page.locator('.chat-row', {hasText: BOB}).first().getByText('You: Look').waitFor();
   await alice.choose(BOB);
   await alice.sees('Forwarded');
@@ -64,6 +65,7 @@ async function chatList(alice) {
   await page.getByRole('button', {name: 'Mark as unread'}).click();
   await page.waitForFunction(() => document.title === '(1) Posthouse');
   await page.getByRole('button', {name: 'Mute'}).click();
+  await page.getByRole('menuitem', {name: 'Always'}).click();
   await page.getByRole('button', {name: 'Unmute'}).waitFor();
   assert.equal(await page.title(), 'Posthouse');
   await page.getByRole('button', {name: 'Archive'}).click();
@@ -76,10 +78,9 @@ async function chatList(alice) {
   await page.locator('.chat-row.selected:not(.unread)').waitFor();
 }
 
-/** No event tells the page what another program has changed. */
+/** The page follows what another program has changed. */
 async function changesElsewhere({page}) {
   await does('alice', 'unread', 'Garden');
-  await page.evaluate("dispatchEvent(new Event('focus'))");
   await page.waitForFunction(() => document.title === '(1) Posthouse');
 }
 

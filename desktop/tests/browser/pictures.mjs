@@ -86,7 +86,10 @@ await play(async (cast) => {
     await friend.sees('Who waters');
   }
   await bob.say('I can do it in the evening.');
-  await carol.say('@alice@a.localhost I can do Wednesday, and the link is https://a.example/plan');
+  await carol.page
+    .getByLabel('Write a message')
+    .fill('@alice@a.localhost I can do *Wednesday*: https://a.example/plan');
+  await carol.page.keyboard.press('Enter');
   await alice.sees('Wednesday');
   await alice.page.getByRole('button', {name: 'Add files or a poll'}).click();
   await alice.page.getByRole('menuitem', {name: 'Poll'}).click();
@@ -100,7 +103,7 @@ await play(async (cast) => {
   await alice.page.getByRole('button', {name: 'Details'}).click();
   await alice.page.getByText('Leave the group').waitFor();
   await shoot('group');
-  await alice.page.getByRole('button', {name: 'Invite links'}).click();
+  await alice.page.getByRole('button', {name: 'Invite', exact: true}).click();
   await alice.page.getByRole('button', {name: 'New link'}).click();
   await alice.page.locator('.qr-code').waitFor();
   await shoot('invite link');
@@ -109,7 +112,6 @@ await play(async (cast) => {
   await alice.choose('Bob Birke');
   await alice.page.getByRole('button', {name: 'Details'}).click();
   await alice.page.getByText('Safety number').waitFor();
-  await alice.page.getByText('Pictures and files').click();
   await shoot('person');
   await alice.page.getByRole('button', {name: 'Safety number'}).click();
   await alice.page.locator('.safety-number').waitFor();

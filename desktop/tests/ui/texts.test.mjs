@@ -1,21 +1,22 @@
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 import {CallError} from '../../ui/api/call-error.js';
 import de from '../../ui/i18n/de.js';
 import en from '../../ui/i18n/en.js';
-import {formatDuration, formatSize} from '../../ui/i18n/format.js';
+import {formatDuration, formatSize, formatTime} from '../../ui/i18n/format.js';
 import {loadLanguage, t} from '../../ui/i18n/texts.js';
 import {fromBase64url, toBase64url} from '../../ui/lib/base64url.js';
-import {lastMessageText} from '../../ui/state/chat-texts.js';
-import {errorText} from '../../ui/state/error-text.js';
-import {eventText} from '../../ui/state/event-text.js';
-import {excerpt} from '../../ui/state/excerpt.js';
+import {lastMessageLine, mutedText} from '../../ui/state/chat-texts.js';
+import {codeText, errorText, failureText} from '../../ui/state/error-text.js';
+import {eventText, spanText} from '../../ui/state/event-text.js';
+import {excerpt, isSearchable} from '../../ui/state/excerpt.js';
 import {sampleOffsets} from '../../ui/state/files.js';
 import {initials} from '../../ui/state/names.js';
-import {isOnlyEmoji, tokenize} from '../../ui/state/rich-text.js';
+import {isOnlyEmoji} from '../../ui/state/rich-text.js';
 import {chat, message, plain} from './fixtures.mjs';
 
-const PEOPLE = {ownAccount: 'alice', nameOfAccount: (account) => account.toUpperCase()};
+const PEOPLE = {ownAccount: 'alice'};
 
 test('a translation has the placeholders of the English text', () => {
   const placeholders = (text) => new Set((text.other ?? text).match(/\{\w+\}/g));
@@ -27,6 +28,16 @@ test('the first preferred language that has texts is chosen, or else English', a
   assert.deepEqual(await loadLanguage([null, 'fr', 'de-AT', 'en']), {lang: 'de', dir: 'ltr'});
   assert.equal(t('cancel'), de.cancel);
   assert.equal((await loadLanguage(['fr'])).lang, 'en');
+});
+
+test('a language of the settings keeps the clock of the system', async (context) => {
+  context.after(() => loadLanguage([]));
+  const evening = async (...preferred) => {
+    await loadLanguage(preferred);
+    return formatTime(new Date(2030, 0, 1, 18, 51).getTime());
+  };
+  for (const system of ['en-GB', 'de-DE', 'fr', 'ja-JP']) assert.equal(await evening('en', system, 'en-US'), '18:51');
+  assert.match(await evening('en', 'en-US', 'en'), /^06:51\sPM$/);
 });
 
 test('a number selects the plural, and a name is isolated', () => {
@@ -47,33 +58,57 @@ test('an error is translated by its code, or keeps its message', () => {
   assert.equal(errorText(new CallError('new-code', 'try later')), 'try later');
 });
 
+test('a failed message says why, by its code', () => {
+  assert.equal(failureText({failure: 'unknown-account', reason: 'no such alias'}), en['error.nobody']);
+  assert.equal(failureText({reason: 'of an earlier version'}), 'of an earlier version');
+  assert.equal(failureText({reason: null}), en['state.failed']);
+});
+
+test('every documented error code has a text, unless only the command line can meet it', () => {
+  const commandLineOnly = `bad-import bad-retention bad-time empty-policy export-failed input is-program man-failed
+    no-terminal not-a-group not-confirmed not-text output setup-not-served signals swapped terminal`;
+  const reference = readFileSync(new URL('../../../docs/integrate/json-output.md', import.meta.url), 'utf8');
+  const cells = reference.split('\n## Error codes')[1].match(/^\| `.*? \|/gm);
+  const codes = new Set(cells.flatMap((cell) => cell.match(/[a-z-]+/g)));
+  assert.deepEqual([...codes].filter((code) => !codeText(code, '')).sort(), commandLineOnly.split(/\s+/));
+});
+
 test('an event names its people, and the user as "you"', () => {
-  const text = (news) => plain(eventText({news, text: 'in English'}, PEOPLE));
+  const names = {bob: {name: 'BOB', address: null}, carol: {name: 'CAROL', address: null}};
+  const text = (news) => plain(eventText({news, names, text: 'in English'}, PEOPLE));
   assert.equal(text({news: 'added', by: 'bob', accounts: ['alice', 'carol']}), 'BOB added you and CAROL');
   assert.equal(text({news: 'banned', by: 'alice', accounts: ['bob']}), 'You banned BOB');
   assert.equal(text({news: 'left', accounts: ['alice']}), 'You left');
-  assert.equal(text({news: 'role', by: 'alice', account: 'bob', role: 'admin'}), 'BOB: now an admin');
+  assert.equal(text({news: 'role', by: 'alice', account: 'bob', role: 'admin'}), 'BOB is now an admin');
+  assert.equal(text({news: 'role', by: 'bob', account: 'alice', role: 'admin'}), 'You are now an admin');
+  assert.equal(text({news: 'removed', by: 'cb5ebda3', accounts: ['06972433']}), 'Somebody removed Unknown person');
+  assert.equal(
+    text({news: 'timer', by: 'bob', seconds: 86_400}),
+    'BOB set messages to disappear 1 day after they were read',
+  );
+  assert.equal(text({news: 'timer', by: 'alice', seconds: null}), 'You turned off disappearing messages');
+  assert.equal(text({news: 'returned', account: 'alice', here: true}), en['event.returned.here']);
+  assert.equal(text({news: 'deleted', account: 'bob'}), 'The account of BOB was deleted');
   assert.equal(text({news: 'pinned', by: null, pinned: false}), 'Somebody unpinned a message');
-  assert.equal(text({news: 'returned', account: 'bob'}), 'in English');
+  assert.equal(text({news: 'of a later version'}), 'in English');
+});
+
+test('a span of time has the longest unit that is exact', () => {
+  assert.deepEqual([45, 5400, 7200, 2_419_200].map(spanText), ['45 seconds', '90 minutes', '2 hours', '4 weeks']);
+});
+
+test('a mute names its end, if it has one', () => {
+  assert.match(mutedText({muted_until: Date.now() + 60_000}), /^Muted until .*\d:\d\d/);
+  assert.equal(mutedText({muted_until: Number.MAX_SAFE_INTEGER}), 'Muted');
 });
 
 test('the last message of a chat is one line, with its sender where that is not obvious', () => {
-  const line = (kind, fields) => lastMessageText(chat('key', {kind, last: message(1, fields)}), PEOPLE);
+  const line = (kind, fields) =>
+    Object.values(lastMessageLine(chat('key', {kind, last: message(1, fields)}), PEOPLE)).join(': ');
   assert.equal(line('direct', {text: ' one\ntwo', files: [{media_type: 'image/png'}]}), 'Picture · one');
   assert.equal(line('direct', {direction: 'out', content: 'deleted'}), 'You: Message deleted');
+  assert.equal(line('direct', {text: '||He did it||', plain: '▒▒▒'}), '▒▒▒');
   assert.equal(line('group', {}), 'bob@b.example: text 1');
-});
-
-test('links end before punctuation, and only web links are links', () => {
-  const found = tokenize('(https://a.example/x), @bob@b.example. posthouse:join/abc ftp://a.example');
-  assert.deepEqual(
-    found.filter(({kind}) => kind !== 'text'),
-    [
-      {kind: 'url', text: 'https://a.example/x'},
-      {kind: 'mention', text: '@bob@b.example'},
-      {kind: 'invite', text: 'posthouse:join/abc'},
-    ],
-  );
 });
 
 test('up to three emoji without other text are large', () => {
@@ -87,6 +122,14 @@ test('an excerpt begins shortly before the first match, and takes the query lite
     {text: 'C++', isMatch: true},
     {text: ' or ccc', isMatch: false},
   ]);
+});
+
+test('an excerpt without a match is the beginning of the text', () => {
+  assert.deepEqual(excerpt(`café ${'a'.repeat(100)}`, 'cafe'), [{text: `café ${'a'.repeat(100)}`, isMatch: false}]);
+});
+
+test('one character is searched for only if it can be a word', () => {
+  assert.deepEqual(['', 'a', 'ä', 'ab', '玻', '집', '❤', '🌹'].filter(isSearchable), ['ab', '玻', '집', '❤', '🌹']);
 });
 
 test('initials come from the first and the last word', () => {

@@ -10,12 +10,15 @@ import {DAY, formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {fill, focused, h} from '../lib/dom.js';
 import {debounce} from '../lib/timing.js';
-import {chats} from '../state/account.js';
-import {excerpt} from '../state/excerpt.js';
-import {isAddress, plainName, senderOf} from '../state/names.js';
+import {chats, isOnline, me} from '../state/account.js';
+import {eventText} from '../state/event-text.js';
+import {excerpt, isSearchable} from '../state/excerpt.js';
+import {plainName, senderOf} from '../state/names.js';
+import {addressProblem, findPeople} from '../state/people.js';
 import {avatar} from '../widgets/avatar.js';
 import {plainButton} from '../widgets/controls.js';
 import {openDialog} from '../widgets/dialog.js';
+import {icon} from '../widgets/icons.js';
 import {nameElement} from '../widgets/name.js';
 
 const MAX_CHATS = 8;
@@ -23,13 +26,14 @@ const MAX_MESSAGES = 50;
 /** Time after the last key until the search begins, milliseconds. */
 const DELAY = 120;
 
-/** @typedef {{key: string, local?: number, content: Child}} Result */
+/** @typedef {{key: string, local?: number, isNew?: boolean, content: Child}} Result */
 
 /**
  * @param {{openChat: (key: string, local?: number) => void}} host
  * @param {Chat} [scope] Limits the search to this chat.
  */
 export function openSearch(host, scope) {
+  const searchSoon = debounce(search, DELAY);
   const input = h('input', {
     'type': 'text',
     'role': 'searchbox',
@@ -38,7 +42,7 @@ export function openSearch(host, scope) {
     'placeholder': scope ? t('search.in', {name: scope.title}) : t('search.all'),
     'aria-label': t('search'),
     'aria-controls': 'results',
-    'oninput': debounce(search, DELAY),
+    'oninput': searchSoon,
   });
   const date = h('input', {
     'type': 'date',
@@ -46,10 +50,17 @@ export function openSearch(host, scope) {
     'title': t('search.date'),
     'onchange': search,
   });
-  const list = h('div.results', {id: 'results', role: 'listbox'});
+  const list = h('div.results', {
+    'id': 'results',
+    'role': 'listbox',
+    'aria-label': t('search.results'),
+    'hidden': true,
+  });
+  const status = h('p.search-status', {role: 'status'});
   let latestSearch = 0;
 
   async function search() {
+    searchSoon.cancel();
     const current = ++latestSearch;
     const query = input.value.trim();
     // A date with a time, but without an offset, is parsed as local time.
@@ -57,23 +68,23 @@ export function openSearch(host, scope) {
     const people = scope ? [] : findChats(query);
     const messages = (await findMessages(query, day, scope)).map((message) => messageResult(message, query, scope));
     if (current !== latestSearch) return;
-    fill(list, [
-      people.length > 0 && [h('h3', {}, t('search.chats')), people.map(option)],
-      messages.length > 0 && [h('h3', {}, t('messages')), messages.map(option)],
-      query !== '' && people.length + messages.length === 0 && h('p.quiet', {}, t('search.nothing')),
-    ]);
+    fill(list, group(t('search.chats'), people.map(option)), group(t('messages'), messages.map(option)));
+    list.hidden = list.childElementCount === 0;
+    status.textContent = list.hidden && query ? t('search.nothing') : '';
   }
 
   /** @param {Result} result */
-  function option({key, local, content}) {
-    const open = () => {
+  function option({key, local, isNew, content}) {
+    const open = async () => {
+      status.textContent = isNew && isOnline ? await addressProblem(call, key) : '';
+      if (status.textContent || !dialog.open) return;
       dialog.close();
       host.openChat(key, local);
     };
     return plainButton(local ? 'result message-result' : 'result', open, {role: 'option'}, content);
   }
 
-  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, date), list);
+  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, date), list, status);
   dialog.classList.add('search');
   dialog.addEventListener('keydown', (event) => {
     const options = [...list.querySelectorAll('button')];
@@ -89,19 +100,36 @@ export function openSearch(host, scope) {
 }
 
 /**
- * Returns the matching chats, and an offer to begin one if the query is a new address.
+ * @param {string} title
+ * @param {HTMLElement[]} options
+ */
+function group(title, options) {
+  const heading = h('div.results-title', {'aria-hidden': 'true'}, title);
+  return options.length > 0 && h('div', {'role': 'group', 'aria-label': title}, heading, options);
+}
+
+/**
+ * Returns the matching chats and contacts, and an offer to begin one if the query is a new address.
  * @param {string} query
  * @returns {Result[]}
  */
 function findChats(query) {
   if (!query) return [];
-  const found = chats.search(query).slice(0, MAX_CHATS);
-  const results = found.map(({key, alias, shown: {name}}) => ({
-    key,
-    content: [avatar(key, name, 'small'), h('bdi', {}, name), alias !== name && h('small', {}, alias)],
-  }));
-  if (!isAddress(query) || chats.find(query)) return results;
-  return [...results, {key: query, content: [avatar(query, query, 'small'), t('search.write', {name: query})]}];
+  const self = {alias: me.alias, shown: plainName(t('self'))};
+  const listed = chats.search(query).map(({key, alias, shown}) => ({key, alias, shown, isNew: false}));
+  const others = findPeople([...chats.people, self], query).filter(({alias}) => !chats.find(alias));
+  const found = [...listed, ...others.map((person) => ({...person, key: person.alias}))];
+  return found
+    .slice(0, MAX_CHATS)
+    .map(({key, alias, shown: {name}, isNew}) => ({
+      key,
+      isNew,
+      content: [
+        avatar(key, name, 'small'),
+        isNew ? t('search.write', {name}) : h('bdi', {}, name),
+        alias !== name && h('small', {}, alias),
+      ],
+    }));
 }
 
 /**
@@ -111,7 +139,7 @@ function findChats(query) {
  */
 async function findMessages(text, since, scope) {
   const limit = MAX_MESSAGES;
-  if (text.length > 1) {
+  if (isSearchable(text)) {
     const request = call('search', {text, limit, with: scope?.key, since, until: since && since + DAY});
     return (await request.catch(() => undefined))?.messages ?? [];
   }
@@ -126,16 +154,32 @@ async function findMessages(text, since, scope) {
  */
 function messageResult(message, query, scope) {
   const key = message.chat ?? '';
-  const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? key);
-  const parts = excerpt(message.text ?? message.files?.[0]?.name ?? '', query);
+  const chatName = chats.find(key)?.shown ?? plainName(message.peer ?? message.room_name ?? t('chats.unnamed'));
+  const text = message.content === 'event' ? eventText(message, chats) : (message.plain ?? message.text ?? '');
+  const file = fileToName(message, query);
   const time = h('time', {}, formatShort(message.time));
   const content = [
     h('span.result-head', {}, nameElement(scope ? senderOf(message) : chatName), time),
-    h(
-      'span.result-text',
-      {dir: 'auto'},
-      parts.map(({text, isMatch}) => (isMatch ? h('mark', {}, text) : text)),
-    ),
+    file && h('span.result-file', {}, icon('file'), markedText(file.name, query)),
+    text && markedText(text, query),
   ];
   return {key, local: message.local, content};
+}
+
+/**
+ * Returns the file whose name matches a query, or else the first one.
+ * @param {MessageView} message
+ * @param {string} query
+ */
+function fileToName({files = []}, query) {
+  return files.find(({name}) => excerpt(name, query).some(({isMatch}) => isMatch)) ?? files.at(0);
+}
+
+/**
+ * @param {string} text
+ * @param {string} query
+ */
+function markedText(text, query) {
+  const parts = excerpt(text, query).map((part) => (part.isMatch ? h('mark', {}, part.text) : part.text));
+  return h('span.result-text', {dir: 'auto'}, parts);
 }

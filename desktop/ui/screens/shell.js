@@ -4,17 +4,20 @@
 /** @import {Chat} from '../state/chats.js' */
 
 import {t} from '../i18n/texts.js';
-import {arrowStep, fill, focused, h} from '../lib/dom.js';
+import {arrowStep, fill, h} from '../lib/dom.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
 import {requestKey} from '../state/chat-rows.js';
+import {SoundBar} from '../timeline/sound-bar.js';
 import {button, iconButton, plainButton} from '../widgets/controls.js';
 import {confirmDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
 import {attempt} from '../widgets/toast.js';
 import {ChatList} from './chat-list.js';
 import {Conversation} from './conversation.js';
+import {ownAddress, ownButton} from './own-button.js';
 import {requestScreen} from './request.js';
 import {openSearch} from './search.js';
+import {settings} from './settings/apply.js';
 
 /** Screens that are not needed at the start are imported when the user opens them. */
 export class Shell {
@@ -23,17 +26,18 @@ export class Shell {
   #panel = h('div.side', {hidden: true});
   /** @type {Conversation | null} */
   #conversation = null;
+  #showsDetails = false;
+  /** @type {{element: HTMLElement, close(): void} | null} */
+  #panelContent = null;
   #root;
+  #soundBar;
 
   /** @param {HTMLElement} root */
   constructor(root) {
     this.#root = root;
+    this.#soundBar = new SoundBar(root, settings.voice_speed, (chat, local) => this.openChat(chat, local));
     fill(root, this.#sidebar(), this.#main, this.#panel);
     this.closeChat();
-    showUnreadCount();
-    chats.changed.subscribe(showUnreadCount);
-    // No event reports what was read, muted or archived on another device or in the terminal.
-    addEventListener('focus', () => chats.invalidate());
   }
 
   /**
@@ -78,6 +82,7 @@ export class Shell {
       h('img', {src: '/icon.svg', alt: ''}),
       h('p', {}, t(isFirst ? 'chat.first' : 'chat.choose')),
       isFirst && button(t('chat.new'), () => this.#newChat(), 'main'),
+      ownAddress(),
     ]);
     this.#show('', placeholder);
   }
@@ -89,16 +94,32 @@ export class Shell {
   }
 
   /** @param {Chat} chat */
-  async toggleDetails(chat) {
-    if (!this.#panel.hidden) return this.closeDetails();
+  async toggleDetails(chat, {keepOpen = false} = {}) {
+    if (this.#showsDetails) return keepOpen ? undefined : this.closeDetails();
+    this.#showsDetails = true;
+    const {DetailsPanel} = await import('./details/panel.js');
+    if (!this.#showsDetails || this.#conversation?.chat !== chat) return;
+    this.showPanel(new DetailsPanel(chat, this));
+    this.#showsDetails = true;
+  }
+
+  /**
+   * Shows the details, or something else in their place, beside the chat.
+   * @param {{element: HTMLElement, close(): void}} content
+   */
+  showPanel(content) {
+    this.closeDetails();
+    this.#panelContent = content;
     this.#panel.hidden = false;
-    const {detailsPanel} = await import('./details/panel.js');
-    if (!this.#panel.hidden && this.#conversation?.chat === chat) fill(this.#panel, detailsPanel(chat, this));
+    fill(this.#panel, content.element);
   }
 
   closeDetails() {
+    this.#panelContent?.close();
+    this.#panelContent?.element.remove();
+    this.#panelContent = null;
     this.#panel.hidden = true;
-    this.#panel.replaceChildren();
+    this.#showsDetails = false;
   }
 
   /** @param {Chat} [chat] Limits the search to this chat. */
@@ -121,13 +142,11 @@ export class Shell {
     const {key, altKey} = event;
     const conversation = this.#conversation;
     const isCommand = event.ctrlKey || event.metaKey;
-    const isCharacter = !isCommand && !altKey && key.length === 1 && key !== ' ';
     if (isCommand && key === 'k') this.search();
     else if (isCommand && key === 'f' && conversation) this.search(conversation.chat);
     else if (altKey && arrowStep(event)) this.#list.openNeighbour(arrowStep(event));
-    else if (key === 'Escape' && !this.#panel.hidden) this.closeDetails();
-    else if (key === 'Escape' && conversation && !event.defaultPrevented) this.closeChat();
-    else if (isCharacter && conversation && focused() === document.body) conversation.type(key);
+    else if (key === 'Escape' && !this.#panel.hidden && !event.defaultPrevented) this.closeDetails();
+    else if (key === 'Escape' && this.#root.matches('.in-chat') && !event.defaultPrevented) this.closeChat();
     else return;
     event.preventDefault();
   }
@@ -140,19 +159,22 @@ export class Shell {
     this.closeDetails();
     fill(this.#main, screen);
     this.#root.classList.toggle('in-chat', key !== '');
+    chats.openKey = key;
     this.#list.select(key);
+    this.#soundBar.setOpenChat(key);
   }
 
   #sidebar() {
     const offline = h('p.offline', {role: 'status', hidden: isOnline}, t('offline'));
     onlineChanged.subscribe(() => (offline.hidden = isOnline));
-    const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, 'Ctrl K')];
+    const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, t('search.keys'))];
     const header = h('header.chats-head', {}, [
+      ownButton(this),
       plainButton('search-button', () => this.search(), {}, searchLabel),
       iconButton('add', t('chat.new'), () => this.#newChat(), {title: t('chat.new')}),
       iconButton('settings', t('settings'), openSettings, {title: t('settings')}),
     ]);
-    return h('nav.chats', {'aria-label': t('chats')}, header, offline, this.#list.element);
+    return h('nav.chats', {'aria-label': t('chats')}, header, offline, this.#list.filters, this.#list.element);
   }
 
   async #newChat() {
@@ -164,9 +186,4 @@ export class Shell {
 async function openSettings() {
   const {openSettingsDialog} = await import('./settings/dialog.js');
   openSettingsDialog();
-}
-
-function showUnreadCount() {
-  const count = chats.unreadCount;
-  document.title = count > 0 ? `(${count}) Posthouse` : 'Posthouse';
 }

@@ -1,8 +1,10 @@
 /** The open account, kept current by the program's events. */
 
 import {call, on} from '../api/connection.js';
+import {draftFiles} from '../api/draft-files.js';
 import {Signal} from '../lib/signal.js';
 import {ChatStore} from './chats.js';
+import {DraftStore} from './drafts.js';
 
 /** Events after which any chat, request or name may have changed. */
 const WIDE_CHANGES = /** @type {const} */ ([
@@ -14,9 +16,11 @@ const WIDE_CHANGES = /** @type {const} */ ([
   'listening',
 ]);
 
-/** The user. The fields are empty until `followAccount` has resolved. */
-export const me = {alias: '', account: '', domain: '', hasUnseenWords: false};
+/** The user. The fields are empty until `followAccount` has resolved. `name` is the one in the profile. */
+export const me = {alias: '', name: '', account: '', domain: '', hasUnseenWords: false};
+export const meChanged = new Signal();
 export const chats = new ChatStore(call);
+export const drafts = new DraftStore(call, draftFiles, chats);
 /** Whether the program is connected to the relay. */
 export let isOnline = false;
 export const onlineChanged = new Signal();
@@ -27,12 +31,26 @@ export async function followAccount() {
   on('typing', (event) => chats.onTyping(event));
   on('presence', (event) => chats.onPresence(event));
   on('delivery', ({room}) => chats.invalidate(room));
+  on('chats-changed', (event) => chats.onChanged(event));
+  on('applicant', ({room}) => chats.invalidate(room));
+  on('change', ({room}) => chats.invalidate(room));
   on('marked', ({message}) => chats.invalidate(message.room));
   on('notice', ({code}) => code === 'events-missed' && chats.invalidate());
   for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());
-  const [{alias, account, domain, warnings}] = await Promise.all([call('whoami'), chats.load()]);
+  const [{alias, account, domain, warnings}] = await Promise.all([
+    call('whoami'),
+    chats.load(),
+    loadOwnName(),
+    drafts.load(),
+  ]);
   Object.assign(me, {alias, account, domain, hasUnseenWords: warnings.some(({code}) => code === 'words-unseen')});
   chats.ownAccount = account;
+}
+
+/** Reads the user's name again. No event reports a change of it. */
+export async function loadOwnName() {
+  me.name = (await call('profile_show')).name;
+  meChanged.emit();
 }
 
 /** @param {boolean} value */

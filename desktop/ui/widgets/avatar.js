@@ -3,6 +3,7 @@
 import {call} from '../api/connection.js';
 import {fromBase64url} from '../lib/base64url.js';
 import {fill, h} from '../lib/dom.js';
+import {me} from '../state/account.js';
 import {initials} from '../state/names.js';
 
 /** Number of classes `colour-N` in the style sheet. */
@@ -19,8 +20,9 @@ const avatars = new WeakMap();
  * @param {'small' | 'huge' | ''} [size]
  */
 export function avatar(key, name, size = '') {
-  const letters = initials(name);
-  const element = h('span.avatar', {'class': `colour-${hash(key) % COLOURS} ${size}`, 'aria-hidden': 'true'}, letters);
+  // The user has the same initials where they are called "You" or "Note to self".
+  const letters = initials(key === me.alias ? me.name || key : name);
+  const element = h('span.avatar', {'class': `${colourOf(key)} ${size}`, 'aria-hidden': 'true'}, letters);
   avatars.set(element, {key, letters});
   if (!cache.has(key))
     cache.set(
@@ -31,6 +33,24 @@ export function avatar(key, name, size = '') {
     );
   void render(element, key, letters);
   return element;
+}
+
+/**
+ * Returns the class that sets `--shade` to the colour of a person or a group.
+ * @param {string} key
+ */
+export const colourOf = (key) => `colour-${hash(key) % COLOURS}`;
+
+/**
+ * Returns an avatar whose picture is given, because it is not known to the shown account.
+ * @param {string} key
+ * @param {string} name
+ * @param {string | null} picture Base64url.
+ */
+export function fixedAvatar(key, name, picture) {
+  const src = `data:image/jpeg;base64,${picture?.replaceAll('-', '+').replaceAll('_', '/')}`;
+  const content = picture ? h('img', {src, alt: ''}) : initials(name);
+  return h('span.avatar', {'class': colourOf(key), 'aria-hidden': 'true'}, content);
 }
 
 /**

@@ -113,10 +113,11 @@ pub(super) fn privacy(line: &PrivacyLine) -> String {
     let switch = |on| if on { "on" } else { "off" };
     let Privacy { receipts, typing, last_seen } = line.privacy;
     format!(
-        "{place}: receipts {}, typing {}, last seen {}",
+        "{place}: receipts {}, typing {}, last seen {}, link previews {}",
         switch(receipts),
         switch(typing),
-        switch(last_seen)
+        switch(last_seen),
+        switch(line.link_previews)
     )
 }
 

@@ -1,14 +1,18 @@
 //! Tables of messages, and of everything that changes, hides or deletes them.
 
 pub(crate) mod actions;
+pub(crate) mod clearing;
 pub(crate) mod deferred;
 pub(crate) mod expiry;
 pub(crate) mod imports;
 pub(crate) mod message;
+mod names;
+pub(crate) mod notes;
 pub(crate) mod order;
 pub(crate) mod pages;
 pub(crate) mod retention;
 pub(crate) mod search_forms;
 pub(crate) mod system_messages;
+pub(crate) mod threads;
 pub(crate) mod unattributed;
 pub(crate) mod undecrypted;

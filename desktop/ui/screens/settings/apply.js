@@ -4,6 +4,7 @@
 
 import {callQuietly} from '../../api/connection.js';
 import {loadLanguage, t} from '../../i18n/texts.js';
+import {setEmojiChoices} from '../../state/emoji.js';
 
 /** @typedef {Result<'desktop.settings'>} Settings */
 
@@ -16,11 +17,19 @@ export let settings;
 /** @param {Settings} current */
 export async function applySettings(current) {
   settings = current;
+  setEmojiChoices(current.emoji);
   document.documentElement.dataset.theme = current.theme;
   document.documentElement.style.fontSize = `${current.text_size}%`;
   await applyLanguage(current.language);
   // The program shows notifications and the tray in the language of the page.
-  const texts = {message: t('notification'), request: t('request.short'), open: t('open'), quit: t('quit')};
+  const texts = {
+    message: t('notification'),
+    request: t('request.short'),
+    applicant: t('notification.applicant'),
+    failed: t('notification.failed'),
+    open: t('open'),
+    quit: t('quit'),
+  };
   if (JSON.stringify(texts) !== JSON.stringify(current.texts)) callQuietly('desktop.settings', {texts});
 }
 

@@ -3,6 +3,7 @@
 /** @import {Key} from '../../i18n/texts.js' */
 
 import {call} from '../../api/connection.js';
+import {STYLES} from '../../composer/format-bar.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {me} from '../../state/account.js';
@@ -11,6 +12,7 @@ import {icon} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
 import {settings} from './apply.js';
 import {changeSettings, selectRow, switchRow} from './controls.js';
+import {quit} from './quit.js';
 
 const THEMES = /** @type {const} */ (['system', 'light', 'dark']);
 const NOTIFICATIONS = /** @type {const} */ (['text', 'sender', 'hidden', 'off']);
@@ -21,11 +23,16 @@ const SHORTCUTS = [
   ['Ctrl K', 'search'],
   ['Ctrl F', 'search.here'],
   ['Alt ↑ ↓', 'keys.chat'],
+  ['Ctrl 1 … 9', 'keys.account'],
   ['↑', 'keys.edit'],
   ['Shift Tab, ↑ ↓', 'keys.messages'],
   ['Enter', 'keys.menu'],
   ['R', 'reply'],
+  ['Shift ↑ ↓', 'keys.select'],
   [': @', 'keys.suggest'],
+  ['Shift Enter', 'keys.break'],
+  ['Ctrl Enter', 'keys.send'],
+  ...STYLES.map(({keys, style}) => /** @type {[string, Key]} */ ([keys, `format.${style}`])),
   ['Esc', 'close'],
 ];
 
@@ -77,6 +84,6 @@ export function aboutPage() {
     h('section', {}, h('h3', {}, t('keys')), h('dl.keys', {}, shortcuts)),
     h('p', {}, `Posthouse · ${me.domain}`),
     h('p.quiet', {}, t('about')),
-    choice(() => call('desktop.quit'), icon('close'), t('quit')),
+    choice(() => attempt(quit), icon('close'), t('quit')),
   ];
 }
