@@ -170,7 +170,7 @@ fn check_laws(text: &str) {
             "{link} in {text:?}"
         );
     }
-    // The target of a link with a label is written anew, and only its place is shown.
+    // A link with a label shows only the host of its URL, in normalised form.
     if text.contains("](") && spans().any(|span| span.link.is_some()) {
         return;
     }
