@@ -31,7 +31,7 @@ const MAX_SECONDS = 3599;
 export class VoiceRecorder {
   #audio = h('audio');
   #bars = Array.from({length: BARS}, () => h('i'));
-  #seek = h('input', {'type': 'range', 'step': 0.1, 'value': 0, 'aria-label': t('voice.position')});
+  #seek = h('input.seek', {'type': 'range', 'step': 0.1, 'value': 0, 'aria-label': t('voice.position')});
   #time = h('span.recorder-time', {role: 'timer'});
   #toggle = iconButton('stop', t('voice.stop'), () => this.#onToggle());
   #send;
