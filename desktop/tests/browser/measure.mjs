@@ -79,8 +79,8 @@ async function scroll(page) {
     page.evaluate(() =>
       Object.fromEntries(
         [...document.querySelectorAll('.entry')]
-          .map((entry) => [entry.dataset.key, entry.getBoundingClientRect().top])
-          .filter(([, top]) => top > 0 && top < innerHeight),
+          .map((entry) => [entry.dataset.key, entry.getBoundingClientRect().bottom])
+          .filter(([, bottom]) => bottom > 0 && bottom < innerHeight),
       ),
     );
   let [drift, elements, still] = [0, 0, 0];
@@ -116,6 +116,20 @@ async function scroll(page) {
   }
   return {drift, elements, isWhole: still >= 3, first: await page.locator('.entry').first().textContent()};
 }
+
+/** Jumps to the top of what is loaded, as with the scroll bar. Returns by how much it moves when earlier messages arrive. */
+const jumpToTop = (page) =>
+  page.evaluate(async () => {
+    const list = document.querySelector('.messages');
+    list.scrollTop = 0;
+    // The browser would report it only with the next frame.
+    list.dispatchEvent(new Event('scroll'));
+    const {key} = document.querySelector('.entry').dataset;
+    const place = () => document.querySelector(`.entry[data-key="${key}"]`).getBoundingClientRect().bottom;
+    const before = place();
+    while (document.querySelector('.entry').dataset.key === key) await new Promise(requestAnimationFrame);
+    return Math.abs(place() - before);
+  });
 
 /** Returns the memory that belongs to a process alone, and its share of the rest, in MiB. */
 const memory = (pid) => Number(/Pss:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))[1]) / 1024;
@@ -174,7 +188,9 @@ await play(async (cast) => {
 
   await long.page.locator('.chat-row').first().click();
   await long.page.locator('.entry').first().waitFor();
+  const jumped = await jumpToTop(long.page);
   const scrolled = await scroll(long.page);
+  scrolled.drift = Math.max(scrolled.drift, jumped);
   const metrics = await (await long.context.newCDPSession(long.page)).send('Runtime.getHeapUsage');
   const figures = {
     history: LONG,

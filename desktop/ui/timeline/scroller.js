@@ -23,7 +23,7 @@ export class Scroller {
   /**
    * @param {HTMLElement} viewport
    * @param {HTMLElement} entries
-   * @param {{hasLater: boolean}} timeline
+   * @param {{hasEarlier: boolean, hasLater: boolean}} timeline
    */
   constructor(viewport, entries, timeline) {
     this.#viewport = viewport;
@@ -119,6 +119,7 @@ export class Scroller {
       if (entries[middle].getBoundingClientRect().bottom <= top) low = middle + 1;
       else high = middle;
     }
-    return entries[low];
+    // The first loaded entry loses its date and its author when earlier ones arrive, which would move all others.
+    return entries[low === 0 && this.#timeline.hasEarlier ? 1 : low];
   }
 }
