@@ -53,9 +53,11 @@ async fn a_device_that_lost_the_keys_of_a_room_rejoins_and_reads_everything() {
     for text in ["one", "two"] {
         alice.client.send_to_room(&room, text).await.expect("queued");
     }
-    carol.client.send_to_room(&room, "three").await.expect("queued");
     let epoch = hub.epoch(&room);
     hub.carry(&alice).await;
+    // Only an answer is sure to be later: two people may write in the same millisecond.
+    hub.hand_out(&carol).await;
+    carol.client.send_to_room(&room, "three").await.expect("queued");
     hub.carry(&carol).await;
     hub.hand_out(&bob).await;
     assert_eq!(state(&bob, &room).await, RoomState::Broken);
