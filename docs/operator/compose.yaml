@@ -2,7 +2,7 @@
 # Commands for operators: docker compose exec relay posthouse-relay invite --link
 services:
   relay:
-    image: posthouse-relay:0.2.0
+    image: posthouse-relay:0.3.0-dev
     environment:
       POSTHOUSE_DOMAIN: a.example
       POSTHOUSE_PUBLIC_URL: https://a.example

@@ -63,7 +63,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: relay
-          image: posthouse-relay:0.2.0
+          image: posthouse-relay:0.3.0-dev
           env:
             - name: POSTHOUSE_CONFIG
               value: /etc/posthouse/relay.toml
