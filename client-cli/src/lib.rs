@@ -17,7 +17,6 @@ mod unlock;
 mod vault;
 
 use std::io::IsTerminal as _;
-use std::process::ExitCode;
 use std::time::Duration;
 
 use local::start_page;
@@ -35,9 +34,13 @@ const LOG_VARIABLE: &str = "POSTHOUSE_LOG";
 /// Maximum time for tasks to end after the command.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Runs the program.
-#[must_use]
-pub fn main() -> ExitCode {
+/// Runs the program, and ends the process.
+pub fn main() -> ! {
+    posthouse_platform::exit(run_program())
+}
+
+/// Returns the exit code.
+fn run_program() -> u8 {
     let words: Vec<_> = std::env::args_os().collect();
     let start_page = if std::io::stdout().is_terminal() { args::parse::start_page(&words) } else { None };
     let is_start_page = start_page.is_some();
@@ -69,11 +72,11 @@ pub fn main() -> ExitCode {
         Err(error) => Err(Failure::new(Exit::Other, "runtime", format!("cannot start: {error}"))),
     };
     match done {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(failure) if failure.is_pipe_closed() => ExitCode::SUCCESS,
+        Ok(()) => 0,
+        Err(failure) if failure.is_pipe_closed() => 0,
         Err(failure) => {
             output.fail(&failure);
-            ExitCode::from(failure.exit as u8)
+            failure.exit as u8
         }
     }
 }

@@ -1,7 +1,5 @@
 //! The `posthouse` program.
 
-use std::process::ExitCode;
-
-fn main() -> ExitCode {
-    posthouse_cli::main()
+fn main() {
+    posthouse_cli::main();
 }

@@ -93,7 +93,7 @@ fn on_signal() -> Result<CancellationToken, Failure> {
         // A command blocks for ever on output that is not read. Exiting is safe at any point, because the vault stores before it
         // reports.
         tokio::time::sleep(STOP_GRACE).await;
-        std::process::exit(Exit::Interrupted as i32);
+        posthouse_platform::exit(Exit::Interrupted as u8);
     });
     Ok(stop)
 }

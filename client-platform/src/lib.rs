@@ -3,15 +3,17 @@
 //! Only one process can open a vault. A process that keeps it open is its [`daemon`]: it runs the commands of other processes,
 //! which reach it through a private Unix socket (`socket`). [`access`] opens the vault or connects to that socket, for a few
 //! commands. [`keeper`] does so for as long as a program runs, and takes over when the daemon ends. [`Native`] offers this to
-//! the service. [`programs`] starts other programs of this machine.
+//! the service. [`programs`] starts other programs of this machine, and [`exit()`] ends this one.
 
 pub mod access;
 pub mod daemon;
+mod exit;
 mod hostname;
 pub mod keeper;
 mod native;
 pub mod programs;
 mod socket;
 
+pub use exit::exit;
 pub use hostname::hostname;
 pub use native::{Native, PASSPHRASE_VARIABLE, passphrase_from_environment};

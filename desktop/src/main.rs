@@ -106,13 +106,10 @@ fn main() -> ExitCode {
         runtime.shutdown_timeout(std::time::Duration::from_secs(1));
         done
     });
-    match done {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            program::tell(&format!("posthouse-desktop: {error:#}"));
-            ExitCode::FAILURE
-        }
+    if let Err(error) = &done {
+        program::tell(&format!("posthouse-desktop: {error:#}"));
     }
+    posthouse_platform::exit(done.is_err().into())
 }
 
 /// Prints what is generated from the definition of the options. Fails if standard output is closed.

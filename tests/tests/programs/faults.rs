@@ -24,7 +24,41 @@ fn fails_with(outcome: &Outcome, exit: i32, code: &str, words: &[&str]) -> Resul
     Ok(())
 }
 
+/// They free memory that the vault's thread may still use. glibc reports each library that it finalises.
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+#[tokio::test]
+async fn a_command_ends_without_the_exit_handlers_of_c_libraries() -> Result<()> {
+    let (_network, alice) = alone().await?;
+    alice.set_variable("LD_DEBUG", "libs");
+    for (args, code) in [(&["whoami"][..], 0), (&["history", "Nowhere", "--offline"], 6)] {
+        let Outcome { code: ended, lines, stderr } = alice.run(args).await?;
+        ensure!(ended == Some(code) && !lines.is_empty(), "{args:?}: {ended:?}, {lines:?}");
+        ensure!(stderr.contains("calling init") && !stderr.contains("calling fini"), "{stderr}");
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_signal_ends_a_command_whose_output_is_not_read() -> Result<()> {
+    let (_network, alice) = alone().await?;
+    // More than a pipe holds.
+    for _ in 0..8 {
+        alice.ok(&["send", "me", &"word ".repeat(8000)]).await?;
+    }
+    let mut history = alice.command(&["history", "me", "--offline"]).spawn()?;
+    let mut output = history.stdout.take().context("no standard output")?;
+    output.read_u8().await?;
+    posthouse_tests::terminate(&mut history).await
+}
+
 async fn alone() -> Result<(Network, CliUser)> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    Ok((network, alice))
+}
+
+async fn alone_with_passphrase() -> Result<(Network, CliUser)> {
     let mut network = Network::new()?;
     network.start("a.localhost").await?;
     let alice = CliUser::register_with_passphrase(&network, "alice@a.localhost").await?;
@@ -39,7 +73,7 @@ async fn serves(network: &Network) -> Result<()> {
 
 #[tokio::test]
 async fn a_wrong_passphrase_changes_nothing() -> Result<()> {
-    let (_network, alice) = alone().await?;
+    let (_network, alice) = alone_with_passphrase().await?;
     alice.set_passphrase("guess");
     fails_with(&alice.run(&["whoami"]).await?, 5, "wrong-passphrase", &["passphrase is wrong"])?;
     alice.set_passphrase(posthouse_tests::PASSPHRASE);
@@ -50,7 +84,7 @@ async fn a_wrong_passphrase_changes_nothing() -> Result<()> {
 #[tokio::test]
 async fn the_passphrase_is_asked_for_at_the_terminal_though_standard_input_is_a_file() -> Result<()> {
     let Some(script) = tools::require("script", "apt-get install bsdutils")? else { return Ok(()) };
-    let (network, alice) = alone().await?;
+    let (network, alice) = alone_with_passphrase().await?;
     let command = format!("'{}' --json whoami < /dev/null", network.programs().client.display());
     // `script` runs the command in a terminal of its own, and types what it reads from standard
     // input.
@@ -201,7 +235,7 @@ async fn a_data_folder_of_a_newer_version_is_left_alone() -> Result<()> {
 
 #[tokio::test]
 async fn a_damaged_vault_is_said_and_left_alone() -> Result<()> {
-    let (_network, alice) = alone().await?;
+    let (_network, alice) = alone_with_passphrase().await?;
     for (file, codes) in [
         ("vault.db", &["vault-damaged", "wrong-passphrase"][..]),
         ("vault.key", &["vault-header-damaged", "wrong-passphrase"]),
