@@ -39,13 +39,15 @@ pub(crate) async fn within<T>(what: &str, future: impl Future<Output = T>) -> Re
 /// A question fails, or there is no answer in time.
 pub async fn until<T>(what: &str, mut ask: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
     let asking = async {
+        let first = Instant::now();
         loop {
             let began = Instant::now();
             if let Some(found) = ask().await? {
                 return Ok(found);
             }
             // A question that starts a process must not take the CPU from the work that it waits for.
-            tokio::time::sleep(began.elapsed().clamp(MIN_PAUSE, MAX_PAUSE)).await;
+            let pause = (2 * began.elapsed()).max(first.elapsed() / 10);
+            tokio::time::sleep(pause.clamp(MIN_PAUSE, MAX_PAUSE)).await;
         }
     };
     within(what, asking).await?

@@ -17,9 +17,9 @@ use tokio::sync::Semaphore;
 const PATIENCE: Duration = Duration::from_secs(480);
 /// How to install what the tests need.
 const HOW: &str = "apt-get install nodejs npm chromium; then (cd desktop/tests/browser && npm ci)";
-/// Maximum number of scripts that run at once. A browser uses about one core.
-const BROWSERS: u32 = 2;
-/// The script that measures times, and so runs alone.
+/// Maximum number of scripts that run at once. A browser uses less than one core.
+const BROWSERS: u32 = 3;
+/// The script that measures times. It runs alone if `POSTHOUSE_HISTORY` asks for the figures.
 const MEASURE: &str = "measure.mjs";
 
 static TURNS: Semaphore = Semaphore::const_new(BROWSERS as usize);
@@ -52,7 +52,8 @@ async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
     if !folder().join("node_modules/playwright-core").exists() {
         return tools::missing("the package playwright-core for Node.js", HOW);
     }
-    let _turn = TURNS.acquire_many(if script == MEASURE { BROWSERS } else { 1 }).await?;
+    let is_alone = script == MEASURE && std::env::var_os("POSTHOUSE_HISTORY").is_some();
+    let _turn = TURNS.acquire_many(if is_alone { BROWSERS } else { 1 }).await?;
     let mut network = Network::new()?;
     for domain in domains {
         network.start(domain).await?;
@@ -104,8 +105,9 @@ async fn the_unit_tests_of_the_page_pass() -> Result<()> {
     Ok(())
 }
 
+// It takes longest, so its name sorts first.
 #[tokio::test(flavor = "multi_thread")]
-async fn two_people_live_through_the_story() -> Result<()> {
+async fn a_day_of_two_people_follows_the_story() -> Result<()> {
     run("story.mjs").await
 }
 

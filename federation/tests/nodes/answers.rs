@@ -145,6 +145,13 @@ async fn a_question_that_does_not_come_whole_breaks_no_rule() {
     let KeysResponse::Rejected(refusal) = answer else { panic!("{answer:?}") };
     assert_eq!(refusal.rule, PeerRule::Unavailable, "{refusal:?}");
     assert!(conduct(&a).is_none(), "a slow connection is not a violation");
+    a.stop().await;
+}
+
+#[tokio::test]
+async fn a_question_that_never_begins_breaks_a_rule() {
+    let network = TestNetwork::new().await;
+    let (mut a, evil) = met(&network).await;
     let answer: KeysResponse = evil.exchange(keys::PROTOCOL, &[]).await;
     assert!(matches!(answer, KeysResponse::Rejected(refusal) if refusal.rule == PeerRule::OutOfTurn));
     broken(&a, &[(PeerRule::OutOfTurn, 1)]).await;

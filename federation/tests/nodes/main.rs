@@ -4,6 +4,7 @@
 mod common;
 
 mod answers;
+mod backlog;
 mod circuits;
 mod conduct;
 mod crash;
@@ -12,7 +13,6 @@ mod dialling;
 mod gossip;
 mod hello;
 mod keys;
-mod lanes;
 mod penalties;
 mod policy;
 mod trust;

@@ -29,10 +29,10 @@ mod outage;
 #[cfg(target_os = "linux")]
 mod packages;
 mod peer_rules;
+mod push;
 mod released;
 mod rpc;
 mod sdk_example;
 mod secrecy;
 mod service_manager;
 mod terminal;
-mod wake;

@@ -18,7 +18,7 @@ async fn conversations_pass_on_postgresql() -> anyhow::Result<()> {
         "conversations::whole_day",
         "conversations::receipts",
         "files::storage",
-        "wake::",
+        "push::",
     ];
     posthouse_tests::postgres::run_again(&names, &["a_new_relay_and_a_restored_one", "a_trial_restore"]).await
 }

@@ -18,7 +18,8 @@ use std::time::{Duration, SystemTime};
 use anyhow::{Context as _, Result, ensure};
 use posthouse_client::{Client, Profile};
 use posthouse_tests::{CliUser, FileSearch, Network, until};
-use rand::RngExt as _;
+use rand::TryRng as _;
+use rand::rngs::SysRng;
 use serde_json::{Value, json};
 
 /// Two people at two relays who are contacts.
@@ -33,7 +34,8 @@ pub(super) async fn friends() -> Result<(Network, CliUser, CliUser)> {
 /// Writes a file with random content of this size.
 pub(super) fn random_file(network: &Network, name: &str, size: usize) -> Result<PathBuf> {
     let mut content = vec![0; size];
-    rand::rng().fill(&mut content[..]);
+    // Without optimisation, the generator of `rand` is slow.
+    SysRng.try_fill_bytes(&mut content)?;
     let path = network.folder().join(name);
     fs::write(&path, content)?;
     Ok(path)

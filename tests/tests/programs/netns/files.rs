@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use posthouse_tests::CliUser;
-use rand::RngExt as _;
+use rand::TryRng as _;
+use rand::rngs::SysRng;
 use serde_json::Value;
 use tokio::io::{AsyncBufReadExt as _, BufReader, Lines};
 use tokio::process::{Child, ChildStdout};
@@ -118,7 +119,7 @@ impl Traffic {
 fn write_random(path: &Path, mib: u64) -> Result<()> {
     let (mut file, mut part) = (File::create(path)?, vec![0; 1024 * 1024]);
     for _ in 0..mib {
-        rand::rng().fill(&mut part[..]);
+        SysRng.try_fill_bytes(&mut part)?;
         file.write_all(&part)?;
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! Many simultaneous lanes, unreachable relays, and relays that were restored from a backup.
+//! What waits in lanes: for many relays at once, for unreachable ones, and for those that were restored from a backup.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
