@@ -22,6 +22,7 @@ use crate::clock;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
+use crate::vault::delivery::sent_ciphertexts;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::desync;
 use crate::rooms::notes::keep_if_alone;
@@ -87,6 +88,9 @@ impl Submitter {
     async fn settle(&self, context: &Context, emitter: &Emitter, through: Number) -> Result<(), ClientError> {
         let mut tx = context.vault.begin().await?;
         let going = expiry::start_sent(tx.db()?, through, clock::now()).await?;
+        if context.owner.account.now().devices().len() > 1 {
+            sent_ciphertexts::accept(tx.db()?, through, clock::now()).await?;
+        }
         let accepted = outbox::accept(tx.db()?, through).await?;
         tx.commit().await?;
         if going {

@@ -11,6 +11,8 @@ use crate::model::message::Conversation;
 use crate::model::message::MessageState;
 use crate::model::message::Page;
 use crate::sync::testing::SubmitConnection;
+use crate::vault::delivery::{outbox, sent_ciphertexts};
+use crate::vault::messages::clearing::{self, Cleared};
 
 fn numbers(submits: &[Submit]) -> Vec<u64> {
     submits.iter().map(|submit| submit.number.0).collect()
@@ -26,6 +28,26 @@ async fn states(person: &Person, other: &Person) -> Vec<MessageState> {
     let of = Conversation::With(other.alias().clone());
     let history = person.client.history(&of, Page::default()).await.expect("a history");
     history.into_iter().map(|message| message.state).collect()
+}
+
+#[tokio::test]
+async fn a_clearing_elsewhere_spares_what_was_encrypted_before_it_and_accepted_after_it() {
+    let world = World::new();
+    let (alice, bob) = (world.person("alice").await, world.person("bob").await);
+    world.found(&alice, &bob).await;
+    says(&alice, &bob, &["in time", "too late"]).await;
+    let sealed = alice.seals(8).await;
+    let at = crate::now().after(1000);
+    let mut tx = alice.context().vault.begin().await.unwrap();
+    for (item, now) in sealed.iter().rev().take(2).rev().zip([at, at.after(1)]) {
+        sent_ciphertexts::accept(tx.db().unwrap(), item.number, now).await.unwrap();
+        outbox::accept(tx.db().unwrap(), item.number).await.unwrap();
+    }
+    let (cleared, peer) = (Cleared { received: at, written: at, at }, bob.context().owner.account.id());
+    clearing::follow(tx.db().unwrap(), peer.as_bytes(), &cleared, at, (0, 1000)).await.unwrap();
+    tx.commit().await.unwrap();
+    let left = alice.client.history(&Conversation::With(bob.alias().clone()), Page::default()).await.unwrap();
+    assert_eq!(left.iter().map(|message| message.text.as_deref()).collect::<Vec<_>>(), [Some("too late")]);
 }
 
 #[tokio::test]

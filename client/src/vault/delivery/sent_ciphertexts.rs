@@ -3,7 +3,7 @@
 
 use posthouse_crypto::sha256;
 use posthouse_spec::limits::RETENTION_MS;
-use posthouse_spec::{BodyHash, DeviceId, Epoch, Millis, RoomId};
+use posthouse_spec::{BodyHash, DeviceId, Epoch, Millis, Number, RoomId};
 use sqlx::Row as _;
 use sqlx::sqlite::SqliteConnection;
 
@@ -33,6 +33,23 @@ pub(crate) async fn put(db: &mut SqliteConnection, item: &Outgoing, now: Millis)
         .bind(int(now.0.saturating_sub(RETENTION_MS)))
         .execute(db)
         .await?;
+    Ok(())
+}
+
+/// Dates the ciphertexts in the outbox up to a number to `now`, at which the relay has accepted them. A chat that another device
+/// has cleared before that keeps them.
+pub(crate) async fn accept(db: &mut SqliteConnection, through: Number, now: Millis) -> Result<(), VaultError> {
+    let bodies: Vec<Vec<u8>> = sqlx::query_scalar("SELECT body FROM outbox WHERE number <= ?")
+        .bind(int(through.0))
+        .fetch_all(&mut *db)
+        .await?;
+    for body in bodies {
+        sqlx::query("UPDATE seals SET sealed = ? WHERE body = ?")
+            .bind(int(now.0))
+            .bind(sha256(&body).as_slice())
+            .execute(&mut *db)
+            .await?;
+    }
     Ok(())
 }
 
