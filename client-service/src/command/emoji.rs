@@ -97,7 +97,9 @@ pub fn find(query: &str, language: &str, limit: usize) -> Vec<&'static Emoji> {
         .filter_map(|entry| {
             let is_exact = exact == Some(entry.emoji.emoji);
             let matched = if is_exact { Match::ShortName } else { entry.matches(&query)? };
-            Some((matched, entry))
+            // "thumb" means 👍, although only rare emoji have just that word in their name.
+            let begins_name = matches!(matched, Match::KeywordThatStartsName | Match::StartOfName);
+            Some((if begins_name && entry.rarity < COMMON.len() { Match::WordOfName } else { matched }, entry))
         })
         .collect();
     found.sort_by_key(|(matched, entry)| (*matched, entry.rarity, entry.emoji.name.len()));
@@ -290,6 +292,7 @@ mod tests {
             ("hea", "en", "❤\u{fe0f}"),
             (":smile:", "en", "😄"),
             ("thumbs", "C", "👍"),
+            ("thumb", "en", "👍"),
             ("+1", "en", "👍"),
             ("-1", "en", "👎"),
             ("ros", "en", "🌹"),
