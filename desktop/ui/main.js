@@ -13,6 +13,7 @@
 
 import {codeOf} from './api/call-error.js';
 import {call, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
+import {keepUnsentAnswers} from './composer/answer-field.js';
 import {t} from './i18n/texts.js';
 import {closestTo, fill, h} from './lib/dom.js';
 import {accountRail, onAccountKey} from './screens/account-rail.js';
@@ -102,19 +103,25 @@ async function openExternalLink(event) {
   if (!opened) open(link.href, '_blank', 'noopener,noreferrer');
 }
 
+/** Stores what the user has begun to write, before the page ends. */
+function storeUnsent() {
+  shell?.close();
+  keepUnsentAnswers();
+}
+
 root.addEventListener('click', openExternalLink);
 document.addEventListener('keydown', (event) => shell?.onKey(event));
 for (const type of ['focus', 'blur']) addEventListener(type, () => reportFocus(document.hasFocus()));
-addEventListener('pagehide', () => shell?.close());
+addEventListener('pagehide', storeUnsent);
 document.addEventListener('keydown', onAccountKey);
-leavingAccount.subscribe(() => shell?.close());
+leavingAccount.subscribe(storeUnsent);
 
 // The reload removes all chats from the page's memory.
 on('vault-closed', () => isVaultOpen && location.reload());
 on('vault-opened', () => !isVaultOpen && document.documentElement.dataset.ready && showPhase());
 on('notice', ({code, detail}) => SHOWN_NOTICES.includes(code) && toast(detail));
 on('close-window', () => {
-  shell?.close();
+  storeUnsent();
   setTimeout(() => close(), CLOSE_DELAY);
 });
 connectionClosed.subscribe(() => {

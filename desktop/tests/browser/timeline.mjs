@@ -241,6 +241,15 @@ async function group(alice, bob, carol) {
     await page.setViewportSize(size);
   });
 
+  await step('an unsent answer in a thread outlasts the page, beside the draft of the chat', async () => {
+    await fieldOf(page).fill('For all');
+    await page.getByRole('button', {name: '3 replies'}).click();
+    await page.getByRole('complementary', {name: 'Thread'}).getByRole('textbox').fill('For the thread');
+    await page.reload();
+    await page.locator('.chat-row', {hasText: /Draft: For all\s+For the thread/}).click();
+    await fieldOf(page).fill('');
+  });
+
   await step('an admin deletes the message of another for everybody, after a question', async () => {
     await does('bob', 'send', 'Garden', 'Buy fake roses');
     await alice.sees('Buy fake roses');

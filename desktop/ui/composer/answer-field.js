@@ -15,9 +15,18 @@ import {TextField} from './text-field.js';
 
 /**
  * Unsent answers for which the draft of their chat had no room, by the first message of their thread.
- * @type {Map<number, {text: string, target: MessageView | null}>}
+ * @type {Map<number, {chat: Chat, text: string, target: MessageView | null}>}
  */
 const unsent = new Map();
+
+/** Adds the unsent answers to the drafts of their chats. Call it before the page ends. */
+export function keepUnsentAnswers() {
+  for (const {chat, text} of unsent.values()) {
+    const draft = drafts.open(chat);
+    draft.update(() => (draft.written = [draft.written, text].filter(Boolean).join('\n')));
+  }
+  unsent.clear();
+}
 
 /** The field of a thread. It answers the first message, unless the user has chosen another. */
 export class AnswerField {
@@ -89,7 +98,7 @@ export class AnswerField {
     const quote = thread.find(({local}) => local === draft.quote?.local);
     let begun = unsent.get(thread[0].local);
     if (!begun && quote && draft.written && draft.files.isEmpty && !draft.editing) {
-      begun = {text: draft.written, target: quote === thread[0] ? null : quote};
+      begun = {chat: this.#chat, text: draft.written, target: quote === thread[0] ? null : quote};
       unsent.set(thread[0].local, begun);
       draft.text = '';
       draft.cancel();
@@ -105,7 +114,7 @@ export class AnswerField {
   #onChange() {
     const [{local}] = this.#thread;
     const text = this.#field.text;
-    if (text) unsent.set(local, {text, target: this.#target});
+    if (text) unsent.set(local, {chat: this.#chat, text, target: this.#target});
     else unsent.delete(local);
     this.#render();
   }

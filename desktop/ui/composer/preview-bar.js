@@ -15,7 +15,8 @@ const DELAY = 700;
 
 export class PreviewBar {
   element = h('div.link-preview.draft-preview', {hidden: true});
-  #state = new DraftPreview(async (text) => (await call('preview', {text})).previews[0] ?? null);
+  /** @type {DraftPreview} */
+  #state;
   #update = debounce(() => this.element.isConnected && this.#state.update(this.#text), DELAY);
   #draft;
 
@@ -25,6 +26,7 @@ export class PreviewBar {
    */
   constructor(draft, onDismissed) {
     this.#draft = draft;
+    this.#state = new DraftPreview(draft, async (text) => (await call('preview', {text})).previews[0] ?? null);
     const dismiss = () => {
       this.#state.dismiss();
       onDismissed();

@@ -34,6 +34,8 @@ export class Draft {
   editing = null;
   /** @type {Question | null} */
   question = null;
+  /** The links whose preview the user has removed from this message. */
+  withoutPreview = '';
   /** Number of messages that were taken from it, and may still come back. */
   sending = 0;
   /** Fires after each change but typing. */
@@ -135,8 +137,9 @@ export class Draft {
    * Forgets what was sent.
    * @param {Outgoing} outgoing
    */
-  finish({files}) {
+  finish({files, edited}) {
     this.sending--;
+    if (!edited && this.written === '') this.withoutPreview = '';
     for (const file of files) file.release();
     this.changed.emit();
   }

@@ -11,13 +11,17 @@ export class DraftPreview {
   changed = new Signal();
   /** @type {LinkPreview | null} */
   preview = null;
-  /** The candidates for which a preview was asked for last, and those whose preview the user has removed. */
+  /** The candidates for which a preview was asked for last. */
   #asked = '';
-  #dismissed = '';
+  #draft;
   #load;
 
-  /** @param {(text: string) => Promise<LinkPreview | null>} load */
-  constructor(load) {
+  /**
+   * @param {{withoutPreview: string}} draft
+   * @param {(text: string) => Promise<LinkPreview | null>} load
+   */
+  constructor(draft, load) {
+    this.#draft = draft;
     this.#load = load;
   }
 
@@ -28,7 +32,6 @@ export class DraftPreview {
   check(text) {
     if (candidates(text) === this.#asked) return;
     this.#asked = '';
-    if (text === '') this.#dismissed = '';
     this.#set(null);
   }
 
@@ -39,14 +42,14 @@ export class DraftPreview {
   async update(text) {
     this.check(text);
     const links = candidates(text);
-    if (links === this.#asked || links === this.#dismissed) return;
+    if (links === this.#asked || links === this.#draft.withoutPreview) return;
     this.#asked = links;
     const preview = await this.#load(text).catch(() => null);
     if (this.#asked === links) this.#set(preview);
   }
 
   dismiss() {
-    this.#dismissed = this.#asked;
+    this.#draft.withoutPreview = this.#asked;
     this.#asked = '';
     this.#set(null);
   }
@@ -54,7 +57,7 @@ export class DraftPreview {
   /** Returns the preview to send, and begins anew. */
   take() {
     const {preview} = this;
-    this.#asked = this.#dismissed = '';
+    this.#asked = '';
     this.#set(null);
     return preview;
   }
