@@ -72,8 +72,8 @@ pub enum PrepareError {
 /// Returns what helps with a picture of a format that was not converted.
 fn remedy(format: &str) -> &'static str {
     match format {
-        "HEIC" | "HEIF" => "install ffmpeg with a decoder for HEVC",
-        "AVIF" => "install ffmpeg with a decoder for AV1",
+        "HEIC" | "HEIF" => "unless it is damaged, install ffmpeg with a decoder for HEVC",
+        "AVIF" => "unless it is damaged, install ffmpeg with a decoder for AV1",
         _ => "save it as JPEG first",
     }
 }

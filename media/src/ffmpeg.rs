@@ -24,7 +24,7 @@ pub(crate) fn convert(
     output: &[&str],
     timeout: Duration,
 ) -> io::Result<Conversion> {
-    let mut command = programs.command("ffmpeg")?;
+    let mut command = programs.confined("ffmpeg", Writes::OwnFiles)?;
     command
         .args(QUIET)
         .args(["-protocol_whitelist", "file,pipe", "-format_whitelist", FORMATS])

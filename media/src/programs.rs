@@ -13,6 +13,8 @@ const CHUNK: usize = 64 * 1024;
 const WAITING: usize = 4;
 /// Maximum memory of a confined program, KiB.
 const MAX_MEMORY_KIB: u64 = 2 * 1024 * 1024;
+/// Maximum processor time of a confined program, seconds. It ends one that is stuck after this process has gone.
+const MAX_CPU_S: u64 = 600;
 
 /// Programs that may be started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,7 +44,7 @@ impl Programs {
         if self == Self::Installed { Ok(Command::new(name)) } else { Err(io::ErrorKind::NotFound.into()) }
     }
 
-    /// Returns the command that starts a program with limited memory, and without a core dump, which would contain its input.
+    /// Returns the command that starts a program with limited memory and time, and without a core dump, which would contain its input.
     ///
     /// # Errors
     /// `NotFound` if the program is not installed.
@@ -54,7 +56,9 @@ impl Programs {
         let files = if writes == Writes::Nothing { "ulimit -f 0 || exit;" } else { "" };
         command
             .arg("-c")
-            .arg(format!(r#"ulimit -c 0; ulimit -d {MAX_MEMORY_KIB}; {files} exec "$0" "$@""#))
+            .arg(format!(
+                r#"ulimit -c 0; ulimit -t {MAX_CPU_S}; ulimit -d {MAX_MEMORY_KIB}; {files} exec "$0" "$@""#
+            ))
             .arg(program.ok_or(io::ErrorKind::NotFound)?);
         Ok(command)
     }

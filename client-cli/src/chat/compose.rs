@@ -170,8 +170,8 @@ impl State {
     pub(crate) fn close_chat(&mut self) {
         let Some(chat) = self.chat_mut() else { return };
         let (address, text) = (chat_key(&chat.with), chat.input.text().to_owned());
-        // The draft keeps what a reply is about.
-        let about = chat.about.take_if(|about| matches!(about, About::Edit { .. }));
+        // The draft keeps what a reply is about, if it has a text.
+        let about = chat.about.take_if(|about| matches!(about, About::Edit { .. }) || text.is_empty());
         if let Some(About::Edit { before, .. }) = &about {
             chat.input = Editor::new(before.clone());
         }
@@ -179,7 +179,8 @@ impl State {
         if chat.is_typed && !chat.input.is_empty() {
             (chat.changed, chat.stored) = (Some(Millis(0)), String::new());
         }
-        if let Some(about) = about.filter(|_| !text.trim().is_empty()) {
+        if let Some(about) = about.filter(|about| matches!(about, About::Reply(_)) || !text.trim().is_empty())
+        {
             self.parked.insert(address, (text, about));
         }
         self.store_draft();
@@ -195,10 +196,8 @@ impl State {
             Some(About::Edit { before, .. }) => before.clone(),
             _ => chat.input.text().to_owned(),
         };
-        let reply_to = match chat.about {
-            Some(About::Reply(message)) if !text.is_empty() => Some(message),
-            _ => None,
-        };
+        let is_edit = matches!(chat.about, Some(About::Edit { .. }));
+        let reply_to = chat.reply_to().filter(|_| !text.is_empty() && !is_edit);
         if chat.stored == text {
             return;
         }
@@ -237,34 +236,45 @@ impl State {
                         chat.about = Some(About::Edit { message, before: rest });
                     }
                     about => {
-                        let gap = if rest.is_empty() { "" } else { "\n" };
-                        chat.input = Editor::new(format!("{text}{gap}{rest}"));
-                        chat.about = about.or(chat.about.take());
+                        // It must not become a part of an edit that was begun meanwhile.
+                        if let Some(About::Edit { before, .. }) = &mut chat.about {
+                            *before = joined(text, before);
+                            chat.input = Editor::new(rest);
+                        } else {
+                            chat.input = Editor::new(joined(text, &rest));
+                            chat.about = about.or(chat.about.take());
+                        }
                     }
                 }
                 (chat.changed, chat.is_typed) = (Some(now), true);
             }
             None => {
-                let unsaved = self.unsaved.entry(chat_key(with)).or_default();
-                let gap = if unsaved.is_empty() { "" } else { "\n" };
-                *unsaved = format!("{text}{gap}{unsaved}");
+                let draft = self.list.find(with).map(|chat| chat.draft.clone()).unwrap_or_default();
+                let unsaved = self.unsaved.entry(chat_key(with)).or_insert(draft);
+                *unsaved = joined(text, unsaved);
             }
         }
         self.say(clean(&failure.message), now);
         self.reload_messages();
     }
 
-    /// Returns the texts that the vault does not have, with the names of their chats.
+    /// Returns the texts and files that the vault does not have, with the names of their chats.
     pub(crate) fn into_unsaved(self) -> Vec<(String, String)> {
+        let files = self.all_attached();
         let sending = self.sending.into_iter().map(|sending| (chat_key(&sending.with), sending.text));
         let parked = self.parked.into_iter().map(|(with, (text, _))| (with, text));
-        let unsaved = self.unsaved.into_iter().filter(|(_, text)| !text.trim().is_empty());
+        let unsaved = self.unsaved.into_iter().chain(sending).chain(parked).chain(files);
         let name = |key: String| {
             let chat = self.list.chats.iter().find(|chat| chat_key(&chat.with) == key);
             chat.map_or(key, |chat| title(chat).to_owned())
         };
-        unsaved.chain(sending).chain(parked).map(|(key, text)| (name(key), text)).collect()
+        unsaved.filter(|(_, text)| !text.trim().is_empty()).map(|(key, text)| (name(key), text)).collect()
     }
+}
+
+/// Returns a text, and below it what was written after it.
+fn joined(text: &str, later: &str) -> String {
+    if later.is_empty() { text.to_owned() } else { format!("{text}\n{later}") }
 }
 
 /// Returns the offer to attach files, if a text consists of their paths, as a terminal pastes them.

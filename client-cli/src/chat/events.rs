@@ -86,7 +86,9 @@ impl State {
             self.reload_messages();
         }
         let is_loud = message.muted_until.is_none_or(|until| until <= now) || message.mentioned;
-        if message.unread && is_loud && message.kind != MessageKind::Room && !(is_open && self.is_reading()) {
+        let is_in_thread = self.chat().is_some_and(|chat| chat.messages.thread.is_some());
+        let is_seen = is_open && self.is_reading() && (!is_in_thread || message.answers.is_some());
+        if message.unread && is_loud && message.kind != MessageKind::Room && !is_seen {
             let sender = message.shown_sender().map(|name| name.to_string());
             let room = message.room_name.as_deref().map(|name| format!(" in {}", clean(name)));
             self.news = Some(format!("{}{}", sender.unwrap_or_default(), room.unwrap_or_default()));

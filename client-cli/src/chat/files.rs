@@ -32,6 +32,12 @@ impl State {
         files.map(Vec::as_slice).unwrap_or_default()
     }
 
+    /// Returns the names of the attached files, by the key of their chat.
+    pub(super) fn all_attached(&self) -> Vec<(String, String)> {
+        let attached = self.files.attached.iter().filter(|(_, paths)| !paths.is_empty());
+        attached.map(|(key, paths)| (key.clone(), pending("", paths))).collect()
+    }
+
     fn attached_mut(&mut self) -> Option<&mut Vec<PathBuf>> {
         let address = chat_key(&self.chat()?.with);
         Some(self.files.attached.entry(address).or_default())

@@ -195,7 +195,7 @@ impl State {
     fn request_key(&mut self, key: KeyEvent, now: Millis) {
         let Open::Request(_, question) = &mut self.open else { return };
         match (key.code, question.chosen()) {
-            (KeyCode::Tab | KeyCode::Esc, _) => self.choose(None),
+            (KeyCode::Tab | KeyCode::Esc, _) | (KeyCode::Enter, Some(Deed::Nothing)) => self.choose(None),
             (KeyCode::Up | KeyCode::Down, _) => question.step(key.code == KeyCode::Up),
             (KeyCode::Enter, Some(deed)) => self.carry_out(deed, now),
             _ => {
@@ -502,7 +502,8 @@ impl State {
         match view::hit(self, column, row) {
             Some(Hit::Entry(entry)) => self.open_entry(entry),
             Some(Hit::Message(message)) => {
-                if let Some(chat) = self.chat_mut() {
+                // A click that gives the window the focus must not turn the next keys of a text into actions.
+                if let Some(chat) = self.chat_mut().filter(|chat| chat.input.is_empty()) {
                     chat.messages.selected = Some(message);
                     self.mode = Mode::Select;
                 }

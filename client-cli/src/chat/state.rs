@@ -394,7 +394,7 @@ impl State {
             told_typing: None,
             changed: None,
             is_typed,
-            stored: String::new(),
+            stored: self.unsaved.get(&address).cloned().unwrap_or_default(),
         }));
         self.mode = Mode::Write;
         // Another device or window may have changed the draft.
@@ -419,7 +419,8 @@ impl State {
                     let question = Question::grave("What they wrote is shown after you accept.")
                         .or("Accept", decide(Decision::Accept))
                         .or("Reject: they are not told, and may ask again", decide(Decision::Reject))
-                        .or("Block: what they wrote is lost", decide(Decision::Block));
+                        .or("Block: what they wrote is lost", decide(Decision::Block))
+                        .or("Decide later", Deed::Nothing);
                     self.open = Open::Request(request, question);
                     self.mode = Mode::Write;
                 }

@@ -302,19 +302,26 @@ async fn send_text(
     lines: &mut Vec<Line>,
 ) -> Result<(), Failure> {
     // No message has the number 0.
-    let folder = open::folder_for_copies(profile, 0)?;
-    let path = folder.join(PASTED_FILE);
+    let folder = PrivateFolder(open::folder_for_copies(profile, 0)?);
+    let path = folder.0.join(PASTED_FILE);
     if let Request::Message(MessageCommand::Send { files, .. }) = &mut request {
         files.push(path.clone());
     }
-    let done = match tokio::fs::write(&path, text).await {
+    match tokio::fs::write(&path, text).await {
         Ok(()) => run(connection, request, TIMEOUT_MS, lines).await,
         Err(error) => {
             Err(Failure::new(Exit::Other, "cannot-save", format!("cannot write {}: {error}", path.display())))
         }
-    };
-    open::discard(&folder);
-    done
+    }
+}
+
+/// A folder that is deleted when its job ends, also if that is cancelled.
+struct PrivateFolder(std::path::PathBuf);
+
+impl Drop for PrivateFolder {
+    fn drop(&mut self) {
+        open::discard(&self.0);
+    }
 }
 
 /// Runs a command as soon as the vault is open, and collects its output.

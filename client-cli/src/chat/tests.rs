@@ -3,6 +3,7 @@
 mod commands;
 mod content;
 mod questions;
+mod unsent;
 
 use crossterm::event::{Event, KeyCode, KeyEvent, KeyModifiers};
 use posthouse_client::{Message, Treatment};
@@ -308,6 +309,20 @@ fn another_chat_is_counted_and_announced() {
     state.on_line(message(10, &muted).into(), NOW);
     state.on_line(message(11, &json!({ "unread": true })).into(), NOW);
     assert_eq!(state.take_news(), None);
+    // A thread hides the other messages of its chat.
+    state.chat_mut().unwrap().messages.thread = Some(1);
+    state.on_line(message(12, &json!({ "unread": true })).into(), NOW);
+    assert_eq!(state.take_news().as_deref(), Some("bob@b.example in Garden"));
+}
+
+#[test]
+fn a_search_is_seen_on_a_narrow_screen_without_an_open_chat() {
+    let mut state = State::new(None, (50, 12));
+    state.on_answer(Answer { purpose: Purpose::Chats, lines: vec![room(1, "Garden")], done: Ok(()) }, NOW);
+    press(&mut state, KeyCode::Esc);
+    control(&mut state, 'f');
+    write(&mut state, "zinnia");
+    assert_shows(&state, "zinnia");
 }
 
 #[test]

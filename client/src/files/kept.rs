@@ -36,8 +36,9 @@ pub(crate) async fn delete_copies(vault: &Vault) -> Result<(), ClientError> {
     for entry in blocking(move || Ok(folders.entries())).await? {
         let is_needed = match entry.message {
             _ if entry.is_expired => false,
+            // No message has the number 0. Such a folder has a file that is about to be sent.
+            None | Some(0) => true,
             Some(local) => copies::has_files(vault.read().await?.db()?, local).await?,
-            None => true,
         };
         if !is_needed && let Err(error) = blocking(move || entry.delete()).await {
             tracing::warn!(%error, "a decrypted copy cannot be deleted");

@@ -17,8 +17,13 @@ fn a_request_is_decided_only_with_the_arrows_and_says_so() {
     write(&mut state, "Hi Bob, are you ready");
     press(&mut state, KeyCode::Enter);
     assert!(changes(&mut state).is_empty());
+    // In a chat, these two keys open the menu of a message.
     press(&mut state, KeyCode::Up);
     press(&mut state, KeyCode::Enter);
+    assert!(changes(&mut state).is_empty());
+    for key in [KeyCode::Enter, KeyCode::Up, KeyCode::Up, KeyCode::Enter] {
+        press(&mut state, key);
+    }
     let task = state.take_tasks().remove(0);
     assert_eq!(json!(task.request)["command"], "block");
     state.on_answer(Answer { purpose: task.purpose, lines: Vec::new(), done: Ok(()) }, NOW);

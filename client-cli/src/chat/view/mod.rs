@@ -73,7 +73,7 @@ pub(crate) fn areas(state: &State) -> Areas {
     let is_page = matches!(state.mode, Mode::Page { .. });
     let is_choosing = match state.mode {
         Mode::Choose { .. } => true,
-        Mode::Ask(_) => false,
+        Mode::Ask(_) | Mode::Search(_) => false,
         _ => matches!(state.open, Open::Nothing),
     };
     let list = match (across >= WIDE, is_choosing) {

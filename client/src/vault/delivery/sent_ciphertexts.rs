@@ -38,7 +38,11 @@ pub(crate) async fn put(db: &mut SqliteConnection, item: &Outgoing, now: Millis)
 
 /// Dates the ciphertexts in the outbox up to a number to `now`, at which the relay has accepted them. A chat that another device
 /// has cleared before that keeps them.
-pub(crate) async fn accept(db: &mut SqliteConnection, through: Number, now: Millis) -> Result<(), VaultError> {
+pub(crate) async fn accept(
+    db: &mut SqliteConnection,
+    through: Number,
+    now: Millis,
+) -> Result<(), VaultError> {
     let bodies: Vec<Vec<u8>> = sqlx::query_scalar("SELECT body FROM outbox WHERE number <= ?")
         .bind(int(through.0))
         .fetch_all(&mut *db)
