@@ -13,6 +13,7 @@
 
 import {codeOf} from './api/call-error.js';
 import {call, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
+import {isTransferring} from './api/files.js';
 import {keepUnsentAnswers} from './composer/answer-field.js';
 import {t} from './i18n/texts.js';
 import {closestTo, fill, h} from './lib/dom.js';
@@ -21,7 +22,7 @@ import {applyLanguage, applySettings} from './screens/settings/apply.js';
 import {QUIT_TARGET, quit} from './screens/settings/quit.js';
 import {Shell} from './screens/shell.js';
 import {followAccount, loadOwnName, me} from './state/account.js';
-import {followAccounts, leavingAccount} from './state/accounts.js';
+import {followAccounts, leavingAccount, leavingRefused} from './state/accounts.js';
 import {errorText} from './state/error-text.js';
 import {button} from './widgets/controls.js';
 import {attempt, toast} from './widgets/toast.js';
@@ -115,16 +116,28 @@ for (const type of ['focus', 'blur']) addEventListener(type, () => reportFocus(d
 addEventListener('pagehide', storeUnsent);
 document.addEventListener('keydown', onAccountKey);
 leavingAccount.subscribe(storeUnsent);
+leavingRefused.subscribe(() => toast(t('draft.busy')));
+// Otherwise the browser opens a file that is dropped beside the chat.
+for (const type of /** @type {const} */ (['dragover', 'drop'])) {
+  addEventListener(type, (event) => {
+    const hasFiles = event.dataTransfer?.types.includes('Files');
+    if (hasFiles && !closestTo(event, 'input[type=file]')) event.preventDefault();
+  });
+}
 
 // The reload removes all chats from the page's memory.
 on('vault-closed', () => isVaultOpen && location.reload());
 on('vault-opened', () => !isVaultOpen && document.documentElement.dataset.ready && showPhase());
 on('notice', ({code, detail}) => SHOWN_NOTICES.includes(code) && toast(detail));
 on('close-window', () => {
+  if (isTransferring()) return;
   storeUnsent();
   setTimeout(() => close(), CLOSE_DELAY);
 });
 connectionClosed.subscribe(() => {
+  // This ends a recording.
+  shell?.close();
+  shell = undefined;
   document.querySelector('.account-rail')?.remove();
   showInstead(t('program.gone'), t('program.start'));
 });

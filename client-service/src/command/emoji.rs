@@ -99,7 +99,10 @@ pub fn find(query: &str, language: &str, limit: usize) -> Vec<&'static Emoji> {
             let matched = if is_exact { Match::ShortName } else { entry.matches(&query)? };
             // "thumb" means 👍, although only rare emoji have just that word in their name.
             let begins_name = matches!(matched, Match::KeywordThatStartsName | Match::StartOfName);
-            Some((if begins_name && entry.rarity < COMMON.len() { Match::WordOfName } else { matched }, entry))
+            Some((
+                if begins_name && entry.rarity < COMMON.len() { Match::WordOfName } else { matched },
+                entry,
+            ))
         })
         .collect();
     found.sort_by_key(|(matched, entry)| (*matched, entry.rarity, entry.emoji.name.len()));

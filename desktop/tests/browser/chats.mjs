@@ -331,6 +331,7 @@ await play(async (cast) => {
     await details('Garden');
     const timer = panel.getByLabel('Nachrichten verschwinden');
     await timer.selectOption('nach vier Wochen');
+    await page.getByRole('dialog').getByRole('button', {name: 'Einschalten'}).click();
     await event('Sie haben eingestellt, dass Nachrichten 4 Wochen nach dem Lesen verschwinden');
     await timer.scrollIntoViewIfNeeded();
     const isWhole = (select) => {

@@ -93,6 +93,34 @@ await play(async (cast) => {
     assert.ok(files[0].once);
   });
 
+  await step('a slip sends no poll, loses none, and starts no recording', async () => {
+    await page.getByRole('button', {name: 'Add files or a poll'}).click();
+    await page.getByRole('menuitem', {name: 'Poll'}).click();
+    await page.getByLabel('Answer 1').waitFor();
+    await page.keyboard.type('When?\tMonday\nTuesday\n');
+    assert.equal(await focusedName(), 'Answer 3');
+    await page.mouse.click(5, 5);
+    await page.getByLabel('Answer 3').fill('Friday');
+    await page.getByRole('dialog').getByRole('button', {name: 'Send'}).dblclick();
+    await page.locator('.poll', {hasText: 'Friday'}).waitFor();
+    await composer.locator('textarea').fill('after the poll');
+    await composer.getByRole('button', {name: 'Send'}).dblclick();
+    await page.locator('.message', {hasText: 'after the poll'}).waitFor();
+    assert.deepEqual([await page.locator('.poll').count(), await recorder.isVisible()], [1, false]);
+  });
+
+  await step('a changed edit is not dropped for a reply', async () => {
+    await composer.locator('textarea').press('ArrowUp');
+    await hasText('after the poll');
+    await page.keyboard.type('!');
+    await page.locator('.message', {hasText: 'after the poll'}).click({button: 'right', position: {x: 5, y: 5}});
+    await page.getByRole('menuitem', {name: 'Reply'}).click();
+    await page.getByText('Save or cancel your edit first.').waitFor();
+    await hasText('after the poll!');
+    await page.keyboard.press('Escape');
+    await hasText('');
+  });
+
   await step('a recording outlasts Esc, another chat, a reload and a slip onto Discard', async () => {
     const record = async () => {
       await page.getByRole('button', {name: 'Record a voice message'}).click();

@@ -236,6 +236,11 @@ async function group(alice, bob, carol) {
     const size = page.viewportSize();
     await page.setViewportSize({width: 400, height: 800});
     assert.equal((await thread.boundingBox()).width, 400);
+    // The field of the chat is hidden now.
+    await thread.getByRole('heading', {name: 'Thread'}).click();
+    await page.keyboard.type('x');
+    assert.equal(await thread.getByRole('textbox').inputValue(), 'x');
+    await page.keyboard.press('Backspace');
     await thread.getByRole('button', {name: 'Back to the chat'}).click();
     await thread.waitFor({state: 'detached'});
     await page.setViewportSize(size);

@@ -40,7 +40,7 @@ const draftOf = (text, store = new FakeStore()) => Object.assign(new Draft(new A
 /** Returns a function that loads a page, and the chat that all these pages share. */
 function program() {
   const [store, bob] = [new FakeStore(), chat('bob')];
-  const saveDraft = (_, draft, draft_reply_to) => Object.assign(bob, {draft, draft_reply_to});
+  const saveDraft = async (_, draft, draft_reply_to) => !bob.isUnknown && Object.assign(bob, {draft, draft_reply_to});
   const results = {
     draft: () => ({text: bob.draft, reply_to: bob.draft_reply_to}),
     thread: () => ({messages: [1, 2].map((local) => message(local, {actions: ['reply']}))}),
@@ -66,6 +66,26 @@ test('an edit covers the text, the quote and the files, and is never stored as t
   const {edited, files, quote} = draft.take();
   assert.deepEqual([edited.local, files, quote], [2, [], null]);
   assert.deepEqual([draft.text, draft.quote.local, names(draft.files.items)], ['unfinished', 3, ['a']]);
+});
+
+test('a text that the vault refuses stays in the draft', async () => {
+  const {bob, loadPage} = program();
+  const {drafts, draft} = await loadPage();
+  bob.isUnknown = true;
+  draft.update(() => (draft.text = 'Hello'));
+  await settle();
+  drafts.open(bob);
+  await settle();
+  assert.deepEqual([bob.draft, draft.text], ['', 'Hello']);
+});
+
+test('a draft is written again after the vault has ended it for another text', async () => {
+  const {bob, loadPage} = program();
+  const {drafts, draft} = await loadPage();
+  draft.update(() => (draft.text = 'Yes, but'));
+  bob.draft = '';
+  drafts.rewrite(bob.key);
+  assert.equal(bob.draft, 'Yes, but');
 });
 
 test('a reply ends an edit', () => {

@@ -4,7 +4,7 @@
 
 import {CallError} from './call-error.js';
 import {call, callQuietly, session} from './connection.js';
-import {upload} from './files.js';
+import {transfer, upload} from './files.js';
 
 /** @typedef {{onProgress?: (fraction: number) => void, signal?: AbortSignal}} Transfer */
 
@@ -15,11 +15,11 @@ export const draftFiles = {
    * Resolves with the id of the file.
    * @param {Blob} content
    * @param {{chat: string, name: string, isRecording: boolean}} label
-   * @param {Transfer} transfer
+   * @param {Transfer} options
    */
-  store(content, {chat, name, isRecording}, transfer) {
+  store(content, {chat, name, isRecording}, options) {
     const headers = {'X-Chat': encodeURIComponent(chat), ...(isRecording && {'X-Recording': '1'})};
-    return upload(content, name, {...transfer, headers});
+    return transfer(upload(content, name, {...options, headers}));
   },
 
   /**

@@ -3,6 +3,21 @@
 import {CallError} from './call-error.js';
 import {session} from './connection.js';
 
+let transfers = 0;
+
+/** Returns whether the end of the page would lose a file on its way to the program, or its message. */
+export const isTransferring = () => transfers > 0;
+
+/**
+ * Counts as a transfer until a promise settles.
+ * @template T
+ * @param {Promise<T>} promise
+ */
+export function transfer(promise) {
+  transfers++;
+  return promise.finally(() => transfers--);
+}
+
 /**
  * Returns the URL of a file of a message.
  * @param {{local: number}} message

@@ -12,6 +12,7 @@ import {icon} from '../widgets/icons.js';
 import {toast} from '../widgets/toast.js';
 import {targetBanner} from './draft-parts.js';
 import {TextField} from './text-field.js';
+import {hasOwnText} from './transfer.js';
 
 /**
  * Unsent answers for which the draft of their chat had no room, by the first message of their thread.
@@ -54,7 +55,10 @@ export class AnswerField {
     });
     const {input, emojiButton, overlays} = this.#field;
     const row = h('div.write', {}, input, emojiButton, this.#sendButton);
-    this.element = form(() => this.#send(), this.#banner, h('div.write-area', {}, overlays, row));
+    this.element = form(() => void this.#send(), this.#banner, h('div.write-area', {}, overlays, row));
+    input.addEventListener('paste', ({clipboardData: pasted}) => {
+      if (pasted && pasted.files.length > 0 && !hasOwnText(pasted)) toast(t('thread.files'));
+    });
     this.element.classList.add('composer');
     this.element.hidden = true;
   }
@@ -146,6 +150,7 @@ export class AnswerField {
         no_preview: true,
         timeout_ms: NO_WAIT,
       });
+      drafts.rewrite(this.#chat.key);
       this.#onSent();
     } catch (error) {
       this.#field.text = [text, this.#field.text].filter(Boolean).join('\n');

@@ -10,7 +10,7 @@ import {debounce} from '../lib/timing.js';
 import {drafts} from '../state/account.js';
 import {MAX_FILES} from '../state/attached-files.js';
 import {TypingThrottle} from '../state/typing.js';
-import {form, iconButton} from '../widgets/controls.js';
+import {form, iconButton, singleClick} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
 import {openMenu} from '../widgets/menu.js';
 import {toast} from '../widgets/toast.js';
@@ -33,7 +33,8 @@ const DRAFT_DELAY = 800;
 export class Composer {
   #fileInput = h('input', {type: 'file', multiple: true, hidden: true});
   #attachButton = iconButton('attach', t('attach'), () => this.#openAttachMenu());
-  #voiceButton = iconButton('microphone', t('voice.record'), () => this.#recorder.start());
+  #record = () => this.#recorder.start();
+  #voiceButton = iconButton('microphone', t('voice.record'), this.#record, singleClick(this.#record));
   #sendButton = h('button.icon-button.main', {'aria-label': t('send')}, icon('send'));
   #row = h('div.write');
   #typing = new TypingThrottle();
@@ -69,7 +70,7 @@ export class Composer {
     this.#row.append(this.#attachButton, input, emojiButton, this.#voiceButton, this.#sendButton);
     this.#recorder = new VoiceRecorder(this.#draft, () => this.#sender.sendRecording());
     this.element = form(
-      () => this.#send(),
+      () => void this.#send(),
       [
         this.#sender.element,
         this.#parts.elements,
@@ -100,13 +101,13 @@ export class Composer {
 
   /** @param {MessageView} message */
   replyTo(message) {
-    this.#draft.replyTo(message);
+    if (this.#mayEndEdit()) this.#draft.replyTo(message);
     this.focus();
   }
 
   /** @param {MessageView} message */
   edit(message) {
-    this.#draft.edit(message);
+    if (this.#mayEndEdit()) this.#draft.edit(message);
     this.focus();
   }
 
@@ -114,6 +115,13 @@ export class Composer {
     this.#closed.abort();
     this.#recorder.close();
     this.#storeDraft.flush();
+  }
+
+  #mayEndEdit() {
+    const {editing} = this.#draft;
+    const isChanged = editing !== null && editing.text !== (editing.message.text ?? '');
+    if (isChanged) toast(t('edit.unfinished'));
+    return !isChanged;
   }
 
   #listen() {

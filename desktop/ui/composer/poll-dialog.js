@@ -23,6 +23,13 @@ export function openPollDialog(chat, onSent) {
     input.addEventListener('input', () => {
       if (input === answers.lastElementChild && answers.childElementCount < MAX_ANSWERS) addAnswer();
     });
+    input.addEventListener('keydown', (event) => {
+      // A poll cannot be changed, so only Enter in an empty line sends it.
+      const next = input.nextElementSibling;
+      if (event.key !== 'Enter' || event.isComposing || !input.value.trim() || !(next instanceof HTMLElement)) return;
+      event.preventDefault();
+      next.focus();
+    });
     answers.append(input);
   }
 

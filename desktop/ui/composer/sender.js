@@ -6,7 +6,7 @@
 
 import {CallError} from '../api/call-error.js';
 import {NO_WAIT, call} from '../api/connection.js';
-import {isCancelled} from '../api/files.js';
+import {isCancelled, transfer} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
 import {errorText} from '../state/error-text.js';
@@ -71,7 +71,7 @@ export class Sender {
     const no_preview = isVoice || !this.#preview.take();
     if (files.length > 0) {
       const params = {to, text, reply_to: quote?.local, voice: isVoice, ...options};
-      const {warnings} = await sendFiles(files, params, this.element);
+      const {warnings} = await transfer(sendFiles(files, params, this.element));
       const note = warnings?.find(({code}) => code === 'file-note');
       if (note) toast(note.message);
     } else if (edited) await call('edit', {message: edited.local, text, timeout_ms: NO_WAIT});

@@ -7,7 +7,7 @@ import {formatDuration} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {classes, focused, h} from '../lib/dom.js';
 import {loudness, playable, wavHeader, wavSamples} from '../state/recording.js';
-import {iconButton} from '../widgets/controls.js';
+import {iconButton, singleClick} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
 import {attempt, toast} from '../widgets/toast.js';
 import {openMicrophone} from './microphone.js';
@@ -58,7 +58,8 @@ export class VoiceRecorder {
    */
   constructor(draft, send) {
     this.#draft = draft;
-    this.#send = iconButton('send', t('send'), () => (this.#endLive(), send()), {class: 'main'});
+    const finish = () => (this.#endLive(), send());
+    this.#send = iconButton('send', t('send'), finish, {class: 'main', ...singleClick(finish)});
     this.element = h('div.write.recorder', {hidden: true}, [
       iconButton('trash', t('voice.discard'), () => this.#discard()),
       this.#toggle,

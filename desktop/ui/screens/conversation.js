@@ -105,7 +105,7 @@ export class Conversation {
       chats.changed.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
       on('message', (message) => this.#announce(message)),
-      redirectTyping(this.element, () => this.#composer.focus()),
+      redirectTyping(this.element, () => isCovered(this.#composer.element) || this.#composer.focus()),
     ];
     this.#renderHeader();
     chats.loadPresence(chat).catch(() => undefined);
@@ -203,6 +203,15 @@ async function readChat(chat, range) {
     if (chat.rooms.length === 0) return [];
     throw error;
   }
+}
+
+/**
+ * Returns whether the panel lies over an element, as in a narrow window.
+ * @param {HTMLElement} element
+ */
+function isCovered(element) {
+  const {x, y, width, height} = element.getBoundingClientRect();
+  return Boolean(document.elementFromPoint(x + width / 2, y + height / 2)?.closest('.side'));
 }
 
 /**

@@ -7,7 +7,7 @@ import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, fill, focused, h} from '../lib/dom.js';
 import {chats, isOnline, me} from '../state/account.js';
-import {codeText} from '../state/error-text.js';
+import {codeText, errorText} from '../state/error-text.js';
 import {plainName} from '../state/names.js';
 import {addressProblem, findPeople} from '../state/people.js';
 import {buttonRow, choice, field, form, searchField, submitButton} from '../widgets/controls.js';
@@ -101,6 +101,8 @@ function openNewGroup(host, {announcement}) {
   const name = h('input', {required: true, autofocus: true, dir: 'auto'});
   const create = async (/** @type {string[]} */ members) => {
     const {room} = await call('room_create', {name: name.value.trim(), members, announcement, timeout_ms: 4000});
+    // The user may write in another chat by now.
+    if (!dialog.open) return;
     dialog.close();
     host.openChat(room);
   };
@@ -139,10 +141,15 @@ async function openBroadcastLists() {
  * @param {string[]} people
  */
 async function broadcast(list, people) {
-  const text = await promptDialog({title: list, text: people.join(', '), label: t('write'), action: t('send')});
-  if (!text) return;
-  await call('send', {to: list, texts: [text], no_preview: true, timeout_ms: NO_WAIT});
-  toast(t('list.sent', {n: people.length}));
+  const question = {title: list, text: people.join(', '), label: t('write'), action: t('send')};
+  for (let text = await promptDialog(question); text; ) {
+    try {
+      await call('send', {to: list, texts: [text], no_preview: true, timeout_ms: NO_WAIT});
+      return toast(t('list.sent', {n: people.length}));
+    } catch (error) {
+      text = await promptDialog({...question, text: errorText(error), value: text});
+    }
+  }
 }
 
 /**

@@ -71,8 +71,7 @@ export class Shell {
    * @param {string} target
    */
   async openTarget(target) {
-    if (!target.startsWith('posthouse:join/')) return this.openChat(target);
-    if (await confirmDialog({title: t('join.question'), text: target, action: t('join')})) await this.join(target);
+    await (target.startsWith('posthouse:join/') ? this.join(target) : this.openChat(target));
   }
 
   closeChat() {
@@ -127,8 +126,12 @@ export class Shell {
     openSearch(this, chat);
   }
 
-  /** @param {string} link */
+  /**
+   * Asks first, because the link's owner learns the user's address.
+   * @param {string} link
+   */
   async join(link) {
+    if (!(await confirmDialog({title: t('join.question'), text: link, action: t('join')}))) return;
     const {joinByLink} = await import('./new-chat.js');
     await joinByLink(link, this);
   }

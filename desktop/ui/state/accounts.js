@@ -3,6 +3,7 @@
 /** @import {AccountSummary} from '#api' */
 
 import {answersTo, call, chooseProfile, on, previousProfile, reconnect, session} from '../api/connection.js';
+import {isTransferring} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {Signal} from '../lib/signal.js';
 
@@ -14,6 +15,8 @@ export let accounts = [];
 export const accountsChanged = new Signal();
 /** Fires before the page leaves its account. The calls that listeners make are answered first. */
 export const leavingAccount = new Signal();
+/** Fires if the shown account stays, because a file is on its way. */
+export const leavingRefused = new Signal();
 
 /** @param {AccountSummary} account */
 export const isShown = ({profile}) => profile === session.profile;
@@ -34,6 +37,7 @@ export function followAccounts() {
 /** @param {string} profile */
 export async function showAccount(profile) {
   if (profile === session.profile) return;
+  if (isTransferring()) return leavingRefused.emit();
   await answersTo(() => leavingAccount.emit());
   chooseProfile(profile);
   reconnect();

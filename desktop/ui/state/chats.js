@@ -235,21 +235,23 @@ export class ChatStore {
   }
 
   /**
+   * Resolves with whether the vault has taken it.
    * @param {Chat} chat
    * @param {string} text
    * @param {number} [replyTo] The message that it answers.
    */
-  saveDraft(chat, text, replyTo) {
+  async saveDraft(chat, text, replyTo) {
     const draft = {draft: text, draft_reply_to: replyTo};
     Object.assign(chat, draft);
-    const stored = this.#call('draft', {with: chat.key, text, reply_to: replyTo}).catch(() => undefined);
+    const stored = this.#call('draft', {with: chat.key, text, reply_to: replyTo}).then(() => true, () => false);
     // A read that is on its way has the old draft, and later ones must wait for the new one.
-    return this.#enqueue(async () => {
+    await this.#enqueue(async () => {
       await stored;
       if (chat.draft === text && chat.draft_reply_to === replyTo) return;
       Object.assign(chat, draft);
       this.changed.emit();
     });
+    return stored;
   }
 
   /**

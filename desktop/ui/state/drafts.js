@@ -7,7 +7,7 @@ import {t} from '../i18n/texts.js';
 import {AttachedFiles} from './attached-files.js';
 import {Draft} from './draft.js';
 
-/** @typedef {{text: string, replyTo: number | undefined}} Stored */
+/** @typedef {{text: string, replyTo: number | undefined, isRefused?: boolean}} Stored */
 
 export class DraftStore {
   /**
@@ -63,8 +63,19 @@ export class DraftStore {
     const {written, quote, sending} = entry.draft;
     // What is on its way stays in the vault, because this page may be gone when it fails.
     if (!chat || isStored(entry) || (sending > 0 && written === '')) return;
-    entry.stored = {text: written, replyTo: quote?.local};
-    void this.#chats.saveDraft(chat, written, quote?.local);
+    /** @type {Stored} */
+    const stored = (entry.stored = {text: written, replyTo: quote?.local});
+    // The vault takes no draft that is too long, or for an address that it does not know yet.
+    void this.#chats.saveDraft(chat, written, quote?.local).then((isTaken) => (stored.isRefused = !isTaken));
+  }
+
+  /**
+   * Writes a draft again after something else was sent to its chat. The vault ends a draft that begins with a sent text.
+   * @param {string} key
+   */
+  rewrite(key) {
+    this.#entry(key).stored = {text: '', replyTo: undefined};
+    this.save(key);
   }
 
   /**
@@ -110,7 +121,7 @@ export class DraftStore {
     const {draft, stored} = entry;
     const {text, reply_to} = await this.#call('draft', {with: chat.key});
     const quote = reply_to === draft.quote?.local ? draft.quote : await this.#message(reply_to);
-    if (entry.stored !== stored || draft.sending > 0) return;
+    if (entry.stored !== stored || stored.isRefused || draft.sending > 0) return;
     // The user may have begun to type, and still gets the quote.
     if (draft.written === stored.text) stored.text = draft.written = text ?? '';
     draft.quote = quote;
@@ -130,4 +141,4 @@ export class DraftStore {
 }
 
 /** @param {{draft: Draft, stored: Stored}} entry */
-const isStored = ({draft, stored}) => draft.written === stored.text && draft.quote?.local === stored.replyTo;
+const isStored = ({draft, stored}) => !stored.isRefused && draft.written === stored.text && draft.quote?.local === stored.replyTo;

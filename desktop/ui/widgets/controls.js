@@ -45,6 +45,12 @@ export function iconButton(name, label, action, props = {}) {
 }
 
 /**
+ * Returns the props of a button that takes the place of another, and so must ignore the second half of a double click.
+ * @param {Action} action
+ */
+export const singleClick = (action) => ({onclick: (/** @type {MouseEvent} */ event) => event.detail > 1 || action()});
+
+/**
  * Creates a row of a list that can be clicked.
  * @param {Action} action
  * @param {...Child} children
@@ -75,14 +81,21 @@ export const field = (label, input, hint) =>
 export const checkboxField = (label, checkbox) => h('label.check', {}, checkbox, label);
 
 /**
- * Creates a form that calls an action instead of navigating.
+ * Creates a form that calls an action instead of navigating. It is not submitted again while that runs.
  * @param {Action} submit
  * @param {...Child} children
  */
 export function form(submit, ...children) {
-  const onsubmit = (/** @type {Event} */ event) => {
+  let isBusy = false;
+  const onsubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
-    submit();
+    if (isBusy) return;
+    isBusy = true;
+    try {
+      await submit();
+    } finally {
+      isBusy = false;
+    }
   };
   return h('form', {onsubmit}, children);
 }

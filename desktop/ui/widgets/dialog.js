@@ -3,11 +3,11 @@
 /** @import {Child} from '../lib/dom.js' */
 
 import {t} from '../i18n/texts.js';
-import {focused, h} from '../lib/dom.js';
+import {closestTo, focused, h} from '../lib/dom.js';
 import {button, buttonRow, field, form, iconButton, submitButton} from './controls.js';
 
 /**
- * Opens a dialog. Escape, its close button and a click outside close it.
+ * Opens a dialog. Escape and its close button close it, and so does a click outside until something is entered in a form.
  * @param {string} title
  * @param {...Child} children
  * @returns {HTMLDialogElement}
@@ -18,7 +18,9 @@ export function openDialog(title, ...children) {
     h('header.dialog-head', {}, h('h2', {}, title), close),
     h('div.dialog-body', {}, children),
   ]);
-  dialog.addEventListener('mousedown', ({target}) => target === dialog && dialog.close());
+  let hasInput = false;
+  dialog.addEventListener('input', (event) => (hasInput ||= Boolean(closestTo(event, 'form'))));
+  dialog.addEventListener('mousedown', ({target}) => target === dialog && !hasInput && dialog.close());
   showModal(dialog);
   return dialog;
 }
@@ -39,14 +41,15 @@ export function showModal(dialog) {
 
 /**
  * Asks for a confirmation.
- * @param {{title: string, text?: string, details?: Child, action: string, dangerous?: boolean}} question
+ * @param {{title: string, text?: string, details?: Child, action: string, dangerous?: boolean, isFinal?: boolean}} question
+ *   `isFinal` is for a step that cannot be undone, and is no harm as such.
  * @returns {Promise<boolean>}
  */
-export function confirmDialog({title, text, details, action, dangerous}) {
+export function confirmDialog({title, text, details, action, dangerous, isFinal = dangerous}) {
   // The Enter that has opened the question must not answer it too, if the step cannot be undone.
-  const cancel = button(t('cancel'), () => dialog.close(), '', {autofocus: dangerous});
+  const cancel = button(t('cancel'), () => dialog.close(), '', {autofocus: isFinal});
   const confirm = button(action, () => dialog.close('confirmed'), dangerous ? 'danger' : 'main', {
-    autofocus: !dangerous,
+    autofocus: !isFinal,
   });
   const dialog = openDialog(title, text && h('p', {}, text), details, buttonRow(cancel, confirm));
   return isConfirmed(dialog);

@@ -12,6 +12,7 @@ import {isMuted, isUnread} from '../../state/chats.js';
 import {spanText} from '../../state/event-text.js';
 import {archiveItem, clearItem, deleteItem, muteItem, pinItem, readItem} from '../../widgets/chat-actions.js';
 import {plainButton} from '../../widgets/controls.js';
+import {confirmDialog} from '../../widgets/dialog.js';
 import {icon} from '../../widgets/icons.js';
 import {attempt} from '../../widgets/toast.js';
 
@@ -127,7 +128,10 @@ function timerSetting(chat, seconds, mayChange) {
   select.addEventListener('change', async () => {
     const chosen = select.value;
     const after = chosen === '0' ? 'off' : `${chosen}s`;
-    if (await attempt(() => call('disappear', {with: chat.key, after, timeout_ms: NO_WAIT}))) stored = chosen;
+    // A single key changes a closed list.
+    const question = {title: `${t('timer')} ${select.selectedOptions[0].text}?`, text: t('timer.about'), action: t('timer.start'), isFinal: true};
+    const isWanted = chosen === '0' || (await confirmDialog(question));
+    if (isWanted && (await attempt(() => call('disappear', {with: chat.key, after, timeout_ms: NO_WAIT})))) stored = chosen;
     else select.value = stored;
   });
   return h('label.timer', {}, icon('clock'), h('span', {}, t('timer')), select);

@@ -81,6 +81,7 @@ async function linkDevice() {
     text: t('link.compare.about'),
     details: h('p.link-number', {}, number),
     action: t('link.same'),
+    isFinal: true,
   });
   try {
     const added = await call('device_confirm', {same, timeout_ms: 60_000});
