@@ -333,8 +333,10 @@ await play(async (cast) => {
     await timer.selectOption('nach vier Wochen');
     await page.getByRole('dialog').getByRole('button', {name: 'Einschalten'}).click();
     await event('Sie haben eingestellt, dass Nachrichten 4 Wochen nach dem Lesen verschwinden');
-    await timer.scrollIntoViewIfNeeded();
-    const isWhole = (select) => {
+    // The panel may be drawn again at any moment, so the choice is found and measured in one go.
+    const isWhole = () => {
+      const select = document.querySelector('.timer select');
+      select.scrollIntoView();
       const {width} = select.getBoundingClientRect();
       select.style.justifySelf = 'start';
       select.style.width = 'max-content';
@@ -342,7 +344,7 @@ await play(async (cast) => {
       select.removeAttribute('style');
       return width >= needed;
     };
-    assert.ok(await timer.evaluate(isWhole), 'the choice of the timer is not cut off');
+    assert.ok(await page.evaluate(isWhole), 'the choice of the timer is not cut off');
     await review(page, 'details in German');
   });
 

@@ -117,7 +117,7 @@ async function scroll(page) {
   return {drift, elements, isWhole: still >= 3, first: await page.locator('.entry').first().textContent()};
 }
 
-/** Jumps to the top of what is loaded, as with the scroll bar. Returns by how much it moves when earlier messages arrive. */
+/** Jumps to the top of what is loaded, as with the scroll bar. Returns how far it moves when more is loaded. */
 const jumpToTop = (page) =>
   page.evaluate(async () => {
     const list = document.querySelector('.messages');

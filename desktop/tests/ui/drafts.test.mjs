@@ -71,7 +71,7 @@ test('an edit covers the text, the quote and the files, and is never stored as t
 test('a text that the vault refuses stays in the draft', async () => {
   const {bob, loadPage} = program();
   const {drafts, draft} = await loadPage();
-  bob.isUnknown = true;
+  Object.assign(bob, {isUnknown: true, draft: ''});
   draft.update(() => (draft.text = 'Hello'));
   await settle();
   drafts.open(bob);

@@ -142,7 +142,7 @@ async function openBroadcastLists() {
  */
 async function broadcast(list, people) {
   const question = {title: list, text: people.join(', '), label: t('write'), action: t('send')};
-  for (let text = await promptDialog(question); text; ) {
+  for (let text = await promptDialog(question); text;) {
     try {
       await call('send', {to: list, texts: [text], no_preview: true, timeout_ms: NO_WAIT});
       return toast(t('list.sent', {n: people.length}));

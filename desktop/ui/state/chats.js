@@ -243,7 +243,10 @@ export class ChatStore {
   async saveDraft(chat, text, replyTo) {
     const draft = {draft: text, draft_reply_to: replyTo};
     Object.assign(chat, draft);
-    const stored = this.#call('draft', {with: chat.key, text, reply_to: replyTo}).then(() => true, () => false);
+    const stored = this.#call('draft', {with: chat.key, text, reply_to: replyTo}).then(
+      () => true,
+      () => false,
+    );
     // A read that is on its way has the old draft, and later ones must wait for the new one.
     await this.#enqueue(async () => {
       await stored;

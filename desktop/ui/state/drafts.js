@@ -70,7 +70,7 @@ export class DraftStore {
   }
 
   /**
-   * Writes a draft again after something else was sent to its chat. The vault ends a draft that begins with a sent text.
+   * Writes a draft again after another text was sent. The vault ends a draft that begins with a sent text.
    * @param {string} key
    */
   rewrite(key) {
@@ -141,4 +141,5 @@ export class DraftStore {
 }
 
 /** @param {{draft: Draft, stored: Stored}} entry */
-const isStored = ({draft, stored}) => !stored.isRefused && draft.written === stored.text && draft.quote?.local === stored.replyTo;
+const isStored = ({draft, stored}) =>
+  !stored.isRefused && draft.written === stored.text && draft.quote?.local === stored.replyTo;

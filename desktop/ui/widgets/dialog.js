@@ -7,7 +7,7 @@ import {closestTo, focused, h} from '../lib/dom.js';
 import {button, buttonRow, field, form, iconButton, submitButton} from './controls.js';
 
 /**
- * Opens a dialog. Escape and its close button close it, and so does a click outside until something is entered in a form.
+ * Opens a dialog. Escape and its close button close it. So does a click outside, until a form in it has input.
  * @param {string} title
  * @param {...Child} children
  * @returns {HTMLDialogElement}
@@ -41,16 +41,19 @@ export function showModal(dialog) {
 
 /**
  * Asks for a confirmation.
- * @param {{title: string, text?: string, details?: Child, action: string, dangerous?: boolean, isFinal?: boolean}} question
- *   `isFinal` is for a step that cannot be undone, and is no harm as such.
+ * @param {object} question
+ * @param {string} question.title
+ * @param {string} [question.text]
+ * @param {Child} [question.details]
+ * @param {string} question.action
+ * @param {boolean} [question.dangerous]
+ * @param {boolean} [question.isFinal] Whether the step cannot be undone, even if it is harmless.
  * @returns {Promise<boolean>}
  */
 export function confirmDialog({title, text, details, action, dangerous, isFinal = dangerous}) {
   // The Enter that has opened the question must not answer it too, if the step cannot be undone.
   const cancel = button(t('cancel'), () => dialog.close(), '', {autofocus: isFinal});
-  const confirm = button(action, () => dialog.close('confirmed'), dangerous ? 'danger' : 'main', {
-    autofocus: !isFinal,
-  });
+  const confirm = button(action, () => dialog.close('confirmed'), dangerous ? 'danger' : 'main', {autofocus: !isFinal});
   const dialog = openDialog(title, text && h('p', {}, text), details, buttonRow(cancel, confirm));
   return isConfirmed(dialog);
 }

@@ -129,9 +129,15 @@ function timerSetting(chat, seconds, mayChange) {
     const chosen = select.value;
     const after = chosen === '0' ? 'off' : `${chosen}s`;
     // A single key changes a closed list.
-    const question = {title: `${t('timer')} ${select.selectedOptions[0].text}?`, text: t('timer.about'), action: t('timer.start'), isFinal: true};
+    const question = {
+      title: `${t('timer')} ${select.selectedOptions[0].text}?`,
+      text: t('timer.about'),
+      action: t('timer.start'),
+      isFinal: true,
+    };
     const isWanted = chosen === '0' || (await confirmDialog(question));
-    if (isWanted && (await attempt(() => call('disappear', {with: chat.key, after, timeout_ms: NO_WAIT})))) stored = chosen;
+    if (isWanted && (await attempt(() => call('disappear', {with: chat.key, after, timeout_ms: NO_WAIT}))))
+      stored = chosen;
     else select.value = stored;
   });
   return h('label.timer', {}, icon('clock'), h('span', {}, t('timer')), select);
