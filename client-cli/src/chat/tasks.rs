@@ -316,7 +316,7 @@ async fn send_text(
 }
 
 /// A folder that is deleted when its job ends, also if that is cancelled.
-struct PrivateFolder(std::path::PathBuf);
+struct PrivateFolder(PathBuf);
 
 impl Drop for PrivateFolder {
     fn drop(&mut self) {

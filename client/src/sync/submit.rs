@@ -28,7 +28,6 @@ use crate::rooms::notes::keep_if_alone;
 use crate::vault::Tx;
 use crate::vault::account::owner;
 use crate::vault::delivery::outbox::{Outgoing, PendingMessage};
-use crate::vault::delivery::sent_ciphertexts;
 use crate::vault::delivery::{outbox, sent_ciphertexts};
 use crate::vault::messages::message::EncryptedForm;
 use crate::vault::messages::{expiry, message, notes, order};

@@ -52,7 +52,9 @@ async function fill(name, own, peer, count) {
 /** Starts a browser with an address, and returns how long it takes until something is there. */
 async function startWith(address, selector) {
   const began = performance.now();
-  const own = await chromium.launch({executablePath: setup.chromium, args: ARGS});
+  // For the figures it starts with its hidden pages, as the browsers of users do.
+  const args = ROUNDS > 1 ? ARGS.filter((arg) => !arg.startsWith('--disable-features=')) : ARGS;
+  const own = await chromium.launch({executablePath: setup.chromium, args});
   const page = await own.newPage();
   await page.goto(address);
   await page.locator(selector).first().waitFor();

@@ -8,7 +8,10 @@ use crate::chat::state::About;
 fn garden() -> State {
     opened(
         (80, 24),
-        vec![message(7, &json!({ "id": "33".repeat(32), "direction": "out", "state": "accepted" }))],
+        vec![message(
+            7,
+            &json!({ "id": "33".repeat(32), "direction": "out", "state": "accepted", "replies": 1 }),
+        )],
     )
 }
 
