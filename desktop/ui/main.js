@@ -113,6 +113,8 @@ function storeUnsent() {
 root.addEventListener('click', openExternalLink);
 document.addEventListener('keydown', (event) => shell?.onKey(event));
 for (const type of ['focus', 'blur']) addEventListener(type, () => reportFocus(document.hasFocus()));
+// A new address of the program differs only in its fragment, for which the browser loads nothing.
+addEventListener('hashchange', () => location.hash && location.reload());
 addEventListener('pagehide', storeUnsent);
 document.addEventListener('keydown', onAccountKey);
 leavingAccount.subscribe(storeUnsent);

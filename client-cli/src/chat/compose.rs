@@ -52,7 +52,8 @@ impl State {
             None
         } else if lines >= LONG_PASTE_LINES || text.len() >= LONG_PASTE_BYTES {
             let size = posthouse_client::size_in_words(text.len() as u64);
-            let question = Question::offer(format!("This is a long text: {size}, {lines} lines."));
+            let lines = if lines > 1 { format!(", {lines} lines") } else { String::new() };
+            let question = Question::offer(format!("This is a long text: {size}{lines}."));
             let question = question.or("Keep it in the message", Deed::Nothing);
             Some(
                 question

@@ -109,6 +109,14 @@ await play(async (cast) => {
     assert.deepEqual([await page.locator('.poll').count(), await recorder.isVisible()], [1, false]);
   });
 
+  await step('a new address of the program works in an open tab', async () => {
+    const address = await alice.again(bob.alias);
+    await Promise.all([page.waitForEvent('load'), page.goto(address)]);
+    await alice.sees('Hello from bob');
+    await alice.choose(GROUP);
+    await page.locator('.message', {hasText: 'after the poll'}).waitFor();
+  });
+
   await step('a changed edit is not dropped for a reply', async () => {
     await composer.locator('textarea').press('ArrowUp');
     await hasText('after the poll');

@@ -31,6 +31,7 @@ async function composer(alice) {
   assert.equal(await input.inputValue(), 'unfinished');
 
   await input.fill('x'.repeat(50_000));
+  await page.getByText('is not kept as a draft').waitFor();
   await input.press('Enter');
   await page.getByRole('button', {name: 'Send as a file'}).click();
   await page.getByRole('button', {name: 'Remove \u2068text.txt'}).click();
@@ -52,14 +53,14 @@ async function messageMenu(alice) {
   await page.locator('.chat-row', {hasText: BOB}).first().getByText('You: Look').waitFor();
   await alice.choose(BOB);
   await alice.sees('Forwarded');
-  await alice.act('Hello Alice', 'Mark for yourself');
+  await alice.act('Hello Alice', 'Star');
   await page.locator('.message', {hasText: 'Hello Alice'}).locator('.meta .icon').waitFor();
 }
 
 async function chatList(alice) {
   const {page} = alice;
   await page.getByRole('button', {name: 'Details'}).click();
-  await page.getByText('Marked by you').click();
+  await page.getByText('Starred').click();
   await page.locator('.panel').getByRole('button', {name: 'Hello Alice'}).click();
   await page.locator('.found', {hasText: 'Hello Alice'}).waitFor();
   await page.getByRole('button', {name: 'Mark as unread'}).click();

@@ -170,6 +170,8 @@ async function group(alice, bob, carol) {
   await step('a click on the own vote takes it back', async () => {
     await does('bob', 'poll', 'Garden', 'What do we plant?', 'Tomatoes', 'Beans');
     await page.getByRole('button', {name: 'Beans'}).click();
+    await page.getByText('Who has voted').click();
+    await page.locator('.voters').getByText('Beans: You').waitFor();
     await page.getByRole('button', {name: 'Beans 1 vote', pressed: true}).click();
     await page.getByRole('button', {name: 'Beans 0 votes', pressed: false}).waitFor();
   });
@@ -299,7 +301,7 @@ async function severalMessages(alice, bob) {
     await alice.choose('Garden');
   });
 
-  await step('several messages are selected, and copied, marked, forwarded or deleted at once', async () => {
+  await step('several messages are selected, and copied, starred, forwarded or deleted at once', async () => {
     await sendLines('alice', 'Garden', ['Spade', 'Rake', 'Shears', 'Twine']);
     await alice.sees('Twine');
     await alice.act('Spade', 'Select');
@@ -323,7 +325,7 @@ async function severalMessages(alice, bob) {
     await keyboard.press('Escape');
     await fieldOf(page).waitFor();
     await selectLastTwo();
-    await page.getByRole('button', {name: 'Mark for yourself'}).click();
+    await page.getByRole('button', {name: 'Star', exact: true}).click();
     for (const text of ['Shears', 'Twine']) await messageOf(page, text).locator('.meta > .icon').waitFor();
     await selectLastTwo();
     await page.getByRole('button', {name: 'Forward'}).click();

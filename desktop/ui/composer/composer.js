@@ -139,6 +139,7 @@ export class Composer {
 
   #onInput() {
     this.#draft.text = this.#field.text;
+    this.#sender.checkLength();
     this.#preview.follow();
     this.#renderButton();
     this.#storeDraft();

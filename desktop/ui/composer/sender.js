@@ -39,9 +39,16 @@ export class Sender {
   async send() {
     const draft = this.#draft;
     if (draft.isEmpty) return;
-    if (!draft.isTooLong) return this.#attempt(draft.take());
+    if (this.checkLength()) await this.#attempt(draft.take());
+  }
+
+  /** Returns whether the text fits into a message. If not, it says so: the vault does not keep such a draft either. */
+  checkLength() {
+    const draft = this.#draft;
+    const [{isTooLong}, text] = [draft, t('text.long')];
     const action = draft.editing ? undefined : {label: t('text.long.file'), run: () => draft.attachText()};
-    draft.ask({text: t('text.long'), action});
+    if (isTooLong !== (draft.question?.text === text)) draft.ask(isTooLong ? {text, action} : null);
+    return !isTooLong;
   }
 
   async sendRecording() {

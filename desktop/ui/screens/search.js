@@ -13,7 +13,7 @@ import {debounce} from '../lib/timing.js';
 import {chats, isOnline, me} from '../state/account.js';
 import {eventText} from '../state/event-text.js';
 import {excerpt, isSearchable} from '../state/excerpt.js';
-import {plainName, senderOf} from '../state/names.js';
+import {nameText, plainName, senderOf} from '../state/names.js';
 import {addressProblem, findPeople} from '../state/people.js';
 import {avatar} from '../widgets/avatar.js';
 import {plainButton} from '../widgets/controls.js';
@@ -158,8 +158,11 @@ function messageResult(message, query, scope) {
   const text = message.content === 'event' ? eventText(message, chats) : (message.plain ?? message.text ?? '');
   const file = fileToName(message, query);
   const time = h('time', {}, formatShort(message.time));
+  const author = message.direction === 'out' ? plainName(t('you')) : senderOf(message);
+  const isByPeer = message.peer && message.direction === 'in';
   const content = [
-    h('span.result-head', {}, nameElement(scope ? senderOf(message) : chatName), time),
+    h('span.result-head', {}, nameElement(scope ? author : chatName), time),
+    !scope && !isByPeer && message.content !== 'event' && h('small.quiet', {}, nameText(author)),
     file && h('span.result-file', {}, icon('file'), markedText(file.name, query)),
     text && markedText(text, query),
   ];

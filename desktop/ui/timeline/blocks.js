@@ -98,7 +98,7 @@ function spanElement(span, reader) {
   let element = text;
   if (mention) {
     const look = classes({mention: true, me: mention.own});
-    element = control(look, {title: mention.alias}, () => reader.openChat(mention.alias), text);
+    element = control(look, {title: mention.alias, dir: 'auto'}, () => reader.openChat(mention.alias), text);
   }
   for (const [style, tag] of STYLES) if (span[style]) element = h(tag, {}, element);
   return element;

@@ -85,5 +85,12 @@ function pollElement(message, {question, answers}, actions) {
       h('span.count', {'aria-label': t('poll.votes', {n: count})}, count),
     ]);
   });
-  return h('div.poll', {}, h('p.paragraph', {dir: 'auto'}, h('strong.text', {}, question)), buttons);
+  const votes = answers
+    .filter(({voters}) => voters.length > 0)
+    .map(({text, voters}) => h('p', {}, h('bdi', {}, text), `: ${tally(message, voters, me.account).names}`));
+  return h('div.poll', {}, [
+    h('p.paragraph', {dir: 'auto'}, h('strong.text', {}, question)),
+    buttons,
+    votes.length > 0 && h('details.voters', {}, h('summary', {}, t('poll.voters')), votes),
+  ]);
 }
