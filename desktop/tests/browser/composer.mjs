@@ -97,7 +97,7 @@ await play(async (cast) => {
     await page.getByRole('button', {name: 'Add files or a poll'}).click();
     await page.getByRole('menuitem', {name: 'Poll'}).click();
     await page.getByLabel('Answer 1').waitFor();
-    await page.keyboard.type('When?\tMonday\nTuesday\n');
+    await page.keyboard.type('When?\nMonday\nTuesday\n');
     assert.equal(await focusedName(), 'Answer 3');
     await page.mouse.click(5, 5);
     await page.getByLabel('Answer 3').fill('Friday');

@@ -7,7 +7,22 @@ import {buttonRow, field, form, submitButton} from '../widgets/controls.js';
 import {openDialog} from '../widgets/dialog.js';
 import {attempt} from '../widgets/toast.js';
 
+const MIN_ANSWERS = 2;
 const MAX_ANSWERS = 20;
+
+/**
+ * Lets Enter lead to the next line. A poll cannot be changed, so only Enter in an empty line sends it.
+ * @param {HTMLInputElement} input
+ * @param {() => Element | null} findNext
+ */
+function enterLeads(input, findNext) {
+  input.addEventListener('keydown', (event) => {
+    const next = findNext();
+    if (event.key !== 'Enter' || event.isComposing || !input.value.trim() || !(next instanceof HTMLElement)) return;
+    event.preventDefault();
+    next.focus();
+  });
+}
 
 /**
  * @param {string} chat
@@ -20,16 +35,11 @@ export function openPollDialog(chat, onSent) {
   function addAnswer() {
     const label = t('poll.answer', {n: answers.childElementCount + 1});
     const input = h('input', {'placeholder': label, 'aria-label': label, 'dir': 'auto'});
+    input.required = answers.childElementCount < MIN_ANSWERS;
     input.addEventListener('input', () => {
       if (input === answers.lastElementChild && answers.childElementCount < MAX_ANSWERS) addAnswer();
     });
-    input.addEventListener('keydown', (event) => {
-      // A poll cannot be changed, so only Enter in an empty line sends it.
-      const next = input.nextElementSibling;
-      if (event.key !== 'Enter' || event.isComposing || !input.value.trim() || !(next instanceof HTMLElement)) return;
-      event.preventDefault();
-      next.focus();
-    });
+    enterLeads(input, () => input.nextElementSibling);
     answers.append(input);
   }
 
@@ -40,8 +50,8 @@ export function openPollDialog(chat, onSent) {
     onSent();
   }
 
-  addAnswer();
-  addAnswer();
+  while (answers.childElementCount < MIN_ANSWERS) addAnswer();
+  enterLeads(question, () => answers.firstElementChild);
   const dialog = openDialog(
     t('poll.new'),
     form(() => attempt(send), field(t('poll.question'), question), answers, buttonRow(submitButton(t('send')))),

@@ -184,7 +184,7 @@ export class ChatList {
         plain: row.key === 'archive',
         request: row.kind === 'request',
         unread: row.kind === 'chat' && isUnread(row.chat),
-        selected: row.kind === 'chat' && row.key === selected,
+        selected: row.key === selected,
         active: row.key === active,
       }),
       'role': 'option',
