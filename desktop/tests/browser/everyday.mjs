@@ -72,6 +72,8 @@ async function chatList(alice) {
   await page.getByRole('button', {name: 'Archive'}).click();
   await page.getByRole('option', {name: '1 archived chat'}).waitFor();
   await alice.choose('Garden');
+  // The field takes the focus when the messages are there.
+  await page.locator('.composer textarea:focus').waitFor();
   await page.getByRole('listbox', {name: 'Chats'}).press('End');
   await page.keyboard.press('Enter');
   await page.getByRole('option', {name: 'All chats'}).waitFor();

@@ -162,7 +162,7 @@ async fn link_previews_are_made_by_the_sender_alone() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_timeline_shows_formatting_and_threads() -> Result<()> {
+async fn formatting_and_threads_show_in_the_timeline() -> Result<()> {
     run("timeline.mjs").await
 }
 
