@@ -25,10 +25,9 @@ const DEFAULT_MIB: u64 = 24;
 const MOST: f64 = 1.1;
 /// Size of the header of an Ethernet frame, bytes.
 const ETHERNET_HEADER: u64 = 14;
-/// Chunks that are on their way when a program is restarted, in MiB. They may be sent twice.
-const ON_THE_WAY_MIB: u64 = 5;
-/// The part of these that may also arrive twice, in MiB.
-const ARRIVED_TWICE_MIB: u64 = 4;
+/// Maximum size of what passes twice, in MiB. Four chunks of 1 MiB are on their way at once, and the restart of either relay loses
+/// what has arrived of them. To begin again at any of the restarts would cost more.
+const TWICE_MIB: u64 = 2 * 4;
 /// The lowest value of `nice`.
 const HIGHEST_PRIORITY: i32 = -20;
 /// Maximum time without any progress.
@@ -184,13 +183,13 @@ async fn transfer_with_restarts() -> Result<()> {
     fs::create_dir(&folder)?;
     let args = ["save", &local, "--to", text(&folder)?];
     let mut saving = TransferProcess::start(&bob, &args)?;
-    saving.reach(0.25).await?;
+    saving.reach(0.45).await?;
     a.stop().await?;
     a.start().await?;
-    saving.reach(0.5).await?;
+    saving.reach(0.65).await?;
     b.stop().await?;
     b.start().await?;
-    saving.reach(0.75).await?;
+    saving.reach(0.85).await?;
     saving.child.kill().await?;
     let saved = TransferProcess::start(&bob, &args)?.finish("saved").await?;
     let after = Traffic::between(&a, &b)?;
@@ -207,9 +206,9 @@ async fn transfer_with_restarts() -> Result<()> {
     ] {
         println!("{what}: {bytes} bytes for {mib} MiB, {:.4} times the file", bytes as f64 / size);
     }
-    let (share, most) = (packets as f64 / size, MOST * (1.0 + ON_THE_WAY_MIB as f64 / mib as f64));
+    let (share, most) = (packets as f64 / size, MOST * (1.0 + TWICE_MIB as f64 / mib as f64));
     ensure!(share <= most, "{share:.4} times the file was sent, instead of at most {most:.4}");
-    let (share, most) = (arrived as f64 / size, MOST + ARRIVED_TWICE_MIB as f64 / mib as f64);
+    let (share, most) = (arrived as f64 / size, MOST + TWICE_MIB as f64 / mib as f64);
     ensure!(share <= most, "{share:.4} times the file arrived, instead of at most {most:.4}");
     Ok(())
 }
