@@ -60,6 +60,15 @@ fn every_allowed_pair_of_folders_is_needed() {
     }
 }
 
+/// SQLite compiles a statement again at each use if a bare parameter is its limit.
+#[test]
+fn limits_in_the_vault_are_expressions() {
+    let tree = Tree::read(&root(), "client");
+    let is_bare = |path: &String| std::fs::read_to_string(root().join(path)).unwrap().contains("LIMIT ?");
+    let paths = tree.files.values().map(|file| &file.path).filter(|path| is_bare(path));
+    hold(paths.map(|path| format!("{path}: write `LIMIT +?` instead of `LIMIT ?`")).collect());
+}
+
 #[test]
 fn every_module_of_the_table_exists() {
     for row in MODULES {

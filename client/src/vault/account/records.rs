@@ -181,7 +181,7 @@ pub(crate) async fn mirror(db: &mut SqliteConnection, now: Millis) -> Result<(),
 
 /// Returns records that the account's other devices do not have yet.
 pub(crate) async fn unsynced(db: &mut SqliteConnection, limit: usize) -> Result<Vec<Record>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM records WHERE told = 0 ORDER BY name LIMIT ?")
+    let rows = sqlx::query("SELECT * FROM records WHERE told = 0 ORDER BY name LIMIT +?")
         .bind(int(limit as u64))
         .fetch_all(db)
         .await?;

@@ -259,7 +259,7 @@ impl Table {
     ) -> Result<Vec<NumberedRow>, VaultError> {
         let names = quoted(columns);
         let sql = format!(
-            "SELECT rowid AS place, {names} FROM {} WHERE ?1 IS NULL OR rowid > ?1 ORDER BY rowid LIMIT ?2",
+            "SELECT rowid AS place, {names} FROM {} WHERE ?1 IS NULL OR rowid > ?1 ORDER BY rowid LIMIT +?2",
             self.name
         );
         // The names of tables and columns come from this program.
@@ -279,7 +279,7 @@ impl Table {
         let names = quoted(columns);
         let sql = format!(
             "SELECT rowid AS place, {names} FROM {}
-             WHERE rowid > ?1 AND rowid < ?2 AND {condition} ORDER BY rowid DESC LIMIT ?3",
+             WHERE rowid > ?1 AND rowid < ?2 AND {condition} ORDER BY rowid DESC LIMIT +?3",
             self.name
         );
         let rows = sqlx::query(AssertSqlSafe(sql)).bind(above).bind(below).bind(limit).fetch_all(db).await?;

@@ -129,7 +129,7 @@ pub(crate) async fn sealable(
          WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
              AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
-         ORDER BY i.local LIMIT ?"
+         ORDER BY i.local LIMIT +?"
     ))
     .bind(limit)
     .fetch_all(db)
@@ -331,7 +331,7 @@ pub(crate) async fn behind(
     after: Number,
     limit: u32,
 ) -> Result<Vec<Outgoing>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM outbox WHERE number > ? ORDER BY number LIMIT ?")
+    let rows = sqlx::query("SELECT * FROM outbox WHERE number > ? ORDER BY number LIMIT +?")
         .bind(int(after.0))
         .bind(limit)
         .fetch_all(db)

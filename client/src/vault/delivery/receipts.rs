@@ -64,7 +64,7 @@ pub(crate) async fn newest_messages(
         "SELECT h.device AS device, h.account AS account, h.newest AS newest, m.id AS id,
              (SELECT min(u.local) FROM messages u WHERE u.unread = 1 AND u.room = h.room AND u.account = h.account) AS unread
          FROM heard h JOIN messages m ON m.local = h.newest
-         WHERE h.room = ? AND m.id IS NOT NULL ORDER BY h.newest DESC LIMIT ?",
+         WHERE h.room = ? AND m.id IS NOT NULL ORDER BY h.newest DESC LIMIT +?",
     )
     .bind(room.as_bytes().as_slice())
     .bind(int(limit as u64))

@@ -79,7 +79,7 @@ pub(crate) async fn want_unstored(db: &mut SqliteConnection) -> Result<(), Vault
 /// Returns slots that are marked for an update.
 pub(crate) async fn wanted(db: &mut SqliteConnection, limit: u32) -> Result<Vec<OwnSlot>, VaultError> {
     let rows =
-        sqlx::query("SELECT * FROM own_slots WHERE wanted = 1 LIMIT ?").bind(limit).fetch_all(db).await?;
+        sqlx::query("SELECT * FROM own_slots WHERE wanted = 1 LIMIT +?").bind(limit).fetch_all(db).await?;
     rows.iter()
         .map(|row| {
             Ok(OwnSlot {
@@ -197,7 +197,7 @@ async fn present_rooms(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultEr
     let rows = sqlx::query(
         "SELECT r.room AS room FROM rooms r JOIN contacts c ON c.account = r.peer AND c.consent = 1
          WHERE r.state = 'active' ORDER BY
-             (SELECT m.moment FROM messages m WHERE m.room = r.room ORDER BY m.rank DESC, m.moment DESC LIMIT 1) DESC LIMIT ?",
+             (SELECT m.moment FROM messages m WHERE m.room = r.room ORDER BY m.rank DESC, m.moment DESC LIMIT 1) DESC LIMIT +?",
     )
     .bind(PRESENT_ROOMS)
     .fetch_all(db)

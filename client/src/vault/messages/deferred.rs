@@ -54,7 +54,7 @@ pub(crate) async fn next(
     after: u64,
     limit: u32,
 ) -> Result<Vec<DeferredItem>, VaultError> {
-    let rows = sqlx::query("SELECT id, item FROM held WHERE room = ? AND id > ? ORDER BY id LIMIT ?")
+    let rows = sqlx::query("SELECT id, item FROM held WHERE room = ? AND id > ? ORDER BY id LIMIT +?")
         .bind(room.as_bytes().as_slice())
         .bind(int(after))
         .bind(limit)

@@ -107,7 +107,7 @@ pub(crate) async fn next(db: &mut SqliteConnection) -> Result<Option<Millis>, Va
 /// Deletes a batch of expired messages, and returns their local ids.
 pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Result<Vec<u64>, VaultError> {
     let rows = sqlx::query(
-        "SELECT local FROM messages WHERE expires <= ? AND kind <> 'control' ORDER BY expires LIMIT ?",
+        "SELECT local FROM messages WHERE expires <= ? AND kind <> 'control' ORDER BY expires LIMIT +?",
     )
     .bind(int(now.0))
     .bind(BATCH)

@@ -370,7 +370,7 @@ pub(crate) async fn behind(
     limit: u32,
 ) -> Result<Vec<Message>, VaultError> {
     let rows = sqlx::query(select!(
-        "WHERE m.local > ? AND m.kind NOT IN ('control', 'mark') ORDER BY m.local LIMIT ?"
+        "WHERE m.local > ? AND m.kind NOT IN ('control', 'mark') ORDER BY m.local LIMIT +?"
     ))
     .bind(int(after))
     .bind(limit)

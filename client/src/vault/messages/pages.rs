@@ -179,9 +179,9 @@ fn statement(scope: &Scope, filter: &Filter<'_>, order: Order) -> String {
     sql.push_str(if filter.pinned { ONLY_PINNED } else { "" });
     sql.push_str(if filter.starred { " AND starred = 1" } else { "" });
     sql.push_str(match order {
-        Order::NewestFirst => " ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT ?12",
-        Order::OldestFirst if filter.after.is_some() => " ORDER BY m.rank, m.local LIMIT ?12",
-        Order::OldestFirst | Order::AsWritten => " ORDER BY m.rank, m.moment, m.local LIMIT ?12",
+        Order::NewestFirst => " ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT +?12",
+        Order::OldestFirst if filter.after.is_some() => " ORDER BY m.rank, m.local LIMIT +?12",
+        Order::OldestFirst | Order::AsWritten => " ORDER BY m.rank, m.moment, m.local LIMIT +?12",
     });
     sql
 }

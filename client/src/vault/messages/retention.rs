@@ -92,7 +92,7 @@ pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Resu
                      OR (peer IS NULL AND sent < ?2 AND to_alias = (SELECT alias FROM contacts WHERE account = ?1)))
                      AND coalesce(received, 0) < ?2
                      AND local NOT IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)
-                 LIMIT ?3)",
+                 LIMIT +?3)",
         )
         .bind(sqlx::Row::try_get::<&[u8], _>(rule, "conversation")?)
         .bind(int(cut))

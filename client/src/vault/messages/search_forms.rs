@@ -20,7 +20,7 @@ pub(crate) async fn make_some(db: &mut SqliteConnection) -> Result<bool, VaultEr
     let rows: Vec<(i64, String)> = sqlx::query_as(
         "SELECT f.local, m.text || coalesce((SELECT group_concat(' ' || (value ->> 'name'), '')
              FROM json_each(m.details, '$.files')), '') FROM search_forms f JOIN messages m ON m.local = f.local
-         WHERE f.text IS NULL ORDER BY f.local LIMIT ?",
+         WHERE f.text IS NULL ORDER BY f.local LIMIT +?",
     )
     .bind(STEP)
     .fetch_all(&mut *db)

@@ -18,11 +18,11 @@ const THREAD: &str = "WHERE m.local IN (WITH RECURSIVE
     start AS (SELECT id, about, coalesce(peer, room) AS chat FROM messages WHERE local = ?1 AND kind = 'text'),
     above (id) AS (SELECT id FROM start UNION SELECT about FROM start
         UNION SELECT t.about FROM above CROSS JOIN messages t ON t.id = above.id
-        WHERE t.kind = 'text' AND coalesce(t.peer, t.room) = (SELECT chat FROM start) LIMIT ?2),
+        WHERE t.kind = 'text' AND coalesce(t.peer, t.room) = (SELECT chat FROM start) LIMIT +?2),
     below (id, local) AS (SELECT above.id, (SELECT t.local FROM messages t WHERE t.id = above.id AND t.kind = 'text'
             AND coalesce(t.peer, t.room) = (SELECT chat FROM start)) FROM above
         UNION SELECT t.id, t.local FROM below CROSS JOIN messages t ON t.about = below.id
-        WHERE t.kind = 'text' AND coalesce(t.peer, t.room) = (SELECT chat FROM start) LIMIT ?2)
+        WHERE t.kind = 'text' AND coalesce(t.peer, t.room) = (SELECT chat FROM start) LIMIT +?2)
     SELECT local FROM below UNION SELECT ?1) AND m.kind NOT IN ('control', 'mark')
     ORDER BY +m.rank, m.moment, m.local";
 

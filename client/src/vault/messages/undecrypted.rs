@@ -88,7 +88,7 @@ pub(crate) async fn ask(
 ) -> Result<Vec<BodyHash>, VaultError> {
     let rows = sqlx::query(
         "UPDATE gaps SET asked = ?1 WHERE local IN
-             (SELECT local FROM gaps WHERE room = ?2 AND asked IS NULL ORDER BY local LIMIT ?3) RETURNING body",
+             (SELECT local FROM gaps WHERE room = ?2 AND asked IS NULL ORDER BY local LIMIT +?3) RETURNING body",
     )
     .bind(int(now.0))
     .bind(room.as_bytes().as_slice())

@@ -89,7 +89,7 @@ pub(crate) async fn due(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Do
          FROM (SELECT substr(alias, instr(alias, '@') + 1) AS domain FROM contacts WHERE consent = 1 AND alias IS NOT NULL
              UNION SELECT domain FROM comparisons WHERE outcome = 'different') d
          LEFT JOIN comparisons x ON x.domain = d.domain
-         WHERE x.domain IS NULL OR (x.outcome <> 'same' AND x.due <= ?) LIMIT ?",
+         WHERE x.domain IS NULL OR (x.outcome <> 'same' AND x.due <= ?) LIMIT +?",
     )
     .bind(int(now.0))
     .bind(MAX_DUE)
