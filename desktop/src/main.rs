@@ -14,6 +14,7 @@ mod accounts;
 mod app;
 mod backup;
 mod browser;
+mod bundle;
 mod connections;
 mod drafts;
 mod emoji;

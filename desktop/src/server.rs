@@ -9,13 +9,13 @@ use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Router, serve as serve_http};
-use rust_embed::Embed;
 
 use crate::accounts::Accounts;
 use crate::app::App;
+use crate::bundle::Page;
 use crate::connections::OwnConnections;
 use crate::instance::Wanted;
-use crate::{backup, drafts, files, instance, socket};
+use crate::{backup, bundle, drafts, files, instance, socket};
 
 /// The page loads nothing from elsewhere, and text of others never becomes code.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; \
@@ -32,11 +32,6 @@ const HEADERS: &[(&str, &str)] = &[
     ("cross-origin-resource-policy", "same-origin"),
     ("permissions-policy", "camera=(), geolocation=(), microphone=(self), usb=(), display-capture=()"),
 ];
-
-/// Files of the page. A debug build reads them from the disk, so that a reload shows a change.
-#[derive(Embed)]
-#[folder = "ui"]
-pub(crate) struct Page;
 
 /// Serves until the program ends.
 ///
@@ -95,7 +90,14 @@ async fn asset(uri: Uri) -> Response {
         "/" => "index.html",
         path => path.trim_start_matches('/'),
     };
-    let Some(file) = Page::get(path) else { return StatusCode::NOT_FOUND.into_response() };
+    let content = match path {
+        "bundle.js" => bundle::script().map(String::into_bytes),
+        "bundle.css" => bundle::style().map(String::into_bytes),
+        _ => match Page::get(path) {
+            Some(file) => Ok(file.data.into_owned()),
+            None => return StatusCode::NOT_FOUND.into_response(),
+        },
+    };
     let media_type = match path.rsplit('.').next() {
         Some("html") => "text/html; charset=utf-8",
         Some("js") => "text/javascript; charset=utf-8",
@@ -104,7 +106,13 @@ async fn asset(uri: Uri) -> Response {
         Some("json" | "webmanifest") => "application/json",
         _ => "application/octet-stream",
     };
-    ([(CONTENT_TYPE, media_type)], file.data.into_owned()).into_response()
+    match content {
+        Ok(content) => ([(CONTENT_TYPE, media_type)], content).into_response(),
+        Err(error) => {
+            tracing::error!("{path} cannot be made: {error:#}");
+            StatusCode::INTERNAL_SERVER_ERROR.into_response()
+        }
+    }
 }
 
 /// Answers a second start of the program: opens a window, or returns an address.

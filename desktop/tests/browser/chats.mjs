@@ -326,7 +326,9 @@ await play(async (cast) => {
   });
 
   await step('the details fit in German', async () => {
-    await page.evaluate(async () => (await import('/api/connection.js')).call('desktop.settings', {language: 'de'}));
+    await page.evaluate(async () =>
+      (await import('/bundle.js')).load('/api/connection.js').call('desktop.settings', {language: 'de'}),
+    );
     await page.reload();
     await details('Garden');
     const timer = panel.getByLabel('Nachrichten verschwinden');

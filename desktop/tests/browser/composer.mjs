@@ -27,7 +27,10 @@ await play(async (cast) => {
   const focusedName = () => page.evaluate(() => document.activeElement.ariaLabel);
 
   const call = (method, params) =>
-    page.evaluate(async (request) => (await import('/api/connection.js')).call(...request), [method, params]);
+    page.evaluate(
+      async (request) => (await import('/bundle.js')).load('/api/connection.js').call(...request),
+      [method, params],
+    );
 
   /** Waits until the program has this many files of drafts, and each meets a condition. */
   async function isStored(count, condition = () => true) {
@@ -279,7 +282,7 @@ await play(async (cast) => {
     }
     assert.equal(ofWidth.size, 1, `an emoji that the font lacks has another width: ${[...ofWidth]}`);
     const areDrawn = await page.evaluate(
-      async (emoji) => emoji.map((await import('/lib/glyphs.js')).canDraw),
+      async (emoji) => emoji.map((await import('/bundle.js')).load('/lib/glyphs.js').canDraw),
       ['🌹', '❤️', '⚫', '\u{10fffd}', '🌹\u200d🌹'],
     );
     assert.deepEqual(areDrawn, [true, true, true, false, false]);

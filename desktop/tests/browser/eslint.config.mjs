@@ -3,6 +3,14 @@ import globals from 'globals';
 
 const PAGES = ['desktop/ui/**/*.js', 'relay/admin/**/*.js'];
 const STATE = ['desktop/ui/{state,i18n}/**/*.js'];
+const NOT_BUNDLED = [
+  'ExportAllDeclaration',
+  'ExportNamedDeclaration[declaration=null]',
+  "ExportNamedDeclaration > VariableDeclaration:not([kind='const'][declarations.length=1])",
+  'ImportDeclaration[specifiers.length=0]',
+  'ImportNamespaceSpecifier',
+  "MetaProperty[meta.name='import']",
+];
 
 export default [
   js.configs.recommended,
@@ -18,6 +26,15 @@ export default [
     },
   },
   {files: PAGES, rules: {'max-lines-per-function': ['error', {max: 70}], 'no-nested-ternary': 'error'}},
+  {
+    files: ['desktop/ui/**/*.js'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        ...NOT_BUNDLED.map((selector) => ({selector, message: 'desktop/src/bundle.rs does not know this form.'})),
+      ],
+    },
+  },
   {files: PAGES, ignores: STATE, languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}}},
   // Without `document` and `window`, so that unit tests can run it.
   {files: STATE, languageOptions: {globals: globals['shared-node-browser']}},

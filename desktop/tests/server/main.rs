@@ -293,13 +293,18 @@ async fn a_second_start_in_the_background_prints_no_ticket() -> Result<()> {
 async fn every_file_that_the_page_names_is_served() -> Result<()> {
     let home = TempDir::new()?;
     let program = Program::start(home.path(), None).await?;
-    let (mut waiting, mut known) = (vec!["/index.html".to_owned()], BTreeSet::new());
+    let roots = ["/index.html", "/loader.js", "/main.js", "/style/all.css"];
+    let (mut waiting, mut known) = (roots.map(str::to_owned).to_vec(), BTreeSet::new());
     while let Some(path) = waiting.pop() {
         if !known.insert(path.clone()) {
             continue;
         }
         let answer = program.ask(Method::GET, &path, &[]).await?;
         ensure!(answer.status() == StatusCode::OK, "{path} is missing");
+        // It contains all files, also those that nothing uses.
+        if path.starts_with("/bundle.") {
+            continue;
+        }
         let text = answer.text().await?;
         let address = reqwest::Url::parse("http://posthouse.localhost")?.join(&path)?;
         let is_path = |name: &&str| ["/", "./", "../"].iter().any(|start| name.starts_with(start));

@@ -8,16 +8,24 @@ import {fileURLToPath} from 'node:url';
 
 const UI = fileURLToPath(new URL('../../ui', import.meta.url));
 /** From the bottom up. A folder imports only from lower layers. */
-const LAYERS = [['lib'], ['api', 'i18n'], ['state'], ['widgets'], ['timeline', 'composer'], ['screens'], ['main.js']];
+const LAYERS = [
+  ['lib'],
+  ['api', 'i18n'],
+  ['state'],
+  ['widgets'],
+  ['timeline', 'composer'],
+  ['screens'],
+  ['main.js', 'loader.js'],
+];
 
 const read = (file) => readFileSync(join(UI, file), 'utf8');
 const FILES = readdirSync(UI, {recursive: true}).filter((file) => file.endsWith('.js'));
 
-const importsOf = (pattern) => (file) => [...read(file).matchAll(pattern)].map(([, path]) => join(dirname(file), path));
-const staticImports = importsOf(/^(?:import .*|\}) from '(\..*)';$/gm);
 /** Static and dynamic imports, and those of types. */
-const allImports = importsOf(/(?:from |import\()'(\.[^']*)'/g);
-const EDGES = FILES.flatMap((file) => allImports(file).map((imported) => [file, imported]));
+const IMPORT = /(?:from |import\()'(\.[^']*)'/g;
+const EDGES = FILES.flatMap((file) =>
+  [...read(file).matchAll(IMPORT)].map(([, path]) => [file, join(dirname(file), path)]),
+);
 
 /** Returns all nodes that can be reached from a node. */
 function reachable(start, next) {
@@ -48,11 +56,6 @@ test('a folder imports only from lower layers', () => {
 test('no files and no folders import each other', () => {
   assert.deepEqual(inCycles(EDGES), []);
   assert.deepEqual(inCycles(EDGES.map((edge) => edge.map((file) => dirname(file)))), []);
-});
-
-test('index.html preloads exactly the modules of the first screen', () => {
-  const preloaded = [...read('index.html').matchAll(/rel="modulepreload" href="\/(.*?)"/g)].map(([, file]) => file);
-  assert.deepEqual(preloaded, [...reachable('main.js', staticImports)].sort());
 });
 
 test('no file turns off the type check', () => {

@@ -44,7 +44,7 @@ const LAST_CALLS = 3000;
 export const connectionClosed = new Signal();
 
 /** @type {Session} */
-export let session = {session: '', files: '', profile: '', show: null};
+export const session = {session: '', files: '', profile: '', show: null};
 
 /** @type {WebSocket | null} */
 let socket = null;
@@ -73,7 +73,7 @@ export function connect() {
       /** @type {Session | Notification | Response} */
       const message = JSON.parse(data);
       if ('session' in message) {
-        session = message;
+        Object.assign(session, message);
         sessionStorage.setItem('session', message.session);
         socket = opened;
         resolve();

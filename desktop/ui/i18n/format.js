@@ -64,7 +64,7 @@ export function formatDuration(seconds) {
 export function formatSize(bytes) {
   const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte'];
   const power = Math.min(units.length - 1, Math.floor(Math.log10(Math.max(bytes, 1)) / 3));
-  return (bytes / 1000 ** power).toLocaleString(locale, {
+  return (bytes / 1000 ** power).toLocaleString(locale(), {
     style: 'unit',
     unit: units[power],
     unitDisplay: power === 0 ? 'long' : 'short',
@@ -89,8 +89,8 @@ const daysAgo = (time) => Math.round((startOfDay(Date.now()) - startOfDay(time))
  * @param {Intl.DateTimeFormatOptions} options
  */
 function format(time, options) {
-  const key = locale + JSON.stringify(options);
-  const cached = formats.get(key) ?? new Intl.DateTimeFormat(locale, options);
+  const key = locale() + JSON.stringify(options);
+  const cached = formats.get(key) ?? new Intl.DateTimeFormat(locale(), options);
   formats.set(key, cached);
   return cached.format(time);
 }

@@ -6,7 +6,7 @@ import en from './en.js';
 /** @typedef {Record<Key, string | {one: string, other: string}>} Texts */
 
 /**
- * The texts of each language. Only English is part of the first load.
+ * The texts of each language.
  * @type {Record<string, () => Promise<{default: Texts}>>}
  */
 const LANGUAGES = {en: async () => ({default: en}), de: () => import('./de.js')};
@@ -15,9 +15,10 @@ const RIGHT_TO_LEFT = new Set(['ar', 'fa', 'he', 'ur']);
 /** @type {Texts} */
 let texts = en;
 let plurals = new Intl.PluralRules('en');
+let chosen = 'en';
 
-/** The language tag for texts, numbers and dates, such as `en-GB`. */
-export let locale = 'en';
+/** Returns the language tag for texts, numbers and dates, such as `en-GB`. */
+export const locale = () => chosen;
 
 /** @param {string} tag */
 const languageOf = (tag) => tag.split('-')[0];
@@ -31,7 +32,7 @@ export async function loadLanguage(preferred) {
   const lang = languageOf(tag);
   texts = (await LANGUAGES[lang]()).default;
   // The settings name only a language. Its region, which decides about the clock, is the system's.
-  locale = tag === lang ? withRegion(lang, preferred) : tag;
+  chosen = tag === lang ? withRegion(lang, preferred) : tag;
   plurals = new Intl.PluralRules(lang);
   return {lang, dir: RIGHT_TO_LEFT.has(lang) ? 'rtl' : 'ltr'};
 }
@@ -60,6 +61,6 @@ export function t(key, values = {}) {
   return form.replace(/\{(\w+)\}/g, (_, name) => {
     const value = values[name] ?? '';
     // Isolated, so that a name in another writing direction does not reorder the text around it.
-    return typeof value === 'number' ? value.toLocaleString(locale) : `\u2068${value}\u2069`;
+    return typeof value === 'number' ? value.toLocaleString(chosen) : `\u2068${value}\u2069`;
   });
 }

@@ -170,7 +170,7 @@ export class Conversation {
   #renderHeader() {
     const {chat} = this;
     const name = h('span.name', {}, nameElement(chat.shown));
-    const subtitle = h('span.subtitle', {}, subtitleOf(chat, {typing: chats.typingIn(chat), isOnline}));
+    const subtitle = h('span.subtitle', {}, subtitleOf(chat, {typing: chats.typingIn(chat), isOnline: isOnline()}));
     this.element.setAttribute('aria-label', chat.title);
     fill(this.#title, avatar(chat.key, chat.shown.name), h('span.names', {}, name, subtitle));
     const warning = warningOf(chat);

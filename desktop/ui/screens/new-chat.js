@@ -51,7 +51,7 @@ export function openNewChat(host) {
 
   /** @param {Candidate} person */
   async function start({alias, isNew}) {
-    if (isNew && isOnline) {
+    if (isNew && isOnline()) {
       const typed = input.value;
       say(t('address.checking'));
       const problem = await addressProblem(call, alias);

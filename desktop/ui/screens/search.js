@@ -76,7 +76,7 @@ export function openSearch(host, scope) {
   /** @param {Result} result */
   function option({key, local, isNew, content}) {
     const open = async () => {
-      status.textContent = isNew && isOnline ? await addressProblem(call, key) : '';
+      status.textContent = isNew && isOnline() ? await addressProblem(call, key) : '';
       if (status.textContent || !dialog.open) return;
       dialog.close();
       host.openChat(key, local);

@@ -19,7 +19,7 @@ import {requestScreen} from './request.js';
 import {openSearch} from './search.js';
 import {settings} from './settings/apply.js';
 
-/** Screens that are not needed at the start are imported when the user opens them. */
+/** Screens that are not needed at the start run when the user opens them. */
 export class Shell {
   #list = new ChatList(this);
   #main = h('div.place');
@@ -168,8 +168,8 @@ export class Shell {
   }
 
   #sidebar() {
-    const offline = h('p.offline', {role: 'status', hidden: isOnline}, t('offline'));
-    onlineChanged.subscribe(() => (offline.hidden = isOnline));
+    const offline = h('p.offline', {role: 'status', hidden: isOnline()}, t('offline'));
+    onlineChanged.subscribe(() => (offline.hidden = isOnline()));
     const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, t('search.keys'))];
     const header = h('header.chats-head', {}, [
       ownButton(this),

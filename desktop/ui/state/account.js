@@ -21,8 +21,9 @@ export const me = {alias: '', name: '', account: '', domain: '', hasUnseenWords:
 export const meChanged = new Signal();
 export const chats = new ChatStore(call);
 export const drafts = new DraftStore(call, draftFiles, chats);
-/** Whether the program is connected to the relay. */
-export let isOnline = false;
+let online = false;
+/** Returns whether the program is connected to the relay. */
+export const isOnline = () => online;
 export const onlineChanged = new Signal();
 
 /** Loads the user and the chats, and follows their changes. */
@@ -55,7 +56,7 @@ export async function loadOwnName() {
 
 /** @param {boolean} value */
 function setOnline(value) {
-  isOnline = value;
+  online = value;
   onlineChanged.emit();
 }
 

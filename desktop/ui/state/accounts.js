@@ -11,7 +11,7 @@ import {Signal} from '../lib/signal.js';
  * In the order in which they were added.
  * @type {AccountSummary[]}
  */
-export let accounts = [];
+export const accounts = [];
 export const accountsChanged = new Signal();
 /** Fires before the page leaves its account. The calls that listeners make are answered first. */
 export const leavingAccount = new Signal();
@@ -69,7 +69,7 @@ export async function removeAccount(profile, next = previousProfile()) {
 }
 
 async function load() {
-  ({accounts} = await call('desktop.accounts'));
+  accounts.splice(0, Infinity, ...(await call('desktop.accounts')).accounts);
   if (accounts.some(isShown)) accountsChanged.emit();
   else reconnect();
 }

@@ -25,7 +25,7 @@ export function setEmojiChoices(stored) {
 
 /** Returns the emoji that can be drawn, in the order of Unicode. The first call loads them. */
 export function allEmoji() {
-  all ??= call('desktop.emoji', {language: locale}).then(({emoji}) => drawable(emoji, canDraw));
+  all ??= call('desktop.emoji', {language: locale()}).then(({emoji}) => drawable(emoji, canDraw));
   return all;
 }
 
@@ -35,7 +35,7 @@ export function allEmoji() {
  * @param {number} limit
  */
 export async function findEmoji(query, limit) {
-  const search = call('desktop.emoji', {language: locale, query, limit: limit + SPARE_MATCHES});
+  const search = call('desktop.emoji', {language: locale(), query, limit: limit + SPARE_MATCHES});
   const [known, {emoji: found}] = await Promise.all([allEmoji(), search]);
   const newest = Math.max(...known.map(({version}) => version));
   return found.filter(({version}) => version <= newest).slice(0, limit);

@@ -24,7 +24,7 @@ export function eventText({news, names = {}, text}, {ownAccount}) {
     if (account === ownAccount) return t('event.you');
     return names[account] ? nameText(names[account]) : t('people.unknown');
   };
-  const list = (/** @type {string[]} */ accounts) => new Intl.ListFormat(locale).format(accounts.map(name));
+  const list = (/** @type {string[]} */ accounts) => new Intl.ListFormat(locale()).format(accounts.map(name));
   const actor = 'by' in news ? news.by : null;
   const by = actor && names[actor] ? name(actor) : t('event.somebody');
   const you = youIf(actor);
@@ -65,5 +65,5 @@ export function eventText({news, names = {}, text}, {ownAccount}) {
  */
 export function spanText(seconds) {
   const [unit, length] = UNITS.find(([, length]) => seconds % length === 0) ?? ['second', 1];
-  return (seconds / length).toLocaleString(locale, {style: 'unit', unit, unitDisplay: 'long'});
+  return (seconds / length).toLocaleString(locale(), {style: 'unit', unit, unitDisplay: 'long'});
 }

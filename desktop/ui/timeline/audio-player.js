@@ -81,7 +81,7 @@ export function playButton(toggle, look = '') {
 export function speedButton() {
   const element = plainButton('speed', () => playback.nextSpeed(), {});
   const render = () => {
-    const speed = `${(playback.speed / 100).toLocaleString(locale)}×`;
+    const speed = `${(playback.speed / 100).toLocaleString(locale())}×`;
     if (element.textContent === speed) return;
     element.textContent = speed;
     element.ariaLabel = `${t('voice.speed')} ${speed}`;

@@ -8,15 +8,12 @@ import {setEmojiChoices} from '../../state/emoji.js';
 
 /** @typedef {Result<'desktop.settings'>} Settings */
 
-/**
- * The current settings. They are applied before any screen is shown.
- * @type {Settings}
- */
-export let settings;
+/** The current settings. They are applied before any screen is shown. */
+export const settings = /** @type {Settings} */ ({});
 
 /** @param {Settings} current */
 export async function applySettings(current) {
-  settings = current;
+  Object.assign(settings, current);
   setEmojiChoices(current.emoji);
   document.documentElement.dataset.theme = current.theme;
   document.documentElement.style.fontSize = `${current.text_size}%`;
