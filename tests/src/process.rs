@@ -7,7 +7,8 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail};
-use tokio::process::{Child, Command};
+use rustix::process::{Pid, Signal, kill_process};
+use tokio::process::Child;
 
 /// Maximum time for one operation of a process.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
@@ -58,9 +59,17 @@ pub async fn until<T>(what: &str, mut ask: impl AsyncFnMut() -> Result<Option<T>
 /// # Errors
 /// The process has ended.
 pub fn signal(name: &str, pid: u32) -> Result<()> {
-    let sent = std::process::Command::new("kill").args(["-s", name, &pid.to_string()]).output()?;
-    anyhow::ensure!(sent.status.success(), "sending SIG{name} to process {pid} failed");
-    Ok(())
+    let signal = match name {
+        "CONT" => Signal::CONT,
+        "HUP" => Signal::HUP,
+        "KILL" => Signal::KILL,
+        "QUIT" => Signal::QUIT,
+        "STOP" => Signal::STOP,
+        "TERM" => Signal::TERM,
+        _ => bail!("SIG{name} is not known"),
+    };
+    let process = i32::try_from(pid).ok().and_then(Pid::from_raw).context("that is no process id")?;
+    kill_process(process, signal).with_context(|| format!("sending SIG{name} to process {pid}"))
 }
 
 /// Kills a process if the test process is itself killed and cannot do it.
@@ -107,17 +116,15 @@ impl Drop for ProcessGuard {
 /// The process does not end within a minute.
 pub async fn terminate(child: &mut Child) -> Result<()> {
     let Some(pid) = child.id() else { return Ok(()) };
-    let status =
-        Command::new("kill").args(["-TERM", &pid.to_string()]).stderr(Stdio::null()).status().await?;
-    if !status.success() && child.try_wait()?.is_none() {
-        bail!("sending SIGTERM to process {pid} failed");
-    }
+    signal("TERM", pid)?;
     within("ending after SIGTERM", child.wait()).await??;
     Ok(())
 }
 
 #[cfg(test)]
 mod tests {
+    use tokio::process::Command;
+
     use super::*;
 
     fn sleeper() -> Child {

@@ -141,6 +141,10 @@ async fn a_mailbag_that_is_taken_while_the_lane_opens_is_no_restore() {
 async fn a_relay_that_calls_gets_what_waits_long_before_it_would_be_called() {
     let network = TestNetwork::new().await;
     let (mut a, mut b) = two(&network).await;
+    // Over QUIC, each failed attempt would take seconds.
+    b.stop().await;
+    b.listen = vec!["/ip4/127.0.0.1/tcp/0".into()];
+    b.start(&network).await;
     cross(&a, &b, &["1"]).await;
     b.stop().await;
     a.post(&b, "2");

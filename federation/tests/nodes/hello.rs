@@ -115,6 +115,8 @@ async fn a_manifest_is_followed_along_its_chain_and_no_other_way() {
     let network = TestNetwork::new().await;
     let mut a = Relay::new(&network, "a.localhost", 1);
     let mut b = Relay::new(&network, "b.localhost", 2);
+    // Over QUIC it would take seconds to find that nobody is there.
+    b.listen = vec!["/ip4/127.0.0.1/tcp/0".into()];
     a.start(&network).await;
     b.start(&network).await;
     a.post(&b, "one");
