@@ -1,5 +1,7 @@
 //! The OpenAPI document, generated from the handlers: `/openapi.json`.
 
+use std::sync::{Arc, LazyLock};
+
 use axum::Router;
 use axum::http::header::CONTENT_TYPE;
 use axum::routing::get;
@@ -40,14 +42,16 @@ pub(super) fn complete(mut document: OpenApi) -> OpenApi {
 }
 
 pub(super) fn router(document: OpenApi) -> Router<App> {
-    // Encoded once, because the document does not change.
-    let text: Bytes = match complete(document).to_json() {
-        Ok(text) => text.into(),
-        Err(error) => {
-            tracing::error!(%error, "the OpenAPI document could not be encoded");
-            "{}".into()
+    // Encoded once, at the first request: most relays never get one.
+    let text = Arc::new(LazyLock::new(move || -> Bytes {
+        match complete(document).to_json() {
+            Ok(text) => text.into(),
+            Err(error) => {
+                tracing::error!(%error, "the OpenAPI document could not be encoded");
+                "{}".into()
+            }
         }
-    };
-    Router::new()
-        .route("/openapi.json", get(move || async move { ([(CONTENT_TYPE, "application/json")], text) }))
+    }));
+    let answer = move || async move { ([(CONTENT_TYPE, "application/json")], Bytes::clone(&text)) };
+    Router::new().route("/openapi.json", get(answer))
 }

@@ -6,7 +6,7 @@
 
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io::{ErrorKind, Write as _};
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -177,21 +177,23 @@ impl Folder {
     }
 
     pub(super) fn list(self: &Arc<Self>) -> BoxStream<'static, Result<ChunkFile, StorageError>> {
-        let folder = Arc::clone(self);
-        stream::iter(0..=u8::MAX)
-            .then(move |prefix| {
-                let folder = Arc::clone(&folder);
-                async move {
-                    let prefix = hex::encode([prefix]);
-                    let path = folder.root.join(&prefix);
-                    let doing = format!("listing {}", path.display());
-                    let files = blocking(move || chunks_in(&path, &prefix)).await;
-                    files.map_err(|error| StorageError::of_file(doing, &error))
+        let next = |(folder, mut prefixes): (Arc<Self>, RangeInclusive<u8>)| async {
+            let doing = format!("listing {}", folder.root.display());
+            // Empty folders are passed without a change of threads.
+            let found = blocking(move || {
+                for prefix in prefixes.by_ref().map(|prefix| hex::encode([prefix])) {
+                    let in_prefix =
+                        |error: io::Error| io::Error::new(error.kind(), format!("{prefix}: {error}"));
+                    let files = chunks_in(&folder.root.join(&prefix), &prefix).map_err(in_prefix)?;
+                    if !files.is_empty() {
+                        return Ok(Some((stream::iter(files.into_iter().map(Ok)), (folder, prefixes))));
+                    }
                 }
-            })
-            .map_ok(|files| stream::iter(files.into_iter().map(Ok)))
-            .try_flatten()
-            .boxed()
+                Ok(None)
+            });
+            found.await.map_err(|error| StorageError::of_file(doing, &error))
+        };
+        stream::try_unfold((Arc::clone(self), 0..=u8::MAX), next).try_flatten().boxed()
     }
 
     pub(super) async fn remove_leftovers(&self, before: SystemTime) -> Result<u64, StorageError> {
