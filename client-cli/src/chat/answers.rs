@@ -104,6 +104,7 @@ impl State {
         }
         self.is_listed = true;
         self.open_wanted(now);
+        self.open_joined();
         self.keep_selection();
     }
 
@@ -136,6 +137,18 @@ impl State {
         // Events of a new room came before it was known to belong to the open chat.
         if open_rooms(self) != before {
             self.reload_messages();
+        }
+        self.open_joined();
+    }
+
+    /// Opens the group that was accepted, unless the user has begun something else.
+    fn open_joined(&mut self) {
+        let is_idle = matches!(&self.mode, Mode::Choose { filter, .. } if filter.is_empty());
+        let joined = self.joining.map(Conversation::Room).filter(|with| self.list.find(with).is_some());
+        match joined {
+            Some(with) if is_idle => self.open_chat(with),
+            Some(_) => self.joining = None,
+            None => {}
         }
     }
 

@@ -71,7 +71,9 @@ impl State {
             self.run(Purpose::Action, Request::Person(command));
             return self.open_chat(Conversation::With(alias));
         }
-        // An accepted group appears in the list.
+        if decision == Decision::Accept {
+            self.joining = Some(request.room);
+        }
         self.run(Purpose::Told(told), Request::Person(command));
         self.open = Open::Nothing;
         self.back();

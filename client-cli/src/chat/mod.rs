@@ -193,9 +193,11 @@ async fn show(
     let (sender, mut keys) = mpsc::channel(PENDING_KEYS);
     // A separate task, because a stream that is polled without a waker loses the next key.
     let _reader = AbortOnDropHandle::new(tokio::spawn(read_keys(sender)));
-    let mut hang_up = signal(SignalKind::hangup()).map_err(|error| {
-        Failure::new(Exit::Other, "signals", format!("cannot listen for signals: {error}"))
-    })?;
+    let deaf = |error| Failure::new(Exit::Other, "signals", format!("cannot listen for signals: {error}"));
+    let mut hang_up = signal(SignalKind::hangup()).map_err(deaf)?;
+    // The reader misses a change of size that comes before it has started, or together with a key.
+    let mut resized = signal(SignalKind::window_change()).map_err(deaf)?;
+    state.size = terminal::size()?;
     let drawn = loop {
         dispatch(&mut state, &mut tasks, &mut screen, inputs.suspension);
         if state.is_over {
@@ -219,6 +221,7 @@ async fn show(
                 Ok(size) => state.size = size,
                 Err(failure) => break Err(failure),
             },
+            _ = resized.recv() => state.size = terminal::size().unwrap_or(state.size),
             () = sleep(wait.unwrap_or(MAX_SLEEP).min(MAX_SLEEP)) => {}
             () = inputs.stop.cancelled() => break Ok(()),
             () = inputs.end.cancelled() => break Ok(()),

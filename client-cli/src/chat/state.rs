@@ -10,7 +10,7 @@ use posthouse_service::command::person::PersonCommand;
 use posthouse_service::command::room::{GroupCommand, RoomCommand};
 use posthouse_service::output::line::Line;
 use posthouse_service::view::{Chat, MessageAction, MessageView, chat_key};
-use posthouse_spec::{Alias, Millis};
+use posthouse_spec::{Alias, Millis, RoomId};
 
 use super::chats::{Chats, EntryKey};
 use super::editor::Editor;
@@ -209,6 +209,8 @@ pub(crate) struct State {
     pub(super) doubted: Option<String>,
     /// The chat to open first, as it was typed.
     pub(super) wanted: Option<String>,
+    /// A group that was just accepted. It opens when it is listed.
+    pub(super) joining: Option<RoomId>,
     /// Unfinished texts that the vault does not have, by chat.
     pub(super) unsaved: HashMap<String, String>,
     /// Unfinished changes of chats that are not open.
@@ -245,6 +247,7 @@ impl State {
             is_over: false,
             doubted: None,
             wanted,
+            joining: None,
             unsaved: HashMap::new(),
             parked: HashMap::new(),
             changed: Vec::new(),
@@ -370,6 +373,7 @@ impl State {
     /// Opens a chat, and stores the text that was begun in the one before.
     pub(crate) fn open_chat(&mut self, with: Conversation) {
         self.close_chat();
+        self.joining = None;
         if self.list.find(&with).is_none() {
             self.list.add(&with);
             self.reload_chat(with.clone());

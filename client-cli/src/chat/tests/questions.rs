@@ -31,6 +31,29 @@ fn a_request_is_decided_only_with_the_arrows_and_says_so() {
 }
 
 #[test]
+fn an_accepted_group_opens_when_it_is_listed() {
+    let mut state = State::new(None, (80, 24));
+    let request = json!({
+        "type": "request", "alias": "bob@b.example", "account": "11".repeat(32), "room": format!("{:064x}", 2), "kind": "group",
+        "received": NOW, "verified": true, "waiting": 0, "reason": null, "own_device": false, "people": []
+    });
+    let lines = vec![serde_json::from_value(request).unwrap()];
+    state.on_answer(Answer { purpose: Purpose::Requests, lines, done: Ok(()) }, NOW);
+    press(&mut state, KeyCode::Enter);
+    confirm(&mut state);
+    assert_eq!(changes(&mut state)[0]["command"], "accept");
+    for (lines, is_open) in
+        [(vec![room(1, "Garden")], false), (vec![room(1, "Garden"), room(2, "Choir")], true)]
+    {
+        state.on_answer(Answer { purpose: Purpose::Chats, lines, done: Ok(()) }, NOW);
+        assert_eq!(
+            state.chat().map(|chat| posthouse_service::view::chat_key(&chat.with).ends_with('2')),
+            is_open.then_some(true)
+        );
+    }
+}
+
+#[test]
 fn no_letter_answers_a_question() {
     let mut state = opened((80, 24), vec![message(1, &json!({ "direction": "out", "state": "accepted" }))]);
     act(&mut state, 'd');

@@ -10,7 +10,7 @@ const BAR: u64 = 20;
 
 /// Returns a file in one line: what it is, and how large.
 pub(crate) fn attachment(file: &Attachment) -> String {
-    let seconds = file.duration_ms.map(|ms| ms.div_ceil(1000));
+    let seconds = file.duration_ms.map(|ms| (ms.saturating_add(500) / 1000).max(1));
     let lasts = seconds.map(|seconds| format!(", {}:{:02}", seconds / 60, seconds % 60)).unwrap_or_default();
     let name = if file.voice { "voice message".to_owned() } else { clean(&file.name) };
     let once = if file.once { ", to be seen once" } else { "" };
