@@ -122,6 +122,11 @@ async fn messages(alice: &mut Checked, network: &Network) -> Result<()> {
     alice.call("history", json!({ "with": BOB, "previews": true })).await?;
     alice.call("search", json!({ "text": "dot", "limit": 1 })).await?;
     ensure!(alice.call("preview", json!({ "text": "no link" })).await?["previews"] == json!([]));
+    for (value, kept) in [(json!("7"), json!("7")), (json!(null), json!("7")), (json!(""), json!(null))] {
+        ensure!(
+            alice.call("local_value", json!({ "name": "bot.count", "value": value })).await?["value"] == kept
+        );
+    }
     alice.call("export", json!({})).await?;
     alice.call("delete", json!({ "message": message })).await?;
     alice.call("delete", json!({ "message": poll, "here": true })).await?;

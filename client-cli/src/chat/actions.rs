@@ -133,7 +133,7 @@ impl State {
     /// Asks whether a message goes to this chat.
     pub(super) fn ask_to_forward(&mut self, message: u64, to: &Conversation) {
         let name = self.list.find(to).map_or_else(|| chat_key(to), |chat| title(chat).to_owned());
-        let request = Request::Message(MessageCommand::Forward { message, to: chat_key(to) });
+        let request = Request::Message(MessageCommand::Forward { message, to: chat_key(to), file: None });
         let task = Task { purpose: Purpose::Told(format!("forwarded to {name}")), request };
         let question = Question::offer(format!("Forward the message to {name}?"));
         self.mode = Mode::Ask(question.or("Forward", Deed::Run(Box::new(task))).or_cancel());

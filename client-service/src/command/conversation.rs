@@ -1,5 +1,5 @@
 //! Commands on one conversation: `typing`, `poll`, `disappear`, `draft`, `mute`, `pin-chat`, `archive`, `unread`, `clear`,
-//! `lookup`, `retention`, `privacy`, `picture`.
+//! `lookup`, `retention`, `privacy`, `picture`, and the method `local_value`.
 
 use std::path::PathBuf;
 
@@ -23,6 +23,17 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub enum ConversationCommand {
+    /// Returns or stores a value of your program. It is encrypted like the rest of the vault, and reaches neither other devices
+    /// nor backups.
+    #[command(skip)]
+    #[schema(title = "local-value")]
+    LocalValue {
+        /// Its name. All programs share the names, so begin it with the name of yours.
+        name: String,
+        /// The new value. An empty one deletes it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        value: Option<String>,
+    },
     /// Shows the others of a conversation that you are typing.
     #[command(
         after_help = "Examples:\n  posthouse typing bob@b.example\n  posthouse typing Garden --stop\n\n\
@@ -264,6 +275,13 @@ impl ConversationCommand {
             }
             Self::Disappear { with, after } => disappear(session, with, after, options, output).await,
             Self::Draft { with, text, reply_to } => draft(session, with, text, reply_to, local, output).await,
+            Self::LocalValue { name, value } => {
+                if let Some(value) = value {
+                    session.client().set_local_value(&name, &value).await?;
+                }
+                let value = session.client().local_value(&name).await?;
+                output.line(Line::LocalValue { name, value }).await
+            }
             Self::PinChat { with, off } => pin_chat(session, &with, !off, local, output).await,
             Self::Clear { with, remove } => chats::clear(session, with, remove, options, output).await,
             Self::Lookup { alias } => {

@@ -7,7 +7,7 @@ use posthouse_client::{Direction, FileToSend, NewMessage, Treatment, address, le
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::values::message_number;
+use super::values::{answer_number, message_number};
 use super::{emoji, files};
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
@@ -210,7 +210,7 @@ Everybody sees that a message was deleted. People who have read it know it, and 
     },
     /// Forwards a message with its files.
     #[command(
-        after_help = "Examples:\n  posthouse forward 120 carol@c.example\n  posthouse forward 120 Garden"
+        after_help = "Examples:\n  posthouse forward 120 carol@c.example\n  posthouse forward 120 Garden\n  posthouse forward 120 Garden --file 2"
     )]
     #[schema(title = "sent: [sent]")]
     Forward {
@@ -220,6 +220,10 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         /// Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list.
         #[arg(value_name = "ALIAS|ROOM|LIST")]
         to: String,
+        /// Only this file, without the caption: 1 for the first one.
+        #[arg(long, value_name = "NUMBER")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        file: Option<u64>,
     },
     /// Sends a failed message again, with its files, or finishes an interrupted upload.
     #[command(after_help = "Examples:\n  posthouse retry 120")]
@@ -265,7 +269,7 @@ Everybody sees that a message was deleted. People who have read it know it, and 
         #[arg(value_parser = message_number)]
         message: u64,
         /// The number of the answer.
-        #[arg(required_unless_present = "take_back")]
+        #[arg(required_unless_present = "take_back", value_parser = answer_number)]
         option: Option<u64>,
         /// Removes your vote.
         #[arg(long)]
@@ -422,10 +426,16 @@ impl MessageCommand {
             Self::RequestFile { message, file } => {
                 return Box::pin(files::request(session, (*message, *file), options, output)).await;
             }
-            Self::Forward { message, to } => {
+            Self::Forward { message, to, file } => {
                 let to = Recipient::find(session, to, options, output).await?;
-                return send_and_report(session, to, &[OutgoingAction::Forward(*message)], options, output)
-                    .await;
+                return send_and_report(
+                    session,
+                    to,
+                    &[OutgoingAction::Forward(*message, *file)],
+                    options,
+                    output,
+                )
+                .await;
             }
             Self::Star { message, off } => {
                 client.star(*message, !off).await?;

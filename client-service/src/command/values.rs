@@ -151,6 +151,11 @@ pub fn message_number(text: &str) -> Result<u64, String> {
         .map_err(|_| "write the number that `history` shows beside the message, such as 120".to_owned())
 }
 
+/// Parses the number of an answer of a poll.
+pub(super) fn answer_number(text: &str) -> Result<u64, String> {
+    text.parse().map_err(|_| "write the number that `history` shows before the answer, such as 2".to_owned())
+}
+
 /// Parses `on` or `off`.
 pub(super) fn switch(text: &str) -> Result<bool, String> {
     match text {

@@ -120,6 +120,13 @@ pub enum Line {
     Report(Box<AbuseReport>),
     /// A room. Printed by `rooms`, `mute`, `archive` and `unread`.
     Room(Box<RoomSummary>),
+    /// A value that a program keeps on this device. Returned by `local_value`.
+    LocalValue {
+        /// Its name.
+        name: String,
+        /// The value, if there is one.
+        value: Option<String>,
+    },
     /// An entry of the list of chats. Printed by `chats` and `pin-chat`.
     Chat(Box<Chat>),
     /// Entries of the list of chats have changed, on another device or by any command. A message that arrives is reported

@@ -40,8 +40,8 @@ pub(crate) enum OutgoingAction<'a> {
     Edit(u64, &'a str),
     /// Deletes a message for everybody.
     Delete(u64),
-    /// Forwards a message.
-    Forward(u64),
+    /// Forwards a message, or only its file with this number.
+    Forward(u64, Option<u64>),
     /// Sends a failed message again, or waits for one whose files are not uploaded yet.
     Retry(u64),
     /// Pins a message, or removes the pin.
@@ -89,17 +89,32 @@ impl OutgoingAction<'_> {
             Self::Vote(message, answer) => client.vote(message, answer).await?,
             Self::RemoveVote(message) => client.take_back_vote(message).await?,
             Self::SetTimer(conversation, seconds) => vec![client.set_timer(conversation, seconds).await?],
-            Self::Forward(message) => match to {
-                Recipient::Person(alias) => {
-                    vec![client.forward(message, &Conversation::With(alias.clone())).await?]
-                }
-                Recipient::Room(room) => vec![client.forward(message, &Conversation::Room(*room)).await?],
-                Recipient::List(list) => {
-                    client.forward_to_list(message, list).await?.into_iter().map(|sent| sent.local).collect()
-                }
-            },
+            Self::Forward(message, file) => forward(client, message, file, to).await?,
         })
     }
+}
+
+async fn forward(
+    client: &Client,
+    message: u64,
+    file: Option<u64>,
+    to: &Recipient,
+) -> Result<Vec<u64>, ClientError> {
+    let to = match to {
+        Recipient::Person(alias) => Conversation::With(alias.clone()),
+        Recipient::Room(room) => Conversation::Room(*room),
+        Recipient::List(list) => {
+            let sent = match file {
+                Some(file) => client.forward_file_to_list(message, file, list).await?,
+                None => client.forward_to_list(message, list).await?,
+            };
+            return Ok(sent.into_iter().map(|sent| sent.local).collect());
+        }
+    };
+    Ok(vec![match file {
+        Some(file) => client.forward_file(message, file, &to).await?,
+        None => client.forward(message, &to).await?,
+    }])
 }
 
 /// Returns whether a message has files, and the relay has not accepted it yet.
@@ -198,7 +213,7 @@ impl Delivery<'_> {
             };
             self.sends_files |= matches!(action, OutgoingAction::Send(message) if message.has_files());
             if let Some(local) = locals.first()
-                && matches!(action, OutgoingAction::Forward(_) | OutgoingAction::Retry(_))
+                && matches!(action, OutgoingAction::Forward(..) | OutgoingAction::Retry(_))
             {
                 self.sends_files |= !self.session.client().message(*local).await?.files.is_empty();
             }

@@ -148,7 +148,23 @@ impl Client {
     /// # Errors
     /// There is no such message, it is empty or has a view-once file, or as for [`Client::send_to_list`].
     pub async fn forward_to_list(&self, local: u64, name: &str) -> Result<Vec<Sent>, ClientError> {
-        let body = self.forwarded_body(local).await?;
+        self.forward_body_to_list(self.forwarded_body(local).await?, name).await
+    }
+
+    /// Queues a copy of one file of a message for each person on a list, as [`Client::forward_file`] does.
+    ///
+    /// # Errors
+    /// The message has no such file, or as for [`Client::forward_to_list`].
+    pub async fn forward_file_to_list(
+        &self,
+        local: u64,
+        number: u64,
+        name: &str,
+    ) -> Result<Vec<Sent>, ClientError> {
+        self.forward_body_to_list(self.forwarded_file(local, number).await?, name).await
+    }
+
+    async fn forward_body_to_list(&self, body: MessageBody, name: &str) -> Result<Vec<Sent>, ClientError> {
         let (mut tx, people) = self.begin_list_message(name, &body.text).await?;
         let sent = store_for_each(&mut tx, people, &body).await?;
         self.finish_with_uploads(tx, &body, &queued(&sent)).await?;

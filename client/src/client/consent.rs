@@ -1,6 +1,7 @@
 //! Contact requests, blocked accounts and safety numbers.
 
 use posthouse_crypto::safety_number;
+use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, Alias};
 
 use super::Client;
@@ -11,12 +12,14 @@ use crate::model::person::PeerRef;
 use crate::model::person::Proof;
 use crate::model::person::Request;
 use crate::model::person::SafetyNumber;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::introduction;
 use crate::sync;
 use crate::vault::account::records;
 use crate::vault::messages::deferred;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
-use crate::vault::people::{contacts, person, requests};
+use crate::vault::people::{contacts, person, profiles, requests};
 
 impl Client {
     /// Returns the open contact requests.
@@ -43,6 +46,7 @@ impl Client {
         let mut tx = self.0.vault.begin().await?;
         if let Some(newcomer) = contacts::newcomer(tx.db()?, alias).await? {
             contacts::repin(tx.db()?, &newcomer, clock::now()).await?;
+            profiles::forget_introduction(tx.db()?, &alias.to_string()).await?;
         }
         let contact = contacts::by_alias(tx.db()?, alias).await?;
         let mut asked = requests::open(tx.db()?).await?;
@@ -80,8 +84,14 @@ impl Client {
         tx.commit().await?;
         for request in asking.into_iter().filter(|request| request.account == account && request.verified) {
             // The next sync retries this, and reports the error.
-            if let Err(error) = sync::join_now(&self.0, &request).await {
-                tracing::warn!(%error, "cannot join the room yet; the next sync retries");
+            match sync::join_now(&self.0, &request).await {
+                Ok(Some(_)) if request.kind == RoomKind::Direct => {
+                    let mut tx = ClientTx::begin(&self.0).await?;
+                    introduction::after_accepting(&mut tx, alias).await?;
+                    tx.commit().await?;
+                }
+                Ok(_) => {}
+                Err(error) => tracing::warn!(%error, "cannot join the room yet; the next sync retries"),
             }
         }
         self.0.signals.want_work();

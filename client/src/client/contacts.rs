@@ -1,11 +1,8 @@
 //! Contacts with their private names and notes, and the profile of this account.
 
-use posthouse_spec::cbor::{Octets, Text};
 use posthouse_spec::client::http::Base64;
-use posthouse_spec::content::Profile;
 use posthouse_spec::limits::{MAX_PERSON_NAME, MAX_STATUS};
 use posthouse_spec::{AccountId, Alias, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use crate::clock;
@@ -159,18 +156,4 @@ impl Client {
 
 fn check(what: &'static str, len: usize, limit: usize) -> Result<(), ClientError> {
     if len > limit { Err(RoomFault::InfoTooLong { what, len, limit }.into()) } else { Ok(()) }
-}
-
-/// Returns this account's profile in the format for other people.
-pub(super) async fn published_profile(db: &mut SqliteConnection) -> Result<Option<Profile>, VaultError> {
-    let Some((since, profile)) = own_profile::find(&mut *db).await? else { return Ok(None) };
-    let large_picture = own_profile::large_picture(db).await?;
-    let fault = |fault| VaultError::Content(format!("this account's profile: {fault}"));
-    Ok(Some(Profile {
-        version: since.0,
-        name: Text::new(profile.name).map_err(fault)?,
-        status: Text::new(profile.status).map_err(fault)?,
-        picture: profile.picture.map(|picture| Octets::new(picture.0)).transpose().map_err(fault)?,
-        large_picture: large_picture.map(|file| file.to_content()),
-    }))
 }

@@ -28,6 +28,10 @@ use crate::vault::people::contacts;
 use crate::vault::rooms::facts::Subject;
 use crate::vault::rooms::{facts, room};
 
+/// Maximum length of a draft, bytes. It may be longer than a message, because a pasted text can still be shortened or sent as a
+/// file. Other devices do not get a draft that is too long for a record.
+const MAX_DRAFT: usize = 512 * 1024;
+
 impl Client {
     /// Returns the lifetime of the conversation's messages after they are read, seconds. `None` if
     /// they do not disappear.
@@ -91,7 +95,9 @@ impl Client {
     /// # Errors
     /// There is no such conversation, the text is too long, or the vault cannot be written.
     pub async fn set_draft(&self, of: &Conversation, text: &str) -> Result<(), ClientError> {
-        super::send::check_length(text)?;
+        if text.len() > MAX_DRAFT {
+            return Err(ClientError::TextTooLong { len: text.len(), limit: MAX_DRAFT });
+        }
         let name = draft_of(&conversation_key(self.0.vault.read().await?.db()?, of).await?);
         self.set_record(&name, (!text.is_empty()).then(|| serde_json::Value::from(text).to_string())).await
     }

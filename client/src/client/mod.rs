@@ -18,6 +18,7 @@ mod files;
 mod history;
 mod invite_links;
 mod link_previews;
+mod local_values;
 mod message_actions;
 mod new_message;
 mod new_person;

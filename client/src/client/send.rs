@@ -1,15 +1,14 @@
 //! Sending, replying and forwarding. A message is stored first, which needs no network. A running sync sends it
 //! at once.
 
-use posthouse_spec::cbor::{Cbor as _, List};
-use posthouse_spec::content::{Fact, MimiContent};
+use posthouse_spec::cbor::List;
 use posthouse_spec::limits::MAX_TEXT;
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
-use super::contacts::published_profile;
 use super::rooms::{context_and_role, not_allowed, usable_room};
+use crate::error::file::FileFault;
 use crate::error::message::MarkFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::body::{Details, Expiry, Mentions, MessageBody};
@@ -20,6 +19,7 @@ use crate::model::message::Sent;
 use crate::model::message::SentToRoom;
 use crate::model::room::MessageKind;
 use crate::rooms::client_tx::ClientTx;
+use crate::rooms::introduction;
 use crate::rooms::slots::rounded;
 use crate::text::mention::mentioned;
 use crate::vault::account::records;
@@ -29,7 +29,7 @@ use crate::vault::files::uploads;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::{actions, message};
 use crate::vault::people::contacts::Relationship;
-use crate::vault::people::{contacts, deleted_accounts, profiles};
+use crate::vault::people::{contacts, deleted_accounts};
 use crate::vault::rooms::facts::Subject;
 use crate::vault::rooms::{facts, members, room};
 
@@ -94,7 +94,18 @@ impl Client {
     /// There is no such message, it is empty or has a view-once file, or as for [`Client::send`] and
     /// [`Client::send_to_room`].
     pub async fn forward(&self, local: u64, to: &Conversation) -> Result<u64, ClientError> {
-        let body = self.forwarded_body(local).await?;
+        self.forward_body(self.forwarded_body(local).await?, to).await
+    }
+
+    /// Queues a copy of one file of a message, without its caption. The first file has the number 1.
+    ///
+    /// # Errors
+    /// The message has no such file, or as for [`Client::forward`].
+    pub async fn forward_file(&self, local: u64, number: u64, to: &Conversation) -> Result<u64, ClientError> {
+        self.forward_body(self.forwarded_file(local, number).await?, to).await
+    }
+
+    async fn forward_body(&self, body: MessageBody, to: &Conversation) -> Result<u64, ClientError> {
         let to = match to {
             Conversation::With(alias) => To::Person(alias.clone()),
             Conversation::Room(room) => To::Room(*room),
@@ -118,6 +129,17 @@ impl Client {
         Ok(MessageBody {
             details: Details { forwarded: true, failure: None, ..details },
             ..MessageBody::of(&text)
+        })
+    }
+
+    /// Returns one file of a message as it is forwarded.
+    pub(super) async fn forwarded_file(&self, local: u64, number: u64) -> Result<MessageBody, ClientError> {
+        let files = self.forwarded_body(local).await?.details.files;
+        let found = (1..).zip(files).find(|(at, _)| *at == number);
+        let files = vec![found.ok_or(FileFault::Unknown { local, number })?.1];
+        Ok(MessageBody {
+            details: Details { forwarded: true, files, ..Details::default() },
+            ..MessageBody::of("")
         })
     }
 
@@ -249,7 +271,7 @@ pub(super) async fn store_outgoing(
     }
     body.mentions = mentions(tx, to, &body.text).await?;
     let (own, now) = (tx.owner.account.id(), tx.now);
-    introduce(tx, to, within.as_ref()).await?;
+    introduction::before_text(tx, to, within.as_ref()).await?;
     let local = outgoing::insert(tx.vault.db()?, to, &own, &body, now).await?;
     outbox::intend_to(tx.vault.db()?, local, to).await?;
     slot_state::set_active(tx.vault.db()?, rounded(now)).await?;
@@ -327,35 +349,6 @@ pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result
         return Err(not_allowed("write", context.policy.write, role));
     }
     Ok(())
-}
-
-/// Queues this account's profile, unless the conversation has this version. A person who has never written does
-/// not get it.
-async fn introduce(
-    tx: &mut ClientTx<'_>,
-    to: &To,
-    within: Option<&ConversationId>,
-) -> Result<(), ClientError> {
-    match within {
-        Some(ConversationId::Peer(peer)) if *peer == tx.owner.account.id() => return Ok(()),
-        Some(ConversationId::Peer(peer)) if !message::has_written(tx.vault.db()?, peer).await? => {
-            return Ok(());
-        }
-        Some(_) => {}
-        None => return Ok(()),
-    }
-    let Some(profile) = published_profile(tx.vault.db()?).await? else { return Ok(()) };
-    if !profiles::introduce(tx.vault.db()?, &to.to_string(), profile.version).await? {
-        return Ok(());
-    }
-    let content = MimiContent::fact(rand::random(), &Fact::Profile(Box::new(profile))).to_cbor();
-    let (author, now) = (tx.owner.account.id(), tx.now);
-    // It gets its id when it is sealed; nothing refers to it before.
-    let id = MessageId::new(rand::random());
-    let mark =
-        outgoing::Outgoing { to, author: &author, id: &id, about: None, content: &content, quiet: true };
-    let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
-    Ok(outbox::intend_to(tx.vault.db()?, queued, to).await?)
 }
 
 /// Returns the conversation with a recipient, if there is one yet.

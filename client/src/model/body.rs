@@ -62,6 +62,9 @@ pub(crate) struct Details {
     /// Whether its view-once files were opened. This is not sent.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) opened: bool,
+    /// Whether only others than its author have deleted it. This is not sent.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) moderated: bool,
     /// Stable code of the reason why it has failed. This is not sent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) failure: Option<String>,

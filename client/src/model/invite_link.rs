@@ -145,7 +145,7 @@ pub enum LinkFault {
     #[error("this is your own link: give it to the person who should join the room")]
     OwnLink,
     /// This account is already a member of the room.
-    #[error("you are in the room already: it is {0}")]
+    #[error("you are in this group already")]
     Member(RoomId),
     /// The room has no such link.
     #[error("there is no link `{0}` to this room: see `room links`")]

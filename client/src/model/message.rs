@@ -153,6 +153,9 @@ pub struct Message {
     /// Time at which it was deleted for everybody. Then it has no text.
     #[serde(default)]
     pub deleted: Option<Millis>,
+    /// Whether an admin of the group has deleted it, and not its author.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub moderated: bool,
     /// Whether it is pinned for everybody.
     #[serde(default)]
     pub pinned: bool,

@@ -13,8 +13,8 @@ use super::authorship::Authorship;
 use super::client_tx::ClientTx;
 use super::undecrypted::ResendOutcome;
 use super::{
-    authorship, clearing, device_room, device_room_history, facts, leaving, message_actions, notes, profile,
-    room_events, slots, timers, undecrypted,
+    authorship, clearing, device_room, device_room_history, facts, introduction, leaving, message_actions,
+    notes, profile, room_events, slots, timers, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -123,6 +123,9 @@ async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed
     let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, sender).await?;
     if standing == Relationship::Blocked || room.state == RoomState::Left {
         return Ok(());
+    }
+    if room.kind == RoomKind::Direct && room.peer == Some(*sender) {
+        introduction::answer(tx, sender).await?;
     }
     match content.as_fact() {
         Some(Ok(fact)) => return facts::take(tx, room, context.as_ref(), message, &content, fact).await,

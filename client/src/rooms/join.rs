@@ -44,7 +44,7 @@ pub(crate) async fn join(
         doing: format!("join the room to which {} invited", request.alias),
         why,
     };
-    let state = Room::join(tx.vault.keys(), &welcome.welcome, &welcome.group_info)
+    let state = Room::join(tx.vault.keys_with_packages().await?, &welcome.welcome, &welcome.group_info)
         .map_err(|error| invalid(error.to_string()))?;
     let account = tx.owner.account.now();
     let own = request.account == account.id();

@@ -28,6 +28,7 @@ pub(crate) mod devices;
 pub(crate) mod direct_room;
 pub(crate) mod facts;
 pub(crate) mod hub_evidence;
+pub(crate) mod introduction;
 pub(crate) mod join;
 pub(crate) mod key_packages;
 pub(crate) mod large_picture;

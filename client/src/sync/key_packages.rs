@@ -54,7 +54,7 @@ async fn make(context: &Context, suite: Suite, at_relay: u64) -> Result<bool, Cl
     if !has_last_resort {
         // An invitation can wait at a relay for at most the time in which a last-resort package is
         // the newest one.
-        if let Err(error) = forget_key_packages(tx.keys(), recent) {
+        if let Err(error) = forget_key_packages(tx.keys_with_packages().await?, recent) {
             tracing::warn!(%error, "cannot delete expired key packages");
         }
     }

@@ -232,7 +232,10 @@ impl Submitter {
 }
 
 async fn fail(tx: &mut Tx<'_>, item: &Outgoing, refused: &Refused) -> Result<Option<Event>, ClientError> {
-    let reason = format!("the relay refused it ({}): {}", refused.reason, refused.detail);
+    let reason = match refused.reason {
+        Refusal::NotMember => "you are not in this chat any more".to_owned(),
+        reason => format!("the relay refused it ({reason}): {}", refused.detail),
+    };
     outbox::remove(tx.db()?, item.number).await?;
     message::set_failed(tx.db()?, item.local, refused.reason.name(), &reason).await?;
     message::set_number(tx.db()?, item.local, None).await?;

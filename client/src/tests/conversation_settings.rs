@@ -136,6 +136,35 @@ async fn a_profile_is_said_once_to_whom_one_writes() {
 }
 
 #[tokio::test]
+async fn only_the_first_answer_to_a_text_is_answered_with_the_profile() {
+    let (world, alice, bob) = letters(&["hello"]).await;
+    let named = |name: &str| ProfileChange { name: Some(name.to_owned()), ..ProfileChange::default() };
+    alice.client.set_profile(&named("Alice")).await.expect("kept");
+    bob.client.set_profile(&named("Bob")).await.expect("kept");
+    alice.client.send(bob.alias(), "anybody there?").await.expect("queued");
+    carry(&world, &alice, &bob).await;
+    assert!(bob.seals(8).await.is_empty(), "he has not written to her");
+    bob.client.send(alice.alias(), "yes").await.expect("queued");
+    carry(&world, &bob, &alice).await;
+    carry(&world, &alice, &bob).await;
+    assert_eq!(bob.client.profile_of(Some(alice.alias())).await.expect("known").name, "Alice");
+
+    alice.client.set_profile(&named("Alicia")).await.expect("kept");
+    bob.client.send(alice.alias(), "still there?").await.expect("queued");
+    carry(&world, &bob, &alice).await;
+    assert!(alice.seals(8).await.is_empty(), "a change waits for her next text");
+}
+
+#[tokio::test]
+async fn a_draft_may_be_longer_than_a_message() {
+    let (_world, alice, bob) = letters(&["hello"]).await;
+    let (of, log) = (Conversation::With(bob.alias().clone()), "x".repeat(512 * 1024));
+    alice.client.set_draft(&of, &log).await.expect("kept");
+    assert!(alice.client.set_draft(&of, &format!("{log}x")).await.is_err());
+    assert_eq!(alice.client.draft(&of).await.expect("read"), Some(log));
+}
+
+#[tokio::test]
 async fn the_other_person_does_not_name_a_direct_chat() {
     let (_world, _alice, bob) = letters(&["hello"]).await;
     let room = bob.client.rooms().await.expect("rooms")[0].room;

@@ -144,7 +144,7 @@ async fn two_rooms_at_once() -> (Person, Person, RoomId) {
 
 #[tokio::test]
 async fn messages_keep_their_order_in_two_rooms_created_at_once() {
-    let (alice, bob, hers) = two_rooms_at_once().await;
+    let (alice, bob, hers) = Box::pin(two_rooms_at_once()).await;
     bob.finds_out(&hers).await;
     bob.client.accept(alice.alias()).await.expect("joined");
     assert_eq!(bob.texts_from(&alice).await, some(&["one", "two"]));
@@ -152,7 +152,7 @@ async fn messages_keep_their_order_in_two_rooms_created_at_once() {
 
 #[tokio::test]
 async fn messages_held_for_an_invitation_are_decrypted_when_it_is_given_up() {
-    let (alice, bob, hers) = two_rooms_at_once().await;
+    let (alice, bob, hers) = Box::pin(two_rooms_at_once()).await;
     let context = bob.context();
     let request = {
         let mut reader = context.vault.read().await.expect("a reader");

@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
-use posthouse_crypto::room::member::NewKeyPackage;
+use posthouse_crypto::room::member::{NewKeyPackage, forget_key_packages};
 use posthouse_spec::room::Suite;
 use posthouse_spec::{KeyPackageHash, Millis};
 use tempfile::TempDir;
@@ -17,6 +17,7 @@ use crate::model::message::MessageState;
 use crate::model::message::Page;
 use crate::profile::{Profile, Unlock};
 use crate::vault::Vault;
+use crate::vault::db::mls;
 use crate::vault::delivery::outbox;
 use crate::vault::messages::message;
 use crate::vault::rooms::own_key_packages;
@@ -307,4 +308,30 @@ async fn a_full_disk_is_said_and_the_vault_goes_on_when_there_is_space() {
     assert!(matches!(told, Some(ClientError::Vault(VaultError::Full))), "{told:?}");
     pages("PRAGMA max_page_count = 1073741823").await;
     alice.client.send(bob.alias(), &long).await.expect("queued");
+}
+
+#[tokio::test]
+async fn the_secrets_of_key_packages_are_read_only_when_they_are_needed() {
+    let world = World::new();
+    let alice = world.person("alice").await;
+    let vault = &alice.context().vault;
+    let counts = async || {
+        let mut reader = vault.read().await.expect("the vault");
+        let all = mls::all(reader.db().expect("db")).await.expect("rows").len();
+        (all, mls::without_key_packages(reader.db().expect("db")).await.expect("rows").len())
+    };
+    alice.claimed().await;
+    let (all, others) = counts().await;
+    assert!(all > others, "{all} rows");
+
+    // A transaction that is dropped makes the vault read its keys again.
+    drop(vault.begin().await.expect("a transaction"));
+    let mut tx = vault.begin().await.expect("a transaction");
+    assert_eq!(forget_key_packages(tx.keys(), Millis(u64::MAX)).expect("none"), 0);
+    assert_eq!(
+        forget_key_packages(tx.keys_with_packages().await.expect("keys"), Millis(u64::MAX)).expect("one"),
+        1
+    );
+    tx.commit().await.expect("durable");
+    assert_eq!(counts().await, (others, others));
 }

@@ -47,6 +47,8 @@ struct OpenVault {
     /// `None` after the vault was closed.
     connection: Option<SqliteConnection>,
     keys: Keys,
+    /// Whether `keys` has the secrets of all key packages.
+    has_key_packages: bool,
     rooms: HashMap<RoomId, Room>,
     /// Whether the state in memory may differ from the database.
     dirty: bool,
@@ -111,6 +113,7 @@ impl Vault {
         let mut open = OpenVault {
             connection: Some(connection),
             keys: Keys::load(std::iter::empty()),
+            has_key_packages: false,
             rooms: HashMap::new(),
             dirty: true,
         };
@@ -221,8 +224,9 @@ impl OpenVault {
         let connection = self.connection()?;
         // Fails if no transaction is open, which does not matter.
         let _ = sqlx::query("ROLLBACK").execute(&mut *connection).await;
-        let rows = db::mls::all(connection).await?;
+        let rows = db::mls::without_key_packages(connection).await?;
         self.keys = Keys::load(rows.into_iter());
+        self.has_key_packages = false;
         self.rooms.clear();
         self.dirty = false;
         Ok(())
@@ -254,7 +258,19 @@ impl Tx<'_> {
         self.open.connection()
     }
 
-    /// Returns the MLS keys.
+    /// Returns the MLS keys, with the secrets of all key packages.
+    pub(crate) async fn keys_with_packages(&mut self) -> Result<&mut Keys, VaultError> {
+        let open = &mut *self.open;
+        if !open.has_key_packages {
+            let writes = open.keys.take_writes();
+            db::mls::apply(open.connection()?, writes).await?;
+            open.keys = Keys::load(db::mls::all(open.connection()?).await?.into_iter());
+            open.has_key_packages = true;
+        }
+        Ok(&mut open.keys)
+    }
+
+    /// Returns the MLS keys. The secrets of key packages may be missing.
     pub(crate) fn keys(&mut self) -> &mut Keys {
         &mut self.open.keys
     }

@@ -101,6 +101,9 @@ fn body(message: &MessageView, is_whole: bool, context: Context) -> Vec<Row> {
     let Context { theme, width, .. } = context;
     let mut rows: Vec<Row> = quote(message, context).into_iter().collect();
     rows.extend(match (message.content, &message.poll) {
+        (MessageContent::Deleted, _) if message.moderated => {
+            paragraph("(deleted by an admin)", theme.dim(), width)
+        }
         (MessageContent::Deleted, _) => paragraph("(deleted)", theme.dim(), width),
         (MessageContent::Undecryptable, _) => {
             paragraph("(cannot be opened here)", theme.colour(Color::Yellow), width)

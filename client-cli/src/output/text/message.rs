@@ -135,6 +135,7 @@ fn said(message: &Message, style: Style) -> String {
             indented(&Poll::of(message).map_or_else(|| text.clone(), |poll| with_votes(&poll)))
         }
         (None, _) if message.opened => style.dim("(opened: it was to be seen once)"),
+        (None, _) if message.moderated => style.dim("(deleted by an admin)"),
         (None, _) if message.deleted.is_some() => style.dim("(deleted)"),
         (None, MessageState::Undecryptable) => style.yellow("(could not be opened)"),
         (None, _) => style.dim("(of a kind that this version does not show)"),

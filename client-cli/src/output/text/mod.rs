@@ -84,7 +84,9 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             style.dim(&format!("gone: {}", numbers.join(", ")))
         }
         // Only programs read these.
-        Line::ChatsChanged { .. } | Line::FilePart(_) | Line::LinkPreview(_) => String::new(),
+        Line::ChatsChanged { .. } | Line::FilePart(_) | Line::LinkPreview(_) | Line::LocalValue { .. } => {
+            String::new()
+        }
         // A terminal gets the picture itself.
         Line::Preview(_) => String::new(),
         Line::Picture(picture) => files::picture(picture, style),

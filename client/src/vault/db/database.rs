@@ -42,6 +42,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (25, "revocations", include_str!("../../../migrations/0025_revocations.sql")),
     (26, "answers", include_str!("../../../migrations/0026_answers.sql")),
     (27, "chats", include_str!("../../../migrations/0027_chats.sql")),
+    (28, "local values", include_str!("../../../migrations/0028_local_values.sql")),
 ];
 
 /// Maximum number of prepared statements that are kept. The vault has about 500.

@@ -141,6 +141,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "file_references",
     "released_files",
     "shared_files",
+    "local_values",
 ];
 
 /// Tables that only the device that wrote them can use.

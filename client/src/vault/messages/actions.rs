@@ -263,6 +263,14 @@ pub(crate) async fn delete_for_all(
     deletion: &ActionRow,
 ) -> Result<(), VaultError> {
     uploads::release(&mut *db, local).await?;
+    // The author's deletion counts in any order, so that all devices agree.
+    let is_moderated: bool = sqlx::query_scalar(
+        "SELECT account IS NOT ?1 AND (deleted IS NULL OR details ->> 'moderated' IS 1) FROM messages WHERE local = ?2",
+    )
+    .bind(deletion.account.as_bytes().as_slice())
+    .bind(int(local))
+    .fetch_one(&mut *db)
+    .await?;
     sqlx::query(
         "UPDATE messages SET text = NULL, reason = NULL, unread = 0, about = NULL, mentions = NULL, mentioned = 0, forwarded = 0, details = NULL,
              revision = 0, revised_by = NULL, edited = NULL, deleted = min(coalesce(deleted, ?1), ?1),
@@ -273,6 +281,11 @@ pub(crate) async fn delete_for_all(
     .bind(int(local))
     .execute(&mut *db)
     .await?;
+    if is_moderated {
+        // A change of its own, because the files are deleted when the details become NULL.
+        let change = sqlx::query("UPDATE messages SET details = '{\"moderated\":true}' WHERE local = ?");
+        change.bind(int(local)).execute(&mut *db).await?;
+    }
     scrub_edits(&mut *db, local).await?;
     sqlx::query("DELETE FROM marks WHERE target = ?")
         .bind(deletion.target.as_bytes().as_slice())

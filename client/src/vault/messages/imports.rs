@@ -76,6 +76,7 @@ pub(crate) async fn insert(
         poll: message.is_poll,
         preview: message.preview.clone(),
         opened: message.opened,
+        moderated: message.moderated,
         ..Details::default()
     };
     let written = message.written.unwrap_or(message.sent);

@@ -120,6 +120,7 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         files: (1..).zip(&details.files).map(|(number, file)| file.shown(number)).collect(),
         edited: optional_number(row, "edited")?.map(Millis),
         deleted: optional_number(row, "deleted")?.map(Millis),
+        moderated: details.moderated,
         pinned: number(row, "pinned")? == 1,
         starred: number(row, "starred")? == 1,
         timer: optional_number(row, "timer")?,
@@ -391,6 +392,12 @@ pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> 
         .bind(peer.as_bytes().as_slice())
         .fetch_one(db)
         .await?)
+}
+
+/// Returns true if the vault has a text of this account to a person.
+pub(crate) async fn was_written_to(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
+    let query = "SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ? AND outgoing = 1 AND kind = 'text')";
+    Ok(sqlx::query_scalar(query).bind(peer.as_bytes().as_slice()).fetch_one(db).await?)
 }
 
 /// A message that was read.
