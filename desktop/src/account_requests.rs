@@ -7,7 +7,6 @@ use posthouse_service::rpc::typed::{Empty, TypedMethod};
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::Accounts;
-use crate::drafts;
 use crate::summary::AccountSummary;
 
 pub(crate) static METHODS: LazyLock<Vec<TypedMethod<Accounts>>> = LazyLock::new(|| {
@@ -29,11 +28,6 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<Accounts>>> = LazyLock::new(
             "Closes an account, and takes it out of the window. Its vault stays, unless its first run has never succeeded.",
         ),
         TypedMethod::new("desktop.lock_all", lock_all, "Calls `setup.lock` for each account."),
-        TypedMethod::new(
-            "desktop.try_quit",
-            drafts::try_quit,
-            "Ends the program, or fails with `unsent-files` if a draft of any account has files.",
-        ),
     ]
 });
 

@@ -14,9 +14,9 @@ use tokio_util::task::AbortOnDropHandle;
 use crate::account_list::{self, ListedAccount};
 use crate::app::App;
 use crate::instance::{self, create_private, name_of};
-use crate::notifications;
 use crate::program::Program;
 use crate::summary::{self, AccountSummary};
+use crate::{draft_index, notifications};
 
 /// Maximum number of accounts in a window. Each has a digit as its shortcut.
 const MAX_ACCOUNTS: usize = 9;
@@ -34,7 +34,7 @@ pub(crate) struct Accounts {
 /// An account, and the tasks that end when it leaves the window.
 struct Running {
     app: App,
-    _tasks: [AbortOnDropHandle<()>; 2],
+    _tasks: [AbortOnDropHandle<()>; 3],
 }
 
 impl Accounts {
@@ -200,7 +200,11 @@ impl Accounts {
             let mut summary = app.summary.lock();
             (summary.address, summary.replaces) = (address, replaces);
         }
-        let tasks = [notifications::spawn(app.clone()), tokio::spawn(self.clone().follow(app.clone()))];
+        let tasks = [
+            notifications::spawn(app.clone()),
+            tokio::spawn(self.clone().follow(app.clone())),
+            tokio::spawn(draft_index::follow(app.clone())),
+        ];
         Running { app, _tasks: tasks.map(AbortOnDropHandle::new) }
     }
 

@@ -1,7 +1,8 @@
 //! What a page does with its uploads: it keeps them in the drafts of its chats, and sends them.
 //!
-//! The text and the quote of a draft are in the vault. Its files are here, and end with the program.
+//! The text and the quote of a draft are in the vault. So is the list of its files.
 
+use anyhow::Context as _;
 use axum::body::Body;
 use axum::extract::{Json, Path};
 use axum::http::header::CONTENT_TYPE;
@@ -12,13 +13,10 @@ use posthouse_service::rpc::typed::Empty;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::accounts::Accounts;
 use crate::app::App;
+use crate::draft_index;
 use crate::files::percent_decoded;
 use crate::uploads::{Decrypted, FileOptions, Upload, UploadLabel};
-
-/// What a window is opened with, in the place of a chat, so that it asks whether to quit.
-const QUIT_TARGET: &str = "posthouse:quit";
 
 /// Takes a file that is to be sent. Its name and its chat are in headers, because addresses end up in logs.
 pub(crate) async fn upload(app: App, headers: HeaderMap, body: Body) -> Response {
@@ -29,7 +27,29 @@ pub(crate) async fn upload(app: App, headers: HeaderMap, body: Body) -> Response
         chat: text("x-chat"),
         is_recording: headers.contains_key("x-recording"),
     };
-    respond(app.uploads.store(label, body).await.map(Json))
+    respond(store(&app, label, body).await.map(Json))
+}
+
+async fn store(app: &App, label: UploadLabel, body: Body) -> anyhow::Result<String> {
+    if label.chat.is_none() {
+        return app.uploads.store(label, false, body).await;
+    }
+    // Restore first, because that deletes files which are not listed.
+    let is_kept = draft_index::restore(app).await.context("cannot store the file")?;
+    let id = app.uploads.store(label, is_kept, body).await?;
+    if let Err(error) = draft_index::save(app).await {
+        app.uploads.forget(&[id]);
+        return Err(error.context("cannot store the file"));
+    }
+    Ok(id)
+}
+
+/// Deletes uploads.
+pub(crate) async fn forget(app: &App, ids: &[String]) {
+    if app.uploads.forget(ids) {
+        // After a failure the list names a file that is gone, which the next run ignores.
+        let _ = draft_index::save(app).await;
+    }
 }
 
 /// Takes the next piece of an upload.
@@ -59,7 +79,14 @@ pub(crate) struct DraftFiles {
 }
 
 pub(crate) async fn list(app: App, _: Empty) -> Result<DraftFiles, Failure> {
-    Ok(DraftFiles { files: if app.account().is_open() { app.uploads.of_drafts() } else { Vec::new() } })
+    if !app.account().is_open() {
+        return Ok(DraftFiles { files: Vec::new() });
+    }
+    // The chats are shown all the same, and the next call tries again.
+    if let Err(error) = draft_index::restore(&app).await {
+        tracing::warn!("the files of earlier drafts cannot be read: {error:#}");
+    }
+    Ok(DraftFiles { files: app.uploads.of_drafts() })
 }
 
 #[derive(Deserialize)]
@@ -71,28 +98,10 @@ pub(crate) struct DraftOptionsParams {
 }
 
 pub(crate) async fn set_options(app: App, params: DraftOptionsParams) -> Result<Empty, Failure> {
-    app.uploads.set_options(&params.chat, params.options);
-    Ok(Empty {})
-}
-
-pub(crate) async fn try_quit(accounts: Accounts, _: Empty) -> Result<Empty, Failure> {
-    if account_with_files(&accounts).is_some() {
-        return Err(Failure::new(Exit::Other, "unsent-files", "drafts have files, which would be lost"));
+    if app.uploads.set_options(&params.chat, params.options) {
+        draft_index::save(&app).await.map_err(upload_failed)?;
     }
-    accounts.program.quit.cancel();
     Ok(Empty {})
-}
-
-/// Ends the program. If files of drafts would be lost, it opens a window that asks instead.
-pub(crate) async fn quit_or_ask(accounts: Accounts) {
-    match account_with_files(&accounts) {
-        Some(app) => app.raise(QUIT_TARGET).await,
-        None => accounts.program.quit.cancel(),
-    }
-}
-
-fn account_with_files(accounts: &Accounts) -> Option<App> {
-    accounts.all().into_iter().find(|app| !app.uploads.of_drafts().is_empty())
 }
 
 #[derive(Deserialize)]
@@ -118,14 +127,15 @@ pub(crate) async fn send_files(app: App, wanted: SendFilesParams) -> Result<Valu
     let gone =
         || Failure::new(Exit::NotFound, "upload-gone", "a file is not there any more: choose it again");
     let uploads = app.uploads.take(&wanted.uploads).ok_or_else(gone)?;
-    let sent = send(&app, &uploads, wanted).await;
-    if sent.is_err() {
-        app.uploads.put_back(uploads);
+    let sent = send(&app, &uploads, &wanted).await;
+    match sent {
+        Ok(_) => forget(&app, &wanted.uploads).await,
+        Err(_) => app.uploads.put_back(&wanted.uploads),
     }
     sent
 }
 
-async fn send(app: &App, uploads: &[Upload], wanted: SendFilesParams) -> Result<Value, Failure> {
+async fn send(app: &App, uploads: &[Upload], wanted: &SendFilesParams) -> Result<Value, Failure> {
     let mut files = Vec::new();
     for upload in uploads {
         files.push(decrypt(app, upload).await?);
@@ -148,6 +158,9 @@ async fn send(app: &App, uploads: &[Upload], wanted: SendFilesParams) -> Result<
 
 /// Decrypts an upload for a method of the service.
 pub(crate) async fn decrypt(app: &App, upload: &Upload) -> Result<Decrypted, Failure> {
-    let decrypted = app.uploads.decrypt(upload).await;
-    decrypted.map_err(|error| Failure::new(Exit::Other, "upload-failed", format!("{error:#}")))
+    app.uploads.decrypt(upload).await.map_err(upload_failed)
+}
+
+fn upload_failed(error: anyhow::Error) -> Failure {
+    Failure::new(Exit::Other, "upload-failed", format!("{error:#}"))
 }

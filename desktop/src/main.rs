@@ -16,6 +16,7 @@ mod backup;
 mod browser;
 mod bundle;
 mod connections;
+mod draft_index;
 mod drafts;
 mod emoji;
 mod emoji_choices;

@@ -45,7 +45,12 @@ fn api() -> Result<Api> {
         }
     }
     let params = api.read("desktop", "FocusParams")?;
-    api.add_method(FOCUS, "Says whether this window has the focus. It gets no answer.", params, Type::Null);
+    api.add_method(
+        FOCUS,
+        "Says whether this window has the focus, and which chat it shows. It gets no answer.",
+        params,
+        Type::Null,
+    );
     api.add_events("desktop", "WindowEvent")?;
     Ok(api)
 }

@@ -251,7 +251,7 @@ async fn qr(_: App, Text { text }: Text) -> Result<QrModules, Failure> {
 }
 
 async fn forget_upload(app: App, Text { text }: Text) -> Result<Empty, Failure> {
-    app.uploads.forget(&[text.to_string()]);
+    drafts::forget(&app, &[text.to_string()]).await;
     Ok(Empty {})
 }
 

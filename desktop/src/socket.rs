@@ -58,13 +58,16 @@ struct Call {
     params: Value,
 }
 
-/// The notification by which a page says whether it has the focus.
+/// The notification by which a page says whether it has the focus, and which chat it shows.
 pub(crate) const FOCUS: &str = "desktop.focus";
 
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 pub(crate) struct FocusParams {
     /// Whether a person looks at this window.
     focused: bool,
+    /// The key of the open chat. After a reload, the page gets it back as `show`.
+    #[serde(default)]
+    chat: Option<String>,
 }
 
 /// Tells whether a person looks at the page, until it is dropped.
@@ -158,7 +161,8 @@ fn prove(accounts: &Accounts, text: &str) -> Option<Admitted> {
         Proof::Session { session, profile } => {
             let session = access.session(&session)?;
             let app = accounts.find_or_first(profile.as_ref().unwrap_or(&session.profile));
-            Some(Admitted { session: access.resume(session, &app.name), show: None, app })
+            let show = app.shown_chat.lock().clone().filter(|_| app.account().is_open());
+            Some(Admitted { session: access.resume(session, &app.name), show, app })
         }
     }
 }
@@ -185,7 +189,12 @@ async fn read(
             continue;
         };
         if call.method == FOCUS {
-            focus.set(FocusParams::deserialize(&call.params).is_ok_and(|params| params.focused));
+            let FocusParams { focused, chat } = FocusParams::deserialize(&call.params).unwrap_or_default();
+            focus.set(focused);
+            // The window that is reloaded next is the one with the focus.
+            if focused {
+                *app.shown_chat.lock() = chat;
+            }
             continue;
         }
         let (accounts, app, out) = (accounts.clone(), app.clone(), out.clone());

@@ -1,35 +1,48 @@
-//! A temporary file that only this process can read.
+//! An encrypted file that grows at its end.
+//!
+//! It consists of parts. Each has the length of its ciphertext (four bytes, little-endian), a nonce, and the ciphertext.
 
 use std::fs::File;
-use std::io::{self, Write};
-use std::os::unix::fs::FileExt as _;
-use std::path::Path;
+use std::io::{self, Read as _, Seek as _, SeekFrom, Write};
 
 use chacha20poly1305::aead::{Aead as _, KeyInit as _};
 use chacha20poly1305::{XChaCha20Poly1305, XNonce};
 use zeroize::Zeroizing;
 
-/// A file without a name, encrypted in parts with a key that exists only in memory.
+/// Length of a nonce, bytes.
+const NONCE: usize = 24;
+/// Length of what precedes a ciphertext, bytes.
+const HEAD: u64 = 4 + NONCE as u64;
+/// Bytes by which a ciphertext is longer than its content.
+const TAG: u64 = 16;
+
+/// The key of one spool.
+pub(crate) type SpoolKey = Zeroizing<[u8; 32]>;
+
+/// A file with its key. All methods block.
 pub(crate) struct Spool {
     file: File,
-    key: Zeroizing<[u8; 32]>,
-    parts: Vec<Part>,
+    key: SpoolKey,
+    /// Position after the last complete part.
+    end: u64,
     /// Length of the content, bytes.
     size: u64,
 }
 
-/// Where an encrypted part is in the file.
-struct Part {
-    nonce: XNonce,
-    offset: u64,
-    length: usize,
-}
-
 impl Spool {
-    /// Creates an empty one on the disk of `folder`.
-    pub(crate) fn new(folder: &Path) -> io::Result<Self> {
-        let file = tempfile::tempfile_in(folder)?;
-        Ok(Self { file, key: Zeroizing::new(rand::random()), parts: Vec::new(), size: 0 })
+    /// Takes an empty file, or one that was a spool with this key. A part that a crash has cut off is left out.
+    pub(crate) fn open(file: File, key: SpoolKey) -> io::Result<Self> {
+        let length = file.metadata()?.len();
+        let mut spool = Self { file, key, end: 0, size: 0 };
+        while spool.end + HEAD <= length {
+            let sealed = u64::from(spool.head_at(spool.end)?.0);
+            if sealed < TAG || spool.end + HEAD + sealed > length {
+                break;
+            }
+            spool.end += HEAD + sealed;
+            spool.size += sealed - TAG;
+        }
+        Ok(spool)
     }
 
     /// Returns the length of the content, bytes.
@@ -37,27 +50,48 @@ impl Spool {
         self.size
     }
 
-    /// Adds to the content. After an error the content is unchanged. Blocks.
+    /// Adds to the content. After an error the content is unchanged.
     pub(crate) fn append(&mut self, content: &[u8]) -> io::Result<()> {
-        let nonce = XNonce::from(rand::random::<[u8; 24]>());
-        let sealed = self.cipher().encrypt(&nonce, content).map_err(|_| io::ErrorKind::InvalidInput)?;
-        let offset = self.parts.last().map_or(0, |last| last.offset + last.length as u64);
-        self.file.write_all_at(&sealed, offset)?;
-        self.parts.push(Part { nonce, offset, length: sealed.len() });
+        let nonce: [u8; NONCE] = rand::random();
+        let too_long = || io::Error::from(io::ErrorKind::InvalidInput);
+        let sealed = self.cipher().encrypt(&nonce.into(), content).map_err(|_| too_long())?;
+        let length = u32::try_from(sealed.len()).map_err(|_| too_long())?;
+        // Removes what a failed attempt has left.
+        self.file.set_len(self.end)?;
+        self.file.seek(SeekFrom::Start(self.end))?;
+        self.file.write_all(&[&length.to_le_bytes()[..], &nonce, &sealed].concat())?;
+        self.end += HEAD + u64::from(length);
         self.size += content.len() as u64;
         Ok(())
     }
 
-    /// Writes the content. Blocks.
-    pub(crate) fn copy_to(&self, target: &mut impl Write) -> io::Result<()> {
-        let cipher = self.cipher();
-        for Part { nonce, offset, length } in &self.parts {
-            let mut sealed = vec![0; *length];
-            self.file.read_exact_at(&mut sealed, *offset)?;
-            let content = cipher.decrypt(nonce, sealed.as_slice()).map_err(|_| io::ErrorKind::InvalidData)?;
+    /// Makes the content outlast a power failure.
+    pub(crate) fn flush(&self) -> io::Result<()> {
+        self.file.sync_data()
+    }
+
+    /// Writes the content.
+    pub(crate) fn copy_to(&mut self, target: &mut impl Write) -> io::Result<()> {
+        let (cipher, mut position) = (self.cipher(), 0);
+        while position < self.end {
+            let (length, nonce) = self.head_at(position)?;
+            let mut sealed = vec![0; length as usize];
+            self.file.read_exact(&mut sealed)?;
+            let content =
+                cipher.decrypt(&nonce, sealed.as_slice()).map_err(|_| io::ErrorKind::InvalidData)?;
             target.write_all(&content)?;
+            position += HEAD + u64::from(length);
         }
         Ok(())
+    }
+
+    /// Reads the length and the nonce of a part.
+    fn head_at(&mut self, position: u64) -> io::Result<(u32, XNonce)> {
+        let (mut length, mut nonce) = ([0; 4], [0; NONCE]);
+        self.file.seek(SeekFrom::Start(position))?;
+        self.file.read_exact(&mut length)?;
+        self.file.read_exact(&mut nonce)?;
+        Ok((u32::from_le_bytes(length), nonce.into()))
     }
 
     fn cipher(&self) -> XChaCha20Poly1305 {
@@ -67,22 +101,47 @@ impl Spool {
 
 #[cfg(test)]
 mod tests {
-    use std::io::Read as _;
+    use tempfile::NamedTempFile;
 
     use super::*;
 
-    #[test]
-    fn a_spool_returns_its_content_and_has_it_on_the_disk_neither_in_clear_nor_under_a_name() {
-        let folder = tempfile::tempdir().unwrap();
-        let mut spool = Spool::new(folder.path()).unwrap();
+    fn open(file: &NamedTempFile, key: u8) -> Spool {
+        Spool::open(file.reopen().unwrap(), Zeroizing::new([key; 32])).unwrap()
+    }
+
+    fn filled() -> NamedTempFile {
+        let file = NamedTempFile::new().unwrap();
+        let mut spool = open(&file, 1);
         for part in ["the secret ", "", "of the roses"] {
             spool.append(part.as_bytes()).unwrap();
         }
-        let (mut content, mut stored) = (Vec::new(), Vec::new());
+        file
+    }
+
+    fn content(spool: &mut Spool) -> String {
+        let mut content = Vec::new();
         spool.copy_to(&mut content).unwrap();
-        assert_eq!((content.as_slice(), spool.size()), (b"the secret of the roses".as_slice(), 23));
-        spool.file.read_to_end(&mut stored).unwrap();
-        assert!(stored.len() > content.len() && !String::from_utf8_lossy(&stored).contains("secret"));
-        assert_eq!(folder.path().read_dir().unwrap().count(), 0);
+        assert_eq!(spool.size(), content.len() as u64);
+        String::from_utf8(content).unwrap()
+    }
+
+    #[test]
+    fn only_the_key_returns_the_content() {
+        let file = filled();
+        assert_eq!(content(&mut open(&file, 1)), "the secret of the roses");
+        assert!(!String::from_utf8_lossy(&std::fs::read(&file).unwrap()).contains("secret"));
+        assert!(open(&file, 2).copy_to(&mut Vec::new()).is_err());
+    }
+
+    #[test]
+    fn a_part_that_is_cut_off_is_left_out_and_replaced() {
+        for missing in 1..=HEAD + TAG + 12 {
+            let file = filled();
+            file.as_file().set_len(file.as_file().metadata().unwrap().len() - missing).unwrap();
+            let mut spool = open(&file, 1);
+            assert_eq!(content(&mut spool), "the secret ");
+            spool.append(b"ends").unwrap();
+            assert_eq!(content(&mut open(&file, 1)), "the secret ends");
+        }
     }
 }

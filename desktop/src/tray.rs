@@ -5,7 +5,6 @@ use ksni::{MenuItem, ToolTip, Tray, TrayMethods as _};
 use tokio::runtime::Handle;
 
 use crate::accounts::Accounts;
-use crate::drafts;
 
 /// Sides of the pictures for a panel whose theme lacks the icon, pixels.
 const SIDES: [u8; 3] = [22, 32, 64];
@@ -31,7 +30,7 @@ impl Icon {
     }
 
     fn quit(&self) {
-        self.runtime.spawn(drafts::quit_or_ask(self.accounts.clone()));
+        self.accounts.program.quit.cancel();
     }
 }
 

@@ -1,13 +1,13 @@
 //! Files that a page has handed over, until they are sent.
 //!
-//! The files of a draft may wait for days, so each is a [`Spool`]. It is decrypted only while it is sent, and into memory, because
+//! The files of a draft may wait for days, so each is a [`Spool`] in the folder `desktop/drafts`. It is decrypted only while it is sent, and into memory, because
 //! what was pasted or recorded must not be on the disk. Only a file that is too large for that, and so comes from the disk, becomes a
 //! temporary file without a name. The client reads either under its path in `/proc`, also if another process has opened the vault.
 
-use std::fs::File;
+use std::fs::{self, File};
 use std::io;
 use std::os::fd::AsRawFd as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, ensure};
@@ -15,10 +15,11 @@ use axum::body::Body;
 use futures::StreamExt as _;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
+use tempfile::TempPath;
 use tokio::task::spawn_blocking;
 
 use crate::access::random_token;
-use crate::spool::Spool;
+use crate::spool::{Spool, SpoolKey};
 
 /// Largest file that is decrypted into memory, bytes. A recording always is.
 const MAX_IN_MEMORY: u64 = 64 * 1024 * 1024;
@@ -28,7 +29,7 @@ const MAX_WAITING: usize = 300;
 const PART_SIZE: usize = 256 * 1024;
 
 /// What a page says about a file.
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct UploadLabel {
     /// The name of the file.
     pub(crate) name: String,
@@ -41,7 +42,7 @@ pub(crate) struct UploadLabel {
 }
 
 /// How the files of a message are sent.
-#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FileOptions {
     /// Sends pictures as files, in their full size.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -66,7 +67,21 @@ pub(crate) struct Upload {
     /// What `desktop.draft_options` has set.
     options: FileOptions,
     #[serde(skip)]
+    key: SpoolKey,
+    #[serde(skip)]
     spool: Arc<Mutex<Spool>>,
+    /// Whether it is being sent.
+    #[serde(skip)]
+    is_taken: bool,
+}
+
+/// What is needed to find and read the file of a draft in a later run.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ListedUpload {
+    id: String,
+    label: UploadLabel,
+    options: FileOptions,
+    key: [u8; 32],
 }
 
 /// A decrypted upload. It is gone when this is dropped.
@@ -89,26 +104,71 @@ impl Uploads {
         Self { folder, waiting: Mutex::default() }
     }
 
-    /// Stores a file, and returns its id.
+    /// Stores a file, and returns its id. Only a file that `is_kept` gets a name, and so can outlast the program.
     ///
     /// # Errors
     /// There is no space, or the page breaks off.
-    pub(crate) async fn store(&self, label: UploadLabel, body: Body) -> Result<String> {
+    pub(crate) async fn store(&self, label: UploadLabel, is_kept: bool, body: Body) -> Result<String> {
         ensure!(
             self.waiting.lock().len() < MAX_WAITING,
             "too many files wait to be sent: send or remove some"
         );
-        let spool = Arc::new(Mutex::new(Spool::new(&self.folder).context("cannot store the file")?));
+        let (id, key) = (random_token(), SpoolKey::new(rand::random()));
+        // The name is removed unless the file arrives whole.
+        let (file, name) = self.create(&id, is_kept).context("cannot store the file")?;
+        let spool = Arc::new(Mutex::new(Spool::open(file, key.clone())?));
         let size = receive(&spool, body).await.context("cannot store the file")?;
-        let id = random_token();
+        name.map(TempPath::keep).transpose()?;
+        let options = FileOptions::default();
         self.waiting.lock().push(Upload {
             id: id.clone(),
             label,
             size,
-            options: FileOptions::default(),
+            options,
+            key,
             spool,
+            is_taken: false,
         });
         Ok(id)
+    }
+
+    fn create(&self, id: &str, is_kept: bool) -> io::Result<(File, Option<TempPath>)> {
+        if !is_kept {
+            return Ok((tempfile::tempfile_in(&self.folder)?, None));
+        }
+        fs::create_dir_all(self.drafts())?;
+        let (file, name) =
+            tempfile::Builder::new().prefix(id).rand_bytes(0).tempfile_in(self.drafts())?.into_parts();
+        Ok((file, Some(name)))
+    }
+
+    fn drafts(&self) -> PathBuf {
+        self.folder.join("desktop/drafts")
+    }
+
+    /// Returns the list from which [`Uploads::restore`] finds the files of drafts again.
+    pub(crate) fn listed(&self) -> Vec<ListedUpload> {
+        let waiting = self.waiting.lock();
+        let of_drafts = waiting.iter().filter(|upload| upload.label.chat.is_some()).cloned();
+        of_drafts
+            .map(|Upload { id, label, options, key, .. }| ListedUpload { id, label, options, key: *key })
+            .collect()
+    }
+
+    /// Takes over the files of an earlier run, and deletes those that its list lacks.
+    ///
+    /// # Errors
+    /// A file is there, but cannot be read.
+    pub(crate) async fn restore(&self, listed: Vec<ListedUpload>) -> Result<()> {
+        let folder = self.drafts();
+        let restored = spawn_blocking(move || restore(&folder, listed)).await??;
+        self.waiting.lock().splice(..0, restored);
+        Ok(())
+    }
+
+    /// Closes the files of drafts, and drops their keys. [`Uploads::restore`] finds them again.
+    pub(crate) fn close_drafts(&self) {
+        self.waiting.lock().retain(|upload| upload.label.chat.is_none());
     }
 
     /// Adds to the end of a file. A recording arrives in this way while it is made, so that it outlasts its page.
@@ -128,36 +188,52 @@ impl Uploads {
         self.waiting.lock().iter().find(|upload| upload.id == id).cloned()
     }
 
-    /// Returns the files that belong to drafts.
+    /// Returns the files that belong to drafts, without those that are being sent.
     pub(crate) fn of_drafts(&self) -> Vec<Upload> {
-        self.waiting.lock().iter().filter(|upload| upload.label.chat.is_some()).cloned().collect()
+        let waiting = self.waiting.lock();
+        waiting.iter().filter(|upload| upload.label.chat.is_some() && !upload.is_taken).cloned().collect()
     }
 
-    /// Notes how the files of a draft are to be sent.
-    pub(crate) fn set_options(&self, chat: &str, options: FileOptions) {
-        let mut waiting = self.waiting.lock();
-        for upload in waiting.iter_mut().filter(|upload| upload.label.chat.as_deref() == Some(chat)) {
-            upload.options = options;
+    /// Notes how the files of a draft are to be sent. Returns whether that is a change.
+    pub(crate) fn set_options(&self, chat: &str, options: FileOptions) -> bool {
+        let mut is_change = false;
+        for upload in self.waiting.lock().iter_mut() {
+            if upload.label.chat.as_deref() == Some(chat) && !upload.is_taken {
+                is_change |= std::mem::replace(&mut upload.options, options) != options;
+            }
         }
+        is_change
     }
 
-    /// Removes and returns files, or none if one of them is not there. So two windows cannot send the same file.
+    /// Returns files to send them, or none if one is not there or is being sent. So two windows cannot send the same file.
     pub(crate) fn take(&self, ids: &[String]) -> Option<Vec<Upload>> {
         let mut waiting = self.waiting.lock();
-        let found = ids.iter().map(|id| waiting.iter().find(|upload| upload.id == *id).cloned());
+        let found =
+            ids.iter().map(|id| waiting.iter().find(|upload| upload.id == *id && !upload.is_taken).cloned());
         let taken = found.collect::<Option<_>>()?;
-        waiting.retain(|upload| !ids.contains(&upload.id));
+        waiting.iter_mut().for_each(|upload| upload.is_taken |= ids.contains(&upload.id));
         Some(taken)
     }
 
     /// Returns files that could not be sent to their drafts. Those without a draft are deleted.
-    pub(crate) fn put_back(&self, taken: Vec<Upload>) {
-        self.waiting.lock().splice(..0, taken.into_iter().filter(|upload| upload.label.chat.is_some()));
+    pub(crate) fn put_back(&self, ids: &[String]) {
+        self.waiting.lock().retain_mut(|upload| {
+            let is_meant = ids.contains(&upload.id);
+            upload.is_taken &= !is_meant;
+            !is_meant || upload.label.chat.is_some()
+        });
     }
 
-    /// Deletes files that will not be sent.
-    pub(crate) fn forget(&self, ids: &[String]) {
-        self.waiting.lock().retain(|upload| !ids.contains(&upload.id));
+    /// Deletes files that were sent, or will not be. Returns whether one belonged to a draft.
+    pub(crate) fn forget(&self, ids: &[String]) -> bool {
+        let mut gone: Vec<_> =
+            self.waiting.lock().extract_if(.., |upload| ids.contains(&upload.id)).collect();
+        gone.retain(|upload| upload.label.chat.is_some());
+        for upload in &gone {
+            // If it stays, it cannot be read without its key, and the next run deletes it.
+            let _ = fs::remove_file(self.drafts().join(&upload.id));
+        }
+        !gone.is_empty()
     }
 
     /// Decrypts a file, so that the client can read it.
@@ -192,6 +268,27 @@ impl Upload {
     }
 }
 
+fn restore(folder: &Path, listed: Vec<ListedUpload>) -> io::Result<Vec<Upload>> {
+    let mut files: Vec<_> = match fs::read_dir(folder) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
+        files => files?.collect::<io::Result<_>>()?,
+    };
+    let mut restored = Vec::new();
+    for ListedUpload { id, label, options, key } in listed {
+        let Some(at) = files.iter().position(|file| file.file_name() == *id) else { continue };
+        let file = File::options().read(true).write(true).open(files.swap_remove(at).path())?;
+        let key = SpoolKey::new(key);
+        let spool = Spool::open(file, key.clone())?;
+        let (size, spool) = (spool.size(), Arc::new(spool.into()));
+        restored.push(Upload { id, label, size, options, key, spool, is_taken: false });
+    }
+    for unlisted in files {
+        // The next run tries again.
+        let _ = fs::remove_file(unlisted.path());
+    }
+    Ok(restored)
+}
+
 /// Adds a body to a spool, and returns the new size of that.
 async fn receive(spool: &Arc<Mutex<Spool>>, body: Body) -> Result<u64> {
     let mut received = body.into_data_stream();
@@ -205,7 +302,11 @@ async fn receive(spool: &Arc<Mutex<Spool>>, body: Body) -> Result<u64> {
         let (spool, is_last) = (Arc::clone(spool), part.len() < PART_SIZE);
         let append = move || {
             let mut spool = spool.lock();
-            spool.append(&part).map(|()| spool.size())
+            spool.append(&part)?;
+            if is_last {
+                spool.flush()?;
+            }
+            io::Result::Ok(spool.size())
         };
         let size = spawn_blocking(append).await??;
         if is_last {

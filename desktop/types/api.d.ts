@@ -207,6 +207,8 @@ export interface Methods {
       message: number;
       /** Recipient: a person, a room (name, id, or the beginning of the id), or a broadcast list. */
       to: string;
+      /** Only this file, without the caption: 1 for the first one. */
+      file?: number | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
     };
@@ -449,6 +451,23 @@ export interface Methods {
     result: {
       messages: Message[];
       more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /**
+   * Returns or stores a value of your program. It is encrypted like the rest of the vault, and reaches neither
+   * other devices nor backups.
+   */
+  local_value: {
+    params: {
+      /** Its name. All programs share the names, so begin it with the name of yours. */
+      name: string;
+      /** The new value. An empty one deletes it. */
+      value?: string | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['local-value'] & {
       warnings: Warning[];
     };
   };
@@ -1756,16 +1775,13 @@ export interface Methods {
     params: Record<string, never>;
     result: Empty;
   };
-  /** Ends the program, or fails with `unsent-files` if a draft of any account has files. */
-  'desktop.try_quit': {
-    params: Record<string, never>;
-    result: Empty;
-  };
-  /** Says whether this window has the focus. It gets no answer. */
+  /** Says whether this window has the focus, and which chat it shows. It gets no answer. */
   'desktop.focus': {
     params: {
       /** Whether a person looks at this window. */
       focused: boolean;
+      /** The key of the open chat. After a reload, the page gets it back as `show`. */
+      chat?: string | null;
     };
     result: null;
   };
@@ -2053,6 +2069,14 @@ export interface Lines {
   room: {
     type: 'room';
   } & RoomSummary;
+  /** A value that a program keeps on this device. Returned by `local_value`. */
+  'local-value': {
+    type: 'local-value';
+    /** Its name. */
+    name: string;
+    /** The value, if there is one. */
+    value: string | null;
+  };
   /** An entry of the list of chats. Printed by `chats` and `pin-chat`. */
   chat: {
     type: 'chat';
@@ -2971,6 +2995,8 @@ export interface Message {
   edited: Millis | null;
   /** Time at which it was deleted for everybody. Then it has no text. */
   deleted: Millis | null;
+  /** Whether an admin of the group has deleted it, and not its author. */
+  moderated?: boolean;
   /** Whether it is pinned for everybody. */
   pinned: boolean;
   /** Whether the user has starred it. */

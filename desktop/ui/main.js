@@ -12,14 +12,13 @@
  */
 
 import {codeOf} from './api/call-error.js';
-import {call, connect, connectionClosed, on, reportFocus, session} from './api/connection.js';
+import {call, connect, connectionClosed, on, reportView, session} from './api/connection.js';
 import {isTransferring} from './api/files.js';
 import {keepUnsentAnswers} from './composer/answer-field.js';
 import {t} from './i18n/texts.js';
 import {closestTo, fill, h} from './lib/dom.js';
 import {accountRail, onAccountKey} from './screens/account-rail.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
-import {QUIT_TARGET, quit} from './screens/settings/quit.js';
 import {Shell} from './screens/shell.js';
 import {followAccount, loadOwnName, me} from './state/account.js';
 import {followAccounts, leavingAccount, leavingRefused} from './state/accounts.js';
@@ -70,7 +69,7 @@ async function showChats() {
     toast(t('words.unseen'), {label: t('words.show'), run: showWords});
   }
   if (firstRun?.profileName) void attempt(() => call('profile_set', {name: firstRun?.profileName}).then(loadOwnName));
-  if (session.show && session.show !== QUIT_TARGET) await shell.openTarget(session.show);
+  if (session.show) await shell.openTarget(session.show);
 }
 
 /** @param {unknown} error */
@@ -112,7 +111,7 @@ function storeUnsent() {
 
 root.addEventListener('click', openExternalLink);
 document.addEventListener('keydown', (event) => shell?.onKey(event));
-for (const type of ['focus', 'blur']) addEventListener(type, () => reportFocus(document.hasFocus()));
+for (const type of ['focus', 'blur']) addEventListener(type, () => reportView({focused: document.hasFocus()}));
 // A new address of the program differs only in its fragment, for which the browser loads nothing.
 addEventListener('hashchange', () => location.hash && location.reload());
 addEventListener('pagehide', storeUnsent);
@@ -145,7 +144,6 @@ connectionClosed.subscribe(() => {
 });
 
 await Promise.all([applyLanguage(null), connect()]);
-reportFocus(document.hasFocus());
+reportView({focused: document.hasFocus()});
 const accountsLoaded = followAccounts();
 await showPhase();
-if (session.show === QUIT_TARGET) await attempt(quit);

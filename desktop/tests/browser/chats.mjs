@@ -17,7 +17,17 @@ await play(async (cast) => {
   const [bob, carol, dave, erin] = ['bob', 'carol', 'dave', 'erin'].map((name) => new Person(name, 'a.localhost'));
   await Promise.all([alice.enrol('Alice Adler'), bob.enrol('Bob Birke'), carol.enrol(), dave.enrol(), erin.enrol()]);
   await alice.befriend(bob);
-  // Bob's name goes only to somebody who has written to him.
+  // Accepting is enough for both to get the other's name.
+  for (const [person, other, name] of [
+    [bob, alice, 'Alice Adler'],
+    [alice, bob, 'Bob Birke'],
+  ]) {
+    const shown = async () => {
+      await does(person.name, 'inbox');
+      return (await run(person.name, [...keyOf(person.name), 'profile', 'show', other.alias]))[0].name;
+    };
+    for (const end = Date.now() + 20_000; (await shown()) !== name;) assert.ok(Date.now() < end, `${name} is missing`);
+  }
   await does('alice', 'send', bob.alias, 'Hello Bob');
   await does('bob', 'inbox');
   await does('bob', 'send', alice.alias, 'Good morning');
@@ -171,6 +181,20 @@ await play(async (cast) => {
     await page.keyboard.press('Escape');
   });
 
+  await step('a broadcast list is made of names without a domain', async () => {
+    await press(page, 'New chat');
+    await press(dialog, 'Broadcast lists');
+    await dialog.getByLabel('nobody else sees it').fill('Neighbours');
+    await dialog.getByLabel('Name or address').fill('dave');
+    await page.keyboard.press('Enter');
+    await dialog.locator('.tag', {hasText: dave.alias}).waitFor();
+    await reviewNarrow('new broadcast list');
+    await press(dialog, 'Create');
+    await dialog.getByRole('button', {name: 'Neighbours'}).waitFor();
+    await review(page, 'broadcast lists');
+    await page.keyboard.press('Escape');
+  });
+
   await step('a note to self is a chat', async () => {
     await press(page, 'New chat');
     await dialog.getByRole('button', {name: 'Note to self'}).click();
@@ -232,7 +256,7 @@ await play(async (cast) => {
     await press(dialog, 'New link');
     const link = await page.locator('.link-text').textContent();
     await reviewNarrow('invite link');
-    await page.keyboard.press('Escape');
+    assert.equal(await dialog.count(), 1);
     await press(dialog, 'Close');
     for (const {name} of [dave, erin]) await run(name, [...keyOf(name), '--timeout', '3', 'room', 'join', link]);
     await mark('Garden', '2 people want to join').waitFor();

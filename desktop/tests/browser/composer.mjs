@@ -1,7 +1,8 @@
 /** The composer: drafts, files, recordings, formatting and emoji. */
 
 import assert from 'node:assert/strict';
-import {mkdirSync} from 'node:fs';
+import {once} from 'node:events';
+import {mkdirSync, readFileSync, readdirSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 
@@ -259,6 +260,12 @@ await play(async (cast) => {
     await input.pressSequentially(' :smile: ok');
     await hasText('❤️ 😄 ok');
     await input.fill('');
+    // Several names are complete before the first is replaced, as when the emoji are still being loaded.
+    await input.evaluate(() =>
+      [...':smile: :smile: ok'].forEach((key) => document.execCommand('insertText', false, key)),
+    );
+    await hasText('😄 😄 ok');
+    await input.fill('');
   });
 
   await step('the picker has all emoji that can be drawn, by category, by keys and in a skin tone', async () => {
@@ -297,13 +304,33 @@ await play(async (cast) => {
     await input.fill('');
   });
 
-  await step('Quit asks before it loses the files of a draft', async () => {
+  await step('a draft outlasts a crash with its file and a long text, and a reload keeps the chat open', async () => {
+    const log = 'a part of a log, '.repeat(4000);
     await attach(picture);
-    await isStored(1);
-    const asking = await alice.open(await alice.again('posthouse:quit'));
-    await asking.getByRole('dialog', {name: 'lose unsent files'}).getByRole('button', {name: 'Cancel'}).click();
-    await asking.close();
-    await page.getByRole('button', {name: 'Remove \u2068roses.png'}).click();
+    await page.getByRole('switch', {name: 'View once'}).check();
+    await input.fill(log);
+    await isStored(1, ({options}) => options.once);
+    await reload();
+    await hasText(log);
+    const folder = join(alice.env.POSTHOUSE_HOME, 'default/desktop/drafts');
+    const [stored] = readdirSync(folder).map((name) => readFileSync(join(folder, name)));
+    assert.ok(stored.length > picture.buffer.length && !stored.includes('IHDR'), 'it is encrypted');
+    writeFileSync(join(folder, 'left-by-a-crash'), 'x');
+
+    alice.program.kill('SIGKILL');
+    await once(alice.program, 'exit');
+    await page.getByRole('heading', {name: 'has been closed'}).waitFor();
+    await alice.start({args: keyOf('alice')});
+    await page.goto(alice.address);
+    await alice.choose(GROUP);
+    await hasText(log);
+    await input.fill('');
+    assert.ok(await page.getByRole('switch', {name: 'View once'}).isChecked());
+    await page.getByRole('switch', {name: 'View once'}).uncheck();
+    const {files} = await sent(() => input.press('Enter'));
+    assert.deepEqual([files[0].name, files[0].width], ['roses.png', 1200]);
+    await isStored(0);
+    assert.deepEqual(readdirSync(folder), []);
   });
 
   await step('recent emoji and the skin tone outlast a reload, and German words find emoji', async () => {

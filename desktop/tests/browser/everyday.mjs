@@ -31,7 +31,7 @@ async function composer(alice) {
   assert.equal(await input.inputValue(), 'unfinished');
 
   await input.fill('x'.repeat(50_000));
-  await page.getByText('is not kept as a draft').waitFor();
+  await page.getByText('is too long for a message').waitFor();
   await input.press('Enter');
   await page.getByRole('button', {name: 'Send as a file'}).click();
   await page.getByRole('button', {name: 'Remove \u2068text.txt'}).click();

@@ -105,7 +105,7 @@ async fn the_unit_tests_of_the_page_pass() -> Result<()> {
     Ok(())
 }
 
-// It takes longest, so its name sorts first.
+// The long tests have names that sort first.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_day_of_two_people_follows_the_story() -> Result<()> {
     run("story.mjs").await
@@ -147,12 +147,12 @@ async fn chats_are_listed_and_managed() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_composer_keeps_all_of_a_draft() -> Result<()> {
+async fn a_draft_keeps_all_that_the_composer_has() -> Result<()> {
     run("composer.mjs").await
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pictures_and_sound_are_shown_and_played() -> Result<()> {
+async fn albums_and_sound_are_shown_and_played() -> Result<()> {
     run("media.mjs").await
 }
 
@@ -162,7 +162,7 @@ async fn link_previews_are_made_by_the_sender_alone() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn formatting_and_threads_show_in_the_timeline() -> Result<()> {
+async fn a_timeline_shows_formatting_and_threads() -> Result<()> {
     run("timeline.mjs").await
 }
 

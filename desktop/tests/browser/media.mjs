@@ -41,6 +41,28 @@ function tone(name, seconds) {
   return save(name, Buffer.concat([head, Buffer.from(samples.buffer)]));
 }
 
+/** Records a short video, as a camera in a browser does. */
+async function film(name) {
+  const page = await browser.newPage();
+  const bytes = await page.evaluate(async () => {
+    const canvas = Object.assign(document.createElement('canvas'), {width: 320, height: 180});
+    const pen = canvas.getContext('2d');
+    const recorder = new MediaRecorder(canvas.captureStream(), {mimeType: 'video/webm;codecs=vp8'});
+    const pieces = [];
+    recorder.ondataavailable = ({data}) => data.size > 0 && pieces.push(data);
+    recorder.start(100);
+    for (let frame = 0; pieces.length < 3; frame++) {
+      pen.fillStyle = `hsl(${100 + frame} 45% 62%)`;
+      pen.fillRect(0, 0, 320, 180);
+      await new Promise(requestAnimationFrame);
+    }
+    await new Promise((stopped) => Object.assign(recorder, {onstop: stopped}).stop());
+    return [...new Uint8Array(await new Blob(pieces).arrayBuffer())];
+  });
+  await page.close();
+  return save(name, Buffer.from(bytes));
+}
+
 function save(name, content) {
   writeFileSync(join(setup.folder, name), content);
   return join(setup.folder, name);
@@ -81,7 +103,7 @@ await play(async (add) => {
     await review(page, 'albums');
   });
 
-  await step('the viewer leads through an album, and copies and saves', async () => {
+  await step('the viewer leads through an album, and copies, saves and forwards one picture', async () => {
     await picture('rose.png').click();
     await viewer.getByText('1 of 3').waitFor();
     await viewer.getByText('3 beds').waitFor();
@@ -98,6 +120,13 @@ await play(async (add) => {
     assert.equal(copied, 240);
     const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Control+s')]);
     assert.equal(download.suggestedFilename(), 'bed-0.png');
+    await viewer.getByRole('button', {name: 'Forward'}).click();
+    const forwarding = page.getByRole('dialog', {name: 'Forward'});
+    await forwarding.getByRole('checkbox', {name: 'Note to self'}).check();
+    await forwarding.getByRole('button', {name: 'Forward'}).click();
+    await page.locator('.chat-row', {hasText: 'Note to self'}).waitFor();
+    const [copy] = await run('bob', [...keyOf('bob'), 'history', 'me', '--offline']);
+    assert.deepEqual([copy.files.map(({name}) => name), copy.text, copy.forwarded], [['bed-0.png'], '', true]);
     await page.keyboard.press('ArrowLeft');
     await viewer.getByText('1 of 3').waitFor();
   });
@@ -225,6 +254,18 @@ await play(async (add) => {
     await bob.act('Spring concert.wav', 'Delete');
     await page.getByRole('dialog').getByRole('button', {name: 'Delete'}).click();
     await page.waitForFunction(() => !document.querySelector('audio').hasAttribute('src'));
+  });
+
+  await step('a video plays in the viewer', async () => {
+    await send('--file', await film('meadow.webm'));
+    await bob.choose('Alice');
+    const video = page.getByRole('button', {name: 'Video meadow.webm'});
+    await video.waitFor();
+    await review(page, 'video');
+    await video.click();
+    await page.waitForFunction(() => document.querySelector('.viewer video')?.videoWidth === 320);
+    await review(page, 'video in the viewer');
+    await page.keyboard.press('Escape');
   });
 
   checkProblems(bob);

@@ -108,7 +108,6 @@ await play(async (cast) => {
   await alice.page.locator('.qr-code').waitFor();
   await shoot('invite link');
   await alice.page.keyboard.press('Escape');
-  await alice.page.keyboard.press('Escape');
   await alice.choose('Bob Birke');
   await alice.page.getByRole('button', {name: 'Details'}).click();
   await alice.page.getByText('Safety number').waitFor();
@@ -128,7 +127,17 @@ await play(async (cast) => {
   await shoot('viewer');
   await alice.page.keyboard.press('Escape');
   await alice.page.getByRole('button', {name: 'Settings'}).click();
-  for (const tab of ['Profile', 'Devices', 'Privacy', 'Notifications', 'Appearance', 'Backup', 'About']) {
+  for (const tab of [
+    'Profile',
+    'Accounts',
+    'Devices',
+    'Privacy',
+    'Notifications',
+    'Appearance',
+    'Keyboard',
+    'Backup',
+    'About',
+  ]) {
     await alice.page.getByRole('tab', {name: tab}).click();
     await alice.page.locator('.settings-page h3', {hasText: tab}).waitFor();
     await shoot(`settings ${tab.toLowerCase()}`);

@@ -114,7 +114,9 @@ async function checkAccessibility(page, name) {
     // Colours count when their transitions are over.
     for (const animation of document.getAnimations())
       if (animation.effect.getComputedTiming().endTime !== Infinity) animation.finish();
-    const {violations} = await window.axe.run({resultTypes: ['violations'], preload: false});
+    // These are slow, and find nothing worse than moderate.
+    const rules = {'region': {enabled: false}, 'landmark-unique': {enabled: false}};
+    const {violations} = await window.axe.run({resultTypes: ['violations'], preload: false, rules});
     return violations
       .filter(({impact}) => ['serious', 'critical'].includes(impact))
       .flatMap(({id, nodes}) => nodes.map(({target, failureSummary}) => `${id}: ${target}: ${failureSummary}`));

@@ -1,6 +1,6 @@
 /** The story of two people at two relays, in their windows. */
 
-import {Person, ask, checkProblems, play} from './stage.mjs';
+import {Person, ask, checkProblems, play, review} from './stage.mjs';
 
 /** Returns a picture of noise, which is too long for a message. */
 async function noise(page, side) {
@@ -156,6 +156,7 @@ await play(async (cast) => {
   await laptop.page.getByLabel('The passphrase again').fill('battery staple');
   await laptop.page.getByRole('button', {name: 'Next'}).click();
   const code = await laptop.page.locator('.link-code').textContent();
+  await review(laptop.page, 'link code');
   await alice.page.getByRole('button', {name: 'Settings'}).click();
   await alice.page.getByRole('tab', {name: 'Devices'}).click();
   await alice.page.getByRole('button', {name: 'Link a device'}).click();
@@ -163,6 +164,8 @@ await play(async (cast) => {
   await alice.page.getByRole('button', {name: 'Next'}).click();
   const number = await laptop.page.locator('.link-number').textContent();
   await alice.page.locator('.link-number', {hasText: number}).waitFor();
+  await review(laptop.page, 'link number');
+  await review(alice.page, 'link confirmation');
   await laptop.page.getByRole('button', {name: 'It is the same'}).click();
   await alice.page.getByRole('button', {name: 'It is the same'}).click();
   await laptop.choose(bob.alias);
@@ -175,13 +178,13 @@ await play(async (cast) => {
   await bob.choose(alice.alias);
   await bob.say('Is anybody there?');
   await bob.page.locator('.message', {hasText: 'anybody'}).getByLabel('Waiting to be sent').waitFor();
+  await review(bob.page, 'offline');
   await ask('start b.localhost');
   await alice.sees('Is anybody there?');
   await laptop.sees('Is anybody there?');
 
   console.log('reload');
   await alice.page.reload();
-  await alice.choose(bob.alias);
   await alice.sees('Is anybody there?');
 
   console.log('lock and unlock');

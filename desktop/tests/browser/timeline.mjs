@@ -264,7 +264,7 @@ async function group(alice, bob, carol) {
     await page.getByRole('dialog').getByText('As an admin').waitFor();
     await page.getByLabel('For everybody').check();
     await confirm(page, 'Delete');
-    await page.locator('main .message:not(.own)', {hasText: 'Message deleted'}).waitFor();
+    await page.locator('main .message:not(.own)', {hasText: 'Deleted by an admin'}).waitFor();
   });
 }
 

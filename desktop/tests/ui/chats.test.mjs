@@ -178,7 +178,10 @@ test('the people to choose from are those of the chats and the other contacts, w
 
 test('a whole address comes before similar ones, unless it is the beginning of one', () => {
   const known = [`jim${BOB}`, CAROL].map((alias) => ({alias, shown: {name: alias}}));
-  const found = (text) => findPeople(known, text).map(({alias, isNew}) => (isNew ? `new ${alias}` : alias));
+  const found = (text, domain) =>
+    findPeople(known, text, domain).map(({alias, isNew}) => (isNew ? `new ${alias}` : alias));
+  assert.deepEqual(found('Zoe', 'a.example'), ['new zoe@a.example']);
+  assert.deepEqual([found('zoe'), found('Zoe Z', 'a.example')], [[], []]);
   assert.deepEqual(found(' Bob@b.example'), [`new ${BOB}`, `jim${BOB}`]);
   assert.deepEqual(found('carol@b'), [CAROL, 'new carol@b']);
   assert.deepEqual([found(CAROL), found('dave')], [[CAROL], []]);

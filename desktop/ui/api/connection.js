@@ -28,7 +28,7 @@ import {CallError} from './call-error.js';
  * @property {string} session Authorises uploads, and the socket after a reload.
  * @property {string} files The secret part of the URLs of files.
  * @property {string} profile The profile of the account that the page shows.
- * @property {string | null} show The chat or invite link that the program was started with.
+ * @property {string | null} show The chat or invite link of the start, or the chat that was open before a reload.
  */
 
 /** @typedef {{id: number, result?: unknown, error?: {message: string, data?: {code: string}}}} Response */
@@ -54,6 +54,8 @@ const pending = new Map();
 /** @type {Signal<{type: string}>} */
 const events = new Signal();
 const answered = new Signal();
+/** @type {Params<'desktop.focus'>} */
+const view = {focused: false};
 
 /**
  * Connects. Resolves when the program has accepted this page.
@@ -147,11 +149,11 @@ export function callQuietly(method, ...rest) {
 }
 
 /**
- * Tells the program whether the user looks at this page. It is a notification and has no answer.
- * @param {boolean} focused
+ * Tells the program whether the user looks at this page, and at which chat. It is a notification and has no answer.
+ * @param {Partial<Params<'desktop.focus'>>} changes
  */
-export function reportFocus(focused) {
-  send({method: 'desktop.focus', params: {focused}});
+export function reportView(changes) {
+  send({method: 'desktop.focus', params: Object.assign(view, changes)});
 }
 
 /**

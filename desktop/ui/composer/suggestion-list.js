@@ -22,10 +22,12 @@ export class SuggestionList {
     'id': 'suggestions',
   });
   /**
-   * Resolves when a short name that was just typed has become its emoji.
+   * Resolves when the short names that were just typed have become emoji.
    * @type {Promise<void> | null}
    */
   replacing = null;
+  /** By how much all replacements together have changed the length of the text. */
+  #shift = 0;
   #input;
   #suggestions;
 
@@ -68,7 +70,10 @@ export class SuggestionList {
   /** @param {Event} event */
   async #onInput(event) {
     if (event instanceof InputEvent && event.data === ':') {
-      this.replacing = this.#replaceName().finally(() => (this.replacing = null));
+      const all = Promise.all([this.replacing, this.#replaceName()]).then(() => {
+        if (this.replacing === all) this.replacing = null;
+      });
+      this.replacing = all;
     }
     // Without suggestions one can still write.
     await this.#suggestions.update(this.#input).catch(() => undefined);
@@ -77,14 +82,16 @@ export class SuggestionList {
 
   async #replaceName() {
     const input = this.#input;
-    const before = input.value.slice(0, input.selectionStart);
-    const name = closedNameOf(before);
+    const name = closedNameOf(input.value.slice(0, input.selectionStart));
+    const [typed, place] = [`:${name}:`, input.selectionStart - this.#shift];
     const emoji = name && (await namedEmoji(name).catch(() => undefined));
-    if (!emoji || !input.value.startsWith(before) || input.selectionStart < before.length) return;
-    // The user may have typed on while the emoji were loaded.
-    const caret = toned(emoji).length + input.selectionStart - before.length;
-    const start = before.length - `:${name}:`.length;
-    applyEdit(input, {start, end: before.length, text: toned(emoji), select: [caret, caret]});
+    // While the emoji were loaded, the user may have typed on, and names before this one may have been replaced.
+    const end = place + this.#shift;
+    const start = end - typed.length;
+    if (!emoji || input.value.slice(start, end) !== typed || input.selectionStart < end) return;
+    const caret = toned(emoji).length + input.selectionStart - end;
+    this.#shift += toned(emoji).length - typed.length;
+    applyEdit(input, {start, end, text: toned(emoji), select: [caret, caret]});
     rememberEmoji(toned(emoji));
   }
 

@@ -75,13 +75,18 @@ function chatContent(chat) {
 
 /** @param {Chat} chat */
 function preview(chat) {
-  const typing = typingText(chat, chats.typingIn(chat));
-  if (typing) return h('span.typing', {}, typing);
+  const typing = chats.typingIn(chat);
+  // A long name is cut, and not what is said about it.
+  if (typing.length === 1 && chat.kind !== 'direct') return h('span.typing', {}, byline(typing[0]), t('chat.typing'));
+  if (typing.length > 0) return h('span.typing', {}, typingText(chat, typing));
   const draft = drafts.summary(chat);
   if (draft) return [h('span.draft', {}, t('chats.draft')), ' ', draft];
   const {sender, text} = lastMessageLine(chat, chats);
-  return [sender && [h('span.chat-sender', {title: sender}, sender, ':'), ' '], text];
+  return [sender && byline(sender), text];
 }
+
+/** @param {string} name */
+const byline = (name) => [h('span.chat-sender', {title: name}, name), ': '];
 
 /** @param {Chat} chat */
 function marks(chat) {

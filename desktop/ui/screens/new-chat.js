@@ -43,7 +43,7 @@ export function openNewChat(host) {
     const text = input.value.trim();
     const rows = text.startsWith('posthouse:')
       ? [step('link', t('join.link'), () => joinByLink(text, host))]
-      : findPeople(known, text).map((person) => personChoice(person, () => start(person)));
+      : findPeople(known, text, me.domain).map((person) => personChoice(person, () => start(person)));
     fill(results, rows);
     others.hidden = text !== '';
     say(rows.length === 0 ? t('chat.find.none') : '');
@@ -160,5 +160,6 @@ async function broadcast(list, people) {
 function membersForm(nameField, create) {
   const picker = new PeoplePicker();
   const submit = () => attempt(() => create(picker.aliases));
-  return form(submit, nameField, picker.element, buttonRow(submitButton(t('create'))));
+  const members = h('fieldset.members', {}, h('legend', {}, t('group.people')), picker.element);
+  return form(submit, nameField, members, buttonRow(submitButton(t('create'))));
 }

@@ -3,6 +3,7 @@
 /** @import {Request} from '#api' */
 /** @import {Chat} from '../state/chats.js' */
 
+import {reportView} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, fill, h} from '../lib/dom.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
@@ -163,6 +164,7 @@ export class Shell {
     fill(this.#main, screen);
     this.#root.classList.toggle('in-chat', key !== '');
     chats.openKey = key;
+    reportView({chat: this.#conversation && key});
     this.#list.select(key);
     this.#soundBar.setOpenChat(key);
   }

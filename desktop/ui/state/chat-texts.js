@@ -19,7 +19,7 @@ const MAX_TIMED_MUTE = 100 * 365 * DAY;
  */
 export function typingText(chat, names) {
   if (names.length === 0) return '';
-  return chat.kind === 'direct' ? t('chat.typing') : t('chat.typing.who', {n: names.length, name: names.join(', ')});
+  return chat.kind === 'direct' ? t('chat.typing') : t('chat.typing.who', {n: names.length, name: names[0]});
 }
 
 /**
@@ -73,8 +73,8 @@ export function lastMessageLine({last, kind, is_self}, people) {
  * Returns a message as one line.
  * @param {MessageView} message
  */
-export function summaryOf({content, text, plain, files = []}) {
-  if (content === 'deleted') return t('message.deleted');
+export function summaryOf({content, text, plain, moderated, files = []}) {
+  if (content === 'deleted') return t(moderated ? 'message.moderated' : 'message.deleted');
   if (content === 'undecryptable') return t('message.unreadable');
   return [files.length > 0 && fileText(files[0]), (plain ?? text)?.trim().split('\n')[0]].filter(Boolean).join(' · ');
 }

@@ -7,6 +7,9 @@ import {t} from '../i18n/texts.js';
 import {AttachedFiles} from './attached-files.js';
 import {Draft} from './draft.js';
 
+/** Maximum length of a draft that is stored, bytes of JSON. A far longer one would end the connection. */
+const MAX_STORED = 512 * 1024;
+
 /** @typedef {{text: string, replyTo: number | undefined, isRefused?: boolean}} Stored */
 
 export class DraftStore {
@@ -39,8 +42,9 @@ export class DraftStore {
     for (const upload of (await this.#store.list()).reverse()) {
       if (upload.chat) this.#entry(upload.chat).draft.files.adopt(upload);
     }
-    // The service does not list a new chat that has nothing but files.
-    await Promise.allSettled([...this.#entries.keys()].map((key) => this.#chats.fetch(key)));
+    // The service does not list a new chat that has nothing but files. A group may be gone.
+    const fetch = async (/** @type {string} */ key) => (await this.#chats.fetch(key)) ?? this.discard(key);
+    await Promise.allSettled([...this.#entries.keys()].map(fetch));
   }
 
   /**
@@ -65,7 +69,9 @@ export class DraftStore {
     if (!chat || isStored(entry) || (sending > 0 && written === '')) return;
     /** @type {Stored} */
     const stored = (entry.stored = {text: written, replyTo: quote?.local});
-    // The vault takes no draft that is too long, or for an address that it does not know yet.
+    stored.isRefused = new Blob([JSON.stringify(written)]).size > MAX_STORED;
+    if (stored.isRefused) return;
+    // The vault takes no draft for an address that it does not know yet.
     void this.#chats.saveDraft(chat, written, quote?.local).then((isTaken) => (stored.isRefused = !isTaken));
   }
 

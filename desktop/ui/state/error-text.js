@@ -16,7 +16,6 @@ const INTERNAL = `
 const CODES_OF_TEXT = {
   'address.bad': ['bad-name'],
   'draft.gone': ['upload-gone'],
-  'draft.quit.about': ['unsent-files'],
   'error.account-changed': ['account-changed'],
   'error.account-deleted': ['account-deleted'],
   'error.alias-taken': ['alias-taken'],

@@ -23,12 +23,14 @@ const WRONG_ADDRESS = ['account-deleted', 'bad-name', 'bad-parameters', 'unknown
  * Returns the people whose name or address contains a text. A whole address comes first, known or not.
  * @param {Candidate[]} known
  * @param {string} text
+ * @param {string} [domain] A name that matches nobody is completed with it.
  * @returns {Candidate[]}
  */
-export function findPeople(known, text) {
+export function findPeople(known, text, domain) {
   const query = text.trim().toLocaleLowerCase();
   const found = known.filter(({alias, shown}) => `${alias} ${shown.name}`.toLocaleLowerCase().includes(query));
   const others = found.filter(({alias}) => alias !== query).slice(0, MAX_RESULTS);
+  if (domain && others.length === 0 && /^[a-z0-9][\w.-]*$/.test(query)) return findPeople(known, `${query}@${domain}`);
   if (!isAddress(query)) return others;
   const exact = found.find(({alias}) => alias === query);
   const typed = {alias: query, shown: plainName(query), isNew: true};

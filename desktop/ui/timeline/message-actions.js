@@ -7,7 +7,7 @@
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
-import {chats, me} from '../state/account.js';
+import {me} from '../state/account.js';
 import {allows} from '../state/chats.js';
 import {recentEmoji} from '../state/emoji.js';
 import {isPicture, isVisual} from '../state/files.js';
@@ -16,6 +16,7 @@ import {MessageSelection} from '../state/selection.js';
 import {plainButton} from '../widgets/controls.js';
 import {openEmojiPicker} from '../widgets/emoji-picker.js';
 import {copyPicture, saveFile} from '../widgets/file-actions.js';
+import {forward} from '../widgets/forward.js';
 import {icon} from '../widgets/icons.js';
 import {openMenu} from '../widgets/menu.js';
 import {attempt, toast} from '../widgets/toast.js';
@@ -172,16 +173,9 @@ export class MessageActions {
 
   /** @param {MessageView[]} messages */
   async forward(messages) {
-    const targets = await (await dialogs()).chooseChats();
-    if (targets.length === 0) return;
+    if (!(await forward(messages.map(({local}) => ({message: local}))))) return;
     this.selection.clear();
-    await this.#change(async () => {
-      for (const {key} of targets)
-        for (const {local} of messages) await call('forward', {message: local, to: key, timeout_ms: NO_WAIT});
-      const [{title}] = targets;
-      toast(targets.length === 1 ? t('forwarded.to', {name: title}) : t('forwarded.to.several', {n: targets.length}));
-    });
-    for (const {key} of targets) chats.invalidate(key);
+    this.#host.onChanged();
   }
 
   /**

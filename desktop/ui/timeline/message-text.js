@@ -19,7 +19,8 @@ import {blockElements} from './blocks.js';
  */
 export function messageText(message, meta, actions) {
   const {content, text, poll, reason} = message;
-  if (content === 'deleted') return paragraph('quiet', t('message.deleted'), meta);
+  if (content === 'deleted')
+    return paragraph('quiet', t(message.moderated ? 'message.moderated' : 'message.deleted'), meta);
   if (content === 'unsupported') return paragraph('quiet', t('message.unknown'), meta);
   if (content === 'undecryptable')
     return paragraph('quiet', [t('message.unreadable'), reason && h('small', {}, reason)], meta);

@@ -4,7 +4,7 @@
 
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
-import {chats} from '../state/account.js';
+import {chats, me} from '../state/account.js';
 import {isAddress, nameText} from '../state/names.js';
 import {findPeople} from '../state/people.js';
 import {avatar} from './avatar.js';
@@ -60,7 +60,9 @@ export class PeoplePicker {
 
   #matches() {
     const others = this.#known.filter(({alias}) => !this.#chosen.has(alias));
-    return findPeople(others, this.#input.value).filter(({alias}) => !this.#chosen.has(alias));
+    // The name of somebody who is chosen already must not lead to a stranger.
+    const domain = findPeople(chats.people, this.#input.value).length === 0 ? me.domain : undefined;
+    return findPeople(others, this.#input.value, domain).filter(({alias}) => !this.#chosen.has(alias));
   }
 
   /** @param {Candidate} person */

@@ -14,6 +14,7 @@ import {iconButton} from './controls.js';
 import {showModal} from './dialog.js';
 import {copyPicture, saveFile} from './file-actions.js';
 import {FileError} from './file-error.js';
+import {forward} from './forward.js';
 import {icon} from './icons.js';
 import {ZoomView} from './zoom-view.js';
 
@@ -60,7 +61,8 @@ class Album {
   #zoomIn = tool('zoom-in', t('viewer.larger'), () => this.#picture?.step(1), 'zoom-step');
   #copy = tool('copy', t('copy'), () => copyPicture(this.#message, this.#file));
   #save = tool('download', t('save'), () => saveFile(this.#message, this.#file));
-  #viewer = new Viewer([this.#zoomOut, this.#zoomIn, this.#copy, this.#save]);
+  #forward = tool('forward', t('forward'), () => forward([{message: this.#message.local, file: this.#file.number}]));
+  #viewer = new Viewer([this.#zoomOut, this.#zoomIn, this.#copy, this.#forward, this.#save]);
   /**
    * Object URLs of view-once files. The program deletes such a file when it has been read.
    * @type {Map<Attachment, string>}
@@ -101,6 +103,7 @@ class Album {
     this.#viewer.setStatus(error.element);
     this.#zoomOut.hidden = this.#zoomIn.hidden = !isPicture(file.media_type);
     this.#copy.hidden = Boolean(file.once) || !isPicture(file.media_type);
+    this.#forward.hidden = !this.#message.actions.includes('forward');
     this.#save.hidden = Boolean(file.once);
     await this.#load(file, error);
   }

@@ -22,44 +22,45 @@ export async function openInviteLinks(room) {
   const days = h('input', {type: 'number', min: 1, max: 365, value: 7});
   const list = h('div.choices');
 
-  async function reload() {
-    const {links} = await call('room_links', {room});
-    fill(list, links.filter((link) => !link.revoked).map(row));
+  /** @param {Link} link */
+  async function show(link) {
+    const code = await call('desktop.qr', {text: link.link});
+    dialog.close();
+    openLink(link, code);
   }
 
   /** @param {Link} link */
   function row(link) {
     const expiry = link.expires && h('small', {}, t('link.until', {time: formatDateTime(link.expires)}));
-    return choice(() => attempt(() => openLink(link, reload)), icon('link'), t('link.used', {n: link.used}), expiry);
+    return choice(() => attempt(() => show(link)), icon('link'), t('link.used', {n: link.used}), expiry);
   }
 
   async function create() {
-    await openLink(await call('room_link', {room, approve: approve.checked, days: Number(days.value)}), reload);
-    await reload();
+    await show(await call('room_link', {room, approve: approve.checked, days: Number(days.value)}));
   }
 
   const fields = [checkboxField(t('link.approve'), approve), field(t('link.days'), days)];
-  openDialog(
+  const dialog = openDialog(
     t('links'),
     list,
     form(() => attempt(create), fields, buttonRow(submitButton(t('link.new')))),
   );
-  await reload();
+  const {links} = await call('room_links', {room});
+  fill(list, links.filter((link) => !link.revoked).map(row));
 }
 
 /**
  * Shows a link as text and as a QR code.
  * @param {Link} link
- * @param {() => Promise<void>} onRevoked
+ * @param {Result<'desktop.qr'>} code
  */
-async function openLink({id, room, link}, onRevoked) {
-  const code = await call('desktop.qr', {text: link});
+function openLink({id, room, link}, code) {
   const revoke = async () => {
     const question = {title: t('link.revoke.question'), text: t('link.revoke.about'), action: t('link.revoke')};
     if (!(await confirmDialog({...question, dangerous: true}))) return;
     await call('room_unlink', {room, link: String(id)});
     dialog.close();
-    await onRevoked();
+    await openInviteLinks(room);
   };
   const copy = () => navigator.clipboard.writeText(link).then(() => toast(t('copied')));
   const dialog = openDialog(t('link'), [

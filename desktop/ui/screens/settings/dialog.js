@@ -15,7 +15,7 @@ import {privacyPage, profilePage} from './account.js';
 import {accountsPage} from './accounts.js';
 import {backupPage} from './backup.js';
 import {devicesPage} from './devices.js';
-import {aboutPage, appearancePage, notificationsPage} from './program.js';
+import {aboutPage, appearancePage, keysPage, notificationsPage} from './program.js';
 
 /** @type {{title: Key, icon: IconName, render: () => Child | Promise<Child>}[]} */
 const PAGES = [
@@ -25,6 +25,7 @@ const PAGES = [
   {title: 'privacy', icon: 'lock', render: privacyPage},
   {title: 'notifications', icon: 'bell', render: notificationsPage},
   {title: 'appearance', icon: 'eye', render: appearancePage},
+  {title: 'keys', icon: 'keyboard', render: keysPage},
   {title: 'backup', icon: 'download', render: backupPage},
   {title: 'about.title', icon: 'info', render: aboutPage},
 ];

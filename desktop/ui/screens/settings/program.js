@@ -12,7 +12,6 @@ import {icon} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
 import {settings} from './apply.js';
 import {changeSettings, selectRow, switchRow} from './controls.js';
-import {quit} from './quit.js';
 
 const THEMES = /** @type {const} */ (['system', 'light', 'dark']);
 const NOTIFICATIONS = /** @type {const} */ (['text', 'sender', 'hidden', 'off']);
@@ -78,12 +77,15 @@ export function appearancePage() {
   ];
 }
 
-export function aboutPage() {
+export function keysPage() {
   const shortcuts = SHORTCUTS.map(([keys, effect]) => [h('dt', {}, h('kbd', {}, keys)), h('dd', {}, t(effect))]);
+  return h('dl.keys', {}, shortcuts);
+}
+
+export function aboutPage() {
   return [
-    h('section', {}, h('h3', {}, t('keys')), h('dl.keys', {}, shortcuts)),
     h('p', {}, `Posthouse · ${me.domain}`),
     h('p.quiet', {}, t('about')),
-    choice(() => attempt(quit), icon('close'), t('quit')),
+    choice(() => attempt(() => call('desktop.quit')), icon('close'), t('quit')),
   ];
 }
