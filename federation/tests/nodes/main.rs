@@ -5,11 +5,11 @@ mod common;
 
 mod answers;
 mod backlog;
+mod calls;
 mod circuits;
 mod conduct;
 mod crash;
 mod delivery;
-mod dialling;
 mod gossip;
 mod hello;
 mod keys;
