@@ -338,7 +338,13 @@ await play(async (cast) => {
   await step('a chat whose first message waits or has failed stays in the list', async () => {
     await ask('stop a.localhost');
     await page.getByText('No connection to your relay').waitFor();
-    await alice.write('nobody@a.localhost');
+    await alice.choose('Garden');
+    await press(page, 'New chat');
+    await page.getByLabel('Name, address or invite link').fill('nobody@a.localhost');
+    const hasField = await dialog
+      .getByRole('button', {name: 'nobody@'})
+      .evaluate((choice) => (choice.click(), Boolean(document.querySelector('.composer'))));
+    assert.ok(!hasField, 'what is typed at once would go to the last chat');
     await alice.say('Is this right?');
     await page.reload();
     await row('nobody@').getByText('You: Is this right?').waitFor();

@@ -52,7 +52,11 @@ export class Shell {
     }
     const chat = chats.find(key);
     if (!chat) {
-      void attempt(() => chats.fetch(key)).then((found) => found && this.openChat(found.key, local));
+      // What is typed meanwhile must not go to the chat that was open.
+      this.closeChat();
+      const waiting = this.#main.firstChild;
+      const isWanted = () => this.#main.firstChild === waiting;
+      void attempt(() => chats.fetch(key)).then((found) => found && isWanted() && this.openChat(found.key, local));
       return;
     }
     this.close();
