@@ -133,8 +133,9 @@ const jumpToTop = (page) =>
     return Math.abs(place() - before);
   });
 
-/** Returns the memory that belongs to a process alone, and its share of the rest, in MiB. */
-const memory = (pid) => Number(/Pss:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))[1]) / 1024;
+/** Returns the memory of a process in MiB: `Pss` has its share of mapped code, `Pss_Anon` only its data. */
+const memory = (pid, name) =>
+  Number(new RegExp(`${name}:\\s+(\\d+)`).exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))[1]) / 1024;
 
 await play(async (cast) => {
   const peer = new Person('bob', 'a.localhost');
@@ -193,7 +194,10 @@ await play(async (cast) => {
   const jumped = await jumpToTop(long.page);
   const scrolled = await scroll(long.page);
   scrolled.drift = Math.max(scrolled.drift, jumped);
-  const metrics = await (await long.context.newCDPSession(long.page)).send('Runtime.getHeapUsage');
+  const inspector = await long.context.newCDPSession(long.page);
+  const heap = async () => (await inspector.send('Runtime.getHeapUsage')).usedSize / 1024 / 1024;
+  const withGarbage = await heap();
+  await inspector.send('HeapProfiler.collectGarbage');
   const figures = {
     history: LONG,
     start_ms: start,
@@ -205,8 +209,10 @@ await play(async (cast) => {
     search_growth: search.long / search.short,
     drift_px: scrolled.drift,
     elements: scrolled.elements,
-    program_mib: memory(long.program.pid),
-    page_heap_mib: metrics.usedSize / 1024 / 1024,
+    program_mib: memory(long.program.pid, 'Pss'),
+    program_data_mib: memory(long.program.pid, 'Pss_Anon'),
+    page_heap_mib: withGarbage,
+    page_live_mib: await heap(),
   };
   console.log(JSON.stringify(figures, null, 1));
   if (scrolled.isWhole && !scrolled.first.includes('number0')) throw new Error(`the list ends at "${scrolled.first}"`);

@@ -100,7 +100,12 @@ async function checkFit(page, name) {
   const overflowing = await page.evaluate(() => {
     const {documentElement: root} = document;
     const isWider = (element) => element.scrollWidth > element.clientWidth + 1;
-    const boxes = [root, ...document.querySelectorAll('dialog[open], .dialog-body, .panel-body, .messages')];
+    const boxes = [
+      root,
+      ...document.querySelectorAll('dialog[open], .dialog-body, .panel-body, .settings-page, .messages'),
+    ];
+    const lists = [...document.querySelectorAll('.choices')];
+    boxes.push(...lists.filter((list) => getComputedStyle(list).overflowX !== 'visible'));
     const found = boxes.filter(isWider).concat(root.scrollHeight > root.clientHeight ? [root] : []);
     return found.map((element) => element.className || element.tagName);
   });

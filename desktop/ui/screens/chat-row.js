@@ -86,7 +86,7 @@ function preview(chat) {
 }
 
 /** @param {string} name */
-const byline = (name) => [h('span.chat-sender', {title: name}, name), ': '];
+const byline = (name) => [h('span.chat-sender', {title: name}, name, ':'), ' '];
 
 /** @param {Chat} chat */
 function marks(chat) {

@@ -39,7 +39,7 @@ async function showCode(flow, {code, scan}) {
     h('p', {}, t('link.scan')),
     qrCode(await call('desktop.qr', {text: scan}), t('link.code')),
     h('p.link-code', {dir: 'ltr'}, code),
-    h('p.quiet', {}, t('link.command'), ' ', h('code', {dir: 'ltr'}, `posthouse device link ${code}`)),
+    h('p.quiet', {}, t('link.command'), h('code.link-command', {dir: 'ltr'}, `posthouse device link ${code}`)),
     buttonRow(linkButton(t('back'), () => call('setup.link_cancel').finally(() => flow.showWelcome()))),
   ]);
 }
