@@ -6,7 +6,7 @@
 
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io::{ErrorKind, Write as _};
-use std::ops::{Range, RangeInclusive};
+use std::ops::Range;
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -176,24 +176,20 @@ impl Folder {
         blocking(look).await.map_err(|error| StorageError::of_file(doing, &error))
     }
 
-    pub(super) fn list(self: &Arc<Self>) -> BoxStream<'static, Result<ChunkFile, StorageError>> {
-        let next = |(folder, mut prefixes): (Arc<Self>, RangeInclusive<u8>)| async {
-            let doing = format!("listing {}", folder.root.display());
-            // Empty folders are passed without a change of threads.
-            let found = blocking(move || {
-                for prefix in prefixes.by_ref().map(|prefix| hex::encode([prefix])) {
-                    let in_prefix =
-                        |error: io::Error| io::Error::new(error.kind(), format!("{prefix}: {error}"));
-                    let files = chunks_in(&folder.root.join(&prefix), &prefix).map_err(in_prefix)?;
-                    if !files.is_empty() {
-                        return Ok(Some((stream::iter(files.into_iter().map(Ok)), (folder, prefixes))));
-                    }
-                }
-                Ok(None)
-            });
-            found.await.map_err(|error| StorageError::of_file(doing, &error))
+    pub(super) fn list(&self) -> BoxStream<'static, Result<ChunkFile, StorageError>> {
+        // Empty folders are passed without a change of threads. The list goes on after one that cannot be read.
+        let next = |(root, first): (PathBuf, Option<u8>)| async move {
+            let (first, within) = (first?, root.clone());
+            let look = move || {
+                let read = |at: u8| (at, chunks_in(&within.join(hex::encode([at])), &hex::encode([at])));
+                Ok((first..=u8::MAX).map(read).find(|(_, files)| !files.as_ref().is_ok_and(Vec::is_empty)))
+            };
+            let (at, files) = blocking(look).await.unwrap_or_else(|error| Some((first, Err(error))))?;
+            let doing = format!("listing {}", root.join(hex::encode([at])).display());
+            Some((files.map_err(|error| StorageError::of_file(doing, &error)), (root, at.checked_add(1))))
         };
-        stream::try_unfold((Arc::clone(self), 0..=u8::MAX), next).try_flatten().boxed()
+        let folders = stream::unfold((self.root.clone(), Some(0)), next);
+        folders.map_ok(|files| stream::iter(files.into_iter().map(Ok))).try_flatten().boxed()
     }
 
     pub(super) async fn remove_leftovers(&self, before: SystemTime) -> Result<u64, StorageError> {
@@ -340,4 +336,24 @@ fn remove_leftovers(incoming: &Path, before: SystemTime) -> io::Result<u64> {
 fn is_leftover(file: &str) -> bool {
     file.split_once('.')
         .is_some_and(|(name, count)| name.parse::<BlobName>().is_ok() && count.parse::<u32>().is_ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn the_list_goes_on_after_a_folder_that_is_missing() {
+        let root = tempfile::tempdir().unwrap();
+        let folder = Folder::new(root.path().join("media"));
+        folder.make().await.unwrap();
+        let keys =
+            [7, 255].map(|byte| ChunkKey { blob: BlobName::new([byte; 32]), chunk: BlobName::new([1; 32]) });
+        for key in &keys {
+            folder.put(key, Bytes::from_static(b"chunk"), false).await.unwrap();
+        }
+        fs::remove_dir(root.path().join("media/00")).unwrap();
+        let listed: Vec<_> = folder.list().map(|file| file.ok().map(|file| file.key)).collect().await;
+        assert_eq!(listed, [None, Some(keys[0]), Some(keys[1])]);
+    }
 }
