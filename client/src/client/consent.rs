@@ -1,7 +1,6 @@
 //! Contact requests, blocked accounts and safety numbers.
 
 use posthouse_crypto::safety_number;
-use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, Alias};
 
 use super::Client;
@@ -12,8 +11,6 @@ use crate::model::person::PeerRef;
 use crate::model::person::Proof;
 use crate::model::person::Request;
 use crate::model::person::SafetyNumber;
-use crate::rooms::client_tx::ClientTx;
-use crate::rooms::introduction;
 use crate::sync;
 use crate::vault::account::records;
 use crate::vault::messages::deferred;
@@ -38,7 +35,7 @@ impl Client {
     /// Accepts a contact request: the person becomes a contact, the room is joined, and waiting
     /// messages are decrypted. If the alias is not verified yet, the next sync does this. Also
     /// unblocks the person. If the alias now stands for another account, that account replaces the
-    /// old one.
+    /// old one. If the request is for a direct room, the person gets this account's profile.
     ///
     /// # Errors
     /// There is no request from this alias, or the vault cannot be written.
@@ -84,14 +81,8 @@ impl Client {
         tx.commit().await?;
         for request in asking.into_iter().filter(|request| request.account == account && request.verified) {
             // The next sync retries this, and reports the error.
-            match sync::join_now(&self.0, &request).await {
-                Ok(Some(_)) if request.kind == RoomKind::Direct => {
-                    let mut tx = ClientTx::begin(&self.0).await?;
-                    introduction::after_accepting(&mut tx, alias).await?;
-                    tx.commit().await?;
-                }
-                Ok(_) => {}
-                Err(error) => tracing::warn!(%error, "cannot join the room yet; the next sync retries"),
+            if let Err(error) = sync::join_now(&self.0, &request).await {
+                tracing::warn!(%error, "cannot join the room yet; the next sync retries");
             }
         }
         self.0.signals.want_work();

@@ -30,26 +30,22 @@ pub(crate) async fn before_text(
 }
 
 /// Queues the profile for a person whose request for a direct room the user has accepted.
-pub(crate) async fn after_accepting(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
+pub(super) async fn after_accepting(tx: &mut ClientTx<'_>, alias: &Alias) -> Result<(), ClientError> {
     queue(tx, &To::Person(alias.clone())).await
 }
 
-/// Queues the profile when a person answers the user in a direct room, unless they have got one before. Their profile counts as an
-/// answer, so both people have a name for the other once a request is accepted.
+/// Queues the profile when the first thing arrives from a person to whom the user has written. Call it before that is stored. Their
+/// profile counts too, so both people have a name for the other once a request is accepted.
 pub(super) async fn answer(tx: &mut ClientTx<'_>, peer: &AccountId) -> Result<(), ClientError> {
-    let (Some(alias), Relationship::Contact) = contacts::alias_and_standing(tx.vault.db()?, peer).await?
-    else {
-        return Ok(());
-    };
-    let to = To::Person(alias);
-    // Without a profile nothing is ever recorded, and each message would search the history.
-    if own_profile::find(tx.vault.db()?).await?.is_none()
-        || profiles::is_introduced(tx.vault.db()?, &to.to_string()).await?
+    if message::has_written(tx.vault.db()?, peer).await?
         || !message::was_written_to(tx.vault.db()?, peer).await?
     {
         return Ok(());
     }
-    queue(tx, &to).await
+    match contacts::alias_and_standing(tx.vault.db()?, peer).await? {
+        (Some(alias), Relationship::Contact) => queue(tx, &To::Person(alias)).await,
+        _ => Ok(()),
+    }
 }
 
 async fn queue(tx: &mut ClientTx<'_>, to: &To) -> Result<(), ClientError> {

@@ -12,7 +12,7 @@ use super::client_tx::ClientTx;
 use super::decisions::{emit_room_changed, is_hub};
 use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
-use super::{after_commit, device_checks, devices, leaf_renewal, room_events};
+use super::{after_commit, device_checks, devices, introduction, leaf_renewal, room_events};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
@@ -73,6 +73,9 @@ pub(crate) async fn join(
     room::insert(tx.vault.db()?, &room, now).await?;
     if let Some(asked) = joins::asked_for(tx.vault.db()?, &request.account, &request.room).await? {
         finish_link_join(tx, asked, &room.room).await?;
+    }
+    if peer == Some(request.account) && requests::is_consented(tx.vault.db()?, &request.room).await? {
+        introduction::after_accepting(tx, &request.alias).await?;
     }
     requests::remove(tx.vault.db()?, &request.room).await?;
     after_commit::record(tx, &room.room).await?;

@@ -59,6 +59,21 @@ async fn consent_before_the_check_waits_for_it() {
 }
 
 #[tokio::test]
+async fn accepting_sends_the_profile() {
+    let world = World::new();
+    let (alice, bob) = (world.person("alice").await, world.person("bob").await);
+    let name = crate::ProfileChange { name: Some("Bob".to_owned()), ..Default::default() };
+    bob.client.set_profile(&name).await.expect("kept");
+    let room = a_letter_from(&world, &alice, &bob, &["one"]).await;
+    bob.knows(&alice).await;
+    bob.finds_out(&room).await;
+    assert!(bob.seals(8).await.is_empty());
+    bob.client.accept(alice.alias()).await.expect("accepted");
+    alice.gets(&[world.message(&bob.seals(8).await[0])]).await;
+    assert_eq!(alice.client.profile_of(Some(bob.alias())).await.expect("known").name, "Bob");
+}
+
+#[tokio::test]
 async fn messages_of_a_blocked_person_are_not_shown() {
     let world = World::new();
     let (alice, bob) = (world.person("alice").await, world.person("bob").await);

@@ -76,12 +76,6 @@ pub(crate) async fn introduce(
     Ok(done.rows_affected() > 0)
 }
 
-/// Checks whether any version of the own profile was sent to a room or alias.
-pub(crate) async fn is_introduced(db: &mut SqliteConnection, place: &str) -> Result<bool, VaultError> {
-    let query = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM introductions WHERE place = ?)");
-    Ok(query.bind(place).fetch_one(db).await?)
-}
-
 /// Makes the own profile be sent again, because a room has a new member.
 pub(crate) async fn forget_introduction(db: &mut SqliteConnection, place: &str) -> Result<(), VaultError> {
     sqlx::query("DELETE FROM introductions WHERE place = ?").bind(place).execute(db).await?;
