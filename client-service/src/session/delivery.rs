@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use posthouse_client::{
     Category, Client, ClientError, Conversation, DeviceFault, Event, Message, MessageState, NewMessage,
-    Transfer, Until,
+    Transfer, Until, legible_line,
 };
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
@@ -421,7 +421,10 @@ impl Delivery<'_> {
         let reason = message.reason.or_else(|| obstacle.map(|obstacle| obstacle.reason.clone()));
         if state == SentState::Failed && self.failure.is_none() {
             let why = reason.clone().unwrap_or_else(|| "the relay did not take it".to_owned());
-            let mut what = if why.contains(&to) { why } else { format!("could not send to {to}: {why}") };
+            let group =
+                message.room_name.as_deref().filter(|name| !name.is_empty() && message.peer.is_none());
+            let name = group.map_or_else(|| to.clone(), legible_line);
+            let mut what = if why.contains(&to) { why } else { format!("could not send to {name}: {why}") };
             if code.as_deref() == Some("file-gone") {
                 what = format!(
                     "{what}. `posthouse save` of the original message asks the others for it; then forward it again"
