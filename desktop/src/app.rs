@@ -35,8 +35,8 @@ pub(crate) struct Parts {
     /// The settings in the folder of this profile. Of these, only the last backup counts.
     pub(crate) own_settings: Arc<Settings>,
     pub(crate) uploads: Uploads,
-    /// Locked while the list of the files of drafts is read or written.
-    pub(crate) draft_index: tokio::sync::Mutex<DraftIndex>,
+    /// The lock on the files of drafts, once this program has read their list. Held while the list is read or written.
+    pub(crate) draft_index: tokio::sync::Mutex<Option<File>>,
     /// The key of the chat that a window has shown last. It opens again after a reload.
     pub(crate) shown_chat: Mutex<Option<String>>,
     /// A backup that waits until the page fetches it.
@@ -46,17 +46,6 @@ pub(crate) struct Parts {
     pub(crate) summary: Mutex<AccountSummary>,
     /// Asks for a new summary after a change that no event reports.
     pub(crate) summary_outdated: Notify,
-}
-
-/// What this program has to do with the vault's list of the files of drafts.
-pub(crate) enum DraftIndex {
-    Unread,
-    /// It has read the list, and nobody else writes it.
-    Own {
-        _lock: File,
-    },
-    /// Another program with this profile has it. The files of this one end with it.
-    Foreign,
 }
 
 impl Deref for App {
@@ -78,7 +67,7 @@ impl App {
             own_settings: if is_first { Arc::clone(&settings) } else { Arc::new(Settings::load(&profile)) },
             settings,
             uploads: Uploads::new(profile.dir().to_owned()),
-            draft_index: tokio::sync::Mutex::new(DraftIndex::Unread),
+            draft_index: tokio::sync::Mutex::default(),
             shown_chat: Mutex::default(),
             backup: Mutex::default(),
             focused: AtomicUsize::new(0),

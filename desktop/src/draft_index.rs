@@ -7,18 +7,19 @@ use anyhow::{Context as _, Result, anyhow};
 use serde_json::{Value, json};
 use tokio::sync::MutexGuard;
 
-use crate::app::{App, DraftIndex};
+use crate::app::App;
 use crate::instance;
 
 /// Name of the list among the vault's local values.
 const NAME: &str = "desktop.draft-files";
 
-/// Takes over the files of an earlier run, unless that was done. Returns whether new files can outlast this run.
+/// Takes over the files of an earlier run, unless that was done. Returns whether new files can outlast this run: not while
+/// another program with this profile has the list.
 ///
 /// # Errors
 /// The vault is closed, or the list or a file cannot be read.
 pub(crate) async fn restore(app: &App) -> Result<bool> {
-    Ok(matches!(*restored(app).await?, DraftIndex::Own { .. }))
+    Ok(restored(app).await?.is_some())
 }
 
 /// Writes the list as it is now.
@@ -27,7 +28,7 @@ pub(crate) async fn restore(app: &App) -> Result<bool> {
 /// As for [`restore`], or the vault cannot be written.
 pub(crate) async fn save(app: &App) -> Result<()> {
     let index = restored(app).await?;
-    if let DraftIndex::Own { .. } = *index {
+    if index.is_some() {
         call(app, json!({ "name": NAME, "value": serde_json::to_string(&app.uploads.listed())? })).await?;
     }
     Ok(())
@@ -39,28 +40,25 @@ pub(crate) async fn follow(app: App) {
         app.account().until_open().await;
         app.account().until_closed().await;
         let mut index = app.draft_index.lock().await;
-        if let DraftIndex::Own { .. } = *index {
+        if index.take().is_some() {
             app.uploads.close_drafts();
-            *index = DraftIndex::Unread;
         }
     }
 }
 
-async fn restored(app: &App) -> Result<MutexGuard<'_, DraftIndex>> {
+async fn restored(app: &App) -> Result<MutexGuard<'_, Option<File>>> {
     let mut index = app.draft_index.lock().await;
-    if let DraftIndex::Unread = *index {
+    if index.is_none() {
         let folder = instance::folder(&app.profile);
         instance::create_private(&folder)?;
         let lock = File::create(folder.join("drafts.lock")).context("cannot open the lock of the drafts")?;
-        *index = if lock.try_lock().is_ok() {
+        if lock.try_lock().is_ok() {
             let stored = call(app, json!({ "name": NAME })).await?;
             let list = stored["value"].as_str().unwrap_or("[]");
             // A list that is damaged must not keep new files from being attached.
             app.uploads.restore(serde_json::from_str(list).unwrap_or_default()).await?;
-            DraftIndex::Own { _lock: lock }
-        } else {
-            DraftIndex::Foreign
-        };
+            *index = Some(lock);
+        }
     }
     Ok(index)
 }

@@ -101,6 +101,9 @@ await play(async (add) => {
       assert.ok(outer.width - album.width <= 10 && album.width === 352, `${outer.width} ${album.width}`);
     }
     await review(page, 'albums');
+    await picture('bed-1.png').click({button: 'right'});
+    await page.getByRole('menuitem', {name: 'Forward only \u2068bed-1.png'}).waitFor();
+    await page.keyboard.press('Escape');
   });
 
   await step('the viewer leads through an album, and copies, saves and forwards one picture', async () => {

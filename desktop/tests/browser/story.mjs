@@ -187,12 +187,17 @@ await play(async (cast) => {
   await alice.page.reload();
   await alice.sees('Is anybody there?');
 
-  console.log('lock and unlock');
+  console.log('lock and unlock, with a file in a draft');
+  const unsent = {name: 'unsent.txt', mimeType: 'text/plain', buffer: Buffer.from('later')};
+  await alice.page.locator('.composer input[type=file]').setInputFiles(unsent);
+  const files = async () => (await import('/bundle.js')).load('/api/draft-files.js').draftFiles.list();
+  while ((await alice.page.evaluate(files)).length === 0) await alice.page.waitForTimeout(50);
   await alice.page.getByRole('button', {name: 'Settings'}).click();
   await alice.page.getByRole('tab', {name: 'Privacy'}).click();
   await alice.page.getByRole('button', {name: 'Lock Posthouse'}).click();
   await alice.page.getByLabel('Passphrase').fill('correct horse');
   await alice.page.keyboard.press('Enter');
   await alice.choose(bob.alias);
+  await alice.page.locator('.picked-file', {hasText: 'unsent.txt'}).waitFor();
   checkProblems(alice, bob, laptop);
 });

@@ -23,6 +23,8 @@ import {VoiceRecorder} from './voice-recorder.js';
 
 /** Time after the last key until the draft is stored, milliseconds. */
 const DRAFT_DELAY = 800;
+/** Maximum time until the draft is stored while the user keeps typing, milliseconds. */
+const MAX_DRAFT_DELAY = 3000;
 
 /**
  * @typedef {object} Conversation
@@ -38,7 +40,7 @@ export class Composer {
   #sendButton = h('button.icon-button.main', {'aria-label': t('send')}, icon('send'));
   #row = h('div.write');
   #typing = new TypingThrottle();
-  #storeDraft = debounce(() => drafts.save(this.#chat.key), DRAFT_DELAY);
+  #storeDraft = debounce(() => drafts.save(this.#chat.key), DRAFT_DELAY, MAX_DRAFT_DELAY);
   #closed = new AbortController();
   #chat;
   #conversation;
@@ -67,6 +69,8 @@ export class Composer {
       send: () => this.#send(),
     });
     const {input, emojiButton, overlays} = this.#field;
+    // The next click may lock the vault.
+    input.addEventListener('blur', () => this.element.matches(':hover') || this.#storeDraft.flush());
     this.#row.append(this.#attachButton, input, emojiButton, this.#voiceButton, this.#sendButton);
     this.#recorder = new VoiceRecorder(this.#draft, () => this.#sender.sendRecording());
     this.element = form(

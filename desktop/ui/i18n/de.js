@@ -332,6 +332,7 @@ export default {
   'format.spoiler': 'Spoiler',
   'format.struck': 'Durchgestrichen',
   'forward': 'Weiterleiten',
+  'forward.one': 'Nur {name} weiterleiten',
   'forward.several': 'An {n} Chats weiterleiten',
   'forwarded.to': 'An {name} weitergeleitet',
   'forwarded.to.several': 'An {n} Chats weitergeleitet',

@@ -320,6 +320,7 @@ export default {
   'format.spoiler': 'Spoiler',
   'format.struck': 'Strikethrough',
   'forward': 'Forward',
+  'forward.one': 'Forward only {name}',
   'forward.several': 'Forward to {n} chats',
   'forwarded.to': 'Forwarded to {name}',
   'forwarded.to.several': 'Forwarded to {n} chats',

@@ -100,6 +100,7 @@ export class MessageActions {
         can('reply') && {label: t('reply'), icon: 'reply', shortcut: 'R', run: () => this.reply(message)},
         isInThread && openThread !== null && {label: t('thread.open'), icon: 'thread', run: () => openThread(message)},
         can('forward') && {label: t('forward'), icon: 'forward', run: () => this.forward(one)},
+        can('forward') && forwardOneItem(message, place),
         Boolean(text) && {label: t('copy'), icon: 'copy', run: () => this.copy(one)},
         ...(can('save') ? fileItems(message, place) : []),
         can('edit') && {label: t('edit'), icon: 'edit', shortcut: '↑', run: () => this.#host.edit(message)},
@@ -246,6 +247,19 @@ export class MessageActions {
     await attempt(requests);
     this.#host.onChanged();
   }
+}
+
+/**
+ * Returns the item that forwards one picture or video of an album.
+ * @param {MessageView} message
+ * @param {number} place Among the pictures and videos.
+ * @returns {MenuItem | false}
+ */
+function forwardOneItem({local, files = []}, place) {
+  const file = files.filter(isVisual).at(place);
+  if (!file || files.length < 2) return false;
+  const run = () => forward([{message: local, file: file.number}]);
+  return {label: t('forward.one', {name: file.name}), icon: 'forward', run};
 }
 
 /**
