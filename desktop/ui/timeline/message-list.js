@@ -123,7 +123,7 @@ export class MessageList {
 
   #followView() {
     const onScroll = () => {
-      this.#scroller.capture();
+      this.#scroller.onScroll();
       this.#afterScroll();
     };
     this.#viewport.addEventListener('scroll', onScroll, {passive: true});

@@ -16,6 +16,8 @@ export class Scroller {
   isFollowing = true;
   /** @type {Position | null} */
   #anchor = null;
+  /** Height of the viewport when the position was remembered, pixels. */
+  #height = 0;
   #viewport;
   #entries;
   #timeline;
@@ -44,8 +46,15 @@ export class Scroller {
     return this.#distanceToBottom < this.#viewport.clientHeight * PRELOAD_DISTANCE;
   }
 
-  /** Remembers the position. Call it after each scroll. */
+  /** Call it after each scroll. Its event may come after a change of the size, as by a screen keyboard. */
+  onScroll() {
+    if (this.#viewport.clientHeight === this.#height) this.capture();
+    else this.restore();
+  }
+
+  /** Remembers the position. */
   capture() {
+    this.#height = this.#viewport.clientHeight;
     this.isFollowing = !this.#timeline.hasLater && this.#distanceToBottom < FOLLOW_DISTANCE;
     const first = this.#firstVisible();
     this.#anchor = first ? {key: first.dataset.key, top: this.#offsetOf(first)} : null;
