@@ -20,6 +20,7 @@ import {closestTo, fill, h} from './lib/dom.js';
 import {accountRail, onAccountKey} from './screens/account-rail.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
 import {Shell} from './screens/shell.js';
+import {supportThumbs} from './screens/thumbs.js';
 import {followAccount, loadOwnName, me} from './state/account.js';
 import {followAccounts, leavingAccount, leavingRefused} from './state/accounts.js';
 import {errorText} from './state/error-text.js';
@@ -112,6 +113,7 @@ function storeUnsent() {
   keepUnsentAnswers();
 }
 
+supportThumbs();
 root.addEventListener('click', openExternalLink);
 document.addEventListener('keydown', (event) => shell?.onKey(event));
 for (const type of ['focus', 'blur']) addEventListener(type, () => reportView({focused: document.hasFocus()}));

@@ -4,6 +4,7 @@
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
+import {keepKeyboard} from '../lib/touch.js';
 import {drafts} from '../state/account.js';
 import {allows} from '../state/chats.js';
 import {errorText} from '../state/error-text.js';
@@ -61,6 +62,7 @@ export class AnswerField {
     });
     this.element.classList.add('composer');
     this.element.hidden = true;
+    keepKeyboard(this.element);
   }
 
   focus() {

@@ -1,12 +1,15 @@
 /** The composer: where the user writes a message, attaches files and records voice. It shows a `Draft`. */
 
 /** @import {MessageView} from '#api' */
+/** @import {Key} from '../i18n/texts.js' */
 /** @import {Chat} from '../state/chats.js' */
+/** @import {IconName} from '../widgets/icons.js' */
 
 import {NO_WAIT, callQuietly} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {closestTo, focused, h} from '../lib/dom.js';
 import {debounce} from '../lib/timing.js';
+import {isTouch, keepKeyboard} from '../lib/touch.js';
 import {drafts} from '../state/account.js';
 import {MAX_FILES} from '../state/attached-files.js';
 import {TypingThrottle} from '../state/typing.js';
@@ -25,6 +28,21 @@ import {VoiceRecorder} from './voice-recorder.js';
 const DRAFT_DELAY = 800;
 /** Maximum time until the draft is stored while the user keeps typing, milliseconds. */
 const MAX_DRAFT_DELAY = 3000;
+
+/** @typedef {{label: Key, icon: IconName, accept?: string, isCamera?: boolean}} Source Where files come from. */
+
+/** @type {Source[]} */
+const COMPUTER_SOURCES = [{label: 'attach.files', icon: 'attach'}];
+/**
+ * Android opens the camera directly only for one kind of media.
+ * @type {Source[]}
+ */
+const PHONE_SOURCES = [
+  {label: 'attach.photo', icon: 'camera', accept: 'image/*', isCamera: true},
+  {label: 'attach.video', icon: 'video', accept: 'video/*', isCamera: true},
+  {label: 'attach.gallery', icon: 'picture', accept: 'image/*,video/*'},
+  {label: 'attach.file', icon: 'file'},
+];
 
 /**
  * @typedef {object} Conversation
@@ -60,8 +78,8 @@ export class Composer {
     this.#chat = chat;
     this.#conversation = conversation;
     this.#draft = drafts.open(chat);
-    this.#parts = new DraftParts(this.#draft, () => this.focus());
-    this.#preview = new PreviewBar(this.#draft, () => this.focus());
+    this.#parts = new DraftParts(this.#draft, () => this.offerFocus());
+    this.#preview = new PreviewBar(this.#draft, () => this.offerFocus());
     this.#sender = new Sender(chat.key, this.#draft, this.#preview, conversation.onSent);
     this.#field = new TextField(chat, t('write'), {
       onInput: () => this.#onInput(),
@@ -70,7 +88,7 @@ export class Composer {
     });
     const {input, emojiButton, overlays} = this.#field;
     // The next click may lock the vault.
-    input.addEventListener('blur', () => this.element.matches(':hover') || this.#storeDraft.flush());
+    input.addEventListener('blur', () => (!isTouch() && this.element.matches(':hover')) || this.#storeDraft.flush());
     this.#row.append(this.#attachButton, input, emojiButton, this.#voiceButton, this.#sendButton);
     this.#recorder = new VoiceRecorder(this.#draft, () => this.#sender.sendRecording());
     this.element = form(
@@ -84,6 +102,7 @@ export class Composer {
       ],
     );
     this.element.classList.add('composer');
+    keepKeyboard(this.element);
     this.#listen();
     this.#render();
   }
@@ -91,6 +110,11 @@ export class Composer {
   focus() {
     if (this.#row.hidden) this.#recorder.focus();
     else this.#field.input.focus();
+  }
+
+  /** Takes the focus, unless that would raise a screen keyboard that the user has not asked for. */
+  offerFocus() {
+    if (this.#row.hidden || !isTouch()) this.focus();
   }
 
   /**
@@ -190,7 +214,7 @@ export class Composer {
     if (files.length === 0 || this.element.hidden) return;
     if (this.#draft.editing) return toast(t('edit.files'));
     if (!this.#draft.update(() => this.#draft.files.add(files))) toast(t('draft.full', {n: MAX_FILES}));
-    this.focus();
+    this.offerFocus();
   }
 
   #openAttachMenu() {
@@ -198,10 +222,21 @@ export class Composer {
       const {openPollDialog} = await import('./poll-dialog.js');
       openPollDialog(this.#chat.key, this.#conversation.onSent);
     };
-    openMenu(this.#attachButton, [
-      {label: t('attach.files'), icon: 'attach', run: () => this.#fileInput.click()},
-      {label: t('poll.new'), icon: 'poll', run: writePoll},
-    ]);
+    const sources = (isTouch() ? PHONE_SOURCES : COMPUTER_SOURCES).map((source) => ({
+      label: t(source.label),
+      icon: source.icon,
+      run: () => this.#chooseFiles(source),
+    }));
+    openMenu(this.#attachButton, [...sources, {label: t('poll.new'), icon: 'poll', run: writePoll}]);
+  }
+
+  /** @param {Source} source */
+  #chooseFiles({accept = '', isCamera}) {
+    const input = this.#fileInput;
+    input.accept = accept;
+    if (isCamera) input.setAttribute('capture', 'environment');
+    else input.removeAttribute('capture');
+    input.click();
   }
 
   #render() {
@@ -214,7 +249,7 @@ export class Composer {
     this.#recorder.render();
     this.#row.hidden = !this.#recorder.element.hidden;
     this.#renderButton();
-    if (hadFocus && !(this.element.contains(focused()) && focused()?.checkVisibility())) this.focus();
+    if (hadFocus && !(this.element.contains(focused()) && focused()?.checkVisibility())) this.offerFocus();
   }
 
   #renderButton() {
@@ -226,7 +261,7 @@ export class Composer {
     // Files take their time, in which the page may be reloaded.
     if (!this.#draft.files.isEmpty) this.#storeDraft.flush();
     this.#typing.reset();
-    this.focus();
+    this.offerFocus();
     await this.#sender.send();
   }
 }

@@ -5,6 +5,7 @@
 
 import {t} from '../i18n/texts.js';
 import {focused, h} from '../lib/dom.js';
+import {withShortcut} from '../lib/touch.js';
 import {toggleStyle} from '../state/markup.js';
 import {iconButton} from '../widgets/controls.js';
 import {applyEdit} from './editing.js';
@@ -29,7 +30,7 @@ export class FormatBar {
     for (const {style, icon, keys} of STYLES) {
       const [label, shortcut] = [t(`format.${style}`), keys.replaceAll(' ', '+')];
       const props = {
-        'title': `${label} (${shortcut})`,
+        'title': withShortcut(label, shortcut),
         'aria-keyshortcuts': shortcut.replace('Ctrl', 'Control'),
         'tabindex': -1,
       };

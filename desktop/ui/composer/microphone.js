@@ -8,10 +8,13 @@ import {t} from '../i18n/texts.js';
  * @param {() => void} onLost The microphone was unplugged, or its permission has ended.
  */
 export async function openMicrophone(onSamples, onLost) {
+  // Safari starts a context only within the tap, and so before the question for the permission.
+  const context = new AudioContext();
   try {
     const audio = {channelCount: 1, echoCancellation: true, noiseSuppression: true};
     const stream = await navigator.mediaDevices.getUserMedia({audio});
-    const context = new AudioContext();
+    // iOS interrupts it when the microphone opens.
+    context.resume().catch(() => undefined);
     await context.audioWorklet.addModule('/composer/recorder-worklet.js');
     const worklet = new AudioWorkletNode(context, 'recorder', {numberOfOutputs: 0});
     worklet.port.onmessage = ({data}) => onSamples(data);
@@ -24,6 +27,7 @@ export async function openMicrophone(onSamples, onLost) {
     };
     return {sampleRate: context.sampleRate, close};
   } catch (cause) {
+    void context.close();
     const isDenied = cause instanceof Error && cause.name === 'NotAllowedError';
     throw new Error(t(isDenied ? 'voice.forbidden' : 'voice.none'), {cause});
   }

@@ -4,6 +4,7 @@
 
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
+import {isTouch} from '../lib/touch.js';
 import {isInFence, newLine} from '../state/markup.js';
 import {iconButton} from '../widgets/controls.js';
 import {openEmojiPicker} from '../widgets/emoji-picker.js';
@@ -19,7 +20,7 @@ import {SuggestionList} from './suggestion-list.js';
  */
 
 export class TextField {
-  input = h('textarea', {rows: 1, dir: 'auto'});
+  input = h('textarea', {rows: 1, dir: 'auto', autocapitalize: 'sentences', enterkeyhint: 'enter'});
   /** @type {HTMLElement} */
   emojiButton = iconButton('smile', t('emoji'), () => openEmojiPicker(this.emojiButton, (emoji) => this.type(emoji)));
   #formatBar = new FormatBar(this.input);
@@ -70,7 +71,8 @@ export class TextField {
     // Enter also confirms a character in an input method editor.
     if (event.isComposing || this.#suggestions.handleKey(event) || this.#formatBar.handleKey(event)) return;
     if (event.key !== 'Enter') return this.#owner.onKey(event);
-    const isBreak = event.shiftKey || isInFence(this.text.slice(0, this.input.selectionStart));
+    // A screen keyboard has no other way to a new line.
+    const isBreak = isTouch() || event.shiftKey || isInFence(this.text.slice(0, this.input.selectionStart));
     if (isBreak && !event.ctrlKey && !event.metaKey) return this.#breakLine(event);
     event.preventDefault();
     const {replacing} = this.#suggestions;

@@ -2,10 +2,11 @@
 
 /** @import {Request} from '#api' */
 /** @import {Filter, Row} from '../state/chat-rows.js' */
-/** @import {Anchor} from '../widgets/menu.js' */
+/** @import {Anchor} from '../widgets/popup.js' */
 
 import {t} from '../i18n/texts.js';
 import {childrenOf, classes, closestTo, h} from '../lib/dom.js';
+import {Layer} from '../lib/layers.js';
 import {reconcile} from '../lib/reconcile.js';
 import {chats} from '../state/account.js';
 import {ChatRows, FILTERS} from '../state/chat-rows.js';
@@ -32,6 +33,7 @@ export class ChatList {
   #state = new ChatRows(chats);
   /** Pixels. It depends on the size of the text, and is 0 until it is measured. */
   #rowHeight = 0;
+  #archiveLayer = new Layer(() => this.#toggleArchive());
   #host;
 
   /** @param {Host} host */
@@ -134,6 +136,10 @@ export class ChatList {
   #open(row) {
     if (row.kind === 'chat') return this.#host.openChat(row.key);
     if (row.kind === 'request') return this.#host.openRequest(row.request);
+    this.#toggleArchive();
+  }
+
+  #toggleArchive() {
     this.#state.toggleArchive();
     this.element.scrollTop = 0;
     this.#render();
@@ -153,6 +159,7 @@ export class ChatList {
   }
 
   #render() {
+    this.#archiveLayer.toggle(this.#state.rows[0]?.kind === 'close-archive');
     const height = (this.#rowHeight ||= this.#measureRow());
     // The list is hidden.
     if (!height) return;

@@ -10,6 +10,7 @@ import {Composer} from '../composer/composer.js';
 import {t} from '../i18n/texts.js';
 import {announce, fill, h} from '../lib/dom.js';
 import {redirectTyping} from '../lib/redirect-typing.js';
+import {withShortcut} from '../lib/touch.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
 import {subtitleOf, warningOf} from '../state/chat-texts.js';
 import {gist} from '../state/messages.js';
@@ -70,7 +71,9 @@ export class Conversation {
     const header = h('header.head', {}, [
       iconButton('back', t('chats'), () => host.closeChat(), {class: 'back'}),
       h('h1', {}, this.#title),
-      iconButton('search', t('search.here'), () => host.search(chat), {title: `${t('search.here')} (Ctrl+F)`}),
+      iconButton('search', t('search.here'), () => host.search(chat), {
+        title: withShortcut(t('search.here'), 'Ctrl+F'),
+      }),
       iconButton('info', t('details'), () => host.toggleDetails(chat)),
     ]);
     const onSent = () => {
@@ -94,7 +97,7 @@ export class Conversation {
       isThread: false,
       onShown: (messages) => this.#pinned.compare(messages),
     });
-    this.#selectionBar = new SelectionBar(actions, () => this.#composer.focus());
+    this.#selectionBar = new SelectionBar(actions, () => this.#composer.offerFocus());
     this.#composer = new Composer(chat, {onSent, lastEditable: () => this.#list.lastEditable()});
     const dropHint = h('div.drop', {'aria-hidden': 'true'}, t('drop'));
     this.element.append(header, this.#pinned.element, this.#warning, this.#list.element, this.#awaiting);
@@ -123,7 +126,7 @@ export class Conversation {
     // Another device may have read them. Then the list has nothing to mark, and the count would stay.
     if (this.chat.unread > 0) chats.invalidate(this.chat.key);
     if (local) await this.jumpTo(local);
-    else this.#composer.focus();
+    else this.#composer.offerFocus();
   }
 
   /** @param {number} local */
@@ -161,7 +164,7 @@ export class Conversation {
       join: (link) => host.join(link),
       onChanged: () => this.#onChanged(),
       leave: () => host.closeDetails(),
-      onClosed: () => this.#composer.focus(),
+      onClosed: () => this.#composer.offerFocus(),
     });
     host.showPanel(this.#thread);
     await attempt(() => this.#thread?.open());

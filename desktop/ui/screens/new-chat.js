@@ -6,6 +6,7 @@
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, fill, focused, h} from '../lib/dom.js';
+import {isTouch} from '../lib/touch.js';
 import {chats, isOnline, me} from '../state/account.js';
 import {codeText, errorText} from '../state/error-text.js';
 import {plainName} from '../state/names.js';
@@ -23,7 +24,9 @@ export function openNewChat(host) {
   const known = [{alias: me.alias, shown: plainName(t('self'))}, ...chats.people];
   const results = h('div.choices');
   const status = h('p.find-status', {role: 'status'});
-  const input = Object.assign(searchField(t('chat.find'), results, render), {autofocus: true, spellcheck: false});
+  const input = searchField(t('chat.find'), results, render);
+  // A screen keyboard would cover the people. The one for e-mail has the @ of an address.
+  Object.assign(input, {autofocus: !isTouch(), spellcheck: false, inputMode: 'email'});
 
   /** @type {(name: IconName, label: string, next: () => unknown) => HTMLElement} */
   const step = (name, label, next) => {

@@ -10,13 +10,14 @@ import {DAY, formatShort} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {fill, focused, h} from '../lib/dom.js';
 import {debounce} from '../lib/timing.js';
+import {isTouch} from '../lib/touch.js';
 import {chats, isOnline, me} from '../state/account.js';
 import {eventText} from '../state/event-text.js';
 import {excerpt, isSearchable} from '../state/excerpt.js';
 import {nameText, plainName, senderOf} from '../state/names.js';
 import {addressProblem, findPeople} from '../state/people.js';
 import {avatar} from '../widgets/avatar.js';
-import {plainButton} from '../widgets/controls.js';
+import {SEARCH_KEYBOARD, plainButton} from '../widgets/controls.js';
 import {openDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
 import {nameElement} from '../widgets/name.js';
@@ -37,6 +38,7 @@ export function openSearch(host, scope) {
   const input = h('input', {
     'type': 'text',
     'role': 'searchbox',
+    ...SEARCH_KEYBOARD,
     'autocomplete': 'off',
     'autofocus': true,
     'placeholder': scope ? t('search.in', {name: scope.title}) : t('search.all'),
@@ -91,6 +93,8 @@ export function openSearch(host, scope) {
     const index = options.findIndex((option) => option === focused());
     if (event.key === 'ArrowDown') options[index + 1]?.focus();
     else if (event.key === 'ArrowUp') (options[index - 1] ?? input).focus();
+    // The search key of a screen keyboard puts that away, and so uncovers the results.
+    else if (event.key === 'Enter' && focused() === input && isTouch()) input.blur();
     // The shown results may belong to an earlier query.
     else if (event.key === 'Enter' && focused() === input)
       void search().then(() => list.querySelector('button')?.click());

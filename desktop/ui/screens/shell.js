@@ -6,6 +6,8 @@
 import {reportView} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, fill, h} from '../lib/dom.js';
+import {Layer} from '../lib/layers.js';
+import {isTouch} from '../lib/touch.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
 import {requestKey} from '../state/chat-rows.js';
 import {SoundBar} from '../timeline/sound-bar.js';
@@ -30,6 +32,8 @@ export class Shell {
   #showsDetails = false;
   /** @type {{element: HTMLElement, close(): void} | null} */
   #panelContent = null;
+  #chatLayer = new Layer(() => this.closeChat());
+  #panelLayer = new Layer(() => this.closeDetails());
   #root;
   #soundBar;
 
@@ -82,9 +86,10 @@ export class Shell {
   closeChat() {
     this.close();
     const isFirst = chats.all.length === 0;
+    const choose = isTouch() ? 'chat.choose.touch' : 'chat.choose';
     const placeholder = h('div.nothing', {}, [
       h('img', {src: '/icon.svg', alt: ''}),
-      h('p', {}, t(isFirst ? 'chat.first' : 'chat.choose')),
+      h('p', {}, t(isFirst ? 'chat.first' : choose)),
       isFirst && button(t('chat.new'), () => this.#newChat(), 'main'),
       ownAddress(),
     ]);
@@ -115,6 +120,7 @@ export class Shell {
     this.closeDetails();
     this.#panelContent = content;
     this.#panel.hidden = false;
+    this.#panelLayer.toggle(true);
     fill(this.#panel, content.element);
   }
 
@@ -123,6 +129,7 @@ export class Shell {
     this.#panelContent?.element.remove();
     this.#panelContent = null;
     this.#panel.hidden = true;
+    this.#panelLayer.toggle(false);
     this.#showsDetails = false;
   }
 
@@ -167,6 +174,7 @@ export class Shell {
     this.closeDetails();
     fill(this.#main, screen);
     this.#root.classList.toggle('in-chat', key !== '');
+    this.#chatLayer.toggle(key !== '');
     chats.openKey = key;
     reportView({chat: this.#conversation && key});
     this.#list.select(key);
@@ -180,7 +188,7 @@ export class Shell {
     const header = h('header.chats-head', {}, [
       ownButton(this),
       plainButton('search-button', () => this.search(), {}, searchLabel),
-      iconButton('add', t('chat.new'), () => this.#newChat(), {title: t('chat.new')}),
+      iconButton('add', t('chat.new'), () => this.#newChat(), {title: t('chat.new'), class: 'new-button'}),
       iconButton('settings', t('settings'), openSettings, {title: t('settings')}),
     ]);
     return h('nav.chats', {'aria-label': t('chats')}, header, offline, this.#list.filters, this.#list.element);

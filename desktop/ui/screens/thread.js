@@ -9,6 +9,7 @@ import {AnswerField} from '../composer/answer-field.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
 import {redirectTyping} from '../lib/redirect-typing.js';
+import {isTouch} from '../lib/touch.js';
 import {pageOf} from '../state/timeline.js';
 import {MessageActions} from '../timeline/message-actions.js';
 import {MessageList} from '../timeline/message-list.js';
@@ -69,14 +70,14 @@ export class Thread {
     });
     this.#list = new MessageList(chat, actions, {read: (range) => this.#read(range), isThread: true});
     this.#field = new AnswerField(chat, onSent);
-    this.#selectionBar = new SelectionBar(actions, () => this.#field.focus());
+    this.#selectionBar = new SelectionBar(actions, () => isTouch() || this.#field.focus());
     this.element.append(header, this.#list.element, this.#selectionBar.element, this.#field.element);
   }
 
   /** Loads the messages. The element must be in the document. */
   async open() {
     await this.#list.open();
-    this.#field.focus();
+    if (!isTouch()) this.#field.focus();
   }
 
   refresh() {

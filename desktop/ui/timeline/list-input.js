@@ -4,10 +4,14 @@
 
 import {t} from '../i18n/texts.js';
 import {arrowStep, childrenOf, closestTo, focused, h} from '../lib/dom.js';
+import {onSwipe, writingDirection} from '../lib/gestures.js';
 import {clamp} from '../lib/numbers.js';
 import {icon} from '../widgets/icons.js';
 
-/** The keys of a list of messages, and the clicks that select in it. */
+/** Maximum distance that a message follows a swipe, pixels. */
+const MAX_SHIFT = 80;
+
+/** The keys of a list of messages, the clicks that select in it, and the swipe that replies. */
 export class ListInput {
   /** Whether the arrows have led to the message that has the focus. After a click, letters are meant for the field. */
   #isNavigating = false;
@@ -35,6 +39,17 @@ export class ListInput {
     // While messages are selected, nothing in them reacts to the mouse.
     viewport.addEventListener('click', (event) => this.#onClick(event), {capture: true});
     viewport.addEventListener('dblclick', (event) => selection.isEmpty || event.stopPropagation(), {capture: true});
+    onSwipe(viewport, (direction, start) => direction === writingDirection() && this.#replySwipe(start));
+  }
+
+  /** @param {PointerEvent} start */
+  #replySwipe(start) {
+    const actions = this.#actions;
+    const [line, message] = [closestTo(start, '.line'), this.#messageOf(closestTo(start, '.entry'))];
+    if (!(line instanceof HTMLElement) || closestTo(start, 'input, pre') || !actions.selection.isEmpty) return false;
+    if (!message || !actions.allow([message], 'reply')) return false;
+    if (!line.querySelector('.swipe-hint')) line.append(h('span.swipe-hint', {}, icon('reply')));
+    return {element: line, max: MAX_SHIFT, run: () => actions.reply(message)};
   }
 
   /** @param {Element | null | undefined} entry */

@@ -2,16 +2,20 @@
 
 /** @import {MessageView, MessageAction} from '#api' */
 /** @import {Chat} from '../state/chats.js' */
-/** @import {Anchor, MenuItem} from '../widgets/menu.js' */
+/** @import {MenuItem} from '../widgets/menu.js' */
+/** @import {Anchor} from '../widgets/popup.js' */
 
 import {NO_WAIT, call} from '../api/connection.js';
+import {formatDateTime} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
+import {isTouch} from '../lib/touch.js';
 import {me} from '../state/account.js';
 import {allows} from '../state/chats.js';
 import {recentEmoji} from '../state/emoji.js';
 import {isPicture, isVisual} from '../state/files.js';
-import {transcript} from '../state/messages.js';
+import {gist, transcript} from '../state/messages.js';
+import {senderOf} from '../state/names.js';
 import {MessageSelection} from '../state/selection.js';
 import {plainButton} from '../widgets/controls.js';
 import {openEmojiPicker} from '../widgets/emoji-picker.js';
@@ -19,6 +23,7 @@ import {copyPicture, saveFile} from '../widgets/file-actions.js';
 import {forward} from '../widgets/forward.js';
 import {icon} from '../widgets/icons.js';
 import {openMenu} from '../widgets/menu.js';
+import {closePopup} from '../widgets/popup.js';
 import {attempt, toast} from '../widgets/toast.js';
 
 /** Number of emoji in the menu of a message. */
@@ -107,6 +112,7 @@ export class MessageActions {
         can('pin') && {label: t(pinned ? 'unpin' : 'pin'), icon: 'pin', run: () => this.#togglePin(message)},
         can('star') && {label: t(starred ? 'unstar' : 'star'), icon: 'star', run: () => this.toggleStar(one)},
         can('receipts') && {label: t('receipts'), icon: 'info', run: () => this.showReceipts(message)},
+        isTouch() && this.#senderItem(message),
         !this.selection.has(message.local) && {
           label: t('select'),
           icon: 'select',
@@ -114,7 +120,7 @@ export class MessageActions {
         },
         {label: t('delete'), icon: 'trash', dangerous: true, run: () => this.delete(one)},
       ],
-      can('react') && this.#quickReactions(message, anchor),
+      [isTouch() && caption(message), can('react') && this.#quickReactions(message, anchor)],
     );
   }
 
@@ -210,7 +216,7 @@ export class MessageActions {
     const react = (/** @type {string} */ emoji) => this.toggleReaction(message, emoji);
     const pick = () => openEmojiPicker(anchor instanceof Element ? anchor : this.#host.defaultAnchor(), react);
     const closingMenu = (/** @type {() => unknown} */ action) => () => {
-      bar.parentElement?.hidePopover();
+      closePopup(bar);
       action();
     };
     /** @type {HTMLElement} */
@@ -226,6 +232,17 @@ export class MessageActions {
       plainButton('', closingMenu(pick), {'aria-label': t('emoji')}, icon('add')),
     ]);
     return bar;
+  }
+
+  /**
+   * Returns the item that stands for the name above a message, which is too small for a finger.
+   * @param {MessageView} message
+   * @returns {MenuItem | false}
+   */
+  #senderItem(message) {
+    const {sender, direction} = message;
+    if (!sender || direction !== 'in' || this.#chat.kind === 'direct') return false;
+    return {label: t('search.write', {name: senderOf(message).name}), icon: 'person', run: () => this.openChat(sender)};
   }
 
   /** @param {MessageView[]} messages */
@@ -247,6 +264,18 @@ export class MessageActions {
     await attempt(requests);
     this.#host.onChanged();
   }
+}
+
+/**
+ * Returns which message a sheet is about. The sheet may cover it.
+ * @param {MessageView} message
+ */
+function caption(message) {
+  const sender = message.direction === 'out' ? t('you') : senderOf(message).name;
+  return h('div.sheet-caption', {}, [
+    h('small', {}, h('bdi', {}, sender), ' · ', formatDateTime(message.time)),
+    h('span', {dir: 'auto'}, gist(message)),
+  ]);
 }
 
 /**

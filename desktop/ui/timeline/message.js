@@ -7,6 +7,7 @@
 import {formatDateTime, formatDay, formatTime} from '../i18n/format.js';
 import {t} from '../i18n/texts.js';
 import {append, classes, closestTo, h} from '../lib/dom.js';
+import {isTouch} from '../lib/touch.js';
 import {chats, me} from '../state/account.js';
 import {failureText} from '../state/error-text.js';
 import {eventText} from '../state/event-text.js';
@@ -67,7 +68,9 @@ export function messageElement(message, place, actions) {
   entry.addEventListener('pointerover', () => append(tools, toolButtons(message, actions)), {once: true});
   entry.addEventListener('contextmenu', (event) => {
     const selection = getSelection();
-    if (closestTo(event, 'a') || (selection?.toString() && selection.containsNode(bubble, true))) return;
+    // A link has the browser's menu. A long press on a reaction shows who gave it.
+    const hasOwnMenu = closestTo(event, isTouch() ? '.reaction' : 'a');
+    if (hasOwnMenu || (selection?.toString() && selection.containsNode(bubble, true))) return;
     event.preventDefault();
     const picture = [...bubble.querySelectorAll('.picture')].findIndex((one) => one === closestTo(event, '.picture'));
     // A key that opens the menu has no position.

@@ -2,6 +2,7 @@
 
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
+import {Layer} from '../lib/layers.js';
 import {iconButton} from '../widgets/controls.js';
 
 /** What can be done with the selected messages. It stands in the place of the field while there are any. */
@@ -17,6 +18,7 @@ export class SelectionBar {
     [this.#copy, this.#forward, this.#star, this.#delete],
   ]);
   #closed = new AbortController();
+  #layer = new Layer(() => this.#actions.selection.clear());
   #actions;
 
   /**
@@ -36,6 +38,7 @@ export class SelectionBar {
 
   close() {
     this.#closed.abort();
+    this.#layer.toggle(false);
   }
 
   /**
@@ -50,6 +53,7 @@ export class SelectionBar {
   #render() {
     const {messages} = this.#actions.selection;
     this.element.hidden = messages.length === 0;
+    this.#layer.toggle(messages.length > 0);
     this.#count.textContent = t('select.count', {n: messages.length});
     this.#forward.disabled = !this.#actions.allow(messages, 'forward');
     this.#star.disabled = !this.#actions.allow(messages, 'star');

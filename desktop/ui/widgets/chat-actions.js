@@ -1,7 +1,8 @@
 /** What the user can do with a chat as a whole. The menu of its row and its details offer the same. */
 
 /** @import {Chat} from '../state/chats.js' */
-/** @import {Anchor, MenuItem} from './menu.js' */
+/** @import {MenuItem} from './menu.js' */
+/** @import {Anchor} from './popup.js' */
 
 import {call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';

@@ -8,6 +8,9 @@ import {icon} from './icons.js';
 
 /** @typedef {() => unknown} Action */
 
+/** The attributes of a search field for the screen keyboard. */
+export const SEARCH_KEYBOARD = {enterkeyhint: 'search', autocapitalize: 'none', autocorrect: 'off'};
+
 /**
  * Creates a button that does not submit its form.
  * @param {string} className
@@ -114,6 +117,7 @@ export function searchField(label, results, search) {
   };
   return h('input', {
     'type': 'search',
+    ...SEARCH_KEYBOARD,
     'placeholder': label,
     'aria-label': label,
     'oninput': () => search(),

@@ -4,10 +4,12 @@
 
 import {t} from '../i18n/texts.js';
 import {closestTo, focused, h} from '../lib/dom.js';
+import {addLayer} from '../lib/layers.js';
 import {button, buttonRow, field, form, iconButton, submitButton} from './controls.js';
 
 /**
- * Opens a dialog. Escape and its close button close it. So does a click outside, until a form in it has input.
+ * Opens a dialog. Escape, the back gesture and its close button close it. So does a click outside, until a form in it
+ * has input.
  * @param {string} title
  * @param {...Child} children
  * @returns {HTMLDialogElement}
@@ -31,7 +33,9 @@ export function openDialog(title, ...children) {
  */
 export function showModal(dialog) {
   const opener = focused();
+  const removeLayer = addLayer(() => dialog.close());
   dialog.addEventListener('close', () => {
+    removeLayer();
     dialog.remove();
     opener?.focus();
   });

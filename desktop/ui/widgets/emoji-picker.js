@@ -1,4 +1,4 @@
-/** A popover with all emoji: the recent ones, the categories, a search, and the skin tone. */
+/** A popup with all emoji: the recent ones, the categories, a search, and the skin tone. */
 
 /** @import {Emoji, EmojiCategory} from '#api' */
 /** @import {IconName} from './icons.js' */
@@ -16,9 +16,9 @@ import {
   toned,
   withoutTone,
 } from '../state/emoji.js';
-import {iconButton} from './controls.js';
+import {SEARCH_KEYBOARD, iconButton} from './controls.js';
 import {COLUMNS, EmojiGrid, sideStep} from './emoji-grid.js';
-import {placePopover} from './menu.js';
+import {closePopup, showPopup} from './popup.js';
 import {attempt} from './toast.js';
 
 /** Maximum number of search results. */
@@ -60,6 +60,7 @@ export function openEmojiPicker(anchor, onPick) {
 class EmojiPicker {
   #input = h('input', {
     'type': 'search',
+    ...SEARCH_KEYBOARD,
     'placeholder': t('emoji.search'),
     'aria-label': t('emoji.search'),
     'oninput': () => this.#update(),
@@ -79,7 +80,7 @@ class EmojiPicker {
     leave: () => this.#input.focus(),
   });
   #caption = h('span.emoji-name', {'aria-hidden': 'true'});
-  #element = h('div.menu.emoji-picker', {'popover': 'auto', 'role': 'dialog', 'aria-label': t('emoji')}, [
+  #element = h('div.menu.emoji-picker', {'role': 'dialog', 'aria-label': t('emoji')}, [
     this.#input,
     this.#tabs,
     this.#grid.element,
@@ -108,19 +109,7 @@ class EmojiPicker {
 
   /** @param {Element} anchor */
   open(anchor) {
-    const [picker, opener] = [this.#element, focused()];
-    const place = () => placePopover(picker, anchor);
-    addEventListener('resize', place);
-    picker.addEventListener('toggle', ({newState}) => {
-      if (newState !== 'closed') return;
-      if (picker.contains(focused()) || focused() === document.body) opener?.focus();
-      removeEventListener('resize', place);
-      picker.remove();
-    });
-    document.body.append(picker);
-    picker.showPopover();
-    place();
-    this.#input.focus();
+    showPopup(this.#element, anchor, this.#input);
     this.#update();
   }
 
@@ -184,7 +173,7 @@ class EmojiPicker {
   /** @param {Emoji} emoji */
   #pick(emoji) {
     const text = toned(emoji);
-    this.#element.hidePopover();
+    closePopup(this.#element);
     rememberEmoji(text);
     this.#onPick(text);
   }

@@ -5,6 +5,7 @@
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
+import {isTouch} from '../lib/touch.js';
 import {chats, me} from '../state/account.js';
 import {plainName} from '../state/names.js';
 import {avatar} from './avatar.js';
@@ -83,7 +84,7 @@ function chooseChats() {
   const dialog = openDialog(t('forward'), form(confirm, query, list, buttonRow(submit)));
   dialog.classList.add('forward');
   render();
-  query.focus();
+  if (!isTouch()) query.focus();
   return new Promise((resolve) =>
     dialog.addEventListener('close', () => resolve(dialog.returnValue === 'confirmed' ? [...chosen.values()] : [])),
   );

@@ -1,12 +1,14 @@
 /** Shows pictures and videos over the whole window. */
 
 /** @import {Attachment, MessageView} from '#api' */
+/** @import {Direction} from '../lib/gestures.js' */
 
 import {call} from '../api/connection.js';
 import {fetchFile, fileUrl} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {fromBase64url} from '../lib/base64url.js';
 import {focused, h} from '../lib/dom.js';
+import {onSwipe, writingDirection} from '../lib/gestures.js';
 import {wrap} from '../lib/numbers.js';
 import {errorText} from '../state/error-text.js';
 import {isPicture, isVisual, onceOpened} from '../state/files.js';
@@ -22,7 +24,7 @@ import {ZoomView} from './zoom-view.js';
 const EXTENSIONS = {'image/jpeg': '.jpg', 'image/png': '.png', 'image/gif': '.gif', 'image/webp': '.webp'};
 
 /**
- * Shows a file of a message. Arrows lead to its other pictures and videos.
+ * Shows a file of a message. Arrows and swipes lead to its other pictures and videos.
  * @param {MessageView} message
  * @param {Attachment} first
  */
@@ -89,6 +91,7 @@ class Album {
       stage.after(tool('back', t('viewer.next'), () => this.show(this.#index + 1), 'turn next'));
     }
     dialog.addEventListener('keydown', (event) => this.#onKey(event) && event.preventDefault());
+    this.#viewer.swipeOf = (direction) => this.#swipeOf(direction);
   }
 
   /** @param {number} index */
@@ -133,6 +136,17 @@ class Album {
     const media = mediaElement(file, this.#readOnce.get(file) ?? fileUrl(this.#message, file), error);
     if (media instanceof HTMLImageElement) this.#picture = new ZoomView(media, () => this.#viewer.dialog.close());
     this.#viewer.stage.replaceChildren(this.#picture?.element ?? media);
+  }
+
+  /**
+   * Returns what a swipe does, unless it moves an enlarged picture.
+   * @param {Direction} direction
+   */
+  #swipeOf(direction) {
+    const {x, y} = this.#picture?.overflows ?? {};
+    if (direction === 'up' || direction === 'down') return !x && !y && this.#viewer.closingSwipe(direction);
+    const next = this.#index + (direction === writingDirection() ? -1 : 1);
+    return !x && next in this.#files && (() => this.show(next));
   }
 
   /**
@@ -190,12 +204,19 @@ class Viewer {
   dialog = h('dialog.viewer', {'aria-label': t('viewer')});
   #close = iconButton('close', t('close'), () => this.dialog.close(), {title: t('close'), autofocus: true});
   #status = h('div');
+  closingSwipe = (/** @type {Direction} */ direction) => direction === 'down' && (() => this.dialog.close());
+  /** @type {(direction: Direction) => (() => unknown) | false} */
+  swipeOf = this.closingSwipe;
 
   /** @param {HTMLElement[]} tools */
   constructor(tools) {
     const header = h('header', {}, h('div.viewer-names', {}, this.title, this.position), tools, this.#close);
     this.dialog.append(header, h('div.viewer-body', {}, this.stage), this.#status);
     this.dialog.addEventListener('click', ({target}) => target === this.stage && this.dialog.close());
+    onSwipe(this.stage, (direction) => {
+      const run = this.swipeOf(direction);
+      return run && {element: this.stage, run};
+    });
     showModal(this.dialog);
   }
 

@@ -1,4 +1,4 @@
-/** A picture that is enlarged by click, wheel, pinch and keys, and moved by dragging and keys. */
+/** A picture that is enlarged by click, double tap, wheel, pinch and keys, and moved by dragging and keys. */
 
 /** @import {Point} from '../state/zoom.js' */
 
@@ -13,6 +13,10 @@ const KEY_DISTANCE = 80;
 const PAGE_SHARE = 0.9;
 /** Maximum distance that a pointer moves in a click, pixels. */
 const MAX_CLICK_DISTANCE = 5;
+/** Maximum time between the two taps of a double tap, milliseconds. */
+const DOUBLE_TAP_TIME = 350;
+/** Maximum distance that a finger moves in a tap, pixels. */
+const MAX_TAP_DISTANCE = 12;
 /** Turn of the wheel that doubles the size, pixels. A touchpad reports a pinch as small turns with Ctrl. */
 const DOUBLING = {wheel: 350, pinch: 70};
 /** Turn of the wheel for one of its lines, pixels. */
@@ -25,6 +29,9 @@ export class ZoomView {
   #pointers = new Map();
   /** Way of the pointers since the first was pressed, pixels. */
   #travelled = 0;
+  /** Whether the last press was by a finger. Safari does not say so in a click. */
+  #isFinger = false;
+  #lastTap = -Infinity;
   #image;
 
   /**
@@ -48,11 +55,17 @@ export class ZoomView {
     element.addEventListener('pointermove', (event) => this.#onMove(event));
     for (const type of /** @type {const} */ (['pointerup', 'pointercancel']))
       element.addEventListener(type, ({pointerId}) => this.#pointers.delete(pointerId));
+    element.addEventListener('pointerup', (event) => this.#isFinger && this.#onLift(event));
     element.addEventListener('click', (event) => {
-      if (this.#travelled > MAX_CLICK_DISTANCE) return;
+      if (this.#isFinger || this.#travelled > MAX_CLICK_DISTANCE) return;
       if (event.target === image) this.#change((zoom) => zoom.toggle(this.#pointOf(event)));
       else onClickBeside();
     });
+  }
+
+  /** Whether the picture reaches beyond its frame, sideways and up or down. A finger then moves it. */
+  get overflows() {
+    return this.#zoom?.overflows;
   }
 
   /** @param {1 | -1} direction In or out. */
@@ -101,10 +114,19 @@ export class ZoomView {
   /** @param {PointerEvent} event */
   #onPress(event) {
     if (event.button !== 0) return;
+    this.#isFinger = event.pointerType === 'touch';
     if (this.#pointers.size === 0) this.#travelled = 0;
     this.#pointers.set(event.pointerId, this.#pointOf(event));
     // The pointer may be released outside the frame.
     /** @type {Element} */ (event.target).setPointerCapture(event.pointerId);
+  }
+
+  /** @param {PointerEvent} event */
+  #onLift(event) {
+    const isTap = event.isPrimary && this.#travelled <= MAX_TAP_DISTANCE;
+    const isSecond = isTap && event.timeStamp - this.#lastTap <= DOUBLE_TAP_TIME;
+    this.#lastTap = isTap && !isSecond ? event.timeStamp : -Infinity;
+    if (isSecond) this.#change((zoom) => zoom.toggle(this.#pointOf(event)));
   }
 
   /** @param {PointerEvent} event */

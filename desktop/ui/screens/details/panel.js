@@ -7,6 +7,7 @@ import {t} from '../../i18n/texts.js';
 import {focused, h} from '../../lib/dom.js';
 import {reconcile} from '../../lib/reconcile.js';
 import {sleep} from '../../lib/timing.js';
+import {isTouch} from '../../lib/touch.js';
 import {chats} from '../../state/account.js';
 import {iconButton} from '../../widgets/controls.js';
 import {attempt} from '../../widgets/toast.js';
@@ -33,7 +34,7 @@ export class DetailsPanel {
   constructor(chat, host) {
     this.#chat = chat;
     this.#panel = {host, showsAllMembers: false, refresh: () => void this.#refresh()};
-    const close = iconButton('close', t('close'), () => host.closeDetails());
+    const close = iconButton(isTouch() ? 'back' : 'close', t('close'), () => host.closeDetails());
     const header = h('header.panel-head', {}, h('h2', {}, t('details')), close);
     this.element = h('aside.panel', {'aria-label': t('details')}, header, this.#body);
     this.#unsubscribe = chats.changed.subscribe(this.#panel.refresh);

@@ -6,7 +6,9 @@
 
 import {t} from '../../i18n/texts.js';
 import {arrowStep, fill, focused, h} from '../../lib/dom.js';
+import {Layer} from '../../lib/layers.js';
 import {wrap} from '../../lib/numbers.js';
+import {isTouch} from '../../lib/touch.js';
 import {iconButton, plainButton} from '../../widgets/controls.js';
 import {openDialog} from '../../widgets/dialog.js';
 import {icon} from '../../widgets/icons.js';
@@ -31,11 +33,13 @@ const PAGES = [
 ];
 
 export function openSettingsDialog() {
+  const pages = PAGES.filter(({title}) => title !== 'keys' || !isTouch());
   const content = h('div.settings-page', {role: 'tabpanel', tabindex: 0});
-  const tabs = PAGES.map((page, index) =>
+  const tabs = pages.map((page, index) =>
     plainButton('', () => enter(index), {role: 'tab'}, icon(page.icon), h('span', {}, t(page.title)), icon('back')),
   );
   const back = iconButton('back', t('back'), leave, {class: 'settings-back'});
+  const pageLayer = new Layer(leave);
   let current = 0;
 
   /** @param {number} selected */
@@ -45,7 +49,7 @@ export function openSettingsDialog() {
       tab.setAttribute('aria-selected', String(index === selected));
       tab.tabIndex = index === selected ? 0 : -1;
     });
-    const {title, render} = PAGES[selected];
+    const {title, render} = pages[selected];
     const body = h('div');
     content.setAttribute('aria-label', t(title));
     // A page that loads slowly fills its own body, and so never replaces a later one.
@@ -59,10 +63,12 @@ export function openSettingsDialog() {
     frame.classList.add('in-page');
     // Does nothing in a wide window, which hides the button.
     back.focus();
+    pageLayer.toggle(back.checkVisibility());
   }
 
   function leave() {
     frame.classList.remove('in-page');
+    pageLayer.toggle(false);
     tabs[current].focus();
   }
 
@@ -84,5 +90,12 @@ export function openSettingsDialog() {
     event.preventDefault();
     leave();
   });
+  // Android's back button cancels a dialog before it moves in the history.
+  dialog.addEventListener('cancel', (event) => {
+    if (event.target !== dialog || !back.checkVisibility()) return;
+    event.preventDefault();
+    leave();
+  });
+  dialog.addEventListener('close', () => pageLayer.toggle(false));
   select(0);
 }
