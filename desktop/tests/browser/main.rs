@@ -175,6 +175,11 @@ async fn a_timeline_shows_formatting_and_threads() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_thumb_reaches_everything_on_a_phone() -> Result<()> {
+    run_with("touch.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn an_administrator_uses_the_page_of_the_relay() -> Result<()> {
     run_with("admin.mjs", &[]).await
 }

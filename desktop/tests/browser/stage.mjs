@@ -60,6 +60,14 @@ export const browser = await chromium.launch({
 /** Widths of the window in the pictures of a review, pixels. */
 const WIDTHS = (process.env.SIZES ?? '400,1200,1920').split(',').map(Number);
 
+/** Sizes of the screen in the pictures of a review with touch, pixels. */
+const PHONES = [
+  {width: 360, height: 640},
+  {width: 430, height: 932},
+];
+/** Minimum width and height of what a finger presses, pixels. */
+const MIN_TARGET = 44;
+
 /** Asks the test for something, such as `stop a.localhost`. */
 export async function ask(request) {
   console.log(`!${request}`);
@@ -129,19 +137,41 @@ async function checkAccessibility(page, name) {
   assert.deepEqual(findings, [], `${name}: ${findings.join('\n')}`);
 }
 
-/** Checks the screen of a page. With `PICTURES` it does so at each width, light and dark, and takes pictures. */
+/** Fails if a control is too small for a finger. Its label and `::after` count; links in running text are exempt. */
+async function checkTargets(page, name) {
+  const small = await page.evaluate((min) => {
+    const controls = 'a[href], button, input, select, textarea, summary, [role=button], [role=option]';
+    const isLarge = (element) => {
+      const [box, after] = [element.getBoundingClientRect(), getComputedStyle(element, '::after')];
+      const extent = (side) => Math.max(box[side], (after.position === 'absolute' && parseFloat(after[side])) || 0);
+      return extent('width') > min - 0.5 && extent('height') > min - 0.5;
+    };
+    return [...document.querySelectorAll(controls)]
+      .filter((element) => element.checkVisibility({visibilityProperty: true}))
+      .filter((element) => getComputedStyle(element).pointerEvents !== 'none' && !element.matches('.text *, p a'))
+      .filter((element) => ![element, ...(element.labels ?? [])].some(isLarge))
+      .map((element) => `${element.localName}.${element.className} ${element.ariaLabel ?? element.textContent}`);
+  }, MIN_TARGET);
+  assert.deepEqual(small, [], `${name}: too small for a finger: ${small.join('\n')}`);
+}
+
+/** Checks the screen of a page. With `PICTURES` it does so at each size, light and dark, and takes pictures. */
 export async function review(page, name) {
   await checkFit(page, name);
   await checkAccessibility(page, name);
+  const isTouch = await page.evaluate(() => matchMedia('(pointer: coarse)').matches);
+  if (isTouch) await checkTargets(page, name);
   if (!process.env.PICTURES) return;
   const size = page.viewportSize();
+  const sizes = isTouch ? PHONES : WIDTHS.map((width) => ({width, height: width > 1200 ? 1080 : 800}));
   for (const colorScheme of ['dark', 'light']) {
     await page.emulateMedia({colorScheme});
-    for (const width of WIDTHS) {
-      await page.setViewportSize({width, height: width > 1200 ? 1080 : 800});
+    for (const {width, height} of sizes) {
+      await page.setViewportSize({width, height});
       await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
       await picture(page, `${name.replaceAll(' ', '-')}-${width}-${colorScheme}`);
       await checkFit(page, name);
+      if (isTouch) await checkTargets(page, name);
     }
     await page.setViewportSize(size);
     if (colorScheme === 'dark') await checkAccessibility(page, `${name}, dark`);
