@@ -35,8 +35,9 @@ async function middleOf(locator) {
 
 /** Moves fingers along a way. `at` returns their points for a share of it. */
 async function drag(page, at) {
-  await touch(page, 'touchStart', at(0));
-  for (let move = 1; move <= MOVES; move++) await touch(page, 'touchMove', at(move / MOVES));
+  // Without a wait between them, because on a slow machine the start would become a long press.
+  const moves = Array.from({length: MOVES}, (_, move) => at((move + 1) / MOVES));
+  await Promise.all([touch(page, 'touchStart', at(0)), ...moves.map((points) => touch(page, 'touchMove', points))]);
   // Fingers that rest before they are lifted start no fling, which would swallow the next tap.
   await touch(page, 'touchEnd', [], Date.now() / 1000 + 0.2);
 }

@@ -30,7 +30,7 @@ await play(async (add) => {
     bob.enrol('Bob Berg'),
   ]);
   await bob.befriend(alice);
-  await does('bob', 'room', 'create', 'Garden');
+  await does('bob', 'room', 'create', 'Garden', alice.alias);
   const send = (...args) => does('alice', 'send', bob.alias, ...args);
   const rows = Array.from({length: 12}, (_, row) => `Row ${row + 1} is sown`);
   await run('alice', [...keyOf('alice'), 'send', bob.alias, '--lines', '-'], rows.join('\n'));
@@ -113,9 +113,13 @@ await play(async (add) => {
     await sheet.waitFor({state: 'detached'});
     assert.equal(await layers(page), 0, 'a touch has gone through to a row');
     await toChat();
+    await page.evaluate(() => {
+      window.menus = 0;
+      document.addEventListener('contextmenu', () => window.menus++);
+    });
     // Android adds an event of its own, as this key does.
     await longPress(question, {meanwhile: () => page.keyboard.press('ContextMenu')});
-    assert.equal(await sheet.count(), 1);
+    assert.equal(await page.evaluate(() => window.menus), 1);
     assert.equal(await page.evaluate(() => String(getSelection())), '');
     await review(page, 'sheet of a message');
     await tap(button('👍', sheet));
@@ -145,6 +149,10 @@ await play(async (add) => {
     await swipe(question, {right: 120});
     await quoted.getByText('Shall we meet').waitFor();
     assert.ok(await hasKeyboard());
+    await tap(button('Cancel'));
+    await longPress(question);
+    await tap(item('Reply'));
+    assert.deepEqual([await layers(page), await hasKeyboard()], [1, true]);
     await field.fill('Six is fine');
     await review(page, 'reply');
     await tap(button('Send'));
@@ -195,7 +203,11 @@ await play(async (add) => {
     await tap(page.locator('.chat-row.plain'));
     await row('Alice').waitFor({state: 'hidden'});
     assert.equal(await back(page), 0);
+    await tap(page.locator('.chat-row.plain'));
+    await longPress(row('Garden'));
+    await tap(page.getByRole('menuitem', {name: /archive/i}));
     await row('Alice').waitFor();
+    assert.equal(await layers(page), 0);
   });
 
   await step('the keyboard comes on demand, stays for sending, and covers nothing', async () => {
@@ -305,6 +317,45 @@ await play(async (add) => {
     await page.locator('.own .voice').waitFor();
     assert.ok(!(await hasKeyboard()));
     await review(page, 'voice');
+  });
+
+  await step('a group: its messages, its details and its dialogs fit a thumb', async () => {
+    const notes = join(setup.folder, 'Plan for the beds.txt');
+    writeFileSync(notes, 'Beans to the north');
+    await does('alice', 'send', 'Garden', '--file', notes);
+    await does('alice', 'poll', 'Garden', 'What do we plant?', 'Tomatoes', 'Beans');
+    await does('alice', 'send', 'Garden', `@${bob.alias} see https://a.example/seeds`);
+    await toList();
+    await tap(button('Groups'));
+    await tap(row('Garden'));
+    await tap(page.getByRole('button', {name: /Beans/}).last());
+    await longPress(bubble('seeds').getByRole('link'));
+    await tap(item('Pin for everybody'));
+    await page.locator('.pinned-bar').waitFor();
+    await review(page, 'group');
+    await field.fill('@');
+    await page.locator('.suggestions button').first().waitFor();
+    await review(page, 'suggestions');
+    await field.fill('');
+    await longPress(bubble('seeds'));
+    await tap(item('Forward'));
+    await fills(page.getByRole('dialog', {name: 'Forward'}));
+    await review(page, 'forward');
+    await back(page);
+    await tap(button('Add files or a poll'));
+    await tap(item('Poll'));
+    await page.getByLabel('Question').waitFor();
+    await review(page, 'poll');
+    await back(page);
+    await tap(button('Details'));
+    await page.locator('.member').last().scrollIntoViewIfNeeded();
+    await review(page, 'details of a group');
+    await back(page);
+    await longPress(bubble('seeds'));
+    await tap(page.getByRole('menuitem', {name: /Write to .Alice/}));
+    await question.waitFor();
+    assert.equal(await back(page), 0);
+    await tap(button('All'));
   });
 
   await step('several accounts cost no width', async () => {

@@ -158,6 +158,8 @@ export class Composer {
       'abort',
       this.#draft.changed.subscribe(() => this.#render()),
     );
+    // A phone may end a page in the background without a word.
+    document.addEventListener('visibilitychange', () => document.hidden && this.#storeDraft.flush(), {signal});
     document.addEventListener('paste', (event) => this.#onPaste(event), {signal});
     this.#fileInput.addEventListener('change', () => {
       this.#attach([...(this.#fileInput.files ?? [])]);

@@ -16,6 +16,7 @@ const MAX_ANSWERS = 20;
  * @param {() => Element | null} findNext
  */
 function enterLeads(input, findNext) {
+  input.enterKeyHint = 'next';
   input.addEventListener('keydown', (event) => {
     const next = findNext();
     if (event.key !== 'Enter' || event.isComposing || !input.value.trim() || !(next instanceof HTMLElement)) return;

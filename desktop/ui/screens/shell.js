@@ -174,10 +174,11 @@ export class Shell {
     this.closeDetails();
     fill(this.#main, screen);
     this.#root.classList.toggle('in-chat', key !== '');
-    this.#chatLayer.toggle(key !== '');
     chats.openKey = key;
     reportView({chat: this.#conversation && key});
     this.#list.select(key);
+    // After the list, whose archive may open below the chat.
+    this.#chatLayer.toggle(key !== '');
     this.#soundBar.setOpenChat(key);
   }
 

@@ -37,8 +37,11 @@ export function showPopup(popup, anchor, first) {
  */
 export function closePopup(element) {
   const frame = element.closest('[popover], .sheet');
-  if (frame instanceof HTMLDialogElement) frame.close();
-  else if (frame instanceof HTMLElement) frame.hidePopover();
+  if (frame instanceof HTMLDialogElement) {
+    frame.close();
+    // At once, because a toast goes into the last dialog.
+    frame.remove();
+  } else if (frame instanceof HTMLElement) frame.hidePopover();
 }
 
 /**
@@ -58,6 +61,8 @@ function showSheet(popup) {
   });
   sheet.addEventListener('click', (event) => closestTo(event, '.menu') || close());
   onSwipe(sheet, (direction) => direction === 'down' && {element: sheet, run: close});
+  // The field would get the focus back, and raise a keyboard that the user may have put away.
+  if (focused()?.matches('input, textarea')) focused()?.blur();
   document.body.append(sheet);
   sheet.showModal();
   // What need not scroll can be pulled down anywhere.
