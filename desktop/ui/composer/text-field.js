@@ -94,7 +94,9 @@ export class TextField {
   /** Adapts the height to the content, in browsers that do not. */
   #fit() {
     if (CSS.supports('field-sizing', 'content')) return;
-    this.input.style.height = 'auto';
-    this.input.style.height = `${this.input.scrollHeight}px`;
+    const {style, offsetHeight} = this.input;
+    // The margin keeps its room while it is measured. The messages above it would lose their scroll position.
+    Object.assign(style, {height: 'auto', marginTop: `${offsetHeight}px`});
+    Object.assign(style, {height: `${this.input.scrollHeight}px`, marginTop: ''});
   }
 }
