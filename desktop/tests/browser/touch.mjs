@@ -231,6 +231,9 @@ await play(async (add) => {
     await page.setViewportSize({...PHONE.viewport, height});
     await page.waitForFunction(endsAbove, height);
     await page.setViewportSize(PHONE.viewport);
+    // The size must last for a frame, as that of a real keyboard does.
+    await page.waitForFunction(endsAbove, PHONE.viewport.height);
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
     // iOS changes only the visual viewport.
     await page.evaluate((value) => {
       Object.defineProperty(visualViewport, 'height', {value, configurable: true});
