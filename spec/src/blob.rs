@@ -6,9 +6,12 @@
 //! their names. A blob has the name of this list, or of its only chunk.
 
 use crate::cbor::Malformed;
-use crate::content::padded_len;
+use crate::content::padded_size;
 use crate::ids::BlobName;
 use crate::limits::{BLOB_CHUNK, MAX_BLOB_CHUNKS, MIN_BLOB};
+
+/// Maximum length of the padded content, bytes. It does not fit into the `usize` of a browser.
+const MAX_CONTENT: u64 = BLOB_CHUNK as u64 * MAX_BLOB_CHUNKS as u64;
 use crate::name::Domain;
 
 /// Length of a segment's content, bytes.
@@ -29,14 +32,16 @@ impl BlobShape {
     /// Returns the shape of a blob for a file of `size` bytes; `None` if the file is too large.
     #[must_use]
     pub fn of_file(size: u64) -> Option<Self> {
-        let size = usize::try_from(size).ok().filter(|size| *size <= BLOB_CHUNK * MAX_BLOB_CHUNKS)?;
-        Self::of_content(padded_len(size).max(MIN_BLOB) as u64)
+        if size > MAX_CONTENT {
+            return None;
+        }
+        Self::of_content(padded_size(size).max(MIN_BLOB as u64))
     }
 
     /// Returns the shape of a blob whose padded content has this length; `None` if no blob has it.
     #[must_use]
     pub fn of_content(content: u64) -> Option<Self> {
-        let range = MIN_BLOB as u64..=(BLOB_CHUNK * MAX_BLOB_CHUNKS) as u64;
+        let range = MIN_BLOB as u64..=MAX_CONTENT;
         range.contains(&content).then_some(Self { content })
     }
 

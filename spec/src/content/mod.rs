@@ -283,12 +283,17 @@ const MAX_BUCKET: usize = 4096;
 /// Communication with PURBs", 2019).
 #[must_use]
 pub fn padded_len(len: usize) -> usize {
-    if len <= MAX_BUCKET {
-        return len.next_power_of_two().max(MIN_PADDED);
+    usize::try_from(padded_size(len as u64)).unwrap_or(usize::MAX)
+}
+
+/// As [`padded_len`], for content that need not fit into memory.
+pub(crate) fn padded_size(len: u64) -> u64 {
+    if len <= MAX_BUCKET as u64 {
+        return len.next_power_of_two().max(MIN_PADDED as u64);
     }
-    let exponent = usize::BITS - 1 - len.leading_zeros();
+    let exponent = u64::BITS - 1 - len.leading_zeros();
     let significant = u32::BITS - exponent.leading_zeros();
-    let mask = (1usize << (exponent - significant)) - 1;
+    let mask = (1u64 << (exponent - significant)) - 1;
     (len + mask) & !mask
 }
 
