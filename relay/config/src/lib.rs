@@ -34,6 +34,7 @@ mod sources;
 pub mod storage;
 mod template;
 mod tls;
+mod web;
 
 pub use self::acme::{AcmeConfig, AcmeSettings, ExternalAccount};
 pub use self::admin::AdminConfig;
@@ -57,3 +58,4 @@ pub use self::sign_in::{GOOGLE, RequiredClaim, SignInConfig, SignInSettings};
 pub use self::sources::{Loaded, Origin, in_utf8, load};
 pub use self::template::{InitError, init};
 pub use self::tls::{PemPair, Tls, TlsFault, TlsFiles, Validity};
+pub use self::web::{WebConfig, WebDevices, WebSettings};

@@ -15,6 +15,7 @@ use super::mailbags::MailbagsConfig;
 use super::media::MediaConfig;
 use super::peer_limits::PeerLimitsConfig;
 use super::sign_in::SignInConfig;
+use super::web::WebConfig;
 
 /// A day, milliseconds.
 pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -49,6 +50,8 @@ pub struct Config {
     pub http: HttpConfig,
     /// Certificates from a certificate authority.
     pub acme: AcmeConfig,
+    /// Devices that are web apps.
+    pub web: WebConfig,
     /// Administration over the network.
     pub admin: AdminConfig,
     /// The store in PostgreSQL.
@@ -166,6 +169,7 @@ impl Default for Config {
             sign_in: SignInConfig::default(),
             http: HttpConfig::default(),
             acme: AcmeConfig::default(),
+            web: WebConfig::default(),
             admin: AdminConfig::default(),
             store: StoreConfig::default(),
             cluster: ClusterConfig::default(),

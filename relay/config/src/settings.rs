@@ -23,6 +23,7 @@ use super::proxies::TrustedProxies;
 use super::raw::{Config, DAY_MS, MIB};
 use super::sign_in::SignInSettings;
 use super::tls::TlsFiles;
+use super::web::WebSettings;
 use crate::storage::StorageConfig;
 
 /// Maximum retention, days: ten years.
@@ -112,6 +113,8 @@ pub struct Settings {
     pub http: HttpSettings,
     /// Certificates from a certificate authority.
     pub acme: Option<AcmeSettings>,
+    /// Devices that are web apps.
+    pub web: WebSettings,
     /// Where the port for administration listens, if there is one.
     pub admin_listen: Option<SocketAddr>,
     /// The database, if the store is in PostgreSQL.
@@ -199,6 +202,8 @@ impl Config {
         if let Some(url) = &public_url {
             check_url(&mut form, url);
         }
+        let own_url = public_url.clone().unwrap_or_else(|| format!("https://{}", self.domain));
+        let web = self.web.settings(&own_url, &mut form);
         let rates = self.rates(&mut form);
         let outbox = self.outbox(&mut form);
         let circuits = self.circuits.settings(&self.domain, &mut form.0);
@@ -221,6 +226,7 @@ impl Config {
             public_url,
             http,
             acme,
+            web,
             admin_listen,
             postgres,
             cluster,

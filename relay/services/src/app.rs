@@ -57,6 +57,8 @@ pub struct App {
     pub reception: RequestIntake,
     /// Access to the metrics.
     pub operation: MetricsAccess,
+    /// The origin of the web app to which invitations lead.
+    pub web_app: Option<Arc<str>>,
     /// The relay's clock.
     pub clock: Clock,
 }

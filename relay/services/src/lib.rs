@@ -3,6 +3,7 @@
 //! - Clients: [`http`] is the API, on the state in [`app`]. [`accounts`] handles accounts and devices,
 //!   [`registration`] the codes and sign-ins of new people, and [`sessions`] the WebSocket connections that carry
 //!   the messages. [`budget`] divides memory and time among clients, which are told apart by [`client_address`].
+//!   [`web_apps`] lets pages in.
 //! - Other relays: [`network`] sends requests to them, and [`federation`] receives and answers theirs. The protocol
 //!   itself is the crate `posthouse-federation`.
 //! - Both use [`hub`], which orders and applies changes of rooms, and [`blobs`] for files.
@@ -30,3 +31,4 @@ pub mod printable;
 pub mod registration;
 pub mod sessions;
 pub mod wake;
+pub mod web_apps;

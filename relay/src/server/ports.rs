@@ -15,6 +15,7 @@ use posthouse_relay_operator::ready::Ready;
 use posthouse_relay_services::acme;
 use posthouse_relay_services::acme::challenges::Challenges;
 use posthouse_relay_services::acme::{certificate, renewal};
+use posthouse_relay_services::web_apps::open_to_pages;
 use tokio_util::sync::CancellationToken;
 
 use super::certificates::Certificates;
@@ -107,8 +108,8 @@ impl Ports {
         if let Some(admin) = self.admin {
             process.tasks.spawn(admin.serve(process, routers.admin)?.boxed());
         }
-        let (serving, ended) =
-            (self.clients.serve(process, routers.clients)?, process.failed.clone().drop_guard());
+        let clients = open_to_pages(routers.clients, &process.settings, Arc::clone(&process.clock));
+        let (serving, ended) = (self.clients.serve(process, clients)?, process.failed.clone().drop_guard());
         process.tasks.spawn(
             async move {
                 serving.await;

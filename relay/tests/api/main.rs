@@ -22,6 +22,7 @@ mod sign_in;
 mod socket;
 mod test_relay;
 mod wake;
+mod web_apps;
 
 use posthouse_tests::postgres::run_again;
 

@@ -22,6 +22,10 @@ use crate::{choice, record};
 
 /// The version of this protocol.
 pub const SOCKET_VERSION: u16 = 1;
+/// The WebSocket subprotocol that a web page offers, and the relay chooses.
+pub const SUBPROTOCOL: &str = "posthouse";
+/// Beginning of the second subprotocol that a page offers. The session token follows, because a page cannot set a header.
+pub const TOKEN_SUBPROTOCOL: &str = "bearer.";
 
 record! {
     /// First frame of the client.

@@ -39,6 +39,8 @@ pub(super) struct Resume {
     submits: VecDeque<(Number, Message)>,
     /// Slots that the owner has not confirmed.
     slots: VecDeque<SlotPut>,
+    /// Whether the client pings with empty messages. The next owner must know, even if the client is frozen by then.
+    pings_itself: bool,
     /// Whether the client has got `Ready`.
     is_greeted: bool,
     /// The last number and the last position that the client was told.
@@ -75,10 +77,11 @@ impl Resume {
             return false;
         }
         let hello = self.hello.iter().map(|hello| encode(&Up::Hello(hello.clone())));
+        let ping = self.pings_itself.then(|| Message::binary(Vec::new()));
         let submits = self.submits.iter().map(|(_, message)| message.clone());
         let slots = self.slots.iter().map(|slot| encode(&Up::Slot(slot.clone())));
         self.tunnel = Some(TunnelState {
-            outgoing: hello.chain(submits).chain(slots).collect(),
+            outgoing: hello.chain(ping).chain(submits).chain(slots).collect(),
             ..TunnelState::default()
         });
         true
@@ -91,6 +94,7 @@ impl Resume {
     /// Takes a message of the client, with its decoded content.
     pub(super) fn handle_client(&mut self, incoming: Incoming, message: Message) -> Result<(), Disconnect> {
         match (incoming, &mut self.hello) {
+            (Incoming::Ping, _) => self.pings_itself = true,
             (Incoming::KeepAlive, _) | (Incoming::Frame(Up::Ephemeral(_)), Some(_)) => {}
             (Incoming::Frame(Up::Hello(hello)), None) => {
                 self.pushed = hello.acked;

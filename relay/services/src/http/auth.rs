@@ -1,5 +1,5 @@
-//! Authentication by the bearer token in the `Authorization` header. No other place for the token
-//! is accepted.
+//! Authentication by the bearer token in the `Authorization` header. That of a page's WebSocket was
+//! put there by [`web_apps`](crate::web_apps). A token in a URL is never accepted.
 
 use std::ops::Deref;
 

@@ -9,13 +9,15 @@ use tokio::sync::Notify;
 /// Maximum number of answers that wait for a slow client.
 const MAX_WAITING: usize = 32;
 
-/// The answer to a submit.
+/// The answer to a submit, or to an empty message.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Answer {
     /// All submits up to this number are durable or were refused.
     Accepted(Number),
     /// This submit was refused.
     Refused(Refused),
+    /// An empty message.
+    Pong,
 }
 
 /// The queue.
@@ -35,6 +37,15 @@ impl Answers {
             }
             // Only the read loop appends answers, so the space is still free.
             self.waiting.lock().push(answer);
+            self.put.notify_one();
+        }
+    }
+
+    /// Answers an empty message, unless another answer waits, which is as good a sign of life.
+    pub(super) fn pong(&self) {
+        let mut waiting = self.waiting.lock();
+        if waiting.is_empty() {
+            waiting.push(Answer::Pong);
             self.put.notify_one();
         }
     }

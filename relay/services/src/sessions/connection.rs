@@ -161,6 +161,7 @@ async fn handshake(
         pushed: AtomicU64::new(acked.0),
         acked: AtomicU64::new(acked.0),
         was_heard: AtomicBool::new(true),
+        pings_itself: AtomicBool::new(false),
         slots_seen,
         has_unseen_slots: hello.slots < slots,
         ends: Instant::now() + Duration::from_millis(left),
@@ -175,7 +176,7 @@ async fn receive_hello(stream: &mut Stream, context: &SessionContext) -> Result<
     let first = async {
         loop {
             match decode(stream.next().await)? {
-                Incoming::KeepAlive => {}
+                Incoming::KeepAlive | Incoming::Ping => {}
                 Incoming::Frame(Up::Hello(hello)) => return Ok(hello),
                 Incoming::Frame(_) => return Err(Disconnect::out_of_turn("the first frame must be Hello")),
             }

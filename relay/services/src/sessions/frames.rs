@@ -112,6 +112,8 @@ pub(crate) enum Incoming {
     Frame(Up),
     /// A ping or pong.
     KeepAlive,
+    /// An empty message: the ping of a web page, which cannot send the other kind.
+    Ping,
 }
 
 /// Decodes a received message.
@@ -123,6 +125,7 @@ pub(crate) fn decode(message: Option<Result<Message, axum::Error>>) -> Result<In
         Some(Ok(Message::Text(_))) => {
             Err(Disconnect::malformed(close_code::UNSUPPORTED, "wrong-type", "frames are binary messages"))
         }
+        Some(Ok(Message::Binary(bytes))) if bytes.is_empty() => Ok(Incoming::Ping),
         Some(Ok(Message::Binary(bytes))) if bytes.len() > MAX_UP_FRAME => {
             Err(too_long(format_args!("a frame of {} bytes, the limit is {MAX_UP_FRAME}", bytes.len())))
         }

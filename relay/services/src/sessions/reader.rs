@@ -106,6 +106,10 @@ impl FrameBatch<'_> {
     fn take_one(&mut self, incoming: Incoming) -> Result<(), Disconnect> {
         match incoming {
             Incoming::KeepAlive => {}
+            Incoming::Ping => {
+                self.shared.pings_itself.store(true, Ordering::Relaxed);
+                self.shared.answers.pong();
+            }
             Incoming::Frame(Up::Submit(submit)) => self.run.push(submit),
             Incoming::Frame(Up::Slot(put)) => self.slot_input.put_slot(put),
             Incoming::Frame(Up::Ephemeral(put)) => self.slot_input.put_ephemeral(put),

@@ -46,6 +46,8 @@ pub(super) struct SharedState {
     pub(super) acked: AtomicU64,
     /// Whether the client has sent anything since the last ping interval.
     pub(super) was_heard: AtomicBool,
+    /// Whether the client has sent an empty message. Then it gets no pings, which its browser would answer even while it is frozen.
+    pub(super) pings_itself: AtomicBool,
     /// The last change of a slot that the device has seen.
     pub(super) slots_seen: SlotChange,
     /// Whether there were later changes at the handshake.

@@ -40,10 +40,10 @@ pub(super) async fn run(shared: &SharedState, sink: &mut Sink) -> Disconnect {
         let step = tokio::select! {
             biased;
             answers = shared.answers.take() => {
-                let messages = answers.into_iter().map(|answer| encode(&frame(answer))).collect();
+                let messages = answers.into_iter().map(message).collect();
                 send(sink, messages).await
             }
-            _ = ping.tick() => match shared.was_heard.swap(false, Ordering::Relaxed) {
+            _ = ping.tick() => match shared.was_heard.swap(false, Ordering::Relaxed) || shared.pings_itself.load(Ordering::Relaxed) {
                 true => Ok(()),
                 false => send(sink, vec![Message::Ping(Bytes::new())]).await,
             },
@@ -72,10 +72,11 @@ pub(super) async fn run(shared: &SharedState, sink: &mut Sink) -> Disconnect {
     }
 }
 
-fn frame(answer: Answer) -> Down {
+fn message(answer: Answer) -> Message {
     match answer {
-        Answer::Accepted(through) => Down::Accepted(Accepted { through }),
-        Answer::Refused(refused) => Down::Refused(refused),
+        Answer::Accepted(through) => encode(&Down::Accepted(Accepted { through })),
+        Answer::Refused(refused) => encode(&Down::Refused(refused)),
+        Answer::Pong => Message::Binary(Bytes::new()),
     }
 }
 

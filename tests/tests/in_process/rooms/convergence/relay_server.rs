@@ -125,6 +125,7 @@ async fn serve(listener: TcpListener, relay: &TestRelay, directory: &Directory) 
         registrar: Registrar::default(),
         blobs,
         accounts,
+        web_app: None,
         reception: RequestIntake::behind(settings.http.trusted_proxies),
         rooms: relay.rooms.clone(),
         sockets: Arc::new(SessionContext {
