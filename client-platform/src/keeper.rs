@@ -8,11 +8,10 @@ use posthouse_client::{Profile, Unlock};
 use posthouse_service::command::history::HistoryCommand;
 use posthouse_service::command::{Request, TimedRequest};
 use posthouse_service::failure::{Failure, ROLLED_BACK};
-use posthouse_service::output::channel::{OutputItem, OutputSender};
+use posthouse_service::output::channel::OutputSender;
 use posthouse_service::platform::VaultChannels;
-use posthouse_service::vault::{CommandRunner, LiveVault, RunningCommand};
+use posthouse_service::vault::{CommandRunner, RunningCommand};
 use tokio::io::BufReader;
-use tokio::sync::mpsc::Receiver;
 use tokio::time::sleep;
 
 use crate::access::{LISTENER_GONE, RETRY_INTERVAL, VaultAccess, forward, listener_gone};
@@ -83,7 +82,7 @@ impl ConnectionKeeper {
                 VaultAccess::Local(client) => {
                     let end = self.channels.end.child_token();
                     let done = match daemon::start(client.clone(), &self.profile, end) {
-                        Ok((vault, events)) => self.own(vault, events).await,
+                        Ok((vault, events)) => self.channels.offer(vault, events).await,
                         Err(failure) => Err(failure),
                     };
                     client.close().await?;
@@ -106,16 +105,6 @@ impl ConnectionKeeper {
                 }
             }
         }
-    }
-
-    async fn own(&self, vault: LiveVault, mut events: Receiver<OutputItem>) -> Result<(), Failure> {
-        self.channels.publish.send_replace(Some(vault.connection()));
-        let mut passed_on = Ok(());
-        while let (Ok(()), Some(event)) = (&passed_on, events.recv().await) {
-            passed_on = self.channels.events.item(event).await;
-        }
-        let ended = vault.end().await;
-        passed_on.and(ended)
     }
 
     async fn follow(&self, mut stream: BufReader<LocalStream>) -> Result<(), Failure> {

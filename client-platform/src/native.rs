@@ -4,7 +4,7 @@ use futures::future::BoxFuture;
 use posthouse_client::{Profile, Unlock};
 use posthouse_service::command::DEFAULT_TIMEOUT;
 use posthouse_service::failure::{Exit, Failure};
-use posthouse_service::platform::{PASSPHRASE_NEEDED, Platform, VaultChannels};
+use posthouse_service::platform::{Platform, VaultChannels, no_passphrase};
 use zeroize::Zeroizing;
 
 use crate::hostname::hostname;
@@ -47,8 +47,4 @@ impl Platform for Native {
             })
         })
     }
-}
-
-async fn no_passphrase(_: &Profile) -> Result<Unlock, Failure> {
-    Err(Failure::new(Exit::Vault, PASSPHRASE_NEEDED, "the vault needs its passphrase"))
 }

@@ -12,6 +12,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use posthouse_client::{Client, ClientError, NewPerson, OldDevices, Profile, Report, Unlock};
+use posthouse_runtime::task::spawn;
 use posthouse_spec::Alias;
 use serde::Serialize;
 use tokio::sync::{Mutex, MutexGuard, watch};
@@ -434,7 +435,7 @@ impl Account {
         self.0.vault.send_replace(Some(vault.clone()));
         let account = self.clone();
         // Ends with the vault.
-        tokio::spawn(async move {
+        spawn(async move {
             if let Some(failure) = vault.ended().await {
                 *account.0.closed_reason.lock() = Some(failure.into());
             }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 use posthouse_client::{Profile, Unlock};
+use posthouse_runtime::task::spawn;
 use serde_json::value::{RawValue, to_raw_value};
 use tokio::sync::{broadcast, watch};
 use tokio_util::sync::CancellationToken;
@@ -87,7 +88,7 @@ impl OpenVault {
         };
         let (finish, ended) = watch::channel(None);
         // `ended` waits for this task.
-        tokio::spawn(async move {
+        spawn(async move {
             let (kept, ()) = tokio::join!(keeper, report);
             finish.send_replace(Some(kept));
         });

@@ -2,12 +2,13 @@
 
 use futures::future::BoxFuture;
 use posthouse_client::{Profile, Unlock};
+use tokio::sync::mpsc::Receiver;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
-use crate::failure::Failure;
-use crate::output::channel::OutputSender;
-use crate::vault::VaultConnection;
+use crate::failure::{Exit, Failure};
+use crate::output::channel::{OutputItem, OutputSender};
+use crate::vault::{LiveVault, VaultConnection};
 
 /// Error code: the vault needs a passphrase, and none was given.
 pub const PASSPHRASE_NEEDED: &str = "passphrase-needed";
@@ -38,4 +39,28 @@ pub struct VaultChannels {
     pub events: OutputSender,
     /// Closes the vault. It is also cancelled when the vault has closed for another reason.
     pub end: CancellationToken,
+}
+
+impl VaultChannels {
+    /// Publishes a vault that this process has opened, and passes its events on until it ends.
+    ///
+    /// # Errors
+    /// Its sync fails, or the receiver of the events was dropped.
+    pub async fn offer(&self, vault: LiveVault, mut events: Receiver<OutputItem>) -> Result<(), Failure> {
+        self.publish.send_replace(Some(vault.connection()));
+        let mut passed_on = Ok(());
+        while let (Ok(()), Some(event)) = (&passed_on, events.recv().await) {
+            passed_on = self.events.item(event).await;
+        }
+        let ended = vault.end().await;
+        passed_on.and(ended)
+    }
+}
+
+/// Stands in for the question for a passphrase where nobody can be asked.
+///
+/// # Errors
+/// Always, with [`PASSPHRASE_NEEDED`].
+pub async fn no_passphrase(_: &Profile) -> Result<Unlock, Failure> {
+    Err(Failure::new(Exit::Vault, PASSPHRASE_NEEDED, "the vault needs its passphrase"))
 }

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use posthouse_client::{Client, ClientError};
+use posthouse_runtime::task::{AbortOnDropHandle, JoinHandle};
 use tokio::sync::mpsc::Receiver;
-use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
-use tokio_util::task::{AbortOnDropHandle, TaskTracker};
+use tokio_util::task::TaskTracker;
 
 use crate::command::TimedRequest;
 use crate::failure::{Exit, Failure};
@@ -14,6 +14,14 @@ use crate::output::channel::{OutputItem, OutputSender};
 use crate::output::line::Line;
 use crate::session::events;
 use crate::session::vault_session::{LiveSync, VaultSession};
+
+/// Starts a task for which a tracker waits.
+pub(crate) fn spawn_in<T: Send + 'static>(
+    tasks: &TaskTracker,
+    task: impl Future<Output = T> + Send + 'static,
+) -> JoinHandle<T> {
+    posthouse_runtime::task::spawn(tasks.track_future(task))
+}
 
 /// A command that is running. Dropping the handle aborts it.
 pub type RunningCommand = AbortOnDropHandle<Result<(), Failure>>;
@@ -43,7 +51,7 @@ impl LocalVault {
 impl CommandRunner for LocalVault {
     fn start(&self, request: TimedRequest, output: OutputSender) -> RunningCommand {
         let session = Arc::clone(&self.session);
-        AbortOnDropHandle::new(self.commands.spawn(async move { request.run(&session, &output).await }))
+        AbortOnDropHandle::new(spawn_in(&self.commands, async move { request.run(&session, &output).await }))
     }
 }
 
@@ -62,7 +70,7 @@ impl LiveVault {
         let session = Arc::new(VaultSession::with_live_sync(client.clone(), live.clone()));
         let tasks = TaskTracker::new();
         let (sender, events) = OutputSender::channel();
-        tasks.spawn({
+        spawn_in(&tasks, {
             let (client, stop) = (client.clone(), stop.clone());
             let report = async move {
                 let chats = client.chat_changes().await?;
@@ -72,7 +80,7 @@ impl LiveVault {
             // Fails only if the output is closed, or if the vault fails, which the sync reports.
             async move { drop(stop.run_until_cancelled(report).await) }
         });
-        let sync = tasks.spawn({
+        let sync = spawn_in(&tasks, {
             let stop = stop.clone();
             async move {
                 let ended = live.run(&client, stop.clone()).await;

@@ -2,7 +2,7 @@
 
 use std::any::Any;
 
-use tokio::task::{JoinError, JoinHandle};
+use posthouse_runtime::task::{JoinError, JoinHandle, spawn_blocking};
 
 type Output = Box<dyn Any + Send>;
 
@@ -16,5 +16,5 @@ pub(crate) async fn run<T: Send + 'static>(
 
 /// Not generic, because tokio's code for a task would be compiled again for each closure.
 fn spawn(work: Box<dyn FnOnce() -> Output + Send>) -> JoinHandle<Output> {
-    tokio::task::spawn_blocking(work)
+    spawn_blocking(work)
 }

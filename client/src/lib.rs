@@ -65,7 +65,7 @@ pub use client::{
     AbuseReport, ChatChanges, Client, ConversationFlag, CreatedRoom, FileStream, FileToSend, NewDevice,
     NewPerson, Picture, Recovered, Recovery, Registered, StoredFiles,
 };
-pub use client::{BadPoll, NewMessage, QueuedMessage};
+pub use client::{BadPoll, NewMessage, QueuedMessage, web_device_name};
 pub use enrol::recovery::OldDevices;
 pub use error::device::DeviceFault;
 pub use error::file::FileFault;

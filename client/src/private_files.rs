@@ -1,9 +1,10 @@
 //! Files and folders that only their owner can use, as those of the vault. For programs that keep further data in a profile.
 //! All functions block.
 
-use std::fs::File;
 use std::io::{self, Write as _};
 use std::path::Path;
+
+use posthouse_runtime::fs::File;
 
 use crate::system;
 use crate::vault::db::file::AtomicFile;

@@ -10,9 +10,9 @@ use std::time::{Duration, Instant};
 
 use axum::http::header::{AUTHORIZATION, HOST, ORIGIN};
 use axum::http::{HeaderMap, Method};
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use parking_lot::Mutex;
+
+use posthouse_window::random_token;
 
 use crate::system::HOST_NAME;
 
@@ -58,11 +58,6 @@ pub(crate) struct Access {
     secret: String,
     tickets: Mutex<HashMap<String, Ticket>>,
     sessions: Mutex<Vec<Session>>,
-}
-
-/// Returns 32 random bytes as text.
-pub(crate) fn random_token() -> String {
-    URL_SAFE_NO_PAD.encode(rand::random::<[u8; 32]>())
 }
 
 impl Access {

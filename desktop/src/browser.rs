@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use posthouse_client::Profile;
 use posthouse_platform::programs::find_program;
+use posthouse_window::folder::{folder, name_of};
 
-use crate::instance::{folder, name_of};
 use crate::system::{browsers, sandbox, sandbox_of_default};
 
 /// Environment variable with the browser to use.

@@ -2,14 +2,14 @@
 
 use std::fs::File;
 use std::net::{Ipv4Addr, SocketAddr};
-use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
 use posthouse_client::{Profile, private_files};
+use posthouse_window::folder::{create_private, folder, write_private};
+use posthouse_window::random_token;
 use serde::{Deserialize, Serialize};
 
-use crate::access::random_token;
 use crate::connections::{OwnConnections, is_in_use};
 use crate::system::HOST_NAME;
 
@@ -64,16 +64,6 @@ pub(crate) enum Found {
     Started(Instance),
 }
 
-/// Returns the folder of this program in a profile.
-pub(crate) fn folder(profile: &Profile) -> PathBuf {
-    profile.dir().join("desktop")
-}
-
-/// Returns the name of a profile.
-pub(crate) fn name_of(profile: &Profile) -> String {
-    profile.dir().file_name().unwrap_or_default().to_string_lossy().into_owned()
-}
-
 /// Leads starts with another profile of the window to this program, until the result is dropped. Returns `None` if a program
 /// has that profile already.
 pub(crate) fn claim(profile: &Profile, address: &InstanceAddress) -> Option<File> {
@@ -90,16 +80,6 @@ fn try_lock(profile: &Profile) -> Result<Option<File>> {
     let lock = private_files::open(&path);
     let lock = lock.with_context(|| format!("cannot open {}", path.display()))?;
     Ok(lock.try_lock().ok().map(|()| lock))
-}
-
-/// Creates a folder, and those above it, that only their owner can enter.
-pub(crate) fn create_private(folder: &Path) -> Result<()> {
-    private_files::create_folder(folder).with_context(|| format!("cannot create {}", folder.display()))
-}
-
-/// Writes a file that only its owner can read.
-pub(crate) fn write_private(path: &Path, text: &str) -> Result<()> {
-    private_files::write(path, text.as_bytes()).with_context(|| format!("cannot write {}", path.display()))
 }
 
 /// Ends the program that runs with a profile, if one does, and waits for that.

@@ -3,9 +3,9 @@
 
 use anyhow::{Context as _, Result};
 use posthouse_client::Profile;
+use posthouse_window::Settings;
+use posthouse_window::folder::name_of;
 
-use crate::instance::name_of;
-use crate::settings::Settings;
 use crate::system::{self, Launch};
 use crate::window;
 

@@ -5,11 +5,12 @@ use std::io::{Seek as _, SeekFrom, Write as _};
 use std::sync::Arc;
 
 use posthouse_client::{Profile, private_files};
+use posthouse_window::folder;
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::fmt::writer::BoxMakeWriter;
 
-use crate::{instance, system};
+use crate::system;
 
 /// Environment variable that selects what is logged.
 const VARIABLE: &str = "POSTHOUSE_LOG";
@@ -27,7 +28,7 @@ pub(crate) fn start(profile: Option<&Profile>) {
 }
 
 fn open(profile: &Profile) -> std::io::Result<File> {
-    let folder = instance::folder(profile);
+    let folder = folder::folder(profile);
     private_files::create_folder(&folder)?;
     let mut file = private_files::open(&folder.join("desktop.log"))?;
     if file.metadata()?.len() > MAX_FILE {

@@ -1,53 +1,33 @@
 //! The `posthouse-desktop` program: Posthouse in a window.
 //!
 //! The program serves a page on loopback ([`server`]) and opens it as a window of the browser that is installed
-//! ([`window`]). The page speaks the JSON-RPC of [`posthouse_service`] over one WebSocket ([`socket`]); [`requests`] adds what
-//! only a desktop has, such as settings and uploads. [`access`] keeps everybody else out: other pages, other users of the machine.
-//! The program keeps running without a window, and shows new messages as [`notifications`].
+//! ([`window`]). The page speaks with [`posthouse_window`] over one WebSocket ([`socket`]), for which this [`program`] is the
+//! host. [`access`] keeps everybody else out: other pages, other users of the machine. The program keeps running without a window,
+//! and shows new messages as notifications.
 //!
-//! One [`program`] keeps several [`accounts`] connected. Each page belongs to one of them, its [`app`], and reloads to show another.
 //! All that differs between operating systems is in [`system`].
 
 // Otherwise Windows opens a console behind the window.
 #![cfg_attr(not(test), windows_subsystem = "windows")]
 
 mod access;
-mod account_list;
-mod account_requests;
-mod accounts;
-mod app;
-mod backup;
 mod browser;
-mod bundle;
 mod connections;
-mod draft_index;
-mod drafts;
-mod emoji;
-mod emoji_choices;
-mod files;
 mod instance;
 mod launcher;
 mod log;
-mod notifications;
 mod program;
-#[cfg(test)]
-mod reference;
-mod requests;
 mod server;
-mod settings;
 mod socket;
-mod spool;
-mod summary;
 mod system;
 mod tray;
-mod uploads;
 mod window;
 
 use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use accounts::Accounts;
+use access::Target;
 use anyhow::{Context as _, Result};
 use clap::{CommandFactory as _, Parser};
 use clap_complete::Shell;
@@ -55,7 +35,8 @@ use clap_mangen::Man;
 use instance::{Found, Instance};
 use posthouse_client::{Profile, Unlock};
 use posthouse_platform::system::Signals;
-use program::Program;
+use posthouse_window::{Accounts, Window};
+use program::{Program, Running};
 use system::Tray;
 
 /// Posthouse in a window. If it is running already, another window is opened.
@@ -177,14 +158,16 @@ async fn run(options: Options, tray: Tray, has_console: bool) -> Result<()> {
         }
         Found::Started(instance) => instance,
     };
-    let program = Program::new(profile, options.relay, instance.address.clone());
-    let accounts = Accounts::start(program.clone(), options.key_file.map(Unlock::KeyFile));
-    let serving = tokio::spawn(server::serve(instance.listener, accounts.clone()));
+    let program =
+        Program::new(profile.clone(), options.key_file.map(Unlock::KeyFile), instance.address.clone());
+    let accounts = Accounts::start(Window::new(program.clone(), profile, options.relay), None);
+    let running = Running { program: program.clone(), accounts: accounts.clone() };
+    let serving = tokio::spawn(server::serve(instance.listener, running.clone()));
     let first = accounts.find_or_first(&wanted.profile);
     accounts.try_unlock(&first).await;
-    tokio::spawn(tray::keep(tray, accounts.clone()));
+    tokio::spawn(tray::keep(tray, running));
     let keeping = tokio::spawn(accounts.clone().keep(first.name.clone()));
-    let target = first.target(wanted.link.as_deref());
+    let target = Target { profile: first.name.clone(), show: wanted.link };
     if wanted.window {
         // The file in the message works, so the program goes on.
         if let Err(error) = program.show_window(target).await {
@@ -197,7 +180,7 @@ async fn run(options: Options, tray: Tray, has_console: bool) -> Result<()> {
     let mut signals = Signals::new()?;
     tokio::select! {
         _ = signals.next() => {}
-        () = program.quit.cancelled() => {}
+        () = accounts.window.quit.cancelled() => {}
         ended = serving => ended.context("the server stopped unexpectedly")??,
     }
     keeping.abort();

@@ -1,63 +1,45 @@
-//! What all accounts of the running program share: the server's secrets, the settings and the windows.
+//! The running program: the server's secrets, its windows, and what it does for them.
 
+use std::any::Any;
 use std::io::Write as _;
+use std::path::PathBuf;
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 
 use anyhow::Result;
-use posthouse_client::Profile;
-use serde::Serialize;
-use tokio::sync::{Notify, broadcast, watch};
-use tokio_util::sync::CancellationToken;
+use posthouse_client::{Profile, Unlock};
+use posthouse_platform::Native;
+use posthouse_service::account::Account;
+use posthouse_window::folder::name_of;
+use posthouse_window::{Accounts, Host, Notice, Window};
+use tokio::runtime::Handle;
 
 use crate::access::{Access, Target};
-use crate::instance::InstanceAddress;
-use crate::settings::Settings;
-use crate::window;
-
-/// Maximum number of events that wait for a slow window.
-const PENDING_EVENTS: usize = 64;
-
-/// An event of this program for all windows.
-#[derive(Debug, Clone, Copy, Serialize)]
-#[serde(tag = "type", rename_all = "kebab-case")]
-pub(crate) enum WindowEvent {
-    /// A new window takes the place of this one, which has to close itself.
-    CloseWindow,
-    /// The result of `desktop.accounts` has changed.
-    AccountsChanged,
-}
+use crate::instance::{self, InstanceAddress};
+use crate::system::{self, Notifier};
+use crate::{launcher, window};
 
 /// The running program.
 pub(crate) struct Program {
-    /// The profile that it was started with. Its folder has the settings, the list of accounts and the data of the browser.
-    pub(crate) profile: Profile,
-    /// The relay's URL for a new account.
-    pub(crate) relay: Option<String>,
-    pub(crate) address: InstanceAddress,
+    /// The profile that it was started with. Its folder has the data of the browser.
+    profile: Profile,
+    key_file: Option<Unlock>,
+    address: InstanceAddress,
     pub(crate) access: Access,
-    pub(crate) settings: Arc<Settings>,
-    pub(crate) events: broadcast::Sender<WindowEvent>,
-    /// Reports that an account was added or removed, or that its summary has changed.
-    pub(crate) accounts_changed: watch::Sender<()>,
-    /// Tells the tray, whose menu has texts from the settings.
-    pub(crate) settings_changed: Notify,
-    pub(crate) has_several_accounts: AtomicBool,
-    pub(crate) quit: CancellationToken,
+}
+
+/// The program with its accounts.
+#[derive(Clone)]
+pub(crate) struct Running {
+    pub(crate) program: Arc<Program>,
+    pub(crate) accounts: Accounts,
 }
 
 impl Program {
-    pub(crate) fn new(profile: Profile, relay: Option<String>, address: InstanceAddress) -> Arc<Self> {
+    pub(crate) fn new(profile: Profile, key_file: Option<Unlock>, address: InstanceAddress) -> Arc<Self> {
         Arc::new(Self {
             access: Access::new(address.port, address.secret.clone()),
-            settings: Arc::new(Settings::load(&profile)),
-            events: broadcast::Sender::new(PENDING_EVENTS),
-            accounts_changed: watch::Sender::new(()),
-            settings_changed: Notify::new(),
-            has_several_accounts: AtomicBool::new(false),
-            quit: CancellationToken::new(),
             address,
-            relay,
+            key_file,
             profile,
         })
     }
@@ -73,12 +55,56 @@ impl Program {
 
     /// Shows a window in front of everything else. Programs cannot raise the window of a browser, so a new one takes the place of
     /// the others.
-    pub(crate) async fn raise(self: &Arc<Self>, target: Target) {
-        // Fails if there is no window.
-        let _ = self.events.send(WindowEvent::CloseWindow);
+    pub(crate) async fn raise(self: Arc<Self>, window: Arc<Window>, target: Target) {
+        window.close_pages();
         if let Err(error) = self.show_window(target).await {
             tracing::warn!(%error, "cannot open a window");
         }
+    }
+}
+
+impl Host for Program {
+    fn account(&self, profile: &Profile) -> Account {
+        Account::new(Native, profile.clone(), self.key_file.clone())
+    }
+
+    fn notifier(self: Arc<Self>, window: &Arc<Window>, profile: &Profile) -> Box<dyn FnMut(Notice) + Send> {
+        let (mut notifier, window, profile) = (Notifier::new(profile), Arc::clone(window), name_of(profile));
+        Box::new(move |Notice { chat, title, text }| {
+            let target =
+                Target { profile: profile.clone(), show: Some(chat.clone()).filter(|chat| !chat.is_empty()) };
+            let (program, clicked, runtime) = (Arc::clone(&self), Arc::clone(&window), Handle::current());
+            let on_click = Arc::new(move || {
+                runtime.spawn(Arc::clone(&program).raise(Arc::clone(&clicked), target.clone()));
+            });
+            notifier.show(system::Notice {
+                chat,
+                title,
+                text,
+                action: window.settings.values().texts.open,
+                on_click,
+            });
+        })
+    }
+
+    fn claim(&self, profile: &Profile) -> Option<Box<dyn Any + Send>> {
+        Some(Box::new(instance::claim(profile, &self.address)?))
+    }
+
+    fn documents(&self) -> Option<PathBuf> {
+        posthouse_platform::system::documents().or_else(std::env::home_dir)
+    }
+
+    fn install(&self) -> Result<()> {
+        launcher::install(&self.profile)
+    }
+
+    fn set_autostart(&self, is_on: bool) -> Result<()> {
+        launcher::set_autostart(&self.profile, is_on)
+    }
+
+    fn open_link(&self, link: &str) -> bool {
+        window::open_link(link)
     }
 }
 

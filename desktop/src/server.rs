@@ -1,21 +1,19 @@
 //! The server of the page, on loopback.
 
 use anyhow::{Context as _, Result};
-use axum::extract::{DefaultBodyLimit, FromRequestParts, Json, Request, State};
+use axum::extract::{Json, Request, State};
 use axum::http::header::CONTENT_TYPE;
-use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Router, serve as serve_http};
 
-use crate::accounts::Accounts;
-use crate::app::App;
-use crate::bundle::Page;
+use crate::access::Target;
 use crate::connections::OwnConnections;
 use crate::instance::Wanted;
-use crate::{backup, bundle, drafts, files, instance, socket};
+use crate::program::Running;
+use crate::{instance, socket};
 
 /// The page loads nothing from elsewhere, and text of others never becomes code.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; \
@@ -30,52 +28,47 @@ const HEADERS: &[(&str, &str)] = &[
     ("referrer-policy", "no-referrer"),
     ("cross-origin-opener-policy", "same-origin"),
     ("cross-origin-resource-policy", "same-origin"),
-    ("permissions-policy", "camera=(), geolocation=(), microphone=(self), usb=(), display-capture=()"),
+    ("permissions-policy", "camera=(self), geolocation=(), microphone=(self), usb=(), display-capture=()"),
 ];
 
 /// Serves until the program ends.
 ///
 /// # Errors
 /// The socket fails.
-pub(crate) async fn serve(listener: OwnConnections, accounts: Accounts) -> Result<()> {
+pub(crate) async fn serve(listener: OwnConnections, running: Running) -> Result<()> {
     let page = Router::new()
         .route("/socket", get(socket::connect))
-        .route("/upload", post(drafts::upload).layer(DefaultBodyLimit::disable()))
-        .route("/upload/{id}", get(drafts::content).post(drafts::append))
-        .route("/files/{files}/{message}/{file}", get(files::file))
-        .route("/files/{files}/backup", get(backup::download))
+        .with_state(running.clone())
+        .merge(posthouse_window::routes())
         .fallback(get(asset))
-        .layer(middleware::from_fn_with_state(accounts.clone(), guard));
+        .layer(middleware::from_fn_with_state(running.clone(), guard));
     let router = Router::new()
         .route(instance::PATH, post(window))
+        .with_state(running)
         .merge(page)
-        .layer(middleware::map_response(add_headers))
-        .with_state(accounts);
+        .layer(middleware::map_response(add_headers));
     serve_http(listener, router).await.context("the server failed")
 }
 
-/// A handler that takes an `App` gets the account of the page that asks. The page proves its session with the part of the path
-/// that follows `/files/`, or else with a header.
-impl FromRequestParts<Accounts> for App {
-    type Rejection = StatusCode;
-
-    async fn from_request_parts(request: &mut Parts, accounts: &Accounts) -> Result<Self, StatusCode> {
-        let access = &accounts.program.access;
-        let files = request.uri.path().strip_prefix("/files/").and_then(|rest| rest.split('/').next());
-        let (session, refusal) = match files {
-            Some(files) => (access.session_of_files(files), StatusCode::NOT_FOUND),
-            None => (access.session_of_request(&request.headers), StatusCode::FORBIDDEN),
-        };
-        session.and_then(|session| accounts.find(&session.profile)).ok_or(refusal)
+/// Refuses the requests of other pages, and gives the rest the account of the page that asks. The page proves its session with the
+/// part of the path that follows `/files/`, or else with a header.
+async fn guard(
+    State(Running { program, accounts }): State<Running>,
+    mut request: Request,
+    next: Next,
+) -> Response {
+    let (access, path) = (&program.access, request.uri().path());
+    if !access.is_own(request.method(), path, request.headers()) {
+        return (StatusCode::FORBIDDEN, "This address is only for the page of Posthouse.").into_response();
     }
-}
-
-async fn guard(State(accounts): State<Accounts>, request: Request, next: Next) -> Response {
-    if accounts.program.access.is_own(request.method(), request.uri().path(), request.headers()) {
-        next.run(request).await
-    } else {
-        (StatusCode::FORBIDDEN, "This address is only for the page of Posthouse.").into_response()
+    let session = match path.strip_prefix("/files/").and_then(|rest| rest.split('/').next()) {
+        Some(files) => access.session_of_files(files),
+        None => access.session_of_request(request.headers()),
+    };
+    if let Some(app) = session.and_then(|session| accounts.find(&session.profile)) {
+        request.extensions_mut().insert(app);
     }
+    next.run(request).await
 }
 
 async fn add_headers(mut response: Response) -> Response {
@@ -90,24 +83,9 @@ async fn asset(uri: Uri) -> Response {
         "/" => "index.html",
         path => path.trim_start_matches('/'),
     };
-    let content = match path {
-        "bundle.js" => bundle::script().map(String::into_bytes),
-        "bundle.css" => bundle::style().map(String::into_bytes),
-        _ => match Page::get(path) {
-            Some(file) => Ok(file.data.into_owned()),
-            None => return StatusCode::NOT_FOUND.into_response(),
-        },
-    };
-    let media_type = match path.rsplit('.').next() {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript; charset=utf-8",
-        Some("css") => "text/css; charset=utf-8",
-        Some("svg") => "image/svg+xml",
-        Some("json" | "webmanifest") => "application/json",
-        _ => "application/octet-stream",
-    };
-    match content {
-        Ok(content) => ([(CONTENT_TYPE, media_type)], content).into_response(),
+    match posthouse_page::file(path) {
+        Ok(Some(content)) => ([(CONTENT_TYPE, posthouse_page::media_type(path))], content).into_response(),
+        Ok(None) => StatusCode::NOT_FOUND.into_response(),
         Err(error) => {
             tracing::error!("{path} cannot be made: {error:#}");
             StatusCode::INTERNAL_SERVER_ERROR.into_response()
@@ -117,19 +95,18 @@ async fn asset(uri: Uri) -> Response {
 
 /// Answers a second start of the program: opens a window, returns an address, or ends the program.
 async fn window(
-    State(accounts): State<Accounts>,
+    State(Running { program, accounts }): State<Running>,
     headers: HeaderMap,
     Json(wanted): Json<Wanted>,
 ) -> Response {
-    let program = &accounts.program;
     if !program.access.is_program(&headers) {
         return StatusCode::FORBIDDEN.into_response();
     }
     if wanted.quit {
-        program.quit.cancel();
+        accounts.window.quit.cancel();
         return Json(None::<String>).into_response();
     }
-    let target = accounts.find_or_first(&wanted.profile).target(wanted.link.as_deref());
+    let target = Target { profile: accounts.find_or_first(&wanted.profile).name.clone(), show: wanted.link };
     if !wanted.window {
         return Json(Some(program.access.address(&target))).into_response();
     }

@@ -1,31 +1,34 @@
 //! The icon in the system tray.
 
-use crate::accounts::Accounts;
+use crate::access::Target;
+use crate::program::Running;
 use crate::system::{Tray, TrayAction, TrayState};
 
 /// Keeps the icon up to date, and does what it is asked for, as long as the program runs.
-pub(crate) async fn keep(mut tray: Tray, accounts: Accounts) {
-    let program = &accounts.program;
-    let mut changes = program.accounts_changed.subscribe();
+pub(crate) async fn keep(mut tray: Tray, running: Running) {
+    let window = &running.accounts.window;
+    let mut changes = window.accounts_changed.subscribe();
     loop {
-        let unread = accounts.summaries().iter().map(|account| account.unread).sum();
-        let texts = program.settings.values().texts;
+        let unread = running.accounts.unread().iter().map(|(_, unread)| unread).sum();
+        let texts = window.settings.values().texts;
         tray.show(TrayState { unread, open: texts.open, quit: texts.quit }).await;
         tokio::select! {
             Ok(()) = changes.changed() => {}
-            () = program.settings_changed.notified() => {}
+            () = window.settings_changed.notified() => {}
             Some(action) = tray.next() => match action {
-                TrayAction::Open(link) => open(&accounts, link),
-                TrayAction::Quit => program.quit.cancel(),
+                TrayAction::Open(link) => open(running.clone(), link),
+                TrayAction::Quit => window.quit.cancel(),
             },
-            () = program.quit.cancelled() => return,
+            () = window.quit.cancelled() => return,
         }
     }
 }
 
 /// Opens the first account with something unread, or else the first one.
-fn open(accounts: &Accounts, link: Option<String>) {
-    let waiting = accounts.summaries().into_iter().find(|account| account.unread > 0 && link.is_none());
-    let app = accounts.find_or_first(&waiting.map(|account| account.profile).unwrap_or_default());
-    tokio::spawn(async move { app.raise(&link.unwrap_or_default()).await });
+fn open(Running { program, accounts }: Running, link: Option<String>) {
+    let waiting = accounts.unread().into_iter().find(|(_, unread)| *unread > 0 && link.is_none());
+    let profile = accounts.find_or_first(&waiting.unwrap_or_default().0).name.clone();
+    tokio::spawn(
+        program.raise(accounts.window, Target { profile, show: link.filter(|link| !link.is_empty()) }),
+    );
 }

@@ -11,11 +11,11 @@ use parking_lot::Mutex;
 use posthouse_client::Profile;
 use posthouse_platform::programs::start_program;
 use posthouse_platform::system::open_with_default;
+use posthouse_window::folder::{create_private, write_private};
 use reqwest::Url;
 
 use crate::access::{Access, Target};
 use crate::browser::{self, Browser};
-use crate::instance::{create_private, write_private};
 
 /// The file that leads to the page. Its path stays the same, because the browser remembers size and place of the window by it.
 const START_FILE: &str = "open.html";

@@ -31,6 +31,11 @@ export interface Methods {
        * is standard input.
        */
       files?: string[] | null;
+      /**
+       * A key that no other send has, of at most 64 bytes. If the call is repeated with it, nothing is sent twice.
+       * Not for lists.
+       */
+      key?: string | null;
       /** The name of the file for the others. */
       name?: string | null;
       /** The name of each file for the others, in the same order. */
@@ -1635,10 +1640,20 @@ export interface Methods {
   /** Returns the QR code of `text`. */
   'desktop.qr': {
     params: {
-      /** The argument that the description of the method names. */
+      /** The content. */
       text: string;
     };
     result: QrModules;
+  };
+  /** Looks for a QR code in a picture. */
+  'desktop.scan': {
+    params: {
+      /** Number of pixels in a row. */
+      width: number;
+      /** The brightness of each pixel as one byte, row by row, as base64url. */
+      pixels: string;
+    };
+    result: Scanned;
   };
   /** Sends uploads as one message, and deletes them. The other parameters are those of `send`. */
   'desktop.send_files': {
@@ -1653,6 +1668,8 @@ export interface Methods {
       reply_to?: number | null;
       /** Sends the file as a voice message. */
       voice?: boolean;
+      /** The key with which the call may be repeated. */
+      key?: string | null;
     };
     result: {
       sent: Lines['sent'][];
@@ -3989,6 +4006,11 @@ export interface SavedLine {
   file: number;
   /** Path of the saved file. */
   path: string;
+}
+
+export interface Scanned {
+  /** The content of a code in the picture, if there is one. */
+  text: string | null;
 }
 
 /** The outcome of sending a message. */

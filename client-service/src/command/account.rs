@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use clap::Subcommand;
 use posthouse_client::{ChangeState, ClientError, DeviceFault};
+use posthouse_runtime::time::{Instant, sleep};
 use serde::{Deserialize, Serialize};
-use tokio::time::{Instant, sleep};
 use utoipa::ToSchema;
 
 use super::values::RecoveryWords;

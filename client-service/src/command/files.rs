@@ -4,8 +4,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use posthouse_client::{Client, SaveTo};
+use posthouse_runtime::time;
+use posthouse_runtime::time::{Instant, timeout};
 use posthouse_spec::client::http::Base64;
-use tokio::time::{Instant, timeout};
 
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
@@ -174,6 +175,6 @@ async fn save_or_request(
                 (since, asked_at) = (Instant::now(), Some(most));
             }
         }
-        tokio::time::sleep(AGAIN_AFTER).await;
+        time::sleep(AGAIN_AFTER).await;
     }
 }

@@ -4,12 +4,12 @@ use std::collections::HashSet;
 
 use clap::Subcommand;
 use posthouse_client::{Category, ClientError, Event, Join, JoinState, LinkTerms, Until, address};
+use posthouse_runtime::time::{Instant, timeout_at};
 use posthouse_spec::Alias;
 use serde::{Deserialize, Serialize};
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
-use tokio::time::{Instant, timeout_at};
 use tokio_util::sync::CancellationToken;
 use utoipa::ToSchema;
 

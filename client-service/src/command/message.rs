@@ -17,6 +17,9 @@ use crate::session::link_previews::{WHILE_SENDING, WHILE_WRITING};
 use crate::session::recipient::Recipient;
 use crate::session::vault_session::{RequestOptions, VaultSession};
 
+/// Maximum length of the key of a `send`, bytes.
+const MAX_KEY: usize = 64;
+
 /// Longest beginning of a message in a question, characters.
 const MAX_DESCRIBED: usize = 200;
 
@@ -95,6 +98,10 @@ pub enum MessageCommand {
         #[arg(long)]
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         no_preview: bool,
+        /// A key that no other send has, of at most 64 bytes. If the call is repeated with it, nothing is sent twice. Not for lists.
+        #[arg(skip)]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        key: Option<String>,
     },
     /// Returns the preview of the first link in a text, if `privacy` has switched previews on and the page has one. The next
     /// `send` with that link uses it.
@@ -302,6 +309,7 @@ impl MessageCommand {
             once: false,
             reply_to: None,
             no_preview: false,
+            key: None,
         }
     }
 
@@ -354,17 +362,30 @@ impl MessageCommand {
     /// Returns the messages of a `send`. Only the first one is a reply.
     fn new_messages(&self) -> Vec<NewMessage> {
         let Self::Send {
-            texts, files, streams, name, names, as_file, original, voice, once, reply_to, ..
+            texts,
+            files,
+            streams,
+            name,
+            names,
+            as_file,
+            original,
+            voice,
+            once,
+            reply_to,
+            key,
+            ..
         } = self
         else {
             return Vec::new();
         };
+        let key = |number: usize| key.as_ref().map(|key| format!("{key}/{number}"));
         if files.is_empty() {
             let quotes = std::iter::once(*reply_to).chain(std::iter::repeat(None));
             return texts
                 .iter()
                 .zip(quotes)
-                .map(|(text, quote)| NewMessage::new(text).reply_to(quote))
+                .enumerate()
+                .map(|(number, (text, quote))| NewMessage::new(text).reply_to(quote).key(key(number)))
                 .collect();
         }
         let treatment = match (as_file, original) {
@@ -381,7 +402,7 @@ impl MessageCommand {
         };
         let caption = texts.first().map_or("", String::as_str);
         let message = NewMessage::new(caption).files(files.iter().enumerate().map(file).collect());
-        vec![message.streams(streams.iter().cloned()).reply_to(*reply_to)]
+        vec![message.streams(streams.iter().cloned()).reply_to(*reply_to).key(key(0))]
     }
 
     pub(super) async fn run(
@@ -392,7 +413,7 @@ impl MessageCommand {
     ) -> Result<(), Failure> {
         let client = session.client();
         let (message, action) = match &self {
-            Self::Send { to, texts, reply_to, no_preview, .. } => {
+            Self::Send { to, texts, reply_to, no_preview, key, .. } => {
                 let to = Recipient::find(session, to, options, output).await.map_err(|failure| {
                     let alias = texts.first().and_then(|text| address(text.trim()).ok());
                     match alias.filter(|_| failure.exit == Exit::NotFound) {
@@ -412,6 +433,12 @@ impl MessageCommand {
                     let why =
                         format!("message {message} is in another conversation: `reply` answers it there");
                     return Err(Failure::usage("usage", why));
+                }
+                if key.as_ref().is_some_and(|key| key.len() > MAX_KEY || matches!(to, Recipient::List(_))) {
+                    return Err(Failure::usage(
+                        "usage",
+                        format!("a key has at most {MAX_KEY} bytes, and is not for a list"),
+                    ));
                 }
                 let mut messages = self.new_messages();
                 if let ([message], false) = (&mut messages[..], no_preview) {

@@ -1,5 +1,6 @@
 //! Output of a command on its way to the terminal, to another process, or into the answer of a JSON-RPC method.
 
+use posthouse_runtime::task::block_on;
 use tokio::sync::{mpsc, oneshot};
 
 use super::line::Line;
@@ -72,8 +73,7 @@ impl OutputSender {
 
     /// Sends a line of an export from blocking code.
     pub(crate) fn export_blocking(&self, text: String) -> Result<(), Failure> {
-        let send = || self.0.blocking_send(OutputItem::Export(text)).map_err(|_| Failure::pipe_closed());
-        tokio::task::block_in_place(send)
+        block_on(self.item(OutputItem::Export(text))).unwrap_or_else(|| Err(Failure::pipe_closed()))
     }
 
     /// Waits until the receiver is dropped.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use posthouse_runtime::time;
 use serde_json::{Value, json};
 use tokio::io::AsyncBufRead;
 use tokio::sync::{Semaphore, watch};
@@ -20,7 +21,7 @@ use crate::account::Account;
 use crate::failure::{Exit, Failure};
 use crate::open_vault::interrupted;
 use crate::output::channel::OutputSender;
-use crate::vault::VaultConnection;
+use crate::vault::{VaultConnection, spawn_in};
 
 /// Maximum number of requests that run at the same time. Further lines are not read before one is done. Half of the connections
 /// that a `listen` serves, so that other commands are served too.
@@ -82,7 +83,7 @@ impl Server {
         self.tasks.close();
         let grace_over = async {
             stop.cancelled().await;
-            tokio::time::sleep(grace).await;
+            time::sleep(grace).await;
         };
         tokio::select! {
             () = self.tasks.wait() => {}
@@ -123,7 +124,7 @@ impl Server {
             Input::One(Ok(call)) => {
                 let permit = self.permits.clone().acquire_owned().await.map_err(|_| stopped())?;
                 let server = self.clone();
-                self.tasks.spawn(async move {
+                spawn_in(&self.tasks, async move {
                     if let Some(answer) = server.answer(call).await {
                         // Fails if the output is closed.
                         let _ = server.lines.send(&answer).await;
@@ -136,7 +137,7 @@ impl Server {
                 let wanted = u32::try_from(calls.len()).unwrap_or(u32::MAX);
                 let permits = self.permits.clone().acquire_many_owned(wanted).await.map_err(|_| stopped())?;
                 let server = self.clone();
-                self.tasks.spawn(async move {
+                spawn_in(&self.tasks, async move {
                     server.answer_all(calls).await;
                     drop(permits);
                 });
@@ -148,7 +149,7 @@ impl Server {
     async fn answer_all(&self, calls: Vec<Result<Call, Invalid>>) {
         let answering = calls.into_iter().map(|call| {
             let server = self.clone();
-            self.tasks.spawn(async move {
+            spawn_in(&self.tasks, async move {
                 match call {
                     Ok(call) => server.answer(call).await,
                     Err(invalid) => Some(refusal(invalid)),

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use posthouse_runtime::task::spawn;
 use tokio::io::{AsyncBufRead, AsyncWrite};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
@@ -27,7 +28,7 @@ pub async fn serve(
 ) -> Result<(), Failure> {
     let (sender, lines) = LineSender::channel();
     let end = CancellationToken::new();
-    let writer = tokio::spawn({
+    let writer = spawn({
         let end = end.clone();
         async move {
             let written = writer::write(lines, output).await;

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 
 use posthouse_client::{Category, ChangeState, ChangeStatus, Client, ClientError, Event};
+use posthouse_runtime::time::{Instant, sleep, timeout_at};
 use posthouse_spec::RoomId;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
-use tokio::time::{Instant, sleep, timeout_at};
 
 use super::vault_session::{ConnectionState, LiveSync, PENDING_EVENTS, RequestOptions, VaultSession};
 use crate::failure::{Exit, Failure};

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use posthouse_client::{Client, Transfer};
+use posthouse_runtime::time::Instant;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::{RecvError, TryRecvError};
-use tokio::time::Instant;
 
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use posthouse_client::{Category, Client, ClientError, Event, RoomFault, Until};
+use posthouse_runtime::time::timeout;
 use tokio::sync::{broadcast, mpsc, watch};
-use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
 use super::link_previews::LinkPreviews;

@@ -4,7 +4,6 @@
 
 use posthouse_spec::DeviceId;
 use posthouse_spec::cbor::List;
-use sqlx::sqlite::SqliteConnection;
 use zeroize::Zeroizing;
 
 use super::frame;
@@ -13,6 +12,7 @@ use super::write::{head, unfit};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::vault::account::history_transfers::{Secret, Wanted};
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables::{BACKUP_TABLES, Cell, HISTORY_TAKEN, OnConflict, Table};
 
 /// Number of rows that are read at once.

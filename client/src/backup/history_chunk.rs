@@ -4,7 +4,6 @@
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::limits::MAX_LINK_MESSAGE;
 use posthouse_spec::{Millis, record};
-use sqlx::sqlite::SqliteConnection;
 
 use super::device_transfer::{TableAction, import_frames, put, row};
 use super::frame::{End, Frame};
@@ -12,6 +11,7 @@ use super::write::{head, unfit};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::vault::account::history_transfers::Wanted;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::db::tables::{HISTORY_TABLES, OnConflict, REFERENCED_TABLES, Table};
 

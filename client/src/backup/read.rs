@@ -1,6 +1,5 @@
 //! Reading, decrypting and restoring a backup.
 
-use std::fs::File;
 use std::io;
 use std::io::{BufReader, Read as _};
 use std::path::{Path, PathBuf};
@@ -8,8 +7,8 @@ use std::path::{Path, PathBuf};
 use futures::future::BoxFuture;
 use posthouse_crypto::recovery_typo::{RecoveryTypo, find_recovery_typo};
 use posthouse_crypto::{BadRecoveryCode, FileKey, RecoveryCode, SealError};
+use posthouse_runtime::fs::File;
 use posthouse_spec::{AccountId, Alias, Millis, PublicKey};
-use sqlx::sqlite::SqliteConnection;
 
 use super::encrypted::EncryptedReader;
 use super::files::{Chunk, Collector};
@@ -22,6 +21,7 @@ use crate::error::history::HistoryError;
 use crate::files::download::blocking;
 use crate::text::recovery_words::only_words;
 use crate::vault::account::owner;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables::{BACKUP_TABLES, OnConflict, Table};
 use crate::vault::files::blobs;
 use crate::vault::files::folder::ChunkFolder;

@@ -7,7 +7,6 @@ use futures::future::BoxFuture;
 use posthouse_crypto::{FileKey, chunk_name};
 use posthouse_spec::cbor::{List, Malformed, Octets, Text};
 use posthouse_spec::{Millis, SealKey};
-use sqlx::sqlite::SqliteConnection;
 
 use super::encrypted::EncryptedWriter;
 use super::files::Chunk;
@@ -20,6 +19,7 @@ use crate::files::download::blocking;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
 use crate::vault::db::file::AtomicFile;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables::{BACKUP_TABLES, Table};
 use crate::vault::files::blobs::{self, BlobRow};
 use crate::vault::files::folder::ChunkFolder;

@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use posthouse_runtime::fs;
+
 use super::Client;
 use crate::backup::read::{BackupFile, OpenBackup};
 use crate::backup::write::{BackupKeys, Files};
@@ -38,7 +40,7 @@ impl Client {
         // Two backups to one path would share their temporary file.
         let _turn = self.0.backing_up.lock().await;
         let owner = &self.0.owner;
-        if path.exists() {
+        if fs::exists(path) {
             match BackupFile::at(path) {
                 Ok(found) if found.account() == owner.account.id() => {}
                 _ => return Err(HistoryError::NotOurs(path.to_owned()).into()),

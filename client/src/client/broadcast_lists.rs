@@ -2,7 +2,6 @@
 //! devices only.
 
 use posthouse_spec::Alias;
-use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use super::send::{check_length, check_person, store_outgoing};
@@ -15,6 +14,7 @@ use crate::model::message::Sent;
 use crate::rooms::client_tx::ClientTx;
 use crate::text::folding::folded_name;
 use crate::vault::account::broadcast_lists;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::messages::message;

@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use posthouse_runtime::time;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::{AccountId, Alias};
-use sqlx::sqlite::SqliteConnection;
 use tokio::sync::watch;
 
 use super::history::conversation_key;
@@ -21,6 +21,7 @@ use crate::rooms::clearing as cleared_record;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::key_packages::DEFAULT_SUITE;
 use crate::vault::account::records;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::clearing::Cleared;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::{clearing, message, notes};
@@ -55,7 +56,7 @@ impl ChatChanges {
             }
             // The sender is part of the vault, which `client` keeps alive.
             let _ = self.commits.changed().await;
-            tokio::time::sleep(GATHER_FOR).await;
+            time::sleep(GATHER_FOR).await;
         }
     }
 }

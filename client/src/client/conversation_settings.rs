@@ -5,7 +5,6 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{Fact, MimiContent, Pin, Timer};
 use posthouse_spec::limits::MAX_TIMER;
 use posthouse_spec::{AccountId, Millis};
-use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use super::history::conversation_key;
@@ -20,6 +19,7 @@ use crate::rooms::facts::settle;
 use crate::rooms::notes;
 use crate::rooms::room_events::OwnChange;
 use crate::vault::account::records;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing};
 use crate::vault::messages::actions;

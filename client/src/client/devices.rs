@@ -27,6 +27,32 @@ use crate::vault::account::{device_names, owner};
 const MAX_NAME: usize = 64;
 /// Minimum number of digits that identify a device by its id.
 const MIN_DIGITS: usize = 4;
+/// What precedes the site in the name of a web app.
+const SITE_MARK: &str = " (web: ";
+/// Maximum length of that site, bytes. It leaves 16 for the rest of the name.
+const MAX_SITE: usize = 40;
+
+/// Returns the name of a device that is a web app, such as `iPhone (web: app.example)`.
+///
+/// Whoever serves the app could take its keys. So all lists of devices name the site, also those of earlier versions.
+#[must_use]
+pub fn web_device_name(system: &str, site: &str) -> String {
+    // The end of a host name says who owns it.
+    let site = match site.len() {
+        ..=MAX_SITE => site.to_owned(),
+        len => format!("…{}", &site[site.ceil_char_boundary(len + '…'.len_utf8() - MAX_SITE)..]),
+    };
+    let system = &system[..system.floor_char_boundary(MAX_NAME - SITE_MARK.len() - site.len() - 1)];
+    format!("{system}{SITE_MARK}{site})")
+}
+
+/// Returns the new name of a device, with the site that the old one names.
+fn keeping_site(new: &str, old: &str) -> String {
+    match old.find(SITE_MARK) {
+        Some(at) => format!("{}{}", new.split(SITE_MARK).next().unwrap_or(new), &old[at..]),
+        None => new.to_owned(),
+    }
+}
 
 impl Client {
     /// Returns the devices of the account, the oldest first. `fresh` asks the relay for updates,
@@ -64,13 +90,14 @@ impl Client {
     }
 
     /// Names a device. Only this account's devices see the name. `which` is the current name, the
-    /// id, or at least its first 8 digits.
+    /// id, or at least its first 8 digits. The name of a web app keeps its [site](web_device_name).
     ///
     /// # Errors
     /// There is no such device, the name is empty or too long, or the vault cannot be written.
     pub async fn name_device(&self, which: &str, name: &str) -> Result<Device, ClientError> {
         let name = checked_name(name)?;
         let mut found = self.find_device(which).await?;
+        let name = checked_name(&keeping_site(name.as_str(), found.name.as_deref().unwrap_or_default()))?;
         let mut tx = self.0.vault.begin().await?;
         device_names::put(tx.db()?, &found.device, name.as_str()).await?;
         tx.commit().await?;
@@ -222,4 +249,20 @@ fn added(account: &Account) -> BTreeMap<DeviceId, Millis> {
             _ => None,
         })
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_web_app_always_names_its_site() {
+        let name = web_device_name("iPhone", "app.example");
+        assert_eq!(name, "iPhone (web: app.example)");
+        assert_eq!(keeping_site("Mine", &name), "Mine (web: app.example)");
+        assert_eq!(keeping_site("Mine (web: other.example)", &name), "Mine (web: app.example)");
+        assert_eq!(keeping_site("Mine", "laptop"), "Mine");
+        let long = web_device_name(&"ü".repeat(40), &format!("{}.app.example", "x".repeat(60)));
+        assert!(checked_name(&long).is_ok() && long.ends_with("x.app.example)"), "{long}");
+    }
 }

@@ -8,6 +8,8 @@ use std::time::Duration;
 use posthouse_media::{
     FileContent, PrepareError, Prepared, Source, Treatment, picture_preview, prepare, voice,
 };
+use posthouse_runtime::task::spawn_steps;
+use posthouse_runtime::time::timeout;
 use posthouse_spec::Millis;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Refusal;
@@ -15,7 +17,6 @@ use posthouse_spec::client::http::{Base64, WhoamiResponse};
 use posthouse_spec::limits::{MAX_FILES, MAX_PREVIEW};
 use reqwest::Method;
 use tokio::sync::broadcast;
-use tokio::time::timeout;
 
 use super::Client;
 use super::broadcast_lists::{queued, store_for_each};
@@ -276,7 +277,7 @@ impl Client {
     async fn encrypt(&self, file: Attached, limits: Limits) -> Result<(Prepared, SealedFile), ClientError> {
         let (folder, transfers) = (self.0.vault.files().clone(), Arc::clone(&self.0.transfers));
         let report = move |transfer| transfers.report(transfer);
-        let work = crate::blocking::run(move || encrypt(&folder, &file, limits, report));
+        let work = spawn_steps(async move { encrypt(&folder, &file, limits, report).await });
         work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
     }
 
@@ -351,7 +352,7 @@ impl Client {
 }
 
 /// Makes a file ready, and encrypts it into the vault's folder. Blocks.
-fn encrypt(
+async fn encrypt(
     folder: &ChunkFolder,
     Attached(file, stream): &Attached,
     Limits { preview, size }: Limits,
@@ -374,7 +375,8 @@ fn encrypt(
     } else {
         prepare(opened, &name, file.treatment, folder.profile())
     };
-    let encrypted = prepared.map_err(|why| unsuitable(&name, &why)).and_then(|mut prepared| {
+    let encrypted = async {
+        let mut prepared = prepared.map_err(|why| unsuitable(&name, &why))?;
         // Several files share the space in the message.
         if prepared.about.preview.as_ref().is_some_and(|bytes| bytes.len() > preview) {
             let bytes = prepared.about.preview.take().unwrap_or_default();
@@ -390,9 +392,10 @@ fn encrypt(
                 total,
             });
         };
-        let sealed = seal(folder, source, opened, &name, size, report)?;
+        let sealed = seal(folder, source, opened, &name, size, report).await?;
         Ok((prepared, sealed))
-    });
+    };
+    let encrypted = encrypted.await;
     // A change also explains any error.
     if version() != before {
         return Err(FileFault::Changed { name }.into());
@@ -452,10 +455,14 @@ mod tests {
             writer.set_len(BLOB_CHUNK as u64 + 1).unwrap();
             writer.set_modified(SystemTime::UNIX_EPOCH).unwrap();
             let folder = ChunkFolder::new(chunks.clone());
-            let error =
-                encrypt(&folder, &to_send(path), Limits { preview: 0, size: u64::MAX }, |_| change(&writer))
-                    .err()
-                    .unwrap();
+            let error = futures::executor::block_on(encrypt(
+                &folder,
+                &to_send(path),
+                Limits { preview: 0, size: u64::MAX },
+                |_| change(&writer),
+            ))
+            .err()
+            .unwrap();
             assert_eq!(error.code(), "file-changed");
             let left =
                 std::fs::read_dir(chunks).unwrap().flat_map(|it| it.unwrap().path().read_dir().unwrap());

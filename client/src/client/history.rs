@@ -5,7 +5,6 @@ use std::io::BufReader;
 use std::path::Path;
 
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use crate::clock;
@@ -19,6 +18,7 @@ use crate::model::message::Message;
 use crate::model::message::Page;
 use crate::text::encoding::Utf8Reader;
 use crate::vault::account::owner;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::receipts;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;

@@ -34,6 +34,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use posthouse_runtime::fs;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::slot::SlotKind;
@@ -44,6 +45,7 @@ use zeroize::Zeroizing;
 pub use self::abuse_report::AbuseReport;
 pub use self::chats::ChatChanges;
 pub use self::conversation_settings::ConversationFlag;
+pub use self::devices::web_device_name;
 pub use self::enrolment::{NewDevice, Recovered, Recovery};
 pub use self::files::{FileStream, FileToSend, StoredFiles};
 pub use self::new_message::{BadPoll, NewMessage, QueuedMessage};
@@ -96,7 +98,7 @@ impl Client {
     /// Returns true if the profile has a vault.
     #[must_use]
     pub fn exists(profile: &Profile) -> bool {
-        profile.header().exists()
+        fs::exists(profile.header())
     }
 
     /// Creates a vault and registers its account at a relay. `invite` is an invite token or the link of an
@@ -183,7 +185,7 @@ impl Client {
     /// account, whose only keys are in this vault.
     #[must_use]
     pub fn has_unanswered_registration(profile: &Profile) -> bool {
-        profile.registration_mark().exists()
+        fs::exists(profile.registration_mark())
     }
 
     /// Deletes the vault of a profile, with all history. No process may have it open.

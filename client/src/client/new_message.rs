@@ -11,6 +11,7 @@ use crate::model::link_preview::LinkPreview;
 use crate::model::message::Conversation;
 use crate::text::printable::legible_line;
 use crate::vault::delivery::outgoing::To;
+use crate::vault::delivery::send_keys;
 
 /// Minimum number of answers of a poll.
 const MIN_ANSWERS: usize = 2;
@@ -26,6 +27,7 @@ pub struct NewMessage {
     reply_to: Option<u64>,
     is_poll: bool,
     preview: Option<LinkPreview>,
+    key: Option<String>,
 }
 
 /// A message that was stored, and waits for a sync.
@@ -47,7 +49,14 @@ pub struct BadPoll;
 impl NewMessage {
     /// Returns a message with a text. With files, the text is their caption, and may be empty.
     pub fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), files: Vec::new(), reply_to: None, is_poll: false, preview: None }
+        Self {
+            text: text.into(),
+            files: Vec::new(),
+            reply_to: None,
+            is_poll: false,
+            preview: None,
+            key: None,
+        }
     }
 
     /// Returns a poll. Its text has the question and each numbered answer on one line, so that every client can show it.
@@ -89,6 +98,12 @@ impl NewMessage {
     /// Sets the preview of a link in the text. It is not sent with files, or with a text of more than 32 KiB.
     pub fn preview(self, preview: Option<LinkPreview>) -> Self {
         Self { preview, ..self }
+    }
+
+    /// Sets a key that no other message has. If one of the last 1,000 keys of this vault is the same, [`Client::send_message`]
+    /// stores nothing, and returns that message. So a program that was interrupted can send again.
+    pub fn key(self, key: impl Into<Option<String>>) -> Self {
+        Self { key: key.into(), ..self }
     }
 
     /// Returns the text.
@@ -138,7 +153,12 @@ impl Client {
             Conversation::With(alias) => To::Person(alias.clone()),
             Conversation::Room(room) => To::Room(*room),
         };
-        let mut body = message.body();
+        if let Some(key) = &message.key
+            && let Some(local) = send_keys::find(self.0.vault.read().await?.db()?, key).await?
+        {
+            return Ok(QueuedMessage { local, notes: Vec::new() });
+        }
+        let mut body = MessageBody { send_key: message.key.clone(), ..message.body() };
         if let Some(local) = message.reply_to {
             let quoted = self.message(local).await?;
             let is_in_room = quoted.room.is_some_and(|room| *to == Conversation::Room(room));

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use posthouse_media::picture_type;
-use tokio::time::timeout;
+use posthouse_runtime::time::timeout;
 
 use super::Client;
 use crate::error::ClientError;

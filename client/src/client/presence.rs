@@ -1,7 +1,6 @@
 //! Receipts, typing notifications, last seen, and the privacy settings for them.
 
 use posthouse_spec::{AccountId, Alias, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use super::history::conversation_key;
@@ -13,6 +12,7 @@ use crate::model::presence::{MessageReceipts, Presence, Privacy, PrivacyChange};
 use crate::model::room_summary::RoomState;
 use crate::rooms::slots::{is_now, rounded};
 use crate::vault::account::privacy;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::{receipts, slot_state};
 use crate::vault::messages::message;
 use crate::vault::messages::retention::ConversationId;

@@ -4,7 +4,6 @@
 use posthouse_spec::cbor::List;
 use posthouse_spec::limits::MAX_TEXT;
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
@@ -23,7 +22,9 @@ use crate::rooms::introduction;
 use crate::rooms::slots::rounded;
 use crate::text::mention::mentioned;
 use crate::vault::account::records;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing::To;
+use crate::vault::delivery::send_keys;
 use crate::vault::delivery::{outbox, outgoing, slot_state};
 use crate::vault::files::uploads;
 use crate::vault::messages::retention::ConversationId;
@@ -242,9 +243,13 @@ impl Client {
 pub(super) async fn store_or_hold(
     tx: &mut ClientTx<'_>,
     to: &To,
-    body: MessageBody,
+    mut body: MessageBody,
 ) -> Result<u64, ClientError> {
+    let key = body.send_key.take();
     let local = store_outgoing(tx, to, body).await?;
+    if let Some(key) = key {
+        send_keys::put(tx.vault.db()?, &key, local).await?;
+    }
     if let To::Room(room) = to
         && room::is_awaited(tx.vault.db()?, room).await?
     {

@@ -15,8 +15,8 @@ use posthouse_spec::limits::MAX_MANIFEST;
 use posthouse_spec::manifest::{CHAIN_PATH, Manifest, WELL_KNOWN_PATH};
 use posthouse_spec::{Domain, ManifestSeq, Signed};
 
+use super::system;
 use super::url::RelayUrl;
-use super::{diagnosis, http_client};
 use crate::error::ClientError;
 use crate::text::encoding::decoded;
 
@@ -77,13 +77,13 @@ impl Domains {
         let (url, http) = match named {
             Some(url) => {
                 let url = RelayUrl::parse(&url).map_err(|error| error.to_string())?;
-                let http = http_client::for_requests(&url);
+                let http = system::for_requests(&url);
                 (url, http)
             }
             None if domain.is_loopback() => return Ok(None),
             None => {
                 let url = RelayUrl::default_for(domain).map_err(|error| error.to_string())?;
-                let http = http_client::for_untrusted_domain(&url);
+                let http = system::for_untrusted_domain(&url);
                 (url, http)
             }
         };
@@ -94,11 +94,16 @@ impl Domains {
 
 async fn look_up(path: &Path, domain: &Domain) -> Result<Option<String>, String> {
     let failed = |why: &dyn std::fmt::Display| format!("the overrides file {}: {why}", path.display());
-    let size = tokio::fs::metadata(path).await.map_err(|error| failed(&error))?.len();
+    let file = path.to_owned();
+    let read = crate::blocking::run(move || match file.metadata()?.len() {
+        size @ 0..=MAX_FILE => std::fs::read(file).map(|content| (size, content)),
+        size => Ok((size, Vec::new())),
+    });
+    let (size, content) = read.await.map_err(|error| failed(&error))?.map_err(|error| failed(&error))?;
     if size > MAX_FILE {
         return Err(failed(&format!("it has {size} bytes, the limit is {MAX_FILE}")));
     }
-    let text = decoded(tokio::fs::read(path).await.map_err(|error| failed(&error))?);
+    let text = decoded(content);
     let text = text.map_err(|error| failed(&error))?;
     let table: BTreeMap<String, String> =
         toml::from_str(&text).map_err(|error| failed(&error.message().to_owned()))?;
@@ -124,9 +129,9 @@ impl Site {
     }
 
     async fn fetch(&self, path: &str) -> Result<Signed<Manifest>, String> {
-        let failed = |error: reqwest::Error| diagnosis::explain(&self.url, &error);
+        let failed = |error: reqwest::Error| system::explain(&self.url, &error);
         let request = self.http.get(self.url.http(path)).timeout(FETCH_TIMEOUT);
-        let mut response = request.send().await.map_err(failed)?;
+        let mut response = system::send(request).await.map_err(failed)?;
         if !response.status().is_success() {
             return Err(format!("{} answers HTTP {}", self.url.as_str(), response.status()));
         }

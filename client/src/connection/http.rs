@@ -1,11 +1,13 @@
 //! HTTP requests to the relay, and the login session that most of them need.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
 use posthouse_crypto::BlobToken;
+use posthouse_runtime::time;
+use posthouse_runtime::time::timeout;
 use posthouse_spec::account::Login;
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::Refusal;
@@ -17,15 +19,14 @@ use posthouse_spec::limits::{MAX_BLOB_CHUNK, MAX_CLOCK_SKEW_MS, MAX_HTTP_BODY};
 use posthouse_spec::manifest::{Manifest, WELL_KNOWN_PATH};
 use posthouse_spec::{BlobName, Millis, Signed};
 use reqwest::header::RANGE;
-use reqwest::{Method, RequestBuilder, Response, StatusCode};
+use reqwest::{Method, RequestBuilder, StatusCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::{Mutex, OnceCell};
-use tokio::time::timeout;
 
 use super::storage::StorageDownloads;
+use super::system::{self, Response};
 use super::url::RelayUrl;
-use super::{diagnosis, http_client};
 use crate::clock;
 use crate::error::ClientError;
 use crate::vault::account::owner::Owner;
@@ -34,13 +35,13 @@ use crate::vault::account::owner::Owner;
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(60);
 /// Time without progress after which the transfer of a chunk is given up.
 const SILENCE: Duration = Duration::from_secs(30);
-/// Length of the parts in which a chunk is sent, bytes.
-const PART: usize = 64 * 1024;
 /// Timeout of a login, which the relay answers alone.
 const LOGIN_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Builds a request, again for each attempt. Not generic, so that the code that sends it is compiled once.
 type BuildRequest<'a> = &'a (dyn Fn() -> RequestBuilder + Sync);
+/// Returns whether the body of a request has made progress since the last call.
+type IsMoving<'a> = &'a (dyn Fn() -> bool + Sync);
 
 /// Client of this account's relay.
 pub(crate) struct Relay {
@@ -51,7 +52,7 @@ pub(crate) struct Relay {
     session: Mutex<Session>,
     notices: AtomicBool,
     /// When a lasting connection asks for notices.
-    notices_due: parking_lot::Mutex<Option<tokio::time::Instant>>,
+    notices_due: parking_lot::Mutex<Option<time::Instant>>,
     storage: StorageDownloads,
 }
 
@@ -72,7 +73,7 @@ struct LoggedIn {
 impl Relay {
     /// Creates a client. Sends nothing.
     pub(crate) fn new(url: RelayUrl) -> Result<Self, ClientError> {
-        let http = http_client::for_requests(&url)?;
+        let http = system::for_requests(&url)?;
         Ok(Self {
             http,
             upgrades: OnceCell::new(),
@@ -86,7 +87,7 @@ impl Relay {
 
     /// Returns the HTTP client for WebSockets.
     pub(super) async fn upgrades(&self) -> Result<&reqwest::Client, ClientError> {
-        self.upgrades.get_or_try_init(async || http_client::for_websocket(&self.url)).await
+        self.upgrades.get_or_try_init(async || system::for_websocket(&self.url)).await
     }
 
     /// Returns the URL of the relay.
@@ -174,7 +175,7 @@ impl Relay {
 
     /// Sends a request, and returns the body of its successful response.
     async fn fetch(&self, doing: &str, request: RequestBuilder) -> Result<Vec<u8>, ClientError> {
-        let response = request.send().await.map_err(|error| self.unreachable(doing, &error))?;
+        let response = system::send(request).await.map_err(|error| self.unreachable(doing, &error))?;
         let response = self.check_status(doing, response).await?;
         self.body(doing, response).await
     }
@@ -199,27 +200,27 @@ impl Relay {
         doing: &str,
         build: BuildRequest<'_>,
     ) -> Result<Vec<u8>, ClientError> {
-        let response = self.with_session(owner, doing, build, &AtomicU64::new(0)).await?;
+        let response = self.with_session(owner, doing, build, &|| false).await?;
         self.body(doing, response).await
     }
 
     /// Deletes something on the relay.
     pub(crate) async fn delete(&self, owner: &Owner, doing: &str, path: &str) -> Result<(), ClientError> {
         let build = || self.http.delete(self.url.http(path)).timeout(ANSWER_TIMEOUT);
-        self.with_session(owner, doing, &build, &AtomicU64::new(0)).await.map(drop)
+        self.with_session(owner, doing, &build, &|| false).await.map(drop)
     }
 
     /// Sends a request with the session token. Logs in if there is none, and once more if the relay no
-    /// longer accepts the token. Gives up if there is no answer for [`ANSWER_TIMEOUT`], in which `moved`
-    /// has not changed either.
+    /// longer accepts the token. Gives up if there is no answer for [`ANSWER_TIMEOUT`], in which the
+    /// request has made no progress either.
     async fn with_session(
         &self,
         owner: &Owner,
         doing: &str,
         build: BuildRequest<'_>,
-        moved: &AtomicU64,
+        is_moving: IsMoving<'_>,
     ) -> Result<Response, ClientError> {
-        self.with_session_accepting(None, owner, doing, build, moved).await
+        self.with_session_accepting(None, owner, doing, build, is_moving).await
     }
 
     /// As [`Relay::with_session`], but also returns a response with the status `accepted`.
@@ -229,18 +230,17 @@ impl Relay {
         owner: &Owner,
         doing: &str,
         build: BuildRequest<'_>,
-        moved: &AtomicU64,
+        is_moving: IsMoving<'_>,
     ) -> Result<Response, ClientError> {
         let mut retried = false;
         loop {
             let token = self.token(owner).await?;
-            let sending = build().bearer_auth(&token).send();
+            let sending = system::send(build().bearer_auth(&token));
             tokio::pin!(sending);
             let response = loop {
-                let before = moved.load(Ordering::Relaxed);
                 match timeout(ANSWER_TIMEOUT, &mut sending).await {
                     Ok(response) => break response.map_err(|error| self.unreachable(doing, &error))?,
-                    Err(_) if moved.load(Ordering::Relaxed) > before => {}
+                    Err(_) if is_moving() => {}
                     Err(_) => return Err(self.timed_out(doing, ANSWER_TIMEOUT)),
                 }
             };
@@ -267,18 +267,18 @@ impl Relay {
         sent: impl Fn(u64) + Clone + Send + Sync + 'static,
     ) -> Result<(), ClientError> {
         let doing = "upload a file";
-        let moved = Arc::new(AtomicU64::new(0));
+        let (has_moved, began) = (Arc::new(AtomicBool::new(false)), time::Instant::now());
         let build = || {
-            let (sent, moving) = (sent.clone(), Arc::clone(&moved));
-            let parts = futures::stream::unfold(chunk.clone(), move |mut rest| {
-                let part = rest.split_to(rest.len().min(PART));
-                moving.fetch_add(1, Ordering::Relaxed);
-                sent(part.len() as u64);
-                std::future::ready((!part.is_empty()).then_some((Ok::<_, std::io::Error>(part), rest)))
+            let (sent, has_moved) = (sent.clone(), Arc::clone(&has_moved));
+            let body = system::watched_body(chunk.clone(), move |len| {
+                has_moved.store(true, Ordering::Relaxed);
+                sent(len);
             });
-            self.http.request(Method::PUT, self.url.http(path)).body(reqwest::Body::wrap_stream(parts))
+            self.http.request(Method::PUT, self.url.http(path)).body(body)
         };
-        self.with_session(owner, doing, &build, &moved).await.map(drop)
+        let is_moving =
+            || has_moved.swap(false, Ordering::Relaxed) || began.elapsed() < system::UNSEEN_UPLOAD;
+        self.with_session(owner, doing, &build, &is_moving).await.map(drop)
     }
 
     /// Asks the relay to keep a file for this account that it has already. Returns until when it does.
@@ -293,8 +293,8 @@ impl Relay {
             let request = self.http.request(Method::PUT, self.url.http(&format!("/v1/blobs/{blob}")));
             request.header(BLOB_TOKEN_HEADER, hex::encode(token.as_bytes()))
         };
-        let response = self.with_session(owner, doing, &build, &AtomicU64::new(0)).await?;
-        response.json().await.map_err(|error| self.wrong(doing, &error.to_string()))
+        let response = self.with_session(owner, doing, &build, &|| false).await?;
+        self.json(doing, &self.body(doing, response).await?)
     }
 
     /// Downloads a chunk of a file, or what is missing of it at the end of `chunk`. After an error `chunk`
@@ -321,7 +321,7 @@ impl Relay {
                 if from > 0 { request.header(RANGE, format!("bytes={from}-")) } else { request }
             };
             let accepted = may_redirect.then_some(StatusCode::TEMPORARY_REDIRECT);
-            self.with_session_accepting(accepted, owner, doing, &build, &AtomicU64::new(0)).await
+            self.with_session_accepting(accepted, owner, doing, &build, &|| false).await
         };
         let mut response = ask(unchecked && self.storage.is_reachable()).await?;
         if response.status() == StatusCode::TEMPORARY_REDIRECT {
@@ -366,13 +366,13 @@ impl Relay {
     }
 
     /// Returns when to ask for notices, which connections share. `later` applies if that is not known yet.
-    pub(crate) fn notices_due(&self, later: tokio::time::Instant) -> tokio::time::Instant {
+    pub(crate) fn notices_due(&self, later: time::Instant) -> time::Instant {
         let mut due = self.notices_due.lock();
         *due.get_or_insert(later)
     }
 
     /// Sets when to ask for notices again.
-    pub(crate) fn set_notices_due(&self, at: tokio::time::Instant) {
+    pub(crate) fn set_notices_due(&self, at: time::Instant) {
         *self.notices_due.lock() = Some(at);
     }
 
@@ -459,7 +459,7 @@ impl Relay {
         ClientError::Unreachable {
             url: self.url.as_str().to_owned(),
             doing: doing.to_owned(),
-            why: diagnosis::explain(&self.url, error),
+            why: system::explain(&self.url, error),
         }
     }
 

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use posthouse_crypto::{LinkAgreement, LinkKeys, Segment};
+use posthouse_runtime::time::{Instant, sleep};
 use posthouse_spec::LinkPlace;
 use posthouse_spec::client::http::{Base64, LinkingCleared, LinkingFound, LinkingLeft, LinkingMessage};
 use posthouse_spec::client::linking::Side;
 use posthouse_spec::limits::LINK_LIFETIME_MS;
 use reqwest::Method;
-use tokio::time::{Instant, sleep};
 
 use super::Relay;
 use crate::error::ClientError;

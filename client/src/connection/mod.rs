@@ -1,14 +1,12 @@
 //! Network access: HTTP requests and the WebSocket to this account's relay, and requests to other
 //! domains.
 
-mod diagnosis;
 pub(crate) mod domains;
 pub(crate) mod http;
-pub(crate) mod http_client;
 pub(crate) mod link_channel;
-mod resolver;
 pub(crate) mod socket;
 mod storage;
+pub(crate) mod system;
 mod url;
 
 pub(crate) use self::domains::Domains;

@@ -4,13 +4,13 @@ use std::net::IpAddr;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use posthouse_runtime::time::timeout;
 use posthouse_spec::address::is_internal;
 use reqwest::header::{LOCATION, RANGE};
-use reqwest::{Client, Response, Url};
+use reqwest::{Client, Url};
 use tokio::sync::Mutex;
-use tokio::time::timeout;
 
-use super::http_client;
+use super::system::{self, Response};
 use super::url::RelayUrl;
 
 /// Timeout until the storage answers.
@@ -27,7 +27,7 @@ pub(super) struct StorageDownloads {
 impl StorageDownloads {
     /// Returns whether the relay may redirect.
     pub(super) fn is_reachable(&self) -> bool {
-        !self.is_unreachable.load(Ordering::Relaxed)
+        system::SEES_REDIRECTS && !self.is_unreachable.load(Ordering::Relaxed)
     }
 
     /// Requests what a redirection of `relay` names, from a position on. Returns `None` if that does not work, which is tried once.
@@ -49,7 +49,7 @@ impl StorageDownloads {
         // The URL is a secret that opens the chunk, and needs no other.
         let request = self.client(relay, &url).await?.get(url);
         let request = if from > 0 { request.header(RANGE, format!("bytes={from}-")) } else { request };
-        match timeout(ANSWER_TIMEOUT, request.send()).await.ok()? {
+        match timeout(ANSWER_TIMEOUT, system::send(request)).await.ok()? {
             Ok(response) if response.status().is_success() => Some(response),
             Ok(response) => {
                 tracing::debug!(status = %response.status(), "the relay's storage refuses a download");
@@ -74,9 +74,9 @@ impl StorageDownloads {
         }
         let is_internal = server.is_loopback() || server.host().parse::<IpAddr>().is_ok_and(is_internal);
         let client = match (relay.is_loopback(), is_internal) {
-            (true, _) => http_client::for_requests(&server),
+            (true, _) => system::for_requests(&server),
             (false, true) => return None,
-            (false, false) => http_client::for_untrusted_domain(&server),
+            (false, false) => system::for_untrusted_domain(&server),
         };
         let client = client.ok()?;
         *known = Some((server, client.clone()));

@@ -64,11 +64,6 @@ impl RelayUrl {
         }
     }
 
-    /// Returns true for a URL without TLS.
-    pub(crate) fn is_plain(&self) -> bool {
-        self.0.scheme() == "http"
-    }
-
     /// Returns the URL of a path.
     pub(crate) fn http(&self, path: &str) -> String {
         format!("{}{path}", self.as_str())

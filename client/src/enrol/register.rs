@@ -4,11 +4,11 @@
 //! same registration in the same way. So an interrupted registration can be repeated. The same
 //! request also restores an account that the relay has lost.
 
-use std::fs;
 use std::path::Path;
 
 use posthouse_crypto::identity::genesis;
 use posthouse_crypto::{Account, RecoveryCode, SealSecret, SigningKey, Verified, follow, verify};
+use posthouse_runtime::fs;
 use posthouse_spec::account::{AliasBinding, AliasClaim, Chain, DeviceKeys};
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
@@ -128,7 +128,7 @@ pub(crate) async fn confirm(
         return Ok(());
     }
     let doing = format!("register {}", owner.alias);
-    let was_sent = mark.exists();
+    let was_sent = fs::exists(mark);
     let answer = submit(vault, relay, owner, &owner.claim, invite, &doing, Some(mark)).await;
     // A refusal says nothing about an earlier request, unless it is for the name. A mark that stays only keeps the vault.
     if matches!(&answer, Err(ClientError::Refused { reason, .. }) if !was_sent || *reason == Refusal::AliasTaken)
@@ -220,7 +220,9 @@ async fn submit(
         invite: invite.map(str::to_owned),
     };
     if let Some(mark) = mark {
-        fs::File::create(mark).and_then(|file| file.sync_all()).map_err(file_error("create", mark))?;
+        crate::system::open_private(mark, false)
+            .and_then(|file| file.sync_all())
+            .map_err(file_error("create", mark))?;
     }
     let answer: RegisterResponse = relay.post_unauthenticated(doing, "/v1/accounts", &request).await?;
     let wrong = |why: String| relay.wrong(doing, &format!("the binding of the alias: {why}"));

@@ -1,10 +1,11 @@
 //! Runs several transfers at once, as many as the line can carry.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::StreamExt as _;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
+use posthouse_runtime::time::Instant;
 
 use crate::error::ClientError;
 

@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use posthouse_crypto::{BlobOpener, BlobToken, chunk_name, open_list};
+use posthouse_runtime::time;
 use posthouse_spec::backoff::{exponential, jitter};
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
@@ -201,7 +202,7 @@ impl Download<'_> {
                 return Err(error);
             }
             let delay = exponential(FIRST_DELAY_MS, u64::MAX, attempt.into());
-            tokio::time::sleep(Duration::from_millis(jitter(delay, rand::random()))).await;
+            time::sleep(Duration::from_millis(jitter(delay, rand::random()))).await;
         }
     }
 

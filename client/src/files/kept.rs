@@ -5,11 +5,9 @@ use posthouse_spec::Millis;
 use super::download::blocking;
 use crate::clock;
 use crate::error::ClientError;
+use crate::system::KEPT_BYTES;
 use crate::vault::Vault;
 use crate::vault::files::{blobs, copies};
-
-/// Bytes of encrypted files that are kept, so that they need not be downloaded again: 2 GiB.
-const KEPT_BYTES: u64 = 2 * 1024 * 1024 * 1024;
 
 /// Time for which an interrupted download can be continued, milliseconds: one day.
 const UNFINISHED_MS: u64 = 24 * 60 * 60 * 1000;

@@ -4,6 +4,7 @@ use std::io::Read;
 
 use posthouse_crypto::{BlobSealer, BlobSecret};
 use posthouse_media::{ContentReader, FileContent, Source};
+use posthouse_runtime::task::pause;
 use posthouse_spec::BlobName;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
@@ -53,9 +54,9 @@ pub(crate) struct SealedFile {
     pub(crate) size: u64,
 }
 
-/// Encrypts a file, and stores its chunks durably. `report` gets the bytes that are done, and the total. Blocks. Memory does not
-/// depend on the size. `max_size` is the relay's limit, bytes.
-pub(crate) fn seal(
+/// Encrypts a file, and stores its chunks durably. `report` gets the bytes that are done, and the total. Blocks for one
+/// chunk at a time. Memory does not depend on the size. `max_size` is the relay's limit, bytes.
+pub(crate) async fn seal(
     folder: &ChunkFolder,
     source: Source,
     file: &dyn FileContent,
@@ -95,6 +96,7 @@ pub(crate) fn seal(
         written.names.push(chunk.name);
         folder.put(&chunk.name, &chunk.bytes)?;
         report(size - left, size);
+        pause().await;
     }
     let (chunks, list) = sealer.finish().ok_or_else(impossible)?;
     if let Some(list) = list {

@@ -12,10 +12,10 @@ use std::time::Duration;
 
 use futures::{StreamExt as _, stream};
 use posthouse_crypto::{Verified, follow, lineage, precedes};
+use posthouse_runtime::time::timeout;
 use posthouse_spec::backoff::exponential;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{AccountId, Domain, ManifestSeq, Millis};
-use tokio::time::timeout;
 
 use super::manifest_chain::fetch_link;
 use super::verification;

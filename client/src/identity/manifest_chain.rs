@@ -13,11 +13,11 @@ use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::{Decided, Decision};
 use posthouse_spec::{Domain, ManifestSeq, Signed};
 use reqwest::Method;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::clock;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::relays;
 
 /// Maximum number of links that are fetched for one manifest. A relay that changes its keys daily

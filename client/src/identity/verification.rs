@@ -11,7 +11,6 @@ use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::Decided;
 use posthouse_spec::{AccountId, Alias, Domain, Signed};
 use reqwest::Method;
-use sqlx::sqlite::SqliteConnection;
 
 use super::manifest_chain;
 use super::manifest_chain::{follow_relay, verified};
@@ -20,6 +19,7 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::vault::account::owner::Owner;
 use crate::vault::account::{owner, records};
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::contacts::Contact;
 use crate::vault::people::{contacts, relays, revocations};
 

@@ -33,6 +33,8 @@ pub(crate) struct MessageBody {
     pub(crate) expiry: Option<Expiry>,
     /// Fields that are only shown.
     pub(crate) details: Details,
+    /// The key under which its sending may be repeated. It is not sent.
+    pub(crate) send_key: Option<String>,
 }
 
 /// When a message disappears.
@@ -129,6 +131,7 @@ impl MessageBody {
         let caption = extras.caption.filter(|_| !files.is_empty() && files.len() == attached.len());
         let text = caption.and_then(|len| text.get(..usize::try_from(len).ok()?)).unwrap_or(text);
         Ok(Some(Self {
+            send_key: None,
             text: text.to_owned(),
             in_reply_to: content.in_reply_to,
             mentions: extras.mentions.unwrap_or_default(),
@@ -155,6 +158,7 @@ mod tests {
     #[test]
     fn content_gives_the_same_body_back() {
         let body = MessageBody {
+            send_key: None,
             text: "The roses are out".to_owned(),
             in_reply_to: Some(MessageId::new([7; 32])),
             mentions: List::new(vec![AccountId::new([1; 32])]).unwrap(),

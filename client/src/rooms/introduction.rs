@@ -3,11 +3,11 @@
 use posthouse_spec::cbor::{Cbor as _, Octets, Text};
 use posthouse_spec::content::{Fact, MimiContent, Profile};
 use posthouse_spec::{AccountId, Alias, MessageId};
-use sqlx::sqlite::SqliteConnection;
 
 use super::client_tx::ClientTx;
 use crate::error::{ClientError, VaultError};
 use crate::vault::account::own_profile;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::outgoing::To;
 use crate::vault::delivery::{outbox, outgoing};
 use crate::vault::messages::message;

@@ -10,11 +10,11 @@ use posthouse_spec::cbor::{Cbor as _, List, Octets};
 use posthouse_spec::content::{Again, MimiContent, Unread};
 use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::{BlobName, BodyHash, DeviceId, Millis, RoomId, SealKey};
-use sqlx::sqlite::SqliteConnection;
 
 use super::client_tx::ClientTx;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::{outbox, sent_ciphertexts};
 use crate::vault::files::uploads;
 use crate::vault::messages::unattributed::Unattributed;

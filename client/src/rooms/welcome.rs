@@ -6,13 +6,13 @@ use posthouse_spec::account::KeyClaim;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Alias, DeviceId, Millis, PublicKey};
-use sqlx::sqlite::SqliteConnection;
 
 use super::authorship::IN_TRANSIT_MS;
 use super::client_tx::ClientTx;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::vault::Tx;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::deferred;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};

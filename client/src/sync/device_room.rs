@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use tokio::time::Instant;
+use posthouse_runtime::time::Instant;
 
 use crate::clock;
 use crate::context::Context;

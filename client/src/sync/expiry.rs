@@ -3,7 +3,8 @@
 
 use std::time::Duration;
 
-use tokio::time::Instant;
+use posthouse_runtime::time;
+use posthouse_runtime::time::Instant;
 
 use super::emitter::Emitter;
 use crate::clock;
@@ -30,8 +31,8 @@ pub(super) async fn watch(context: &Context, emitter: &Emitter) -> Result<(), Cl
             let wait = next.map(|next| Duration::from_millis(next.0.saturating_sub(clock::now().0)));
             let due = wait.map_or(again, |wait| again.min(Instant::now() + wait));
             tokio::select! {
-                () = tokio::time::sleep_until(due) => delete_due(context, emitter).await?,
-                () = tokio::time::sleep_until(copies_due) => {
+                () = time::sleep_until(due) => delete_due(context, emitter).await?,
+                () = time::sleep_until(copies_due) => {
                     delete_copies(&context.vault).await?;
                     copies_due = Instant::now() + COPIES_AFTER;
                 }

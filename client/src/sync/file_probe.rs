@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use posthouse_runtime::time::{Instant, timeout};
 use posthouse_spec::Domain;
-use tokio::time::{Instant, timeout};
 
 use crate::context::Context;
 use crate::error::ClientError;

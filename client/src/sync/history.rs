@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use futures::stream;
 use futures::stream::{StreamExt as _, TryStreamExt as _};
+use posthouse_runtime::time::{sleep, timeout};
 use posthouse_spec::Millis;
-use tokio::time::{sleep, timeout};
 
 use super::backoff::Backoff;
 use super::emitter::Emitter;

@@ -5,10 +5,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use posthouse_runtime::time::timeout;
 use posthouse_spec::Millis;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::http::BlobStatus;
-use tokio::time::timeout;
 
 use crate::clock;
 use crate::context::Context;

@@ -39,6 +39,7 @@ mod work;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use posthouse_runtime::time;
 use posthouse_spec::client::Refusal;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
@@ -203,7 +204,8 @@ async fn live(context: &Context, emitter: &Emitter, token: &CancellationToken) -
         emitter.emit(Event::Disconnected { reason: error.to_string(), retry_in_ms }).await;
         tokio::select! {
             () = token.cancelled() => return Ok(()),
-            () = tokio::time::sleep(wait) => {}
+            () = time::sleep(wait) => {}
+            () = time::resumed() => backoff.reset(),
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use posthouse_runtime::time::Instant;
 use posthouse_spec::client::http::NoticesResponse;
 use reqwest::Method;
-use tokio::time::Instant;
 
 use super::emitter::Emitter;
 use crate::context::Context;

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use futures::FutureExt as _;
+use posthouse_runtime::time::{Instant, sleep_until, timeout};
 use posthouse_spec::MailboxSeq;
 use posthouse_spec::client::socket::{DeviceAck, Hello, Push, Ready, SOCKET_VERSION, SlotPush};
 use posthouse_spec::client::{Down, Up};
 use tokio::sync::mpsc;
-use tokio::time::{Instant, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::emitter::Emitter;

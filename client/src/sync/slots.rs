@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
+use posthouse_runtime::time::Instant;
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::client::Up;
 use posthouse_spec::client::socket::{EphemeralPush, EphemeralPut, Ready, SlotPush};
@@ -14,7 +15,6 @@ use posthouse_spec::limits::{MAX_SLOT_LEAVES, TYPING_MS};
 use posthouse_spec::slot::{EphemeralBody, SlotKind};
 use posthouse_spec::{RoomId, SlotChange, SlotVersion};
 use tokio::sync::mpsc;
-use tokio::time::Instant;
 
 use super::emitter::Emitter;
 use crate::context::Context;

@@ -9,13 +9,13 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use posthouse_crypto::message_id;
+use posthouse_runtime::time::Instant;
 use posthouse_spec::cbor::{Cbor as _, Octets};
 use posthouse_spec::client::socket::{Refused, Submit};
 use posthouse_spec::client::{Refusal, Up};
 use posthouse_spec::limits::SUBMIT_WINDOW;
 use posthouse_spec::{Number, RoomId};
 use tokio::sync::mpsc;
-use tokio::time::Instant;
 
 use super::emitter::Emitter;
 use crate::clock;

@@ -8,6 +8,7 @@ use crate::context::Context;
 use crate::error::ClientError;
 use crate::model::event::{Event, Notice};
 use crate::vault::files::{large_pictures, uploads};
+use posthouse_runtime::time;
 
 /// Time that files get in a brief sync after everything else is done.
 pub(super) const GRACE: Duration = Duration::from_secs(3);
@@ -29,7 +30,7 @@ pub(super) async fn timed_out(
 ) -> Result<(), ClientError> {
     loop {
         let moved = context.transfers.moved();
-        tokio::time::sleep(timeout).await;
+        time::sleep(timeout).await;
         let has_moved = context.transfers.moved() > moved;
         if !has_moved || (wait == UploadWait::Brief && !is_picture_due(context).await?) {
             return Ok(());

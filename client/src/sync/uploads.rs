@@ -5,11 +5,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use posthouse_runtime::time;
+use posthouse_runtime::time::timeout;
 use posthouse_spec::BlobName;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::BlobStatus;
-use tokio::time::timeout;
 
 use super::backoff::Backoff;
 use super::emitter::Emitter;
@@ -112,7 +113,7 @@ async fn upload_all(context: &Context, emitter: &Emitter, size: Size) -> Result<
         }
         context.signals.connection.notify_one();
         if failed {
-            tokio::time::sleep(backoff.next()).await;
+            time::sleep(backoff.next()).await;
             continue;
         }
         let due = uploads::next_due(context.vault.read().await?.db()?).await?;

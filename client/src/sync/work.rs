@@ -7,6 +7,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use posthouse_runtime::time;
 use posthouse_spec::Domain;
 
 use super::backoff::{Backoff, is_final};
@@ -73,7 +74,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Res
 /// Sleeps for a time, or forever.
 async fn sleep(wait: Option<Duration>) {
     match wait {
-        Some(wait) => tokio::time::sleep(wait).await,
+        Some(wait) => time::sleep(wait).await,
         None => std::future::pending().await,
     }
 }

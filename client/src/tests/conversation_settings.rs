@@ -13,13 +13,14 @@ use crate::model::message::Conversation;
 use crate::model::message::Page;
 use crate::vault::account::records;
 use crate::vault::account::records::Record;
+use crate::vault::db::sql;
 use crate::vault::rooms::profiles::{self, RoomProfileRow};
 use crate::{ContactStatus, ConversationFlag, Label, ProfileChange};
 
 /// Lets all started timers expire.
 async fn time_passes(person: &Person) {
     let mut tx = person.context().vault.begin().await.expect("a transaction");
-    sqlx::query("UPDATE messages SET expires = 1 WHERE expires > 1")
+    sql::query("UPDATE messages SET expires = 1 WHERE expires > 1")
         .execute(tx.db().expect("db"))
         .await
         .expect("written");

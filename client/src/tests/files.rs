@@ -11,6 +11,7 @@ use super::hub::Hub;
 use super::world::{Person, World};
 use crate::history::retention::delete_expired;
 use crate::vault::account::own_profile;
+use crate::vault::db::sql;
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::PictureOwner;
 use crate::vault::files::{blobs, large_pictures, uploads};
@@ -38,7 +39,7 @@ async fn sends(person: &Person, to: &Conversation, name: &str, content: &[u8]) -
 
 async fn sql(person: &Person, statement: &'static str) {
     let mut tx = person.context().vault.begin().await.unwrap();
-    sqlx::query(statement).execute(tx.db().unwrap()).await.unwrap();
+    sql::query(statement).execute(tx.db().unwrap()).await.unwrap();
     tx.commit().await.unwrap();
 }
 
@@ -270,8 +271,8 @@ async fn a_file_is_released_once_for_each_message() {
     for _ in 0..2 {
         uploads::release(db, again).await.unwrap();
     }
-    let count = || sqlx::query_scalar::<_, i64>("SELECT coalesce(sum(messages), 0) FROM shared_files");
-    assert_eq!(count().fetch_one(&mut *db).await.unwrap(), 1);
+    let count = || sql::query_scalar("SELECT coalesce(sum(messages), 0) FROM shared_files");
+    assert_eq!(count().fetch_one(&mut *db).await.ok(), Some(1_i64));
     outbox::withdraw(db, again).await.unwrap();
     uploads::release(db, other).await.unwrap();
     assert_eq!(uploads::released(db).await.unwrap().len(), 1);

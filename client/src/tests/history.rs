@@ -18,6 +18,7 @@ use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::model::message::MessageState;
 use crate::model::message::Page;
+use crate::vault::db::sql;
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
 use crate::{Client, FileToSend, Search, Treatment, Unlock};
@@ -53,7 +54,7 @@ fn text(text: &str) -> Search {
 /// Executes SQL on the vault.
 async fn sql(person: &Person, statement: &'static str) {
     let mut tx = person.context().vault.begin().await.expect("a transaction");
-    sqlx::raw_sql(statement).execute(tx.db().expect("db")).await.expect("done");
+    sql::query(statement).persistent(false).execute(tx.db().expect("db")).await.expect("done");
     tx.commit().await.expect("durable");
 }
 
@@ -239,10 +240,10 @@ async fn the_index_follows_what_is_changed_and_deleted() {
     sql(&bob, INTEGRITY).await;
     sql(&bob, "DELETE FROM messages").await;
     let mut reader = bob.context().vault.read().await.expect("a turn");
-    let left = sqlx::query_scalar::<_, i64>(
+    let left = sql::query_scalar(
         "SELECT (SELECT count(*) FROM search_forms) + (SELECT count(*) FROM message_text_docsize)",
     );
-    assert_eq!(left.fetch_one(reader.db().expect("db")).await.ok(), Some(0));
+    assert_eq!(left.fetch_one(reader.db().expect("db")).await.ok(), Some(0_i64));
 }
 
 #[tokio::test]
@@ -480,7 +481,7 @@ async fn an_import_brings_files_back() {
     tells(&world, &alice, &bob, &["look"]).await;
     let details = Details { files: vec![StoredFile { once: false, ..roses() }], ..Details::default() };
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    sqlx::query("UPDATE messages SET details = ? WHERE text = 'look'")
+    sql::query("UPDATE messages SET details = ? WHERE text = 'look'")
         .bind(serde_json::to_string(&details).expect("JSON"))
         .execute(tx.db().expect("db"))
         .await

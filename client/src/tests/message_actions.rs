@@ -18,6 +18,7 @@ use crate::model::message::Message;
 use crate::model::message::Page;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::content;
+use crate::vault::db::sql;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{actions, pages};
@@ -216,7 +217,7 @@ async fn an_edit_replaces_the_text_and_a_deletion_takes_it_away() {
     let sent = line.submits().await.expect("sent").len() as u64;
     line.accepts(sent).await.expect("noted");
     let mut reader = alice.context().vault.read().await.expect("a turn");
-    let kept: Vec<Vec<u8>> = sqlx::query_scalar("SELECT content FROM messages WHERE content IS NOT NULL")
+    let kept: Vec<Vec<u8>> = sql::query_scalar("SELECT content FROM messages WHERE content IS NOT NULL")
         .fetch_all(reader.db().expect("db"))
         .await
         .expect("read");

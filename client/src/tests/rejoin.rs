@@ -17,6 +17,7 @@ use crate::model::message::Page;
 use crate::model::room_summary::RoomState;
 use crate::rooms::desync;
 use crate::sync::testing::SubmitConnection;
+use crate::vault::db::sql;
 use crate::{ChangeState, RoomChange, RoomEvent};
 
 /// Returns the messages in a room with their states, without room events.
@@ -289,7 +290,7 @@ async fn a_clock_that_is_set_back_keeps_nothing_waiting() {
     let role = Role::Admin;
     let wanted = change(&alice, &room, RoomChange::Role { member: member(&bob), role }).await;
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
-    sqlx::query("UPDATE changes SET due = 9000000000000").execute(tx.db().expect("db")).await.expect("noted");
+    sql::query("UPDATE changes SET due = 9000000000000").execute(tx.db().expect("db")).await.expect("noted");
     tx.commit().await.expect("durable");
     alice.works().await;
     assert_eq!(outcome(&alice, &room, wanted).await.0, ChangeState::Done);

@@ -15,6 +15,7 @@ use crate::identity::verification;
 use crate::model::message::{Conversation, Page};
 use crate::rooms::authorship::IN_TRANSIT_MS;
 use crate::rooms::key_packages::{DEFAULT_SUITE, check_key_packages, leaf_identity};
+use crate::vault::db::sql;
 use crate::vault::people::{deleted_accounts, wanted_chains};
 
 /// Returns a group of Alice and Bob, and a text of Alice that is encrypted for it.
@@ -56,7 +57,7 @@ async fn a_first_letter_arrives_although_its_device_was_revoked_meanwhile() {
         bob.knows(&hub.world().next_device(&alice, true).await).await;
         if !is_news {
             let mut tx = bob.context().vault.begin().await.expect("a transaction");
-            let earlier = sqlx::query("UPDATE revocations SET noticed = noticed - 2 * ?");
+            let earlier = sql::query("UPDATE revocations SET noticed = noticed - 2 * ?");
             earlier.bind(IN_TRANSIT_MS.cast_signed()).execute(tx.db().expect("db")).await.expect("stored");
             tx.commit().await.expect("durable");
         }

@@ -214,3 +214,19 @@ async fn messages_go_to_the_lower_of_two_rooms_with_one_person() {
     let sealed = bob.seals(8).await;
     assert_eq!(sealed[0].room, mine.room.min(his.room));
 }
+
+#[tokio::test]
+async fn a_send_that_is_repeated_with_its_key_stores_nothing() {
+    let world = World::new();
+    let (alice, bob) = (world.person("alice").await, world.person("bob").await);
+    let to = Conversation::With(bob.alias().clone());
+    let send = async |key: Option<&str>| {
+        let message = crate::NewMessage::new("Hello").key(key.map(str::to_owned));
+        alice.client.send_message(&to, message).await.expect("queued").local
+    };
+    let first = send(Some("one")).await;
+    assert_ne!(send(Some("two")).await, first);
+    assert_eq!(send(Some("one")).await, first);
+    assert_ne!(send(None).await, send(None).await);
+    assert_eq!(states(&alice, &bob).await.len(), 4);
+}

@@ -17,6 +17,7 @@ use crate::model::message::Page;
 use crate::profile::{Profile, Unlock};
 use crate::vault::Vault;
 use crate::vault::db::mls;
+use crate::vault::db::sql;
 use crate::vault::delivery::outbox;
 use crate::vault::messages::message;
 use crate::vault::rooms::own_key_packages;
@@ -109,7 +110,7 @@ async fn a_vault_of_a_newer_version_is_left_alone() {
     let unlock = Unlock::KeyFile(house.key_file());
     let vault = Vault::create(&house.profile, &unlock).await.expect("a new vault");
     let mut tx = vault.begin().await.expect("a transaction");
-    sqlx::query(
+    sql::query(
         "INSERT INTO _sqlx_migrations (version, description, success, checksum, execution_time)
          VALUES (1000, 'later', 1, x'00', 0)",
     )
@@ -287,7 +288,7 @@ async fn a_commit_reaches_the_medium_on_every_system() {
     let alice = World::new().person("alice").await;
     let mut tx = alice.context().vault.begin().await.expect("a transaction");
     for (text, wanted) in [("PRAGMA fullfsync", 1_i64), ("PRAGMA synchronous", 2)] {
-        let found: i64 = sqlx::query_scalar(text).fetch_one(tx.db().expect("db")).await.expect("a setting");
+        let found: i64 = sql::query_scalar(text).fetch_one(tx.db().expect("db")).await.expect("a setting");
         assert_eq!(found, wanted, "{text}");
     }
 }
@@ -299,7 +300,7 @@ async fn a_full_disk_is_said_and_the_vault_goes_on_when_there_is_space() {
     alice.knows(&bob).await;
     let pages = async |text: &'static str| {
         let mut tx = alice.context().vault.begin().await.expect("a transaction");
-        sqlx::query(text).execute(tx.db().expect("db")).await.expect("set");
+        sql::query(text).execute(tx.db().expect("db")).await.expect("set");
         tx.commit().await.expect("durable");
     };
     pages("PRAGMA max_page_count = 1").await;

@@ -43,6 +43,7 @@ use crate::vault::Vault;
 use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::owner;
 use crate::vault::account::owner::{OwnAccount, Owner};
+use crate::vault::db::sql;
 use crate::vault::delivery::outbox;
 use crate::vault::delivery::outbox::Outgoing;
 use crate::vault::messages::deferred;
@@ -537,7 +538,7 @@ impl Person {
             // A new attempt also waits.
             "UPDATE healing SET due = 1 WHERE due <> 1",
         ] {
-            let done = sqlx::query(sql).execute(tx.db().expect("db")).await.expect("written");
+            let done = sql::query(sql).execute(tx.db().expect("db")).await.expect("written");
             passed += done.rows_affected();
         }
         tx.commit().await.expect("durable");
@@ -551,10 +552,10 @@ impl Person {
         tx.commit().await.expect("durable");
         if all {
             let mut tx = self.context().vault.begin().await.expect("a transaction");
-            sqlx::query("DELETE FROM mls").execute(tx.db().expect("db")).await.expect("deleted");
+            sql::query("DELETE FROM mls").execute(tx.db().expect("db")).await.expect("deleted");
             // A dropped transaction reloads the keys from the database. So the deletion is
             // committed first.
-            sqlx::query("COMMIT").execute(tx.db().expect("db")).await.expect("durable");
+            sql::query("COMMIT").execute(tx.db().expect("db")).await.expect("durable");
         }
     }
 

@@ -14,17 +14,17 @@ pub(crate) mod people;
 pub(crate) mod rooms;
 
 use std::collections::HashMap;
-use std::fs::{File, TryLockError};
+use std::fs::TryLockError;
 
 use futures::future::BoxFuture;
 use posthouse_crypto::room::member::{Keys, Room};
+use posthouse_runtime::fs::{self, File};
 use posthouse_spec::RoomId;
-use sqlx::Connection as _;
-use sqlx::sqlite::SqliteConnection;
 use tokio::sync::{Mutex, MutexGuard, watch};
 
 use crate::error::{ClientError, VaultError};
 use crate::profile::{Profile, Unlock};
+use crate::vault::db::sql::{self, Connection as _, SqliteConnection};
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::folder::ChunkFolder;
 
@@ -64,11 +64,11 @@ impl Vault {
         Box::pin(async move {
             db::file::make_dir(profile.dir())?;
             let lock = take_lock(profile)?;
-            let key = if profile.header().exists() {
+            let key = if fs::exists(profile.header()) {
                 fetch_key(profile, unlock).await?
             } else {
                 // A database without a header may contain messages, so it must not be overwritten.
-                if profile.database().exists() {
+                if fs::exists(profile.database()) {
                     let why = "the header is missing".to_owned();
                     return Err(VaultError::HeaderDamaged { path: profile.header(), why });
                 }
@@ -91,12 +91,12 @@ impl Vault {
         unlock: &'a Unlock,
     ) -> BoxFuture<'a, Result<Self, VaultError>> {
         Box::pin(async move {
-            if !profile.header().exists() && !profile.database().exists() {
+            if !fs::exists(profile.header()) && !fs::exists(profile.database()) {
                 return Err(VaultError::Missing(profile.dir().to_owned()));
             }
             let lock = take_lock(profile)?;
             let key = fetch_key(profile, unlock).await?;
-            if !profile.database().exists() {
+            if !fs::exists(profile.database()) {
                 return Err(VaultError::DatabaseMissing(profile.database()));
             }
             let connection = db::database::open(&profile.database(), &key, false).await?;
@@ -154,7 +154,7 @@ impl Vault {
         let mut open = self.open.lock().await;
         open.reload().await?;
         open.dirty = true;
-        sqlx::query("BEGIN IMMEDIATE").execute(open.connection()?).await?;
+        sql::query("BEGIN IMMEDIATE").execute(open.connection()?).await?;
         Ok(Tx { open, commits: &self.commits })
     }
 
@@ -172,7 +172,7 @@ impl Vault {
 
 /// Deletes a vault that no process has open, with all its files.
 pub(crate) fn delete(profile: &Profile) -> Result<(), VaultError> {
-    if !profile.header().exists() && !profile.database().exists() {
+    if !fs::exists(profile.header()) && !fs::exists(profile.database()) {
         return Ok(());
     }
     let lock = take_lock(profile)?;
@@ -189,7 +189,7 @@ pub(crate) fn delete(profile: &Profile) -> Result<(), VaultError> {
         profile.socket(),
         profile.registration_mark(),
     ] {
-        match std::fs::remove_file(&path) {
+        match fs::remove_file(&path) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
                 return Err(db::file::file_error("delete", &path)(error));
             }
@@ -198,10 +198,10 @@ pub(crate) fn delete(profile: &Profile) -> Result<(), VaultError> {
     }
     ChunkFolder::new(profile.files()).delete_all()?;
     let path = profile.lock();
-    std::fs::remove_file(&path).map_err(db::file::file_error("delete", &path))?;
+    fs::remove_file(&path).map_err(db::file::file_error("delete", &path))?;
     drop(lock);
     // Fails if the folder contains other files, and then it is kept.
-    let _ = std::fs::remove_dir(profile.dir());
+    let _ = fs::remove_dir(profile.dir());
     copies
 }
 
@@ -227,7 +227,7 @@ impl OpenVault {
         }
         let connection = self.connection()?;
         // Fails if no transaction is open, which does not matter.
-        let _ = sqlx::query("ROLLBACK").execute(&mut *connection).await;
+        let _ = sql::query("ROLLBACK").execute(&mut *connection).await;
         let rows = db::mls::without_key_packages(connection).await?;
         self.keys = Keys::load(rows.into_iter());
         self.has_key_packages = false;
@@ -318,7 +318,7 @@ impl Tx<'_> {
         let writes = open.keys.take_writes();
         let connection = open.connection()?;
         db::mls::apply(connection, writes).await?;
-        sqlx::query("COMMIT").execute(connection).await?;
+        sql::query("COMMIT").execute(connection).await?;
         open.dirty = false;
         self.commits.send_replace(());
         Ok(())

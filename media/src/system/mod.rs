@@ -1,10 +1,14 @@
 //! What differs between operating systems: how converters are started, and how they get their input.
 
+#[cfg(target_family = "wasm")]
+mod browser;
 #[cfg(unix)]
 mod unix;
 #[cfg(windows)]
 mod windows;
 
+#[cfg(target_family = "wasm")]
+pub(crate) use self::browser::*;
 #[cfg(unix)]
 pub(crate) use self::unix::*;
 #[cfg(windows)]

@@ -290,6 +290,7 @@ fn bodies(input: ParseStream<'_>) -> syn::Result<Vec<Declaration>> {
 pub(crate) fn folder_of(name: &str) -> Option<String> {
     Some(match name.strip_prefix("posthouse_")? {
         "service" => "client-service".to_owned(),
+        "window" => "client-window".to_owned(),
         name => name.replace('_', "-"),
     })
 }

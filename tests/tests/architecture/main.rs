@@ -12,7 +12,7 @@ mod tree;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use table::{CRATES, MODULES, PAIRS, PORTABLE};
+use table::{CRATES, IN_BROWSER, MODULES, PAIRS, PORTABLE};
 use tree::Tree;
 
 fn root() -> PathBuf {
@@ -37,6 +37,16 @@ fn modules_import_only_what_lies_below_them() {
 #[test]
 fn only_the_module_system_depends_on_the_operating_system() {
     hold(PORTABLE.iter().flat_map(|folder| rules::system_calls(&Tree::read(&root(), folder))).collect());
+}
+
+#[test]
+fn what_runs_in_a_browser_takes_time_and_tasks_from_the_runtime() {
+    hold(
+        IN_BROWSER
+            .iter()
+            .flat_map(|folder| rules::calls_without_runtime(&Tree::read(&root(), folder)))
+            .collect(),
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::table::{Crate, Module, Pair, SYSTEM_PATHS, SYSTEM_TEXTS};
+use crate::table::{Crate, Module, NOT_IN_BROWSER, Pair, SYSTEM_PATHS, SYSTEM_TEXTS};
 use crate::tree::{File, Tree};
 
 /// Returns the dependencies in a manifest that the crate's row forbids.
@@ -78,14 +78,33 @@ pub(crate) fn imports(row: &Module, tree: &Tree) -> Vec<String> {
     violations
 }
 
-/// Returns what depends on the operating system outside the module `system`.
-pub(crate) fn system_calls(tree: &Tree) -> Vec<String> {
-    let mut violations = Vec::new();
+/// Returns the files that are the same on every system, without those for tests.
+fn portable_files(tree: &Tree) -> impl Iterator<Item = &File> {
     let root = tree.files.get(&Vec::new()).map_or("", |root| &root.code);
     // The declaration of a module for tests is not in the code.
-    let is_checked =
-        |first: &String| first != "system" && (root.is_empty() || root.contains(&format!("mod {first};")));
-    for file in tree.files.values().filter(|file| file.module.first().is_none_or(is_checked)) {
+    let is_built = move |first: &String| root.is_empty() || root.contains(&format!("mod {first};"));
+    let files = tree.files.values().filter(move |file| file.module.first().is_none_or(is_built));
+    files.filter(|file| !file.module.iter().any(|name| name == "system"))
+}
+
+/// Returns the uses of clocks and tasks that would panic in a browser.
+pub(crate) fn calls_without_runtime(tree: &Tree) -> Vec<String> {
+    let is_listed = |path: &str| {
+        NOT_IN_BROWSER.iter().any(|known| format!("{path}::").starts_with(&format!("{known}::")))
+    };
+    let uses = portable_files(tree)
+        .flat_map(|file| file.references.iter().map(move |used| (file, used.line, used.text())));
+    uses.filter(|(_, _, path)| is_listed(path))
+        .map(|(file, line, path)| {
+            format!("{}:{line}: `{path}` panics in a browser: use `posthouse_runtime`", file.path)
+        })
+        .collect()
+}
+
+/// Returns what depends on the operating system outside a module `system`.
+pub(crate) fn system_calls(tree: &Tree) -> Vec<String> {
+    let mut violations = Vec::new();
+    for file in portable_files(tree) {
         let is_system = |path: &str| {
             SYSTEM_PATHS.iter().any(|known| format!("{path}::").starts_with(&format!("{known}::")))
         };

@@ -112,16 +112,23 @@ pub(crate) const CRATES: &[Crate] = &[
     },
     Crate { folder: "media", name: "posthouse-media", siblings: &["posthouse-spec"], only: None, never: IO },
     Crate {
+        folder: "client-runtime",
+        name: "posthouse-runtime",
+        siblings: &[],
+        only: None,
+        never: &["openmls", "sqlx", "libp2p", "axum", "reqwest"],
+    },
+    Crate {
         folder: "client",
         name: "posthouse-client",
-        siblings: &["posthouse-spec", "posthouse-crypto", "posthouse-media"],
+        siblings: &["posthouse-spec", "posthouse-crypto", "posthouse-media", "posthouse-runtime"],
         only: None,
         never: &["openmls", "libp2p", "axum"],
     },
     Crate {
         folder: "client-service",
         name: "posthouse-service",
-        siblings: &["posthouse-spec", "posthouse-client"],
+        siblings: &["posthouse-spec", "posthouse-runtime", "posthouse-client"],
         only: None,
         never: &["openmls", "sqlx", "libp2p", "axum", "reqwest", "rustix", "nix", "libc", "socket2"],
     },
@@ -140,9 +147,36 @@ pub(crate) const CRATES: &[Crate] = &[
         never: &["openmls", "sqlx", "libp2p", "axum", "reqwest"],
     },
     Crate {
+        folder: "page",
+        name: "posthouse-page",
+        siblings: &[],
+        only: Some(&["anyhow", "rust-embed"]),
+        never: &[],
+    },
+    Crate {
+        folder: "client-window",
+        name: "posthouse-window",
+        siblings: &["posthouse-spec", "posthouse-runtime", "posthouse-client", "posthouse-service"],
+        only: None,
+        never: &["openmls", "sqlx", "libp2p", "reqwest"],
+    },
+    Crate {
+        folder: "web",
+        name: "posthouse-web",
+        siblings: &["posthouse-runtime", "posthouse-client", "posthouse-service", "posthouse-window"],
+        only: None,
+        never: &["openmls", "sqlx", "libp2p", "reqwest"],
+    },
+    Crate {
         folder: "desktop",
         name: "posthouse-desktop",
-        siblings: &["posthouse-spec", "posthouse-client", "posthouse-service", "posthouse-platform"],
+        siblings: &[
+            "posthouse-client",
+            "posthouse-service",
+            "posthouse-platform",
+            "posthouse-page",
+            "posthouse-window",
+        ],
         only: None,
         never: &["openmls", "sqlx", "libp2p"],
     },
@@ -153,10 +187,36 @@ pub(crate) const TERMINAL: &[&str] =
     &["ratatui", "ratatui-core", "crossterm", "rpassword", "textwrap", "posthouse"];
 
 /// Folders of the crates that also run on Windows and macOS.
-pub(crate) const PORTABLE: &[&str] =
-    &["spec", "crypto", "media", "client", "client-service", "client-platform", "client-cli", "desktop"];
+pub(crate) const PORTABLE: &[&str] = &[
+    "spec",
+    "crypto",
+    "media",
+    "client-runtime",
+    "client",
+    "client-service",
+    "client-platform",
+    "client-cli",
+    "client-window",
+    "desktop",
+];
 
-/// Paths that only the module `system` of such a crate may name, each with everything below it.
+/// Folders of the crates that also run in a browser, above `client-runtime`.
+pub(crate) const IN_BROWSER: &[&str] = &["client", "client-service", "client-window"];
+
+/// Paths that compile for a browser, and panic there. `client-runtime` has what takes their place.
+pub(crate) const NOT_IN_BROWSER: &[&str] = &[
+    "std::env::temp_dir",
+    "std::thread",
+    "std::time::Instant",
+    "std::time::SystemTime",
+    "tokio::runtime",
+    "tokio::spawn",
+    "tokio::task",
+    "tokio::time",
+    "tokio_util::task::AbortOnDropHandle",
+];
+
+/// Paths that only a module `system` of such a crate may name, each with everything below it.
 pub(crate) const SYSTEM_PATHS: &[&str] = &[
     "std::os",
     "tokio::signal",
@@ -311,7 +371,16 @@ pub(crate) const MODULES: &[Module] = &[
     Module {
         folder: "client",
         modules: &["model", "text", "error"],
-        never: &["sqlx", "tokio", "reqwest", "crate::vault", "crate::sync", "crate::rooms", "crate::client"],
+        never: &[
+            "sqlx",
+            "tokio",
+            "posthouse_runtime",
+            "reqwest",
+            "crate::vault",
+            "crate::sync",
+            "crate::rooms",
+            "crate::client",
+        ],
         why: "public data and errors are below everything that uses them",
     },
     Module {
@@ -361,6 +430,7 @@ pub(crate) const MODULES: &[Module] = &[
             "tokio::runtime",
             "tokio::signal",
             "tokio::task::spawn_blocking",
+            "posthouse_runtime::task::spawn_blocking",
         ],
         why: "the service has no terminal, sockets, signals or threads: they belong to a shell or to client-platform",
     },

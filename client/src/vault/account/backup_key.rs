@@ -3,14 +3,14 @@
 
 use posthouse_crypto::RecoveryCode;
 use posthouse_spec::{PublicKey, SealKey};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::id;
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Stores the backup key of a recovery code.
 pub(crate) async fn put(db: &mut SqliteConnection, code: &RecoveryCode) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR REPLACE INTO backup_key (one, key, recovery) VALUES (1, ?, ?)")
+    sql::query("INSERT OR REPLACE INTO backup_key (one, key, recovery) VALUES (1, ?, ?)")
         .bind(code.backup_key().public().as_bytes().as_slice())
         .bind(code.signing_key().public().as_bytes().as_slice())
         .execute(db)
@@ -23,7 +23,7 @@ pub(crate) async fn of(
     db: &mut SqliteConnection,
     recovery: &PublicKey,
 ) -> Result<Option<SealKey>, VaultError> {
-    sqlx::query("SELECT key FROM backup_key WHERE recovery = ?")
+    sql::query("SELECT key FROM backup_key WHERE recovery = ?")
         .bind(recovery.as_bytes().as_slice())
         .fetch_optional(db)
         .await?

@@ -2,16 +2,15 @@
 //! room.
 
 use posthouse_spec::{Alias, Millis};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::model::broadcast_list::BroadcastList;
 use crate::vault::db::columns::{int, name};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// Returns all lists by name, each with its people in the order in which they were added.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<BroadcastList>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT l.name AS list, p.alias AS alias FROM lists l LEFT JOIN list_people p ON p.list = l.name
          ORDER BY l.name, p.rowid",
     )
@@ -33,7 +32,7 @@ pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<BroadcastList>,
 }
 
 pub(crate) async fn insert(db: &mut SqliteConnection, list: &str, now: Millis) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO lists (name, created) VALUES (?, ?)")
+    sql::query("INSERT INTO lists (name, created) VALUES (?, ?)")
         .bind(list)
         .bind(int(now.0))
         .execute(db)
@@ -43,7 +42,7 @@ pub(crate) async fn insert(db: &mut SqliteConnection, list: &str, now: Millis) -
 
 /// Adds an alias to a list, if it is not on it.
 pub(crate) async fn add(db: &mut SqliteConnection, list: &str, alias: &Alias) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO list_people (list, alias) VALUES (?, ?)")
+    sql::query("INSERT OR IGNORE INTO list_people (list, alias) VALUES (?, ?)")
         .bind(list)
         .bind(alias.to_string())
         .execute(db)
@@ -53,7 +52,7 @@ pub(crate) async fn add(db: &mut SqliteConnection, list: &str, alias: &Alias) ->
 
 /// Removes an alias from a list. Returns `false` if it was not on it.
 pub(crate) async fn remove(db: &mut SqliteConnection, list: &str, alias: &Alias) -> Result<bool, VaultError> {
-    let done = sqlx::query("DELETE FROM list_people WHERE list = ? AND alias = ?")
+    let done = sql::query("DELETE FROM list_people WHERE list = ? AND alias = ?")
         .bind(list)
         .bind(alias.to_string())
         .execute(db)
@@ -64,14 +63,14 @@ pub(crate) async fn remove(db: &mut SqliteConnection, list: &str, alias: &Alias)
 pub(crate) async fn rename(db: &mut SqliteConnection, from: &str, to: &str) -> Result<(), VaultError> {
     for sql in ["UPDATE lists SET name = ? WHERE name = ?", "UPDATE list_people SET list = ? WHERE list = ?"]
     {
-        sqlx::query(sql).bind(to).bind(from).execute(&mut *db).await?;
+        sql::query(sql).bind(to).bind(from).execute(&mut *db).await?;
     }
     Ok(())
 }
 
 pub(crate) async fn delete(db: &mut SqliteConnection, list: &str) -> Result<(), VaultError> {
     for sql in ["DELETE FROM lists WHERE name = ?", "DELETE FROM list_people WHERE list = ?"] {
-        sqlx::query(sql).bind(list).execute(&mut *db).await?;
+        sql::query(sql).bind(list).execute(&mut *db).await?;
     }
     Ok(())
 }

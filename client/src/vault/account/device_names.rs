@@ -3,15 +3,14 @@
 use std::collections::BTreeMap;
 
 use posthouse_spec::DeviceId;
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::id;
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// Sets the name of a device.
 pub(crate) async fn put(db: &mut SqliteConnection, device: &DeviceId, name: &str) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR REPLACE INTO device_names (device, name) VALUES (?, ?)")
+    sql::query("INSERT OR REPLACE INTO device_names (device, name) VALUES (?, ?)")
         .bind(device.as_bytes().as_slice())
         .bind(name)
         .execute(db)
@@ -21,6 +20,6 @@ pub(crate) async fn put(db: &mut SqliteConnection, device: &DeviceId, name: &str
 
 /// Returns all names.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<BTreeMap<DeviceId, String>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM device_names").fetch_all(db).await?;
+    let rows = sql::query("SELECT * FROM device_names").fetch_all(db).await?;
     rows.iter().map(|row| Ok((id(row, "device", DeviceId::from_slice)?, row.try_get("name")?))).collect()
 }

@@ -4,11 +4,11 @@
 use posthouse_crypto::{SealSecret, SigningKey};
 use posthouse_spec::Alias;
 use posthouse_spec::account::DeviceKeys;
-use sqlx::sqlite::SqliteConnection;
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, name};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Private keys of a new device.
 pub(crate) struct NewDeviceKeys {
@@ -33,7 +33,7 @@ impl NewDeviceKeys {
 /// Returns the keys with which this vault joins the account of an alias: those of an interrupted
 /// attempt, or new ones.
 pub(crate) async fn begin(db: &mut SqliteConnection, alias: &Alias) -> Result<NewDeviceKeys, VaultError> {
-    let begun = sqlx::query("SELECT * FROM enrolments").fetch_optional(&mut *db).await?;
+    let begun = sql::query("SELECT * FROM enrolments").fetch_optional(&mut *db).await?;
     if let Some(row) = begun
         && name::<Alias>(&row, "alias")? == *alias
     {
@@ -46,7 +46,7 @@ pub(crate) async fn begin(db: &mut SqliteConnection, alias: &Alias) -> Result<Ne
         });
     }
     let keys = NewDeviceKeys::generate();
-    sqlx::query(
+    sql::query(
         "INSERT OR REPLACE INTO enrolments (one, alias, device_seed, seal_secret) VALUES (1, ?, ?, ?)",
     )
     .bind(alias.to_string())
@@ -59,12 +59,12 @@ pub(crate) async fn begin(db: &mut SqliteConnection, alias: &Alias) -> Result<Ne
 
 /// Returns the alias of an enrolment that has begun.
 pub(crate) async fn begun(db: &mut SqliteConnection) -> Result<Option<Alias>, VaultError> {
-    let row = sqlx::query("SELECT alias FROM enrolments").fetch_optional(db).await?;
+    let row = sql::query("SELECT alias FROM enrolments").fetch_optional(db).await?;
     row.map(|row| name(&row, "alias")).transpose()
 }
 
 /// Deletes the keys after the device has joined its account.
 pub(crate) async fn end(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM enrolments").execute(db).await?;
+    sql::query("DELETE FROM enrolments").execute(db).await?;
     Ok(())
 }

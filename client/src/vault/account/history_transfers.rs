@@ -6,11 +6,11 @@
 
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{DeviceId, Millis, record};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_id};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Number of local ids that each recovery of an account reserves for earlier messages.
 const RESERVED_IDS: u64 = 10_000_000;
@@ -50,7 +50,7 @@ pub(crate) struct IncomingHistory {
 
 /// Returns the history that this device is receiving, if it is incomplete.
 pub(crate) async fn taken(db: &mut SqliteConnection) -> Result<Option<IncomingHistory>, VaultError> {
-    let row = sqlx::query("SELECT * FROM history_taken").fetch_optional(db).await?;
+    let row = sql::query("SELECT * FROM history_taken").fetch_optional(db).await?;
     row.map(|row| {
         let wanted = Wanted {
             part: number(&row, "part")?,
@@ -66,7 +66,7 @@ pub(crate) async fn taken(db: &mut SqliteConnection) -> Result<Option<IncomingHi
 
 /// Stores the progress.
 pub(crate) async fn set_progress(db: &mut SqliteConnection, wanted: &Wanted) -> Result<(), VaultError> {
-    sqlx::query("UPDATE history_taken SET part = ?, below = ?")
+    sql::query("UPDATE history_taken SET part = ?, below = ?")
         .bind(int(wanted.part))
         .bind(int(wanted.below))
         .execute(db)
@@ -76,13 +76,13 @@ pub(crate) async fn set_progress(db: &mut SqliteConnection, wanted: &Wanted) -> 
 
 /// Deletes the record of a finished transfer.
 pub(crate) async fn end(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM history_taken").execute(db).await?;
+    sql::query("DELETE FROM history_taken").execute(db).await?;
     Ok(())
 }
 
 /// Returns the highest local id that any message has had.
 pub(crate) async fn last_local_id(db: &mut SqliteConnection) -> Result<u64, VaultError> {
-    let last: Option<i64> = sqlx::query_scalar("SELECT seq FROM sqlite_sequence WHERE name = 'messages'")
+    let last: Option<i64> = sql::query_scalar("SELECT seq FROM sqlite_sequence WHERE name = 'messages'")
         .fetch_optional(db)
         .await?;
     Ok(last.unwrap_or_default().unsigned_abs())
@@ -96,12 +96,12 @@ pub(crate) async fn reserve_ids(db: &mut SqliteConnection) -> Result<(), VaultEr
 
 async fn begin_behind(db: &mut SqliteConnection, last: u64) -> Result<(), VaultError> {
     let last = int(last);
-    let done = sqlx::query("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = 'messages'")
+    let done = sql::query("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = 'messages'")
         .bind(last)
         .execute(&mut *db)
         .await?;
     if done.rows_affected() == 0 {
-        sqlx::query("INSERT INTO sqlite_sequence (name, seq) VALUES ('messages', ?)")
+        sql::query("INSERT INTO sqlite_sequence (name, seq) VALUES ('messages', ?)")
             .bind(last)
             .execute(db)
             .await?;
@@ -120,7 +120,7 @@ pub(crate) async fn request_history(db: &mut SqliteConnection, events: u64) -> R
 
 /// Requests the history before a local id from another device.
 pub(crate) async fn seek_before(db: &mut SqliteConnection, first: u64) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR REPLACE INTO history_sought (one, first) VALUES (1, ?)")
+    sql::query("INSERT OR REPLACE INTO history_sought (one, first) VALUES (1, ?)")
         .bind(int(first))
         .execute(db)
         .await?;
@@ -129,14 +129,14 @@ pub(crate) async fn seek_before(db: &mut SqliteConnection, first: u64) -> Result
 
 /// Stops requesting the history.
 pub(crate) async fn stop_seeking(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM history_sought").execute(db).await?;
+    sql::query("DELETE FROM history_sought").execute(db).await?;
     Ok(())
 }
 
 /// Checks whether any message has a lower local id.
 pub(crate) async fn has_any_before(db: &mut SqliteConnection, first: u64) -> Result<bool, VaultError> {
     let any = "SELECT EXISTS (SELECT 1 FROM messages WHERE local < ?)";
-    Ok(sqlx::query_scalar(any).bind(int(first)).fetch_one(db).await?)
+    Ok(sql::query_scalar(any).bind(int(first)).fetch_one(db).await?)
 }
 
 /// A history that no device has offered yet.
@@ -151,7 +151,7 @@ pub(crate) struct HistoryRequest {
 
 /// Returns the history that is to be requested from another device.
 pub(crate) async fn pending_request(db: &mut SqliteConnection) -> Result<Option<HistoryRequest>, VaultError> {
-    let row = sqlx::query("SELECT first, asked, since FROM history_sought").fetch_optional(db).await?;
+    let row = sql::query("SELECT first, asked, since FROM history_sought").fetch_optional(db).await?;
     row.map(|row| {
         let asked = optional_id(&row, "asked", DeviceId::from_slice)?;
         Ok(HistoryRequest { first: number(&row, "first")?, asked, since: Millis(number(&row, "since")?) })
@@ -165,7 +165,7 @@ pub(crate) async fn note_asked(
     device: &DeviceId,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE history_sought SET asked = ?, since = ?")
+    sql::query("UPDATE history_sought SET asked = ?, since = ?")
         .bind(device.as_bytes().as_slice())
         .bind(int(now.0))
         .execute(db)
@@ -177,7 +177,7 @@ pub(crate) async fn note_asked(
 pub(crate) async fn find(db: &mut SqliteConnection, taken: &IncomingHistory) -> Result<(), VaultError> {
     let IncomingHistory { giver, secret, wanted } = taken;
     stop_seeking(&mut *db).await?;
-    sqlx::query(
+    sql::query(
         "INSERT OR REPLACE INTO history_taken (one, giver, secret, upto, first, part, below)
          VALUES (1, ?, ?, ?, ?, ?, ?)",
     )
@@ -195,7 +195,7 @@ pub(crate) async fn find(db: &mut SqliteConnection, taken: &IncomingHistory) -> 
 /// Marks transferred messages as accepted by the relay, if they came from the outbox of the other
 /// device.
 pub(crate) async fn settle(db: &mut SqliteConnection, above: u64, below: u64) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET state = 'accepted' WHERE local > ? AND local < ? AND state = 'sealed'
              AND local NOT IN (SELECT local FROM outbox)",
     )
@@ -219,7 +219,7 @@ pub(crate) async fn give(
     secret: &Secret,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR REPLACE INTO history_given (device, secret, since) VALUES (?, ?, ?)")
+    sql::query("INSERT OR REPLACE INTO history_given (device, secret, since) VALUES (?, ?, ?)")
         .bind(device.as_bytes().as_slice())
         .bind(secret.as_slice())
         .bind(int(now.0))
@@ -234,7 +234,7 @@ pub(crate) async fn given(
     db: &mut SqliteConnection,
     now: Millis,
 ) -> Result<Vec<OutgoingHistory>, VaultError> {
-    let rows = sqlx::query("SELECT device, secret FROM history_given WHERE since > ? ORDER BY since")
+    let rows = sql::query("SELECT device, secret FROM history_given WHERE since > ? ORDER BY since")
         .bind(int(now.0.saturating_sub(RETENTION_MS)))
         .fetch_all(db)
         .await?;
@@ -247,7 +247,7 @@ pub(crate) async fn given(
 
 /// Deletes the offer to a device that has the whole history.
 pub(crate) async fn end_given(db: &mut SqliteConnection, device: &DeviceId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM history_given WHERE device = ?")
+    sql::query("DELETE FROM history_given WHERE device = ?")
         .bind(device.as_bytes().as_slice())
         .execute(db)
         .await?;

@@ -5,12 +5,12 @@ use posthouse_spec::limits::MAX_LARGE_PICTURE;
 use posthouse_spec::{AccountId, Millis};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
-use sqlx::sqlite::SqliteConnection;
 
 use super::records;
 use crate::error::VaultError;
 use crate::model::file::StoredFile;
 use crate::model::person::PersonProfile;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::files::large_pictures::{self, LargePicture, PictureOwner};
 
 /// Name of the record with the profile.

@@ -8,13 +8,12 @@ use posthouse_crypto::{Account, SealSecret, SigningKey};
 use posthouse_spec::account::{AliasBinding, AliasClaim, Chain};
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::{AccountId, Alias, Incarnation, MailboxSeq, Millis, Number, PublicKey, Signed};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 use zeroize::Zeroizing;
 
 use super::enrolments::NewDeviceKeys;
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, name, number, optional_number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// Account and device of this vault.
 pub(crate) struct Owner {
@@ -59,7 +58,7 @@ pub(crate) struct Positions {
 /// Stores a new owner, before the relay knows the account.
 pub(crate) async fn insert(db: &mut SqliteConnection, owner: &Owner, now: Millis) -> Result<(), VaultError> {
     let chain = chain_of(&owner.account.now())?;
-    sqlx::query(
+    sql::query(
         "INSERT INTO owner (one, alias, relay_url, device_seed, seal_secret, recovery, chain, claim, incarnation, created)
          VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
     )
@@ -79,7 +78,7 @@ pub(crate) async fn insert(db: &mut SqliteConnection, owner: &Owner, now: Millis
 
 /// Returns the owner, if there is one.
 pub(crate) async fn load(db: &mut SqliteConnection) -> Result<Option<Owner>, VaultError> {
-    let Some(row) = sqlx::query("SELECT * FROM owner").fetch_optional(db).await? else { return Ok(None) };
+    let Some(row) = sql::query("SELECT * FROM owner").fetch_optional(db).await? else { return Ok(None) };
     let key = |column: &str| -> Result<Zeroizing<[u8; 32]>, VaultError> {
         id(&row, column, |bytes| bytes.try_into().ok().map(Zeroizing::new))
     };
@@ -111,7 +110,7 @@ fn chain_of(account: &Account) -> Result<Chain, VaultError> {
 
 /// Stores the account's chain after it has grown.
 pub(crate) async fn set_chain(db: &mut SqliteConnection, account: &Account) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET chain = ?").bind(chain_of(account)?.to_cbor()).execute(db).await?;
+    sql::query("UPDATE owner SET chain = ?").bind(chain_of(account)?.to_cbor()).execute(db).await?;
     Ok(())
 }
 
@@ -122,7 +121,7 @@ pub(crate) async fn enrol(
     account: &Account,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE owner SET device_seed = ?, seal_secret = ?, chain = ?, incarnation = ?, last_number = 0, cursor = 0,
              recovery = NULL, registered = ?, restored = NULL, revoked = NULL, rolled_back = NULL, deleted = NULL",
     )
@@ -138,25 +137,25 @@ pub(crate) async fn enrol(
 
 /// Records that the relay reported this device as revoked.
 pub(crate) async fn set_revoked(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET revoked = coalesce(revoked, ?)").bind(int(now.0)).execute(db).await?;
+    sql::query("UPDATE owner SET revoked = coalesce(revoked, ?)").bind(int(now.0)).execute(db).await?;
     Ok(())
 }
 
 /// Records the time at which the account was deleted, as reported by the relay.
 pub(crate) async fn set_deleted(db: &mut SqliteConnection, at: Millis) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET deleted = ?").bind(int(at.0)).execute(db).await?;
+    sql::query("UPDATE owner SET deleted = ?").bind(int(at.0)).execute(db).await?;
     Ok(())
 }
 
 /// Records that the account was deleted, if the relay does not say when.
 pub(crate) async fn found_deleted(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET deleted = coalesce(deleted, ?)").bind(int(now.0)).execute(db).await?;
+    sql::query("UPDATE owner SET deleted = coalesce(deleted, ?)").bind(int(now.0)).execute(db).await?;
     Ok(())
 }
 
 /// Records that the relay reported this vault as an older copy of itself.
 pub(crate) async fn set_rolled_back(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET rolled_back = coalesce(rolled_back, ?)")
+    sql::query("UPDATE owner SET rolled_back = coalesce(rolled_back, ?)")
         .bind(int(now.0))
         .execute(db)
         .await?;
@@ -169,7 +168,7 @@ pub(crate) async fn confirm(
     binding: &Signed<AliasBinding>,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET binding = ?, registered = ?")
+    sql::query("UPDATE owner SET binding = ?, registered = ?")
         .bind(binding.to_cbor())
         .bind(int(now.0))
         .execute(db)
@@ -183,7 +182,7 @@ pub(crate) async fn bind_again(
     claim: &Signed<AliasClaim>,
     binding: &Signed<AliasBinding>,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET claim = ?, binding = ?")
+    sql::query("UPDATE owner SET claim = ?, binding = ?")
         .bind(claim.to_cbor())
         .bind(binding.to_cbor())
         .execute(db)
@@ -194,29 +193,29 @@ pub(crate) async fn bind_again(
 /// Checks whether the user has not seen the whole recovery code yet.
 pub(crate) async fn has_recovery(db: &mut SqliteConnection) -> Result<bool, VaultError> {
     let text = "SELECT EXISTS (SELECT 1 FROM owner WHERE recovery IS NOT NULL)";
-    Ok(sqlx::query_scalar(text).fetch_one(db).await?)
+    Ok(sql::query_scalar(text).fetch_one(db).await?)
 }
 
 /// Deletes a registration that the relay refused for good.
 pub(crate) async fn forget(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM owner WHERE registered IS NULL").execute(db).await?;
+    sql::query("DELETE FROM owner WHERE registered IS NULL").execute(db).await?;
     Ok(())
 }
 
 pub(crate) async fn set_relay_url(db: &mut SqliteConnection, url: &str) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET relay_url = ?").bind(url).execute(db).await?;
+    sql::query("UPDATE owner SET relay_url = ?").bind(url).execute(db).await?;
     Ok(())
 }
 
 /// Deletes the recovery code after the user has seen it.
 pub(crate) async fn erase_recovery(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET recovery = NULL").execute(db).await?;
+    sql::query("UPDATE owner SET recovery = NULL").execute(db).await?;
     Ok(())
 }
 
 /// Returns the positions in the streams to and from the relay.
 pub(crate) async fn positions(db: &mut SqliteConnection) -> Result<Positions, VaultError> {
-    let row = sqlx::query("SELECT last_number, cursor FROM owner").fetch_one(db).await?;
+    let row = sql::query("SELECT last_number, cursor FROM owner").fetch_one(db).await?;
     Ok(Positions {
         last_number: Number(number(&row, "last_number")?),
         cursor: MailboxSeq(number(&row, "cursor")?),
@@ -225,13 +224,13 @@ pub(crate) async fn positions(db: &mut SqliteConnection) -> Result<Positions, Va
 
 /// Records that all items up to a mailbox position are stored in the vault.
 pub(crate) async fn set_cursor(db: &mut SqliteConnection, cursor: MailboxSeq) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET cursor = ?").bind(int(cursor.0)).execute(db).await?;
+    sql::query("UPDATE owner SET cursor = ?").bind(int(cursor.0)).execute(db).await?;
     Ok(())
 }
 
 /// Stores the last number that was given to a message to the relay.
 pub(crate) async fn set_last_number(db: &mut SqliteConnection, last: Number) -> Result<(), VaultError> {
-    sqlx::query("UPDATE owner SET last_number = ?").bind(int(last.0)).execute(db).await?;
+    sql::query("UPDATE owner SET last_number = ?").bind(int(last.0)).execute(db).await?;
     Ok(())
 }
 
@@ -275,7 +274,7 @@ pub(crate) async fn account_of(
     db: &mut SqliteConnection,
     alias: &Alias,
 ) -> Result<Option<AccountId>, VaultError> {
-    let is_own = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM owner WHERE alias = ?)");
+    let is_own = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM owner WHERE alias = ?)");
     let is_own: bool = is_own.bind(alias.to_string()).fetch_one(&mut *db).await?;
     if !is_own {
         return Ok(None);

@@ -1,11 +1,9 @@
 //! Table of privacy settings: which of receipts, typing and last seen the account publishes, in
 //! general and for single conversations.
 
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
-
 use crate::error::VaultError;
 use crate::model::presence::{Privacy, PrivacyChange};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 use crate::vault::messages::retention::ConversationId;
 
 fn id(of: Option<&ConversationId>) -> &[u8] {
@@ -17,7 +15,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     of: Option<&ConversationId>,
 ) -> Result<Privacy, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT coalesce(o.receipts, a.receipts, 1) AS receipts, coalesce(o.typing, a.typing, 1) AS typing,
              coalesce(o.last_seen, a.last_seen, 1) AS last_seen
          FROM (SELECT 1) LEFT JOIN privacy a ON a.conversation = x'' LEFT JOIN privacy o ON o.conversation = ?",
@@ -36,9 +34,9 @@ pub(crate) async fn set(
     change: &PrivacyChange,
 ) -> Result<(), VaultError> {
     if change.reset {
-        sqlx::query("DELETE FROM privacy WHERE conversation = ?").bind(id(of)).execute(&mut *db).await?;
+        sql::query("DELETE FROM privacy WHERE conversation = ?").bind(id(of)).execute(&mut *db).await?;
     }
-    sqlx::query(
+    sql::query(
         "INSERT INTO privacy (conversation, receipts, typing, last_seen) VALUES (?, ?, ?, ?)
          ON CONFLICT (conversation) DO UPDATE SET receipts = coalesce(excluded.receipts, receipts),
              typing = coalesce(excluded.typing, typing), last_seen = coalesce(excluded.last_seen, last_seen)",

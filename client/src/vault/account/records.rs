@@ -39,11 +39,10 @@
 //! otherwise.
 
 use posthouse_spec::{AccountId, MessageId, Millis};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Record {
@@ -72,7 +71,7 @@ pub(crate) fn expiry(message: &MessageId) -> String {
 /// Removes the records of messages that expired before a time. There is one for each message, so
 /// they must not stay for ever.
 pub(crate) async fn forget_expired(db: &mut SqliteConnection, before: Millis) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM records WHERE name GLOB 'expiry/*' AND CAST(value AS INTEGER) < ?")
+    sql::query("DELETE FROM records WHERE name GLOB 'expiry/*' AND CAST(value AS INTEGER) < ?")
         .bind(int(before.0))
         .execute(db)
         .await?;
@@ -81,7 +80,7 @@ pub(crate) async fn forget_expired(db: &mut SqliteConnection, before: Millis) ->
 
 /// Returns a record, even if it was deleted.
 pub(crate) async fn find(db: &mut SqliteConnection, name: &str) -> Result<Option<Record>, VaultError> {
-    let row = sqlx::query("SELECT * FROM records WHERE name = ?").bind(name).fetch_optional(db).await?;
+    let row = sql::query("SELECT * FROM records WHERE name = ?").bind(name).fetch_optional(db).await?;
     row.map(|row| read(&row)).transpose()
 }
 
@@ -90,8 +89,7 @@ pub(crate) async fn beginning_with(
     db: &mut SqliteConnection,
     prefix: &str,
 ) -> Result<Vec<Record>, VaultError> {
-    let rows =
-        sqlx::query("SELECT * FROM records WHERE name > ?1 AND name < ?1 || '~' AND value IS NOT NULL");
+    let rows = sql::query("SELECT * FROM records WHERE name > ?1 AND name < ?1 || '~' AND value IS NOT NULL");
     rows.bind(prefix).fetch_all(db).await?.iter().map(read).collect()
 }
 
@@ -101,7 +99,7 @@ pub(crate) async fn merge(db: &mut SqliteConnection, record: &Record) -> Result<
 }
 
 async fn put(db: &mut SqliteConnection, record: &Record, told: bool) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO records (name, time, value, told) VALUES (?, ?, ?, ?)
          ON CONFLICT (name) DO UPDATE SET time = excluded.time, value = excluded.value, told = excluded.told
              WHERE (excluded.time, coalesce(excluded.value, '')) > (time, coalesce(value, ''))",
@@ -148,7 +146,7 @@ pub(crate) async fn clear(db: &mut SqliteConnection, name: &str, now: Millis) ->
 
 /// Updates the records that mirror other tables.
 pub(crate) async fn mirror(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "WITH standing (name, value) AS (
              SELECT 'contact/' || lower(hex(c.account)), json_array(c.consent, coalesce(b.blocked, 0))
                  FROM contacts c LEFT JOIN blocks b ON b.account = c.account
@@ -167,7 +165,7 @@ pub(crate) async fn mirror(db: &mut SqliteConnection, now: Millis) -> Result<(),
     .bind(int(now.0))
     .execute(&mut *db)
     .await?;
-    sqlx::query(
+    sql::query(
         "UPDATE records SET time = max(?, time + 1), value = NULL, told = 0
          WHERE value IS NOT NULL AND (
              (name LIKE 'retention/%' AND NOT EXISTS (SELECT 1 FROM retention WHERE conversation = unhex(substr(records.name, 11))))
@@ -181,7 +179,7 @@ pub(crate) async fn mirror(db: &mut SqliteConnection, now: Millis) -> Result<(),
 
 /// Returns records that the account's other devices do not have yet.
 pub(crate) async fn unsynced(db: &mut SqliteConnection, limit: usize) -> Result<Vec<Record>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM records WHERE told = 0 ORDER BY name LIMIT +?")
+    let rows = sql::query("SELECT * FROM records WHERE told = 0 ORDER BY name LIMIT +?")
         .bind(int(limit as u64))
         .fetch_all(db)
         .await?;
@@ -190,7 +188,7 @@ pub(crate) async fn unsynced(db: &mut SqliteConnection, limit: usize) -> Result<
 
 /// Marks a record as sent to the other devices.
 pub(crate) async fn set_synced(db: &mut SqliteConnection, record: &Record) -> Result<(), VaultError> {
-    sqlx::query("UPDATE records SET told = 1 WHERE name = ? AND time = ?")
+    sql::query("UPDATE records SET told = 1 WHERE name = ? AND time = ?")
         .bind(&record.name)
         .bind(int(record.time.0))
         .execute(db)
@@ -200,6 +198,6 @@ pub(crate) async fn set_synced(db: &mut SqliteConnection, record: &Record) -> Re
 
 /// Marks all records as not sent, because a new device has joined.
 pub(crate) async fn mark_all_unsynced(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("UPDATE records SET told = 0").execute(db).await?;
+    sql::query("UPDATE records SET told = 0").execute(db).await?;
     Ok(())
 }

@@ -5,10 +5,9 @@ use std::str::FromStr;
 use posthouse_spec::cbor::Cbor;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteRow;
 
 use crate::error::VaultError;
+use crate::vault::db::sql::{Row as _, SqliteRow};
 
 fn wrong(column: &str) -> VaultError {
     VaultError::Content(format!("column {column}"))

@@ -1,9 +1,10 @@
 //! File operations for the vault. Files are readable only by their owner, and written completely or
 //! not at all.
 
-use std::fs::File;
 use std::io::{ErrorKind, Read as _, Write};
 use std::path::{Path, PathBuf};
+
+use posthouse_runtime::fs::{self, File};
 
 use crate::error::VaultError;
 use crate::system::{create_private_folder, open_private, replace, sync_dir};
@@ -59,7 +60,7 @@ impl AtomicFile {
         hidden.push(".draft");
         let path = target.with_file_name(hidden);
         // Left over from a crash.
-        let _ = std::fs::remove_file(&path);
+        let _ = fs::remove_file(&path);
         let file = create(&path)?;
         Ok(Self { file, path, target: target.to_owned(), is_complete: false })
     }
@@ -86,7 +87,7 @@ impl Write for AtomicFile {
 impl Drop for AtomicFile {
     fn drop(&mut self) {
         if !self.is_complete {
-            let _ = std::fs::remove_file(&self.path);
+            let _ = fs::remove_file(&self.path);
         }
     }
 }

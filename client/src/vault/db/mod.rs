@@ -8,4 +8,7 @@ pub(crate) mod header;
 pub(crate) mod key;
 pub(crate) mod mls;
 pub(crate) mod scratch;
+mod system;
 pub(crate) mod tables;
+
+pub(crate) use self::system::sql;

@@ -3,12 +3,12 @@
 
 use std::path::PathBuf;
 
-use sqlx::Connection as _;
-use sqlx::sqlite::SqliteConnection;
+use posthouse_runtime::fs;
 
 use super::key::VaultKey;
 use super::{database, file};
 use crate::error::VaultError;
+use crate::vault::db::sql::{self, Connection as _, SqliteConnection};
 
 /// An empty vault without a profile.
 pub(crate) struct Scratch {
@@ -22,7 +22,7 @@ struct Folder(PathBuf);
 impl Drop for Folder {
     fn drop(&mut self) {
         // Remaining files are encrypted with a key that no longer exists.
-        let _ = std::fs::remove_dir_all(&self.0);
+        let _ = fs::remove_dir_all(&self.0);
     }
 }
 
@@ -30,13 +30,13 @@ impl Scratch {
     /// Creates a temporary vault.
     pub(crate) async fn make() -> Result<Self, VaultError> {
         let name = format!("posthouse-scratch-{}", hex::encode(rand::random::<[u8; 8]>()));
-        let folder = Folder(std::env::temp_dir().join(name));
+        let folder = Folder(fs::temp_dir().join(name));
         file::make_dir(&folder.0)?;
         let key = VaultKey::new(rand::random());
         let mut connection = database::open(&folder.0.join("vault.db"), &key, true).await?;
         // One transaction that is never committed: nothing here must be durable, and waiting for
         // the disk is slow.
-        sqlx::query("BEGIN").execute(&mut connection).await?;
+        sql::query("BEGIN").execute(&mut connection).await?;
         Ok(Self { connection, folder })
     }
 

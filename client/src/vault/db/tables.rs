@@ -6,10 +6,11 @@
 //! which a test checks.
 
 use posthouse_spec::cbor::{Cbor, Malformed, Reader, Writer};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
-use sqlx::{AssertSqlSafe, Row as _, TypeInfo as _, ValueRef as _};
 
 use crate::error::VaultError;
+use crate::vault::db::sql::{
+    self, AssertSqlSafe, Row as _, SqliteConnection, SqliteRow, TypeInfo as _, ValueRef as _,
+};
 
 /// Maximum size of a text or blob, bytes: that of the longest account chain.
 const MAX_CELL: usize = 20 * 1024 * 1024;
@@ -142,6 +143,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "released_files",
     "shared_files",
     "local_values",
+    "send_keys",
 ];
 
 /// Tables that only the device that wrote them can use.
@@ -243,7 +245,7 @@ pub(crate) struct NumberedRow {
 impl Table {
     /// Returns the columns that are copied, as this version of the vault defines them.
     pub(crate) async fn columns(&self, db: &mut SqliteConnection) -> Result<Vec<String>, VaultError> {
-        let all: Vec<String> = sqlx::query_scalar("SELECT name FROM pragma_table_info(?) ORDER BY cid")
+        let all: Vec<String> = sql::query_scalar("SELECT name FROM pragma_table_info(?) ORDER BY cid")
             .bind(self.name)
             .fetch_all(db)
             .await?;
@@ -264,7 +266,7 @@ impl Table {
             self.name
         );
         // The names of tables and columns come from this program.
-        let rows = sqlx::query(AssertSqlSafe(sql)).bind(after).bind(limit).fetch_all(db).await?;
+        let rows = sql::query(AssertSqlSafe(sql)).bind(after).bind(limit).fetch_all(db).await?;
         numbered_rows(&rows, columns)
     }
 
@@ -283,7 +285,7 @@ impl Table {
              WHERE rowid > ?1 AND rowid < ?2 AND {condition} ORDER BY rowid DESC LIMIT +?3",
             self.name
         );
-        let rows = sqlx::query(AssertSqlSafe(sql)).bind(above).bind(below).bind(limit).fetch_all(db).await?;
+        let rows = sql::query(AssertSqlSafe(sql)).bind(above).bind(below).bind(limit).fetch_all(db).await?;
         numbered_rows(&rows, columns)
     }
 
@@ -305,7 +307,7 @@ impl Table {
         let marks = vec!["?"; cells.len()].join(", ");
         let or = if clash == OnConflict::Stays { "OR IGNORE " } else { "" };
         let sql = format!("INSERT {or}INTO {} ({names}) VALUES ({marks})", self.name);
-        let mut query = sqlx::query(AssertSqlSafe(sql));
+        let mut query = sql::query(AssertSqlSafe(sql));
         for cell in cells {
             query = match cell {
                 Cell::Null => query.bind(None::<i64>),
@@ -362,27 +364,27 @@ pub(crate) async fn reset_device(
     db: &mut SqliteConnection,
     now: posthouse_spec::Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT OR IGNORE INTO intents (local, alias)
          SELECT local, coalesce(to_alias, '') FROM messages WHERE local IN (SELECT local FROM outbox)",
     )
     .execute(&mut *db)
     .await?;
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET state = 'queued', number = NULL WHERE local IN (SELECT local FROM outbox)",
     )
     .execute(&mut *db)
     .await?;
     for table in DEVICE_TABLES {
-        sqlx::query(AssertSqlSafe(format!("DELETE FROM {table}"))).execute(&mut *db).await?;
+        sql::query(AssertSqlSafe(format!("DELETE FROM {table}"))).execute(&mut *db).await?;
     }
-    sqlx::query("DELETE FROM rooms WHERE state = 'founding'").execute(&mut *db).await?;
+    sql::query("DELETE FROM rooms WHERE state = 'founding'").execute(&mut *db).await?;
     await_rooms_behind(db, 0, now).await
 }
 
 /// Returns the row id of the newest room.
 pub(crate) async fn last_room(db: &mut SqliteConnection) -> Result<i64, VaultError> {
-    Ok(sqlx::query_scalar("SELECT coalesce(max(rowid), 0) FROM rooms").fetch_one(db).await?)
+    Ok(sql::query_scalar("SELECT coalesce(max(rowid), 0) FROM rooms").fetch_one(db).await?)
 }
 
 /// Marks the rooms after a row id as waiting, until a member adds this device. They came from
@@ -392,7 +394,7 @@ pub(crate) async fn await_rooms_behind(
     row: i64,
     now: posthouse_spec::Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE rooms SET state = 'broken',
              reason = CASE WHEN state = 'active' OR awaited IS NOT NULL THEN 'waiting for a member to let this device in' ELSE reason END,
              awaited = CASE WHEN state = 'active' OR awaited IS NOT NULL THEN ? END
@@ -408,18 +410,18 @@ pub(crate) async fn await_rooms_behind(
 /// Adjusts the tables after a restore: messages in transit have failed, and this device is in no
 /// room.
 pub(crate) async fn settle(db: &mut SqliteConnection, now: posthouse_spec::Millis) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET state = 'failed', reason = 'it had not been sent when the backup was made: send it again'
          WHERE state IN ('queued', 'sealed')",
     )
     .execute(&mut *db)
     .await?;
-    sqlx::query(
+    sql::query(
         "UPDATE rooms SET state = 'broken', awaited = 0, reason = 'restored from a backup: this device is not in it yet'
          WHERE state IN ('founding', 'active')",
     )
     .execute(&mut *db)
     .await?;
-    sqlx::query("UPDATE owner SET restored = ?").bind(super::columns::int(now.0)).execute(db).await?;
+    sql::query("UPDATE owner SET restored = ?").bind(super::columns::int(now.0)).execute(db).await?;
     Ok(())
 }

@@ -3,5 +3,6 @@
 pub(crate) mod outbox;
 pub(crate) mod outgoing;
 pub(crate) mod receipts;
+pub(crate) mod send_keys;
 pub(crate) mod sent_ciphertexts;
 pub(crate) mod slot_state;

@@ -3,8 +3,6 @@
 
 use posthouse_spec::cbor::List;
 use posthouse_spec::{AccountId, Alias, Epoch, MessageId, Millis, Number, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use super::outgoing::To;
 use crate::error::VaultError;
@@ -12,6 +10,7 @@ use crate::model::body::{Expiry, MessageBody};
 use crate::vault::db::columns::{
     cbor, id, int, json, name, number, optional_id, optional_name, optional_number,
 };
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 use crate::vault::files::uploads;
 
 /// An outgoing message that can be encrypted now.
@@ -59,12 +58,12 @@ pub(crate) async fn intend_to(db: &mut SqliteConnection, local: u64, to: &To) ->
 
 /// Stores an intent for the room that the message names.
 pub(crate) async fn intend_for_room(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO intents (local, alias) VALUES (?, '')").bind(int(local)).execute(db).await?;
+    sql::query("INSERT INTO intents (local, alias) VALUES (?, '')").bind(int(local)).execute(db).await?;
     Ok(())
 }
 
 async fn intend(db: &mut SqliteConnection, local: u64, alias: &Alias) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO intents (local, alias) VALUES (?, ?)")
+    sql::query("INSERT INTO intents (local, alias) VALUES (?, ?)")
         .bind(int(local))
         .bind(alias.to_string())
         .execute(db)
@@ -74,13 +73,13 @@ async fn intend(db: &mut SqliteConnection, local: u64, alias: &Alias) -> Result<
 
 /// Deletes an intent, after its message was encrypted or has failed.
 pub(crate) async fn forget_intent(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM intents WHERE local = ?").bind(int(local)).execute(db).await?;
+    sql::query("DELETE FROM intents WHERE local = ?").bind(int(local)).execute(db).await?;
     Ok(())
 }
 
 /// Returns true if a message was never encrypted, so that nobody else can have it.
 pub(crate) async fn is_unsealed(db: &mut SqliteConnection, local: u64) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM intents i JOIN messages m ON m.local = i.local WHERE i.local = ? AND m.id IS NULL)",
     )
     .bind(int(local))
@@ -92,7 +91,7 @@ pub(crate) async fn is_unsealed(db: &mut SqliteConnection, local: u64) -> Result
 pub(crate) async fn withdraw(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
     forget_intent(&mut *db, local).await?;
     uploads::release(&mut *db, local).await?;
-    sqlx::query("DELETE FROM messages WHERE local = ?").bind(int(local)).execute(db).await?;
+    sql::query("DELETE FROM messages WHERE local = ?").bind(int(local)).execute(db).await?;
     Ok(())
 }
 
@@ -116,7 +115,7 @@ pub(crate) async fn sealable(
     db: &mut SqliteConnection,
     limit: u32,
 ) -> Result<Vec<PendingMessage>, VaultError> {
-    let rows = sqlx::query(pending!(
+    let rows = sql::query(pending!(
         "r.room AS room, r.peer AS peer
          FROM intents i
          JOIN messages m ON m.local = i.local
@@ -142,7 +141,7 @@ pub(crate) async fn waiting_notes(
     db: &mut SqliteConnection,
     own: &AccountId,
 ) -> Result<Vec<PendingMessage>, VaultError> {
-    let rows = sqlx::query(pending!(
+    let rows = sql::query(pending!(
         "m.room AS room, m.peer AS peer FROM intents i CROSS JOIN messages m ON m.local = i.local
          WHERE i.alias = (SELECT alias FROM owner) AND m.room = ? AND i.local NOT IN (SELECT local FROM uploads)
          ORDER BY i.local"
@@ -157,7 +156,7 @@ pub(crate) async fn keep_here(
     id: &MessageId,
 ) -> Result<(), VaultError> {
     forget_intent(&mut *db, local).await?;
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET state = 'accepted', reason = NULL, content = NULL, id = ? WHERE local = ?",
     )
     .bind(id.as_bytes().as_slice())
@@ -184,6 +183,7 @@ fn read_pending(row: &SqliteRow) -> Result<PendingMessage, VaultError> {
 fn body(row: &SqliteRow) -> Result<MessageBody, VaultError> {
     let mentions: Option<&[u8]> = row.try_get("mentions")?;
     Ok(MessageBody {
+        send_key: None,
         text: row.try_get::<Option<String>, _>("text")?.unwrap_or_default(),
         in_reply_to: optional_id(row, "about", MessageId::from_slice)?,
         mentions: if mentions.is_some() { cbor(row, "mentions")? } else { List::default() },
@@ -194,7 +194,7 @@ fn body(row: &SqliteRow) -> Result<MessageBody, VaultError> {
 
 /// Returns the aliases that have intents but no room, unless a room is about to add this device.
 pub(crate) async fn without_room(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Alias>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT i.alias AS alias FROM intents i
          JOIN messages m ON m.local = i.local
          LEFT JOIN contacts c ON c.alias = i.alias
@@ -211,7 +211,7 @@ pub(crate) async fn without_room(db: &mut SqliteConnection, now: Millis) -> Resu
 
 /// Returns the intents for an alias that have no room, in order.
 pub(crate) async fn intents_for(db: &mut SqliteConnection, alias: &Alias) -> Result<Vec<u64>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT i.local AS local FROM intents i JOIN messages m ON m.local = i.local
          WHERE i.alias = ? AND m.room IS NULL ORDER BY i.local",
     )
@@ -224,13 +224,13 @@ pub(crate) async fn intents_for(db: &mut SqliteConnection, alias: &Alias) -> Res
 /// Detaches messages that wait to be encrypted again from a broken room, so that they go to the next one.
 /// Deleted messages are dropped, and a mark keeps its content.
 pub(crate) async fn requeue_from_broken_rooms(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "DELETE FROM intents WHERE local IN (SELECT m.local FROM messages m JOIN rooms r ON r.room = m.room
              WHERE m.deleted IS NOT NULL AND r.state = 'broken' AND r.peer IS NOT NULL)",
     )
     .execute(&mut *db)
     .await?;
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET room = NULL, id = CASE WHEN kind = 'mark' THEN id END,
              content = CASE WHEN kind <> 'text' THEN content END
          WHERE local IN (SELECT local FROM intents) AND room IN (SELECT room FROM rooms WHERE state = 'broken' AND peer IS NOT NULL AND room NOT IN (SELECT room FROM healing))",
@@ -245,7 +245,7 @@ pub(crate) async fn intents_of_room(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Vec<u64>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT i.local AS local FROM intents i JOIN messages m ON m.local = i.local WHERE m.room = ? ORDER BY i.local",
     )
     .bind(room.as_bytes().as_slice())
@@ -256,7 +256,7 @@ pub(crate) async fn intents_of_room(
 
 /// Returns true if a room has an intent or an item in the outbox.
 pub(crate) async fn waits_in(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM outbox WHERE room = ?1)
              OR EXISTS (SELECT 1 FROM intents i JOIN messages m ON m.local = i.local WHERE m.room = ?1)",
     )
@@ -268,7 +268,7 @@ pub(crate) async fn waits_in(db: &mut SqliteConnection, room: &RoomId) -> Result
 /// Checks whether the relay lacks something that this device has to tell about a room: the room
 /// itself, or a control message such as its name or a leave claim.
 pub(crate) async fn has_control(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM publications WHERE room = ?1)
              OR EXISTS (SELECT 1 FROM messages WHERE +room = ?1 AND kind = 'control'
                  AND local IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox))",
@@ -280,7 +280,7 @@ pub(crate) async fn has_control(db: &mut SqliteConnection, room: &RoomId) -> Res
 
 /// Returns true if the progress of a message is reported to the user.
 pub(crate) async fn is_shown(db: &mut SqliteConnection, local: u64) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE local = ? AND kind <> 'control')")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE local = ? AND kind <> 'control')")
         .bind(int(local))
         .fetch_one(db)
         .await?)
@@ -292,7 +292,7 @@ pub(crate) async fn set_waiting(
     alias: &Alias,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET reason = ? WHERE state = 'queued' AND local IN (SELECT local FROM intents WHERE alias = ?)",
     )
     .bind(reason)
@@ -314,7 +314,7 @@ fn read(row: &SqliteRow) -> Result<Outgoing, VaultError> {
 
 /// Adds an encrypted message to the outbox.
 pub(crate) async fn push(db: &mut SqliteConnection, item: &Outgoing) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO outbox (number, room, epoch, body, local) VALUES (?, ?, ?, ?, ?)")
+    sql::query("INSERT INTO outbox (number, room, epoch, body, local) VALUES (?, ?, ?, ?, ?)")
         .bind(int(item.number.0))
         .bind(item.room.as_bytes().as_slice())
         .bind(int(item.epoch.0))
@@ -331,7 +331,7 @@ pub(crate) async fn behind(
     after: Number,
     limit: u32,
 ) -> Result<Vec<Outgoing>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM outbox WHERE number > ? ORDER BY number LIMIT +?")
+    let rows = sql::query("SELECT * FROM outbox WHERE number > ? ORDER BY number LIMIT +?")
         .bind(int(after.0))
         .bind(limit)
         .fetch_all(db)
@@ -349,7 +349,7 @@ pub(crate) struct Accepted {
 /// Records that the relay has accepted everything up to this number. Returns the newly accepted messages that
 /// are reported to the user, in order.
 pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result<Vec<Accepted>, VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET state = 'accepted', reason = NULL
          WHERE state = 'sealed' AND local IN (SELECT local FROM outbox WHERE number <= ?)",
     )
@@ -357,7 +357,7 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
     .execute(&mut *db)
     .await?;
     // A message that was deleted in transit was kept only until the relay had it.
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET content = NULL
          WHERE local IN (SELECT local FROM outbox WHERE number <= ?) AND (deleted IS NOT NULL
              OR (kind = 'mark' AND about IN (SELECT id FROM messages WHERE deleted IS NOT NULL)))",
@@ -365,14 +365,14 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
     .bind(int(through.0))
     .execute(&mut *db)
     .await?;
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT o.local AS local, iif(m.room = m.account, m.room, o.room) AS room FROM outbox o JOIN messages m ON m.local = o.local
          WHERE o.number <= ? AND m.kind <> 'control' ORDER BY o.number",
     )
     .bind(int(through.0))
     .fetch_all(&mut *db)
     .await?;
-    sqlx::query("DELETE FROM outbox WHERE number <= ?").bind(int(through.0)).execute(db).await?;
+    sql::query("DELETE FROM outbox WHERE number <= ?").bind(int(through.0)).execute(db).await?;
     rows.iter()
         .map(|row| Ok(Accepted { local: number(row, "local")?, room: id(row, "room", RoomId::from_slice)? }))
         .collect()
@@ -380,13 +380,13 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
 
 /// Removes an item from the outbox.
 pub(crate) async fn remove(db: &mut SqliteConnection, item: Number) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM outbox WHERE number = ?").bind(int(item.0)).execute(db).await?;
+    sql::query("DELETE FROM outbox WHERE number = ?").bind(int(item.0)).execute(db).await?;
     Ok(())
 }
 
 /// Gives an item of the outbox a lower number.
 pub(crate) async fn renumber(db: &mut SqliteConnection, from: Number, to: Number) -> Result<(), VaultError> {
-    sqlx::query("UPDATE outbox SET number = ? WHERE number = ?")
+    sql::query("UPDATE outbox SET number = ? WHERE number = ?")
         .bind(int(to.0))
         .bind(int(from.0))
         .execute(db)
@@ -400,11 +400,11 @@ pub(crate) async fn requeue_for_encryption(
     item: &Outgoing,
 ) -> Result<(), VaultError> {
     remove(db, item.number).await?;
-    sqlx::query("UPDATE messages SET state = 'queued', number = NULL WHERE local = ?")
+    sql::query("UPDATE messages SET state = 'queued', number = NULL WHERE local = ?")
         .bind(int(item.local))
         .execute(&mut *db)
         .await?;
-    sqlx::query("INSERT INTO intents (local, alias) SELECT local, coalesce(to_alias, '') FROM messages WHERE local = ?")
+    sql::query("INSERT INTO intents (local, alias) SELECT local, coalesce(to_alias, '') FROM messages WHERE local = ?")
         .bind(int(item.local))
         .execute(db)
         .await?;
@@ -413,7 +413,7 @@ pub(crate) async fn requeue_for_encryption(
 
 /// Returns the number of items in the outbox.
 pub(crate) async fn count(db: &mut SqliteConnection) -> Result<u64, VaultError> {
-    let count: i64 = sqlx::query_scalar("SELECT count(*) FROM outbox").fetch_one(db).await?;
+    let count: i64 = sql::query_scalar("SELECT count(*) FROM outbox").fetch_one(db).await?;
     Ok(count.unsigned_abs())
 }
 
@@ -429,7 +429,7 @@ pub(crate) struct Waiting {
 
 /// Returns all outgoing messages that the relay does not have yet.
 pub(crate) async fn waiting(db: &mut SqliteConnection) -> Result<Vec<Waiting>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT local, to_alias, reason FROM messages
          WHERE local IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox) AND kind <> 'control' ORDER BY local",
     )

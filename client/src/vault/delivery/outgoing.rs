@@ -4,11 +4,11 @@ use std::fmt;
 
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::model::body::{Expiry, Mentions, MessageBody};
 use crate::vault::db::columns::{int, json_column, number};
+use crate::vault::db::sql::{self, SqliteConnection};
 use crate::vault::messages::order;
 
 /// Recipient of a message.
@@ -57,7 +57,7 @@ pub(crate) async fn insert(
         Some(Expiry::AfterReading(seconds)) => Some(seconds),
         _ => None,
     };
-    let row = sqlx::query(
+    let row = sql::query(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, text, state, about, mentions, details, timer)
          VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
              iif(?1 = (SELECT alias FROM owner), ?3, ?2), ?3, 1, ?4, ?5, 'queued', ?6, ?7, ?8, ?9)
@@ -100,7 +100,7 @@ pub(crate) async fn insert_mark(
     mark: &Outgoing<'_>,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, content, state, kind, about, id)
          VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
              iif(?1 = (SELECT alias FROM owner), ?3, ?2), ?3, 1, ?4, ?5, 'queued', ?8, ?6, ?7)
@@ -126,7 +126,7 @@ pub(crate) async fn rewrite(
     text: &str,
     mentions: &Mentions,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE messages SET text = ?, mentions = ? WHERE local = ?")
+    sql::query("UPDATE messages SET text = ?, mentions = ? WHERE local = ?")
         .bind(text)
         .bind((!mentions.is_empty()).then(|| mentions.to_cbor()))
         .bind(int(local))

@@ -10,8 +10,6 @@ use std::collections::hash_map::Entry;
 
 use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, MessageStub, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::model::message::Direction;
@@ -21,6 +19,7 @@ use crate::model::message::ReceiptCounts;
 use crate::model::presence::{DeliveryState, RecipientStatus};
 use crate::vault::account::privacy;
 use crate::vault::db::columns::{id, int, number, optional_name};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
 
@@ -32,7 +31,7 @@ pub(crate) async fn set_newest(
     account: &AccountId,
     local: u64,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO heard (room, device, account, newest) VALUES (?, ?, ?, ?)
          ON CONFLICT (room, device) DO UPDATE SET account = excluded.account, newest = max(newest, excluded.newest)",
     )
@@ -60,7 +59,7 @@ pub(crate) async fn newest_messages(
     room: &RoomId,
     limit: usize,
 ) -> Result<Vec<NewestMessage>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT h.device AS device, h.account AS account, h.newest AS newest, m.id AS id,
              (SELECT min(u.local) FROM messages u WHERE u.unread = 1 AND u.room = h.room AND u.account = h.account) AS unread
          FROM heard h JOIN messages m ON m.local = h.newest
@@ -93,7 +92,7 @@ async fn read_before(
     account: &AccountId,
     before: i64,
 ) -> Result<Option<MessageId>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT id FROM messages WHERE room = ? AND +account = ? AND id IS NOT NULL AND local < ?
          ORDER BY rank DESC, local DESC LIMIT 1",
     )
@@ -121,7 +120,7 @@ pub(crate) async fn find_own(
     stub: &MessageStub,
 ) -> Result<Option<OwnMessage>, VaultError> {
     let bound = |rest: u8| [stub.as_bytes().as_slice(), &[rest; MessageId::LEN - MessageStub::LEN]].concat();
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT local, received IS NOT NULL AS elsewhere FROM messages
          WHERE account = ? AND room = ? AND id BETWEEN ? AND ? LIMIT 1",
     )
@@ -146,7 +145,7 @@ pub(crate) async fn set_reached(
     elsewhere: bool,
     (delivered, read): (u64, u64),
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO receipts (room, account, elsewhere, delivered, read) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (room, account, elsewhere) DO UPDATE SET delivered = max(delivered, excluded.delivered),
              read = max(read, excluded.read) WHERE excluded.delivered > delivered OR excluded.read > read",
@@ -167,7 +166,7 @@ pub(crate) async fn set_joined(
     room: &RoomId,
     account: &AccountId,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO arrivals (room, account, since) VALUES (?1, ?2,
              (SELECT coalesce(max(local), 0) FROM messages WHERE room = ?1 AND outgoing = 1 AND id IS NOT NULL))
          ON CONFLICT (room, account) DO UPDATE SET since = excluded.since",
@@ -219,7 +218,7 @@ pub(crate) async fn recipients(
     own: &AccountId,
     room: &RoomId,
 ) -> Result<Vec<Recipient>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT n.account AS account, c.alias AS alias, coalesce(a.since, 0) AS since,
              coalesce(h.delivered, 0) AS delivered, coalesce(h.read, 0) AS read,
              coalesce(e.delivered, 0) AS delivered_elsewhere, coalesce(e.read, 0) AS read_elsewhere
@@ -257,7 +256,7 @@ fn has_receipts(message: &Message) -> bool {
 
 /// Checks whether receipts are exchanged in a room.
 pub(crate) async fn are_exchanged(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
-    let devices: i64 = sqlx::query_scalar("SELECT coalesce(sum(devices), 0) FROM members WHERE room = ?")
+    let devices: i64 = sql::query_scalar("SELECT coalesce(sum(devices), 0) FROM members WHERE room = ?")
         .bind(room.room.as_bytes().as_slice())
         .fetch_one(&mut *db)
         .await?;

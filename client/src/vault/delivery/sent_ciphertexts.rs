@@ -4,12 +4,11 @@
 use posthouse_crypto::sha256;
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{BodyHash, DeviceId, Epoch, Millis, Number, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use super::outbox::Outgoing;
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// A message that this device has encrypted.
 pub(crate) struct SentMessage {
@@ -21,7 +20,7 @@ pub(crate) struct SentMessage {
 
 /// Records a sent ciphertext. Deletes those that no relay stores any more.
 pub(crate) async fn put(db: &mut SqliteConnection, item: &Outgoing, now: Millis) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO seals (body, room, epoch, local, sealed) VALUES (?, ?, ?, ?, ?)")
+    sql::query("INSERT OR IGNORE INTO seals (body, room, epoch, local, sealed) VALUES (?, ?, ?, ?, ?)")
         .bind(sha256(&item.body).as_slice())
         .bind(item.room.as_bytes().as_slice())
         .bind(int(item.epoch.0))
@@ -29,7 +28,7 @@ pub(crate) async fn put(db: &mut SqliteConnection, item: &Outgoing, now: Millis)
         .bind(int(now.0))
         .execute(&mut *db)
         .await?;
-    sqlx::query("DELETE FROM seals WHERE sealed < ?")
+    sql::query("DELETE FROM seals WHERE sealed < ?")
         .bind(int(now.0.saturating_sub(RETENTION_MS)))
         .execute(db)
         .await?;
@@ -43,12 +42,12 @@ pub(crate) async fn accept(
     through: Number,
     now: Millis,
 ) -> Result<(), VaultError> {
-    let bodies: Vec<Vec<u8>> = sqlx::query_scalar("SELECT body FROM outbox WHERE number <= ?")
+    let bodies: Vec<Vec<u8>> = sql::query_scalar("SELECT body FROM outbox WHERE number <= ?")
         .bind(int(through.0))
         .fetch_all(&mut *db)
         .await?;
     for body in bodies {
-        sqlx::query("UPDATE seals SET sealed = ? WHERE body = ?")
+        sql::query("UPDATE seals SET sealed = ? WHERE body = ?")
             .bind(int(now.0))
             .bind(sha256(&body).as_slice())
             .execute(&mut *db)
@@ -62,7 +61,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     body: &BodyHash,
 ) -> Result<Option<SentMessage>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT s.room AS room, s.epoch AS epoch, m.content AS content FROM seals s
          LEFT JOIN messages m ON m.local = s.local WHERE s.body = ?",
     )
@@ -86,17 +85,17 @@ pub(crate) async fn resent_since(
     device: &DeviceId,
     since: Millis,
 ) -> Result<(u64, u64), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET content = NULL WHERE state = 'accepted' AND content IS NOT NULL
              AND local IN (SELECT local FROM resent)",
     )
     .execute(&mut *db)
     .await?;
-    sqlx::query("DELETE FROM resent WHERE sent < ?")
+    sql::query("DELETE FROM resent WHERE sent < ?")
         .bind(int(since.0.saturating_sub(RETENTION_MS)))
         .execute(&mut *db)
         .await?;
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT count(*) FILTER (WHERE device = ?) AS one, count(*) AS every FROM resent WHERE sent >= ?",
     )
     .bind(device.as_bytes().as_slice())
@@ -112,7 +111,7 @@ pub(crate) async fn was_resent(
     device: &DeviceId,
     body: &BodyHash,
 ) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM resent WHERE device = ? AND body = ?)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM resent WHERE device = ? AND body = ?)")
         .bind(device.as_bytes().as_slice())
         .bind(body.as_bytes().as_slice())
         .fetch_one(db)
@@ -127,7 +126,7 @@ pub(crate) async fn set_resent(
     local: u64,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO resent (device, body, sent, local) VALUES (?, ?, ?, ?)")
+    sql::query("INSERT OR IGNORE INTO resent (device, body, sent, local) VALUES (?, ?, ?, ?)")
         .bind(device.as_bytes().as_slice())
         .bind(body.as_bytes().as_slice())
         .bind(int(now.0))

@@ -2,11 +2,10 @@
 
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{code, id, int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// Number of epochs for each room whose slots can be decrypted.
 const MAX_KEYS: u64 = 32;
@@ -30,7 +29,7 @@ pub(crate) struct OwnSlot {
 
 /// Marks a slot for an update.
 pub(crate) async fn want(db: &mut SqliteConnection, room: &RoomId, kind: SlotKind) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO own_slots (room, kind, tag, wanted) VALUES (?, ?, ?, 1)
          ON CONFLICT (room, kind) DO UPDATE SET wanted = 1 WHERE wanted = 0",
     )
@@ -48,7 +47,7 @@ pub(crate) async fn repeat(
     room: &RoomId,
     kind: SlotKind,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE own_slots SET wanted = 1, said = NULL WHERE room = ? AND kind = ?")
+    sql::query("UPDATE own_slots SET wanted = 1, said = NULL WHERE room = ? AND kind = ?")
         .bind(room.as_bytes().as_slice())
         .bind(int(kind.code()))
         .execute(db)
@@ -58,7 +57,7 @@ pub(crate) async fn repeat(
 
 /// Marks all slots for an update.
 pub(crate) async fn want_all(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("UPDATE own_slots SET wanted = 1 WHERE wanted = 0").execute(&mut *db).await?;
+    sql::query("UPDATE own_slots SET wanted = 1 WHERE wanted = 0").execute(&mut *db).await?;
     want_present(db).await
 }
 
@@ -72,14 +71,14 @@ async fn want_present(db: &mut SqliteConnection) -> Result<(), VaultError> {
 
 /// Marks the slots for an update that the relay has not confirmed.
 pub(crate) async fn want_unstored(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("UPDATE own_slots SET wanted = 1 WHERE wanted = 0 AND stored < version").execute(db).await?;
+    sql::query("UPDATE own_slots SET wanted = 1 WHERE wanted = 0 AND stored < version").execute(db).await?;
     Ok(())
 }
 
 /// Returns slots that are marked for an update.
 pub(crate) async fn wanted(db: &mut SqliteConnection, limit: u32) -> Result<Vec<OwnSlot>, VaultError> {
     let rows =
-        sqlx::query("SELECT * FROM own_slots WHERE wanted = 1 LIMIT +?").bind(limit).fetch_all(db).await?;
+        sql::query("SELECT * FROM own_slots WHERE wanted = 1 LIMIT +?").bind(limit).fetch_all(db).await?;
     rows.iter()
         .map(|row| {
             Ok(OwnSlot {
@@ -101,7 +100,7 @@ pub(crate) async fn set_written(
     said: Option<(SlotVersion, &[u8])>,
 ) -> Result<(), VaultError> {
     let (version, said) = said.unzip();
-    sqlx::query(
+    sql::query(
         "UPDATE own_slots SET wanted = 0, version = coalesce(?, version), said = coalesce(?, said) WHERE room = ? AND kind = ?",
     )
     .bind(version.map(|version| int(version.0)))
@@ -120,7 +119,7 @@ pub(crate) async fn set_stored(
     kind: SlotKind,
     version: SlotVersion,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE own_slots SET stored = max(stored, ?) WHERE room = ? AND kind = ?")
+    sql::query("UPDATE own_slots SET stored = max(stored, ?) WHERE room = ? AND kind = ?")
         .bind(int(version.0))
         .bind(room.as_bytes().as_slice())
         .bind(int(kind.code()))
@@ -136,13 +135,13 @@ pub(crate) async fn keep_key(
     epoch: Epoch,
     key: &[u8; 32],
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR REPLACE INTO slot_keys (room, epoch, key) VALUES (?, ?, ?)")
+    sql::query("INSERT OR REPLACE INTO slot_keys (room, epoch, key) VALUES (?, ?, ?)")
         .bind(room.as_bytes().as_slice())
         .bind(int(epoch.0))
         .bind(key.as_slice())
         .execute(&mut *db)
         .await?;
-    sqlx::query("DELETE FROM slot_keys WHERE room = ? AND epoch <= ?")
+    sql::query("DELETE FROM slot_keys WHERE room = ? AND epoch <= ?")
         .bind(room.as_bytes().as_slice())
         .bind(int(epoch.0) - int(MAX_KEYS))
         .execute(db)
@@ -156,7 +155,7 @@ pub(crate) async fn key(
     room: &RoomId,
     epoch: Epoch,
 ) -> Result<Option<[u8; 32]>, VaultError> {
-    let row = sqlx::query("SELECT key FROM slot_keys WHERE room = ? AND epoch = ?")
+    let row = sql::query("SELECT key FROM slot_keys WHERE room = ? AND epoch = ?")
         .bind(room.as_bytes().as_slice())
         .bind(int(epoch.0))
         .fetch_optional(db)
@@ -166,26 +165,26 @@ pub(crate) async fn key(
 
 /// Returns the position of the last slot change that is stored in the vault.
 pub(crate) async fn seen(db: &mut SqliteConnection) -> Result<SlotChange, VaultError> {
-    let row = sqlx::query("SELECT seen FROM slot_state").fetch_one(db).await?;
+    let row = sql::query("SELECT seen FROM slot_state").fetch_one(db).await?;
     Ok(SlotChange(number(&row, "seen")?))
 }
 
 /// Records that all slot changes up to a position are stored in the vault.
 pub(crate) async fn set_seen(db: &mut SqliteConnection, seen: SlotChange) -> Result<(), VaultError> {
-    sqlx::query("UPDATE slot_state SET seen = ?").bind(int(seen.0)).execute(db).await?;
+    sql::query("UPDATE slot_state SET seen = ?").bind(int(seen.0)).execute(db).await?;
     Ok(())
 }
 
 /// Returns the time at which the user was last active, rounded.
 pub(crate) async fn active(db: &mut SqliteConnection) -> Result<Millis, VaultError> {
-    let row = sqlx::query("SELECT active FROM slot_state").fetch_one(db).await?;
+    let row = sql::query("SELECT active FROM slot_state").fetch_one(db).await?;
     Ok(Millis(number(&row, "active")?))
 }
 
 /// Stores the time at which the user was last active, which must be rounded. A new one is published
 /// to contacts.
 pub(crate) async fn set_active(db: &mut SqliteConnection, at: Millis) -> Result<(), VaultError> {
-    let done = sqlx::query("UPDATE slot_state SET active = ?1 WHERE active < ?1")
+    let done = sql::query("UPDATE slot_state SET active = ?1 WHERE active < ?1")
         .bind(int(at.0))
         .execute(&mut *db)
         .await?;
@@ -194,7 +193,7 @@ pub(crate) async fn set_active(db: &mut SqliteConnection, at: Millis) -> Result<
 
 /// Returns the direct rooms with contacts that have the latest messages.
 async fn present_rooms(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT r.room AS room FROM rooms r JOIN contacts c ON c.account = r.peer AND c.consent = 1
          WHERE r.state = 'active' ORDER BY
              (SELECT m.moment FROM messages m WHERE m.room = r.room ORDER BY m.rank DESC, m.moment DESC LIMIT 1) DESC LIMIT +?",

@@ -1,11 +1,10 @@
 //! Which blobs have chunks in the folder, and which of them to delete for others.
 
 use posthouse_spec::{BlobName, Millis};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// A blob with chunks in the folder.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,7 +34,7 @@ pub(crate) async fn put(
     now: Millis,
 ) -> Result<(), VaultError> {
     let chunks: Vec<u8> = blob.chunks.iter().flat_map(|chunk| *chunk.as_bytes()).collect();
-    sqlx::query(
+    sql::query(
         "INSERT INTO blobs (blob, chunks, bytes, used, complete) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (blob) DO UPDATE SET used = excluded.used, complete = max(complete, excluded.complete)",
     )
@@ -51,7 +50,7 @@ pub(crate) async fn put(
 
 /// Returns a blob.
 pub(crate) async fn find(db: &mut SqliteConnection, blob: &BlobName) -> Result<Option<BlobRow>, VaultError> {
-    let row = sqlx::query("SELECT * FROM blobs WHERE blob = ?")
+    let row = sql::query("SELECT * FROM blobs WHERE blob = ?")
         .bind(blob.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -60,14 +59,14 @@ pub(crate) async fn find(db: &mut SqliteConnection, blob: &BlobName) -> Result<O
 
 /// Returns the number of different files in all messages.
 pub(crate) async fn count_in_messages(db: &mut SqliteConnection) -> Result<u64, VaultError> {
-    let row = sqlx::query("SELECT count(DISTINCT blob) AS files FROM file_references").fetch_one(db).await?;
+    let row = sql::query("SELECT count(DISTINCT blob) AS files FROM file_references").fetch_one(db).await?;
     number(&row, "files")
 }
 
 /// Returns the blobs of messages. Some of their chunks may not be in the folder.
 pub(crate) async fn of_messages(db: &mut SqliteConnection) -> Result<Vec<BlobRow>, VaultError> {
     let rows =
-        sqlx::query("SELECT * FROM blobs WHERE blob IN (SELECT blob FROM file_references) ORDER BY used")
+        sql::query("SELECT * FROM blobs WHERE blob IN (SELECT blob FROM file_references) ORDER BY used")
             .fetch_all(db)
             .await?;
     rows.iter().map(read).collect()
@@ -75,7 +74,7 @@ pub(crate) async fn of_messages(db: &mut SqliteConnection) -> Result<Vec<BlobRow
 
 /// Returns all chunks that belong to a blob.
 pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM blobs").fetch_all(db).await?;
+    let rows = sql::query("SELECT * FROM blobs").fetch_all(db).await?;
     let blobs: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
     Ok(blobs.into_iter().flat_map(|blob| blob.chunks).collect())
 }
@@ -96,20 +95,19 @@ pub(crate) async fn take_unused(
     limit: u64,
     recent: Millis,
 ) -> Result<Vec<BlobRow>, VaultError> {
-    let rows = sqlx::query(
-        "DELETE FROM blobs WHERE used = 0 AND blob NOT IN (SELECT blob FROM uploads) RETURNING *",
-    )
-    .fetch_all(&mut *db)
-    .await?;
+    let rows =
+        sql::query("DELETE FROM blobs WHERE used = 0 AND blob NOT IN (SELECT blob FROM uploads) RETURNING *")
+            .fetch_all(&mut *db)
+            .await?;
     let mut taken: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
     loop {
         let bytes =
-            sqlx::query_scalar(concat!("SELECT coalesce(sum(bytes), 0) FROM blobs WHERE ", not_noted!()));
+            sql::query_scalar(concat!("SELECT coalesce(sum(bytes), 0) FROM blobs WHERE ", not_noted!()));
         let bytes: i64 = bytes.fetch_one(&mut *db).await?;
         if bytes.unsigned_abs() <= limit {
             return Ok(taken);
         }
-        let row = sqlx::query(concat!(
+        let row = sql::query(concat!(
             "DELETE FROM blobs WHERE id = (SELECT id FROM blobs WHERE ",
             not_noted!(),
             " AND blob NOT IN (SELECT blob FROM uploads)

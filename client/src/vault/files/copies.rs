@@ -7,13 +7,13 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use sha2::{Digest as _, Sha256};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::profile::Profile;
 use crate::system::runtime_folder;
 use crate::vault::db::columns::int;
 use crate::vault::db::file::{file_error, make_dir, parent_dir};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Maximum age of a copy.
 const LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
@@ -102,7 +102,7 @@ impl Entry {
 
 /// Returns whether a message still has files.
 pub(crate) async fn has_files(db: &mut SqliteConnection, local: u64) -> Result<bool, VaultError> {
-    let exists = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM file_references WHERE local = ?)");
+    let exists = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM file_references WHERE local = ?)");
     Ok(exists.bind(int(local)).fetch_one(db).await?)
 }
 
@@ -111,7 +111,10 @@ fn delete(path: &Path) -> Result<(), VaultError> {
     let deleted = fs::symlink_metadata(path)
         .and_then(|about| if about.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) });
     match deleted {
-        Err(error) if error.kind() != ErrorKind::NotFound => Err(file_error("delete", path)(error)),
+        // A browser has no copies.
+        Err(error) if !matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Unsupported) => {
+            Err(file_error("delete", path)(error))
+        }
         _ => Ok(()),
     }
 }

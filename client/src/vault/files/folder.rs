@@ -2,8 +2,10 @@
 
 use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
+use posthouse_runtime::fs;
+use posthouse_runtime::time::SystemTime;
 use posthouse_spec::BlobName;
 
 use crate::error::VaultError;
@@ -37,7 +39,7 @@ impl ChunkFolder {
     /// Stores a chunk durably.
     pub(crate) fn put(&self, chunk: &BlobName, bytes: &[u8]) -> Result<(), VaultError> {
         let path = self.path(chunk);
-        if path.exists() {
+        if fs::exists(&path) {
             return Ok(());
         }
         let write = || {
@@ -51,13 +53,13 @@ impl ChunkFolder {
 
     /// Returns whether all these chunks are here.
     pub(crate) fn has_all(&self, chunks: &[BlobName]) -> bool {
-        chunks.iter().all(|chunk| self.path(chunk).exists())
+        chunks.iter().all(|chunk| fs::exists(self.path(chunk)))
     }
 
     /// Returns a chunk, or `None` if it is not here.
     pub(crate) fn get(&self, chunk: &BlobName) -> Result<Option<Vec<u8>>, VaultError> {
         let path = self.path(chunk);
-        match std::fs::read(&path) {
+        match fs::read(&path) {
             Ok(bytes) => Ok(Some(bytes)),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(file_error("read", &path)(error)),
@@ -67,7 +69,7 @@ impl ChunkFolder {
     /// Deletes a chunk, if it is here.
     pub(crate) fn delete(&self, chunk: &BlobName) -> Result<(), VaultError> {
         let path = self.path(chunk);
-        match std::fs::remove_file(&path) {
+        match fs::remove_file(&path) {
             Err(error) if error.kind() != ErrorKind::NotFound => Err(file_error("delete", &path)(error)),
             _ => Ok(()),
         }
@@ -76,18 +78,18 @@ impl ChunkFolder {
     /// Deletes old files that `is_known` does not know. Only a crash leaves such files.
     pub(crate) fn sweep(&self, is_known: impl Fn(&BlobName) -> bool) -> std::io::Result<()> {
         let before = SystemTime::now() - ORPHAN_AGE;
-        let folders = match std::fs::read_dir(&self.root) {
+        let folders = match fs::read_dir(&self.root) {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
             folders => folders?,
         };
         for folder in folders {
-            for file in std::fs::read_dir(folder?.path())? {
+            for file in fs::read_dir(folder?.path())? {
                 let file = file?;
                 let name = file.file_name();
                 let chunk = name.to_str().and_then(|name| name.parse().ok());
                 let is_old = file.metadata()?.modified()? < before;
                 if is_old && !chunk.is_some_and(|chunk| is_known(&chunk)) {
-                    std::fs::remove_file(file.path())?;
+                    fs::remove_file(file.path())?;
                 }
             }
         }
@@ -96,7 +98,7 @@ impl ChunkFolder {
 
     /// Deletes the folder with everything in it.
     pub(crate) fn delete_all(&self) -> Result<(), VaultError> {
-        match std::fs::remove_dir_all(&self.root) {
+        match fs::remove_dir_all(&self.root) {
             Err(error) if error.kind() != ErrorKind::NotFound => Err(file_error("delete", &self.root)(error)),
             _ => Ok(()),
         }

@@ -1,13 +1,12 @@
 //! Table of the large versions of the pictures of people and rooms.
 
 use posthouse_spec::{AccountId, Millis, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use super::uploads;
 use crate::error::VaultError;
 use crate::model::file::StoredFile;
 use crate::vault::db::columns::{int, json, json_column};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Whose picture it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,7 +45,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     owner: PictureOwner,
 ) -> Result<Option<LargePicture>, VaultError> {
-    let row = sqlx::query("SELECT file, sealed FROM large_pictures WHERE owner = ?").bind(owner.key());
+    let row = sql::query("SELECT file, sealed FROM large_pictures WHERE owner = ?").bind(owner.key());
     row.fetch_optional(db).await?.as_ref().map(read).transpose()
 }
 
@@ -58,7 +57,7 @@ pub(crate) async fn replace(
     new: Option<&LargePicture>,
     keep: bool,
 ) -> Result<bool, VaultError> {
-    let released: Option<Option<Vec<u8>>> = sqlx::query_scalar(
+    let released: Option<Option<Vec<u8>>> = sql::query_scalar(
         "DELETE FROM large_pictures WHERE owner = ? AND blob IS NOT ? RETURNING CASE WHEN due IS NOT NULL THEN blob END",
     )
     .bind(owner.key())
@@ -70,7 +69,7 @@ pub(crate) async fn replace(
         release(&mut *db, blob).await?;
     }
     let Some(new) = new else { return Ok(released.is_some()) };
-    let added = sqlx::query(
+    let added = sql::query(
         "INSERT OR IGNORE INTO large_pictures (owner, blob, file, due, sealed) VALUES (?, ?, ?, ?, ?)",
     )
     .bind(owner.key())
@@ -89,13 +88,13 @@ pub(crate) async fn replace(
 
 /// Stores that the relay can delete a blob.
 async fn release(db: &mut SqliteConnection, blob: &[u8]) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO released_files (blob) VALUES (?)").bind(blob).execute(db).await?;
+    sql::query("INSERT OR IGNORE INTO released_files (blob) VALUES (?)").bind(blob).execute(db).await?;
     Ok(())
 }
 
 /// Stops keeping a picture on the relay. It stays there until it expires.
 pub(crate) async fn stop_keeping(db: &mut SqliteConnection, owner: PictureOwner) -> Result<(), VaultError> {
-    sqlx::query("UPDATE large_pictures SET due = NULL WHERE owner = ?").bind(owner.key()).execute(db).await?;
+    sql::query("UPDATE large_pictures SET due = NULL WHERE owner = ?").bind(owner.key()).execute(db).await?;
     Ok(())
 }
 
@@ -105,21 +104,21 @@ pub(crate) async fn put_sealed(
     file: &StoredFile,
     sealed: &[u8],
 ) -> Result<(), VaultError> {
-    let update = sqlx::query("UPDATE large_pictures SET sealed = ? WHERE blob = ?");
+    let update = sql::query("UPDATE large_pictures SET sealed = ? WHERE blob = ?");
     update.bind(sealed).bind(file.blob.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 
 /// Returns a picture that is to be uploaded now.
 pub(crate) async fn due(db: &mut SqliteConnection, now: Millis) -> Result<Option<LargePicture>, VaultError> {
-    let row = sqlx::query("SELECT file, sealed FROM large_pictures WHERE due <= ? LIMIT 1").bind(int(now.0));
+    let row = sql::query("SELECT file, sealed FROM large_pictures WHERE due <= ? LIMIT 1").bind(int(now.0));
     row.fetch_optional(db).await?.as_ref().map(read).transpose()
 }
 
 /// Returns the time of the next upload.
 pub(crate) async fn next_due(db: &mut SqliteConnection) -> Result<Option<Millis>, VaultError> {
     let due: Option<i64> =
-        sqlx::query_scalar("SELECT min(due) FROM large_pictures WHERE due IS NOT NULL").fetch_one(db).await?;
+        sql::query_scalar("SELECT min(due) FROM large_pictures WHERE due IS NOT NULL").fetch_one(db).await?;
     Ok(due.map(|due| Millis(due.unsigned_abs())))
 }
 
@@ -131,7 +130,7 @@ pub(crate) async fn postpone(
 ) -> Result<bool, VaultError> {
     let blob = file.blob.as_bytes().as_slice();
     let update =
-        sqlx::query("UPDATE large_pictures SET due = CASE WHEN due IS NOT NULL THEN ? END WHERE blob = ?");
+        sql::query("UPDATE large_pictures SET due = CASE WHEN due IS NOT NULL THEN ? END WHERE blob = ?");
     let is_current = update.bind(int(until.0)).bind(blob).execute(&mut *db).await?.rows_affected() > 0;
     if !is_current {
         release(db, blob).await?;

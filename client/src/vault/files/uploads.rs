@@ -1,13 +1,12 @@
 //! Files of own messages: which ones the relay does not have yet, and which ones were sent before.
 
 use posthouse_spec::{BlobName, Millis, RoomId};
-use sqlx::AssertSqlSafe;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::model::body::Details;
 use crate::model::file::StoredFile;
 use crate::vault::db::columns::{id, int, json, json_column, number};
+use crate::vault::db::sql::{self, AssertSqlSafe, SqliteConnection};
 
 /// A file that waits to be uploaded.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -26,7 +25,7 @@ pub(crate) struct Upload {
 
 /// Stores that a file of a message is to be uploaded.
 pub(crate) async fn put(db: &mut SqliteConnection, local: u64, blob: &BlobName) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO uploads (local, blob) VALUES (?, ?)")
+    sql::query("INSERT OR IGNORE INTO uploads (local, blob) VALUES (?, ?)")
         .bind(int(local))
         .bind(blob.as_bytes().as_slice())
         .execute(&mut *db)
@@ -34,7 +33,7 @@ pub(crate) async fn put(db: &mut SqliteConnection, local: u64, blob: &BlobName) 
     // The relay would delete it after the upload.
     forget_released(&mut *db, blob).await?;
     let counted =
-        sqlx::query("UPDATE file_references SET counted = 1 WHERE local = ? AND blob = ? AND counted = 0")
+        sql::query("UPDATE file_references SET counted = 1 WHERE local = ? AND blob = ? AND counted = 0")
             .bind(int(local))
             .bind(blob.as_bytes().as_slice())
             .execute(&mut *db)
@@ -42,7 +41,7 @@ pub(crate) async fn put(db: &mut SqliteConnection, local: u64, blob: &BlobName) 
     if counted.rows_affected() == 0 {
         return Ok(());
     }
-    sqlx::query(
+    sql::query(
         "INSERT INTO shared_files (blob, messages) VALUES (?, 1)
          ON CONFLICT (blob) DO UPDATE SET messages = messages + 1",
     )
@@ -61,7 +60,7 @@ pub(crate) async fn request(
     now: Millis,
     later: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT OR IGNORE INTO uploads (local, blob, due)
          SELECT m.local, f.blob, CASE WHEN m.outgoing = 1 THEN ?1 ELSE ?2 END
          FROM file_references f JOIN messages m ON m.local = f.local JOIN blobs b ON b.blob = f.blob
@@ -79,13 +78,13 @@ pub(crate) async fn request(
 
 /// Returns the time at which the next requested file is to be uploaded.
 pub(crate) async fn next_due(db: &mut SqliteConnection) -> Result<Option<Millis>, VaultError> {
-    let due: Option<i64> = sqlx::query_scalar("SELECT min(due) FROM uploads").fetch_one(db).await?;
+    let due: Option<i64> = sql::query_scalar("SELECT min(due) FROM uploads").fetch_one(db).await?;
     Ok(due.map(|due| Millis(due.unsigned_abs())))
 }
 
 /// A requested file was uploaded, or cannot be.
 pub(crate) async fn forget(db: &mut SqliteConnection, upload: &Upload) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM uploads WHERE local = ? AND blob = ?")
+    sql::query("DELETE FROM uploads WHERE local = ? AND blob = ?")
         .bind(int(upload.local))
         .bind(upload.file.blob.as_bytes().as_slice())
         .execute(db)
@@ -95,7 +94,7 @@ pub(crate) async fn forget(db: &mut SqliteConnection, upload: &Upload) -> Result
 
 /// Returns the files to upload now, small ones first, requested ones last.
 pub(crate) async fn all(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Upload>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT u.local AS local, u.blob AS blob, u.due IS NOT NULL AS requested, m.outgoing AS own, m.details AS details
          FROM uploads u JOIN messages m ON m.local = u.local WHERE coalesce(u.due, 0) <= ? ORDER BY requested, u.local",
     )
@@ -117,7 +116,7 @@ pub(crate) async fn all(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Up
 
 /// Returns whether a file is still to be uploaded: its message may have been deleted, or failed, meanwhile.
 pub(crate) async fn is_waiting(db: &mut SqliteConnection, upload: &Upload) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM uploads WHERE local = ? AND blob = ?)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM uploads WHERE local = ? AND blob = ?)")
         .bind(int(upload.local))
         .bind(upload.file.blob.as_bytes().as_slice())
         .fetch_one(db)
@@ -126,7 +125,7 @@ pub(crate) async fn is_waiting(db: &mut SqliteConnection, upload: &Upload) -> Re
 
 /// Returns whether a file or a large picture is to be uploaded now, or to be deleted on the relay.
 pub(crate) async fn any(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM uploads WHERE coalesce(due, 0) <= ?1) OR EXISTS (SELECT 1 FROM released_files)
              OR EXISTS (SELECT 1 FROM large_pictures WHERE due <= ?1)",
     )
@@ -149,7 +148,7 @@ pub(crate) async fn finish(
     })
     .await?;
     forget(&mut *db, upload).await?;
-    Ok(sqlx::query_scalar("SELECT NOT EXISTS (SELECT 1 FROM uploads WHERE local = ?)")
+    Ok(sql::query_scalar("SELECT NOT EXISTS (SELECT 1 FROM uploads WHERE local = ?)")
         .bind(int(upload.local))
         .fetch_one(db)
         .await?)
@@ -161,14 +160,14 @@ pub(crate) async fn give_up(db: &mut SqliteConnection, local: u64) -> Result<(),
     release(&mut *db, local).await?;
     for table in ["uploads", "sent_files"] {
         let delete = format!("DELETE FROM {table} WHERE local = ?");
-        sqlx::query(AssertSqlSafe(delete)).bind(int(local)).execute(&mut *db).await?;
+        sql::query(AssertSqlSafe(delete)).bind(int(local)).execute(&mut *db).await?;
     }
     Ok(())
 }
 
 /// Gives up the uploads of a message that has failed for another reason, if it has any.
 pub(crate) async fn stop(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
-    let waits = sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM uploads WHERE local = ? AND due IS NULL)");
+    let waits = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM uploads WHERE local = ? AND due IS NULL)");
     let waits: bool = waits.bind(int(local)).fetch_one(&mut *db).await?;
     if waits { give_up(db, local).await } else { Ok(()) }
 }
@@ -188,7 +187,7 @@ pub(crate) async fn release(db: &mut SqliteConnection, local: u64) -> Result<(),
                  WHERE g.blob = f.blob AND g.local <> ?1 AND n.outgoing = 1 AND n.state <> 'failed')",
         "DELETE FROM shared_files WHERE messages <= 0",
     ] {
-        let query = sqlx::query(change);
+        let query = sql::query(change);
         let query = if change.contains("?1") { query.bind(int(local)) } else { query };
         query.execute(&mut *db).await?;
     }
@@ -197,14 +196,14 @@ pub(crate) async fn release(db: &mut SqliteConnection, local: u64) -> Result<(),
 
 /// Returns the files that the relay can delete.
 pub(crate) async fn released(db: &mut SqliteConnection) -> Result<Vec<BlobName>, VaultError> {
-    let rows = sqlx::query("SELECT blob FROM released_files").fetch_all(db).await?;
+    let rows = sql::query("SELECT blob FROM released_files").fetch_all(db).await?;
     rows.iter().map(|row| id(row, "blob", BlobName::from_slice)).collect()
 }
 
 /// The relay knows that it can delete a file.
 pub(crate) async fn forget_released(db: &mut SqliteConnection, blob: &BlobName) -> Result<(), VaultError> {
     let blob = blob.as_bytes().as_slice();
-    sqlx::query("DELETE FROM released_files WHERE blob = ?").bind(blob).execute(db).await?;
+    sql::query("DELETE FROM released_files WHERE blob = ?").bind(blob).execute(db).await?;
     Ok(())
 }
 
@@ -230,7 +229,7 @@ pub(crate) async fn sent_before(
     db: &mut SqliteConnection,
     digest: &[u8; 32],
 ) -> Result<Option<StoredFile>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT m.details AS details, s.blob AS blob FROM sent_files s JOIN messages m ON m.local = s.local WHERE s.digest = ?",
     )
     .bind(digest.as_slice())
@@ -249,7 +248,7 @@ pub(crate) async fn remember(
     blob: &BlobName,
     local: u64,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR REPLACE INTO sent_files (digest, blob, local) VALUES (?, ?, ?)")
+    sql::query("INSERT OR REPLACE INTO sent_files (digest, blob, local) VALUES (?, ?, ?)")
         .bind(digest.as_slice())
         .bind(blob.as_bytes().as_slice())
         .bind(int(local))
@@ -264,14 +263,14 @@ async fn change_details(
     local: u64,
     change: impl FnOnce(&mut Details),
 ) -> Result<(), VaultError> {
-    let row = sqlx::query("SELECT details FROM messages WHERE local = ?")
+    let row = sql::query("SELECT details FROM messages WHERE local = ?")
         .bind(int(local))
         .fetch_optional(&mut *db)
         .await?;
     let Some(row) = row else { return Ok(()) };
     let mut details: Details = json(&row, "details")?.unwrap_or_default();
     change(&mut details);
-    sqlx::query("UPDATE messages SET details = ? WHERE local = ?")
+    sql::query("UPDATE messages SET details = ? WHERE local = ?")
         .bind(json_column(&details)?)
         .bind(int(local))
         .execute(db)

@@ -2,13 +2,12 @@
 //! whose target is stored change it directly.
 
 use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 use strum::{EnumString, IntoStaticStr};
 
 use super::retention::ConversationId;
 use crate::error::VaultError;
 use crate::vault::db::columns::{enum_by_name, id, int, number, optional_id};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 use crate::vault::files::uploads;
 
 /// Value of the record `hidden` for a view-once message that was opened. Earlier versions delete the message.
@@ -94,7 +93,7 @@ pub(crate) async fn target(
     within: &ConversationId,
     named: &MessageId,
 ) -> Result<Option<Target>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT local, account, kind = 'text' AS is_text, revision, revised_by, deleted IS NOT NULL AS deleted
          FROM messages WHERE id = ? AND coalesce(peer, room) = ? ORDER BY rank DESC LIMIT 1",
     )
@@ -121,7 +120,7 @@ pub(crate) async fn put(
     mark: &ActionRow,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO marks (id, kind, conversation, target, account, own, revision, text, mentioned, moderates, sent, received)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
     )
@@ -147,7 +146,7 @@ pub(crate) async fn count_unmatched(
     db: &mut SqliteConnection,
     within: &ConversationId,
 ) -> Result<u64, VaultError> {
-    let count: i64 = sqlx::query_scalar(
+    let count: i64 = sql::query_scalar(
         "SELECT count(*) FROM marks WHERE conversation = ? AND NOT EXISTS (SELECT 1 FROM messages m WHERE m.id = target)",
     )
     .bind(within.id())
@@ -162,7 +161,7 @@ pub(crate) async fn take_waiting(
     within: &ConversationId,
     named: &MessageId,
 ) -> Result<Vec<ActionRow>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "DELETE FROM marks WHERE target = ? AND conversation = ? AND kind IN ('edit', 'deletion') RETURNING *",
     )
     .bind(named.as_bytes().as_slice())
@@ -179,7 +178,7 @@ pub(crate) async fn targets_between(
     above: u64,
     below: u64,
 ) -> Result<Vec<(RoomId, MessageId)>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT DISTINCT m.room AS room, m.id AS id FROM marks k JOIN messages m ON m.id = k.target
          WHERE k.kind IN ('edit', 'deletion') AND m.room IS NOT NULL AND m.local > ? AND m.local < ?",
     )
@@ -194,7 +193,7 @@ pub(crate) async fn targets_between(
 
 /// Deletes the reactions whose deletion arrived first.
 pub(crate) async fn delete_ended_reactions(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "DELETE FROM marks WHERE kind = 'reaction' AND EXISTS (SELECT 1 FROM marks d WHERE d.target = marks.id
              AND d.kind = 'deletion' AND d.account = marks.account)",
     )
@@ -210,7 +209,7 @@ pub(crate) async fn take_reaction(
     named: &MessageId,
     by: Option<&AccountId>,
 ) -> Result<Option<ActionRow>, VaultError> {
-    sqlx::query(
+    sql::query(
         "DELETE FROM marks WHERE id = ?1 AND kind = 'reaction' AND (?2 IS NULL OR account = ?2) RETURNING *",
     )
     .bind(named.as_bytes().as_slice())
@@ -227,7 +226,7 @@ pub(crate) async fn own_reactions(
     to: &MessageId,
 ) -> Result<Vec<ActionRow>, VaultError> {
     let rows =
-        sqlx::query("SELECT * FROM marks WHERE target = ? AND kind = 'reaction' AND own = 1 ORDER BY id")
+        sql::query("SELECT * FROM marks WHERE target = ? AND kind = 'reaction' AND own = 1 ORDER BY id")
             .bind(to.as_bytes().as_slice())
             .fetch_all(db)
             .await?;
@@ -240,7 +239,7 @@ pub(crate) async fn apply_edit(
     local: u64,
     edit: &ActionRow,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET text = ?, reason = NULL, revision = ?, revised_by = ?, edited = ?, mentioned = ?,
              details = json_remove(details, '$.preview') WHERE local = ?",
     )
@@ -264,14 +263,14 @@ pub(crate) async fn delete_for_all(
 ) -> Result<(), VaultError> {
     uploads::release(&mut *db, local).await?;
     // The author's deletion counts in any order, so that all devices agree.
-    let is_moderated: bool = sqlx::query_scalar(
+    let is_moderated: bool = sql::query_scalar(
         "SELECT account IS NOT ?1 AND (deleted IS NULL OR details ->> 'moderated' IS 1) FROM messages WHERE local = ?2",
     )
     .bind(deletion.account.as_bytes().as_slice())
     .bind(int(local))
     .fetch_one(&mut *db)
     .await?;
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET text = NULL, reason = NULL, unread = 0, about = NULL, mentions = NULL, mentioned = 0, forwarded = 0, details = NULL,
              revision = 0, revised_by = NULL, edited = NULL, deleted = min(coalesce(deleted, ?1), ?1),
              content = CASE WHEN local IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox) THEN content END
@@ -283,11 +282,11 @@ pub(crate) async fn delete_for_all(
     .await?;
     if is_moderated {
         // A change of its own, because the files are deleted when the details become NULL.
-        let change = sqlx::query("UPDATE messages SET details = '{\"moderated\":true}' WHERE local = ?");
+        let change = sql::query("UPDATE messages SET details = '{\"moderated\":true}' WHERE local = ?");
         change.bind(int(local)).execute(&mut *db).await?;
     }
     scrub_edits(&mut *db, local).await?;
-    sqlx::query("DELETE FROM marks WHERE target = ?")
+    sql::query("DELETE FROM marks WHERE target = ?")
         .bind(deletion.target.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -296,7 +295,7 @@ pub(crate) async fn delete_for_all(
 
 /// Erases the stored contents of edits of a message, unless they are still to be sent.
 async fn scrub_edits(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET content = NULL WHERE kind = 'mark' AND about = (SELECT id FROM messages WHERE local = ?)
              AND local NOT IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)",
     )
@@ -309,11 +308,11 @@ async fn scrub_edits(db: &mut SqliteConnection, local: u64) -> Result<(), VaultE
 /// Deletes a message on this device only. Its id is kept, so that it does not appear again.
 pub(crate) async fn hide(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
     scrub_edits(&mut *db, local).await?;
-    sqlx::query("DELETE FROM marks WHERE target = (SELECT id FROM messages WHERE local = ?)")
+    sql::query("DELETE FROM marks WHERE target = (SELECT id FROM messages WHERE local = ?)")
         .bind(int(local))
         .execute(&mut *db)
         .await?;
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET kind = 'control', deleted = coalesce(deleted, 0), expires = NULL, text = NULL, reason = NULL, news = NULL, unread = 0, about = NULL, mentions = NULL, details = NULL,
              content = CASE WHEN local IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox) THEN content END
          WHERE local = ?",
@@ -331,7 +330,7 @@ pub(crate) async fn set_opened(db: &mut SqliteConnection, local: u64) -> Result<
         "UPDATE messages SET text = NULL, content = NULL, details = NULL, unread = 0 WHERE local = ? AND outgoing = 0",
         "UPDATE messages SET details = '{\"opened\":true}' WHERE local = ? AND outgoing = 0 AND deleted IS NULL",
     ] {
-        sqlx::query(change).bind(int(local)).execute(&mut *db).await?;
+        sql::query(change).bind(int(local)).execute(&mut *db).await?;
     }
     Ok(())
 }
@@ -342,7 +341,7 @@ pub(crate) async fn hide_named(
     named: &MessageId,
     how: &str,
 ) -> Result<(), VaultError> {
-    let rows = sqlx::query("SELECT local FROM messages WHERE id = ? AND kind = 'text'")
+    let rows = sql::query("SELECT local FROM messages WHERE id = ? AND kind = 'text'")
         .bind(named.as_bytes().as_slice())
         .fetch_all(&mut *db)
         .await?;
@@ -363,7 +362,7 @@ pub(crate) async fn rename(
     sealed_as: &MessageId,
 ) -> Result<(), VaultError> {
     let before: Option<Vec<u8>> =
-        sqlx::query_scalar("SELECT id FROM messages WHERE local = ? AND kind = 'mark' AND id <> ?")
+        sql::query_scalar("SELECT id FROM messages WHERE local = ? AND kind = 'mark' AND id <> ?")
             .bind(int(local))
             .bind(sealed_as.as_bytes().as_slice())
             .fetch_optional(&mut *db)
@@ -373,7 +372,7 @@ pub(crate) async fn rename(
         "UPDATE marks SET id = ? WHERE own = 1 AND id = ?",
         "UPDATE messages SET revised_by = ? WHERE revised_by = ?",
     ] {
-        let renamed = sqlx::query(rename).bind(sealed_as.as_bytes().as_slice()).bind(&before);
+        let renamed = sql::query(rename).bind(sealed_as.as_bytes().as_slice()).bind(&before);
         renamed.execute(&mut *db).await?;
     }
     Ok(())
@@ -381,7 +380,7 @@ pub(crate) async fn rename(
 
 /// Deletes actions that have waited since before a time. Their targets will no longer arrive.
 pub(crate) async fn forget_strays(db: &mut SqliteConnection, before: Millis) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "DELETE FROM marks WHERE received < ? AND NOT EXISTS (SELECT 1 FROM messages m WHERE m.id = target)",
     )
     .bind(int(before.0))

@@ -2,11 +2,11 @@
 
 use posthouse_spec::{Alias, Millis};
 use serde::{Deserialize, Serialize};
-use sqlx::sqlite::SqliteConnection;
 
 use super::{actions, order};
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// How far a conversation was cleared: the value of the record `cleared/CONVERSATION`.
 ///
@@ -44,7 +44,7 @@ pub(crate) async fn all(
     before: Cleared,
 ) -> Result<(u64, Cleared), VaultError> {
     let alias = alias.map(ToString::to_string);
-    let last = sqlx::query(settled!(
+    let last = sql::query(settled!(
         "max(iif(kind = 'text' AND outgoing = 0, sent, NULL)) AS received,
          max(iif(kind = 'room' OR outgoing = 1, moment, NULL)) AS written",
         "AND rank = 4611686018427387904 AND state <> 'failed'"
@@ -55,7 +55,7 @@ pub(crate) async fn all(
         written: before.written.max(order::time(optional_number(&last, "written")?.unwrap_or_default())),
         at: before.at,
     };
-    let rows = sqlx::query(settled!("local", "")).bind(conversation).bind(&alias).fetch_all(&mut *db).await?;
+    let rows = sql::query(settled!("local", "")).bind(conversation).bind(&alias).fetch_all(&mut *db).await?;
     for row in &rows {
         actions::hide(&mut *db, number(row, "local")?).await?;
     }
@@ -74,7 +74,7 @@ pub(crate) async fn follow(
     at_here: Millis,
     (first, last): (u64, u64),
 ) -> Result<bool, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT local FROM messages WHERE local BETWEEN ?6 AND ?7 AND coalesce(peer, room) = ?1
              AND kind IN ('text', 'room') AND state NOT IN ('queued', 'sealed', 'failed') AND CASE
                  WHEN rank < 4611686018427387904 THEN FALSE

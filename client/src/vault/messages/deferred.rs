@@ -4,10 +4,10 @@
 use posthouse_spec::RoomId;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 pub(crate) struct DeferredItem {
     /// Position in the queue.
@@ -29,7 +29,7 @@ pub(crate) async fn push(
     room: &RoomId,
     item: &Delivery,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO held (room, item) VALUES (?, ?)")
+    sql::query("INSERT INTO held (room, item) VALUES (?, ?)")
         .bind(room.as_bytes().as_slice())
         .bind(item.to_cbor())
         .execute(db)
@@ -40,7 +40,7 @@ pub(crate) async fn push(
 /// Returns the number and size of the deferred items of a room.
 pub(crate) async fn load(db: &mut SqliteConnection, room: &RoomId) -> Result<QueueLoad, VaultError> {
     let (items, bytes): (i64, i64) =
-        sqlx::query_as("SELECT count(*), coalesce(sum(length(item)), 0) FROM held WHERE room = ?")
+        sql::query_as("SELECT count(*), coalesce(sum(length(item)), 0) FROM held WHERE room = ?")
             .bind(room.as_bytes().as_slice())
             .fetch_one(db)
             .await?;
@@ -54,7 +54,7 @@ pub(crate) async fn next(
     after: u64,
     limit: u32,
 ) -> Result<Vec<DeferredItem>, VaultError> {
-    let rows = sqlx::query("SELECT id, item FROM held WHERE room = ? AND id > ? ORDER BY id LIMIT +?")
+    let rows = sql::query("SELECT id, item FROM held WHERE room = ? AND id > ? ORDER BY id LIMIT +?")
         .bind(room.as_bytes().as_slice())
         .bind(int(after))
         .bind(limit)
@@ -65,19 +65,19 @@ pub(crate) async fn next(
 
 /// Removes an item that was processed.
 pub(crate) async fn remove(db: &mut SqliteConnection, id: u64) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM held WHERE id = ?").bind(int(id)).execute(db).await?;
+    sql::query("DELETE FROM held WHERE id = ?").bind(int(id)).execute(db).await?;
     Ok(())
 }
 
 /// Deletes all deferred items of a room.
 pub(crate) async fn clear(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM held WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM held WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 
 /// Returns the rooms of this device with deferred items.
 pub(crate) async fn waiting_rooms(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT DISTINCT held.room AS room FROM held JOIN rooms ON rooms.room = held.room WHERE rooms.state IN ('founding', 'active', 'left')",
     )
     .fetch_all(db)
@@ -87,7 +87,7 @@ pub(crate) async fn waiting_rooms(db: &mut SqliteConnection) -> Result<Vec<RoomI
 
 /// Counts the deferred items for unknown rooms.
 pub(crate) async fn count_unknown(db: &mut SqliteConnection) -> Result<u64, VaultError> {
-    let count: i64 = sqlx::query_scalar(
+    let count: i64 = sql::query_scalar(
         "SELECT count(*) FROM held WHERE room NOT IN (SELECT room FROM rooms)
          AND room NOT IN (SELECT room FROM requests)",
     )

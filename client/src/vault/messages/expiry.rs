@@ -2,11 +2,11 @@
 //! accepted them.
 
 use posthouse_spec::{MessageId, Millis, Number};
-use sqlx::sqlite::SqliteConnection;
 
 use super::actions;
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number, optional_id, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Number of messages that one transaction deletes.
 pub(crate) const BATCH: u32 = 256;
@@ -25,7 +25,7 @@ pub(crate) async fn start(
     local: u64,
     at: Millis,
 ) -> Result<Option<Started>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "UPDATE messages SET expires = ?1 + timer * 1000 WHERE local = ?2 AND timer IS NOT NULL AND expires IS NULL
          RETURNING id, expires",
     )
@@ -46,7 +46,7 @@ pub(crate) async fn bring_forward(
     expires: Millis,
     now: Millis,
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "UPDATE messages SET expires = min(coalesce(expires, ?1), ?1, ?2 + timer * 1000)
          WHERE id = ?3 AND kind = 'text' AND timer IS NOT NULL",
     )
@@ -61,13 +61,13 @@ pub(crate) async fn bring_forward(
 /// Returns the time at which a message expires, if that is known.
 pub(crate) async fn of(db: &mut SqliteConnection, local: u64) -> Result<Option<Millis>, VaultError> {
     let row =
-        sqlx::query("SELECT expires FROM messages WHERE local = ?").bind(int(local)).fetch_one(db).await?;
+        sql::query("SELECT expires FROM messages WHERE local = ?").bind(int(local)).fetch_one(db).await?;
     Ok(optional_number(&row, "expires")?.map(Millis))
 }
 
 /// Returns the number of messages that are going to disappear.
 pub(crate) async fn count(db: &mut SqliteConnection) -> Result<u64, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT count(*) AS messages FROM messages
          WHERE kind = 'text' AND deleted IS NULL AND coalesce(timer, expires) IS NOT NULL",
     )
@@ -83,7 +83,7 @@ pub(crate) async fn start_sent(
     through: Number,
     now: Millis,
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "UPDATE messages SET expires = ?1 + timer * 1000
          WHERE timer IS NOT NULL AND expires IS NULL AND local IN (SELECT local FROM outbox WHERE number <= ?2)",
     )
@@ -96,7 +96,7 @@ pub(crate) async fn start_sent(
 
 /// Returns the time at which the next message expires.
 pub(crate) async fn next(db: &mut SqliteConnection) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT expires FROM messages WHERE expires IS NOT NULL AND kind <> 'control' ORDER BY expires LIMIT 1",
     )
     .fetch_optional(db)
@@ -106,7 +106,7 @@ pub(crate) async fn next(db: &mut SqliteConnection) -> Result<Option<Millis>, Va
 
 /// Deletes a batch of expired messages, and returns their local ids.
 pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Result<Vec<u64>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT local FROM messages WHERE expires <= ? AND kind <> 'control' ORDER BY expires LIMIT +?",
     )
     .bind(int(now.0))

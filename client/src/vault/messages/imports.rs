@@ -5,7 +5,6 @@ use std::collections::HashMap;
 
 use posthouse_crypto::sha256;
 use posthouse_spec::{AccountId, MessageId, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use super::actions::{ActionKind, ActionRow};
 use super::retention::ConversationId;
@@ -17,6 +16,7 @@ use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::model::message::MessageState;
 use crate::vault::db::columns::{int, json_column};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Why an own message that was on its way is not any more.
 const NOT_SENT: &str = "it had not been sent when it was exported";
@@ -30,7 +30,7 @@ pub(crate) async fn is_there(
     let account = message.account.as_ref().map(|account| account.as_bytes().as_slice());
     let room = message.room.as_ref().map(|room| room.as_bytes().as_slice());
     if let (Some(account), Some(room), Some(id)) = (account, room, &message.id) {
-        let found = sqlx::query_scalar(
+        let found = sql::query_scalar(
             "SELECT EXISTS (SELECT 1 FROM messages WHERE account = ? AND room = ? AND id = ?)",
         )
         .bind(account)
@@ -40,7 +40,7 @@ pub(crate) async fn is_there(
         .await?;
         return Ok(found);
     }
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM messages WHERE room IS ? AND sent = ? AND peer IS ? AND account IS ?
              AND id IS ? AND outgoing = ? AND (text IS ? OR news = ?) AND received IS ?)",
     )
@@ -80,7 +80,7 @@ pub(crate) async fn insert(
         ..Details::default()
     };
     let written = message.written.unwrap_or(message.sent);
-    sqlx::query(
+    sql::query(
         "INSERT INTO messages (room, peer, to_alias, by_alias, id, account, outgoing, sent, received, text, state, reason,
              unread, rank, kind, news, about, mentioned, details, edited, deleted, timer, expires, moment)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, 0, ?20, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?21, ?22, ?23)",
@@ -160,7 +160,7 @@ async fn insert_reactions(
 /// With whom the direct rooms of this vault are.
 pub(crate) async fn peers(db: &mut SqliteConnection) -> Result<HashMap<RoomId, AccountId>, VaultError> {
     let rows: Vec<(Vec<u8>, Vec<u8>)> =
-        sqlx::query_as("SELECT room, peer FROM rooms WHERE peer IS NOT NULL").fetch_all(db).await?;
+        sql::query_as("SELECT room, peer FROM rooms WHERE peer IS NOT NULL").fetch_all(db).await?;
     let pair =
         |(room, peer): &(Vec<u8>, Vec<u8>)| Some((RoomId::from_slice(room)?, AccountId::from_slice(peer)?));
     rows.iter().map(|row| pair(row).ok_or_else(|| VaultError::Content("column peer".to_owned()))).collect()

@@ -3,8 +3,6 @@
 use std::collections::BTreeMap;
 
 use posthouse_spec::{AccountId, MessageId, Millis, Number, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use super::{actions, names, order, system_messages, undecrypted};
 use crate::error::VaultError;
@@ -18,6 +16,7 @@ use crate::model::shown_name::Names;
 use crate::vault::db::columns::{
     enum_by_name, id, int, json, json_column, number, optional_id, optional_name, optional_number,
 };
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Lowest rank of a message that was sent or received here (see migration 4). Imported messages rank below it.
 const LIVE: u64 = 1 << 62;
@@ -146,7 +145,7 @@ fn quoted(row: &SqliteRow) -> Result<Option<Quote>, VaultError> {
 
 /// Returns the details of a message.
 pub(crate) async fn details(db: &mut SqliteConnection, local: u64) -> Result<Details, VaultError> {
-    let row = sqlx::query("SELECT details FROM messages WHERE local = ?")
+    let row = sql::query("SELECT details FROM messages WHERE local = ?")
         .bind(int(local))
         .fetch_optional(db)
         .await?;
@@ -196,7 +195,7 @@ pub(crate) async fn insert_incoming(
         Some(Expiry::At(at)) => (None, Some(at.0)),
         None => (None, None),
     };
-    let row = sqlx::query(
+    let row = sql::query(
         "INSERT INTO messages (local, room, peer, account, id, outgoing, sent, received, content, text, state, reason, unread,
              about, mentioned, details, timer, expires, body_hash, moment)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING local",
@@ -228,12 +227,10 @@ pub(crate) async fn insert_incoming(
 
 /// Returns true if a ciphertext was decrypted before.
 pub(crate) async fn was_opened(db: &mut SqliteConnection, body_hash: &[u8; 32]) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
-        "SELECT EXISTS (SELECT 1 FROM messages WHERE body_hash = ? AND state = 'received')",
-    )
-    .bind(body_hash.as_slice())
-    .fetch_one(db)
-    .await?)
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE body_hash = ? AND state = 'received')")
+        .bind(body_hash.as_slice())
+        .fetch_one(db)
+        .await?)
 }
 
 /// Data that is stored when an outgoing message is encrypted.
@@ -256,7 +253,7 @@ pub(crate) async fn set_sealed(
     sealed: &EncryptedForm<'_>,
 ) -> Result<(), VaultError> {
     actions::rename(&mut *db, sealed.local, sealed.id).await?;
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET state = 'sealed', reason = NULL, room = ?, peer = coalesce(?, peer), id = ?, content = ?,
              number = ? WHERE local = ?",
     )
@@ -278,7 +275,7 @@ pub(crate) async fn set_state(
     state: MessageState,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE messages SET state = ?, reason = ? WHERE local = ?")
+    sql::query("UPDATE messages SET state = ?, reason = ? WHERE local = ?")
         .bind(state.name())
         .bind(reason)
         .bind(int(local))
@@ -294,7 +291,7 @@ pub(crate) async fn set_failed(
     code: &str,
     reason: &str,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET state = 'failed', reason = ?, details = json_set(coalesce(details, '{}'), '$.failure', ?)
          WHERE local = ?",
     )
@@ -312,7 +309,7 @@ pub(crate) async fn set_number(
     local: u64,
     number: Option<Number>,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE messages SET number = ? WHERE local = ?")
+    sql::query("UPDATE messages SET number = ? WHERE local = ?")
         .bind(number.map(|number| int(number.0)))
         .bind(int(local))
         .execute(db)
@@ -326,7 +323,7 @@ pub(crate) async fn by_number(
     room: &RoomId,
     submitted: Number,
 ) -> Result<Option<u64>, VaultError> {
-    let row = sqlx::query("SELECT local FROM messages WHERE number = ? AND room = ? AND outgoing = 1")
+    let row = sql::query("SELECT local FROM messages WHERE number = ? AND room = ? AND outgoing = 1")
         .bind(int(submitted.0))
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)
@@ -336,7 +333,7 @@ pub(crate) async fn by_number(
 
 /// Returns a message or an outgoing mark by its local number.
 pub(crate) async fn by_local(db: &mut SqliteConnection, local: u64) -> Result<Option<Message>, VaultError> {
-    let row = sqlx::query(select!("WHERE m.local = ? AND m.kind <> 'control'"))
+    let row = sql::query(select!("WHERE m.local = ? AND m.kind <> 'control'"))
         .bind(int(local))
         .fetch_optional(&mut *db)
         .await?;
@@ -345,7 +342,7 @@ pub(crate) async fn by_local(db: &mut SqliteConnection, local: u64) -> Result<Op
 
 /// Returns the last own message to each person that is queued, and has no room yet.
 pub(crate) async fn last_queued(db: &mut SqliteConnection) -> Result<Vec<Message>, VaultError> {
-    let rows = sqlx::query(select!(
+    let rows = sql::query(select!(
         "WHERE m.local IN (SELECT max(q.local) FROM intents t CROSS JOIN messages q ON q.local = t.local
              WHERE q.room IS NULL AND q.kind = 'text' GROUP BY q.to_alias)"
     ))
@@ -357,7 +354,7 @@ pub(crate) async fn last_queued(db: &mut SqliteConnection) -> Result<Vec<Message
 /// Returns the messages with these numbers.
 pub(crate) async fn by_locals(db: &mut SqliteConnection, locals: &[u64]) -> Result<Vec<Message>, VaultError> {
     let locals = serde_json::to_string(locals).map_err(|error| VaultError::Content(error.to_string()))?;
-    let rows = sqlx::query(select!("WHERE m.local IN (SELECT value FROM json_each(?))"))
+    let rows = sql::query(select!("WHERE m.local IN (SELECT value FROM json_each(?))"))
         .bind(locals)
         .fetch_all(&mut *db)
         .await?;
@@ -370,7 +367,7 @@ pub(crate) async fn behind(
     after: u64,
     limit: u32,
 ) -> Result<Vec<Message>, VaultError> {
-    let rows = sqlx::query(select!(
+    let rows = sql::query(select!(
         "WHERE m.local > ? AND m.kind NOT IN ('control', 'mark') ORDER BY m.local LIMIT +?"
     ))
     .bind(int(after))
@@ -382,13 +379,13 @@ pub(crate) async fn behind(
 
 /// Returns all unread messages, oldest first.
 pub(crate) async fn unread(db: &mut SqliteConnection) -> Result<Vec<Message>, VaultError> {
-    let rows = sqlx::query(select!("WHERE m.unread = 1 ORDER BY m.local")).fetch_all(&mut *db).await?;
+    let rows = sql::query(select!("WHERE m.unread = 1 ORDER BY m.local")).fetch_all(&mut *db).await?;
     read_all(db, &rows).await
 }
 
 /// Returns true if a person has ever sent a direct message to this account.
 pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ?1 AND account = ?1)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ?1 AND account = ?1)")
         .bind(peer.as_bytes().as_slice())
         .fetch_one(db)
         .await?)
@@ -397,7 +394,7 @@ pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> 
 /// Returns true if the vault has a text of this account to a person.
 pub(crate) async fn was_written_to(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
     let query = "SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ? AND outgoing = 1 AND kind = 'text')";
-    Ok(sqlx::query_scalar(query).bind(peer.as_bytes().as_slice()).fetch_one(db).await?)
+    Ok(sql::query_scalar(query).bind(peer.as_bytes().as_slice()).fetch_one(db).await?)
 }
 
 /// A message that was read.
@@ -411,7 +408,7 @@ pub(crate) struct Read {
 
 /// Marks a message as read. Returns it if it was unread.
 pub(crate) async fn mark_read(db: &mut SqliteConnection, local: u64) -> Result<Option<Read>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "UPDATE messages SET unread = 0 WHERE unread = 1 AND local = ? AND room IS NOT NULL
          RETURNING room, lower(hex(coalesce(peer, room))) AS conversation, sent",
     )
@@ -433,7 +430,7 @@ pub(crate) async fn first_unread(
     db: &mut SqliteConnection,
     conversation: &str,
 ) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT sent FROM messages WHERE unread = 1 AND coalesce(peer, room) = unhex(?) ORDER BY sent LIMIT 1",
     )
     .bind(conversation)
@@ -448,7 +445,7 @@ pub(crate) async fn read_until(
     conversation: &[u8],
     until: Millis,
 ) -> Result<Vec<(u64, Option<RoomId>)>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "UPDATE messages SET unread = 0 WHERE unread = 1 AND coalesce(peer, room) = ? AND sent <= ? RETURNING local, room",
     )
     .bind(conversation)
@@ -462,7 +459,7 @@ pub(crate) async fn read_until(
 
 /// Hides an entry from the history.
 pub(crate) async fn conceal(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
-    sqlx::query("UPDATE messages SET kind = 'control', unread = 0 WHERE local = ?")
+    sql::query("UPDATE messages SET kind = 'control', unread = 0 WHERE local = ?")
         .bind(int(local))
         .execute(db)
         .await?;

@@ -6,8 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_spec::account::AliasClaim;
 use posthouse_spec::limits::MAX_MENTIONS;
 use posthouse_spec::{AccountId, Alias, Signed};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::model::message::{Mention, Message};
@@ -15,6 +13,7 @@ use crate::model::room::RoomEvent;
 use crate::model::shown_name::{Names, ShownName};
 use crate::text::mention::mentions_in;
 use crate::vault::db::columns::{cbor, id, name, optional_name};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// The account of this vault.
 struct Own {
@@ -82,7 +81,7 @@ async fn mentions(
     if typed.is_empty() {
         return Ok(Vec::new());
     }
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT c.account, c.alias FROM json_each(?1) t CROSS JOIN contacts c ON c.alias = t.value
          UNION SELECT c.account, c.alias FROM json_each(?1) t
              CROSS JOIN contacts c ON c.alias > t.value || '@' AND c.alias < t.value || 'A'
@@ -111,7 +110,7 @@ async fn look_up(
     db: &mut SqliteConnection,
     accounts: &BTreeSet<AccountId>,
 ) -> Result<BTreeMap<AccountId, ShownName>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT c.account, c.alias,
              (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || a.value) AS given,
              (SELECT nullif(name, '') FROM profiles WHERE account = c.account) AS chosen
@@ -131,7 +130,7 @@ async fn look_up(
 }
 
 async fn own(db: &mut SqliteConnection) -> Result<Own, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT alias, claim, (SELECT value ->> 'name' FROM records WHERE name = 'profile') AS chosen FROM owner",
     )
     .fetch_one(db)

@@ -12,12 +12,11 @@
 
 use posthouse_spec::limits::{MAX_CLOCK_SKEW_MS, RETENTION_MS};
 use posthouse_spec::{MessageId, Millis};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use super::retention::ConversationId;
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// Number of bits that contain a part of the message id, as in migration 17.
 const ID_BITS: u32 = 20;
@@ -108,7 +107,7 @@ pub(crate) async fn next(
         ConversationId::Room(_) => BEFORE_IN_ROOM,
     };
     let last: Option<i64> =
-        sqlx::query_scalar(sql).bind(within.id()).bind(i64::MAX).bind(i64::MAX).fetch_optional(db).await?;
+        sql::query_scalar(sql).bind(within.id()).bind(i64::MAX).bind(i64::MAX).fetch_optional(db).await?;
     Ok(now_or_after(last.map(|last| time(last.unsigned_abs())), now))
 }
 
@@ -124,7 +123,7 @@ async fn last_before(
     local: u64,
     own: Millis,
 ) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query("SELECT peer, room FROM messages WHERE local = ?")
+    let row = sql::query("SELECT peer, room FROM messages WHERE local = ?")
         .bind(int(local))
         .fetch_optional(&mut *db)
         .await?;
@@ -135,7 +134,7 @@ async fn last_before(
         None => (BEFORE_IN_ROOM, row.try_get("room")?),
     };
     let last: Option<i64> =
-        sqlx::query_scalar(sql).bind(id).bind(int(local)).bind(int(own.0)).fetch_optional(db).await?;
+        sql::query_scalar(sql).bind(id).bind(int(local)).bind(int(own.0)).fetch_optional(db).await?;
     Ok(last.map(|last| time(last.unsigned_abs())))
 }
 
@@ -159,7 +158,7 @@ pub(crate) async fn put(
     written: Millis,
     id: Option<&MessageId>,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE messages SET moment = ? WHERE local = ?")
+    sql::query("UPDATE messages SET moment = ? WHERE local = ?")
         .bind(moment(written, id))
         .bind(int(local))
         .execute(db)
@@ -186,7 +185,7 @@ pub(crate) async fn put_event(
             }
         }
     };
-    sqlx::query("UPDATE messages SET sent = ?, moment = ? WHERE local = ?")
+    sql::query("UPDATE messages SET sent = ?, moment = ? WHERE local = ?")
         .bind(int(time.0))
         .bind(moment(time, id.as_ref()))
         .bind(int(local))

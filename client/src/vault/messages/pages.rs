@@ -4,8 +4,6 @@
 //! messages have a lower rank and come first.
 
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
-use sqlx::sqlite::SqliteConnection;
-use sqlx::{AssertSqlSafe, Row as _};
 
 use super::message;
 use super::message::SELECT;
@@ -13,6 +11,7 @@ use crate::error::VaultError;
 use crate::model::message::Message;
 use crate::model::message::Page;
 use crate::vault::db::columns::{int, optional_id, optional_name};
+use crate::vault::db::sql::{self, AssertSqlSafe, Row as _, SqliteConnection};
 
 /// Rank of messages that were not imported, as in migration 4.
 const LIVE: i64 = 1 << 62;
@@ -86,7 +85,7 @@ pub(crate) async fn with(
     peer: Option<AccountId>,
 ) -> Result<Scope, VaultError> {
     let waiting: bool =
-        sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE peer IS NULL AND to_alias = ?)")
+        sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE peer IS NULL AND to_alias = ?)")
             .bind(alias.to_string())
             .fetch_one(db)
             .await?;
@@ -137,7 +136,7 @@ pub(crate) async fn read(
     let (after, before) = (position(&mut *db, filter.after).await?, position(&mut *db, filter.before).await?);
     let sql = statement(scope, &filter, order);
     // All parts of the statement are constants of this file.
-    let mut query = sqlx::query(AssertSqlSafe(sql)).bind(scope.id()).bind(scope.alias());
+    let mut query = sql::query(AssertSqlSafe(sql)).bind(scope.id()).bind(scope.alias());
     for position in [after, before] {
         query = query
             .bind(position.map(|position| position.rank))
@@ -200,7 +199,7 @@ pub(crate) async fn plan(
     };
     let sql = format!("EXPLAIN QUERY PLAN {}", statement(scope, &filter, order));
     let mut steps = Vec::new();
-    for row in sqlx::query(AssertSqlSafe(sql)).fetch_all(db).await? {
+    for row in sql::query(AssertSqlSafe(sql)).fetch_all(db).await? {
         // Steps with a parent belong to the subqueries of a single message.
         if row.try_get::<i64, _>("parent")? == 0 {
             steps.push(row.try_get("detail")?);
@@ -225,14 +224,14 @@ struct Position {
 /// before it, and an id that was never used after all messages.
 async fn position(db: &mut SqliteConnection, place: Option<u64>) -> Result<Option<Position>, VaultError> {
     let Some(local) = place.map(int) else { return Ok(None) };
-    let row = sqlx::query("SELECT rank, moment FROM messages WHERE local = ?")
+    let row = sql::query("SELECT rank, moment FROM messages WHERE local = ?")
         .bind(local)
         .fetch_optional(&mut *db)
         .await?;
     if let Some(row) = row {
         return Ok(Some(Position { rank: row.try_get("rank")?, moment: row.try_get("moment")?, local }));
     }
-    let moment = sqlx::query_scalar(
+    let moment = sql::query_scalar(
         "SELECT CASE WHEN EXISTS (SELECT 1 FROM messages WHERE local > ?1) THEN coalesce(
              (SELECT moment FROM messages WHERE local < ?1 AND rank = ?2 ORDER BY local DESC LIMIT 1), 0) ELSE ?3 END",
     )
@@ -264,7 +263,7 @@ pub(crate) async fn page(
 /// Returns all conversations with messages, in the order in which they began. Each message belongs
 /// to exactly one.
 pub(crate) async fn conversations(db: &mut SqliteConnection) -> Result<Vec<Scope>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT peer, CASE WHEN peer IS NULL THEN to_alias END AS alias,
              CASE WHEN peer IS NULL AND to_alias IS NULL THEN room END AS room
          FROM messages WHERE kind NOT IN ('control', 'mark') GROUP BY 1, 2, 3 ORDER BY min(sent), min(local)",

@@ -6,10 +6,10 @@
 use std::fmt;
 
 use posthouse_spec::{AccountId, Millis, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Milliseconds in a day.
 const DAY: u64 = 24 * 60 * 60 * 1000;
@@ -46,7 +46,7 @@ impl fmt::Display for ConversationId {
 
 /// Returns the number of days for which a conversation is kept, or `None` for no limit.
 pub(crate) async fn of(db: &mut SqliteConnection, kept: &ConversationId) -> Result<Option<u64>, VaultError> {
-    sqlx::query("SELECT days FROM retention WHERE conversation = ?")
+    sql::query("SELECT days FROM retention WHERE conversation = ?")
         .bind(kept.id())
         .fetch_optional(db)
         .await?
@@ -62,7 +62,7 @@ pub(crate) async fn set(
 ) -> Result<(), VaultError> {
     match days {
         Some(days) => {
-            sqlx::query(
+            sql::query(
                 "INSERT INTO retention (conversation, days) VALUES (?, ?)
                  ON CONFLICT (conversation) DO UPDATE SET days = excluded.days",
             )
@@ -72,7 +72,7 @@ pub(crate) async fn set(
             .await?;
         }
         None => {
-            sqlx::query("DELETE FROM retention WHERE conversation = ?").bind(kept.id()).execute(db).await?;
+            sql::query("DELETE FROM retention WHERE conversation = ?").bind(kept.id()).execute(db).await?;
         }
     }
     Ok(())
@@ -80,12 +80,12 @@ pub(crate) async fn set(
 
 /// Deletes a batch of messages that are too old, and returns their number.
 pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Result<u64, VaultError> {
-    let rules = sqlx::query("SELECT conversation, days FROM retention").fetch_all(&mut *db).await?;
+    let rules = sql::query("SELECT conversation, days FROM retention").fetch_all(&mut *db).await?;
     let mut deleted = 0;
     for rule in &rules {
         let cut = now.0.saturating_sub(number(rule, "days")?.saturating_mul(DAY));
         let room = u64::from(BATCH).saturating_sub(deleted);
-        let done = sqlx::query(
+        let done = sql::query(
             "DELETE FROM messages WHERE local IN (
                  SELECT local FROM messages
                  WHERE ((peer = ?1 AND sent < ?2) OR (room = ?1 AND peer IS NULL AND sent < ?2)
@@ -94,7 +94,7 @@ pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Resu
                      AND local NOT IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)
                  LIMIT +?3)",
         )
-        .bind(sqlx::Row::try_get::<&[u8], _>(rule, "conversation")?)
+        .bind(sql::Row::try_get::<&[u8], _>(rule, "conversation")?)
         .bind(int(cut))
         .bind(int(room))
         .execute(&mut *db)

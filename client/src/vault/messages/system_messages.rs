@@ -3,14 +3,13 @@
 
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use super::order::EventTime;
 use super::{order, undecrypted};
 use crate::error::VaultError;
 use crate::model::room::{MessageKind, RoomEvent};
 use crate::vault::db::columns::{int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Reads the event of a system message from a row.
 pub(crate) fn news(row: &SqliteRow) -> Result<Option<RoomEvent>, VaultError> {
@@ -50,7 +49,7 @@ pub(crate) async fn insert(
     now: Millis,
 ) -> Result<u64, VaultError> {
     let news = written(Some(line.news))?;
-    let row = sqlx::query(
+    let row = sql::query(
         "INSERT INTO messages (room, peer, account, outgoing, sent, received, text, state, kind, news)
          VALUES (?1, iif(?1 = ?2, ?2, (SELECT peer FROM rooms WHERE room = ?1)), ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9) RETURNING local",
     )
@@ -75,7 +74,7 @@ pub(crate) async fn about_account(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Vec<(u64, RoomEvent)>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT local, news FROM messages WHERE news IS NOT NULL AND instr(news, ?) > 0 ORDER BY local",
     )
     .bind(account.to_string())
@@ -92,7 +91,7 @@ pub(crate) async fn about_account(
 
 /// Replaces the text of a system message.
 pub(crate) async fn set_text(db: &mut SqliteConnection, local: u64, text: &str) -> Result<(), VaultError> {
-    sqlx::query("UPDATE messages SET text = ? WHERE local = ?")
+    sql::query("UPDATE messages SET text = ? WHERE local = ?")
         .bind(text)
         .bind(int(local))
         .execute(db)
@@ -108,7 +107,7 @@ pub(crate) async fn insert_control(
     content: &[u8],
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "INSERT INTO messages (room, account, outgoing, sent, content, state, kind)
          VALUES (?, ?, 1, ?, ?, 'queued', 'control') RETURNING local",
     )
@@ -127,7 +126,7 @@ pub(crate) async fn delete_old_control(
     room: &RoomId,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "DELETE FROM messages WHERE room = ? AND sent < ? AND kind = 'control' AND state IN ('accepted', 'received')",
     )
     .bind(room.as_bytes().as_slice())
@@ -156,7 +155,7 @@ pub(crate) async fn note_control(
     now: Millis,
 ) -> Result<bool, VaultError> {
     undecrypted::close(&mut *db, control.body_hash).await?;
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO messages (room, peer, account, id, outgoing, sent, received, state, kind, body_hash)
          VALUES (?1, (SELECT peer FROM rooms WHERE room = ?1), ?2, ?3, 0, ?4, ?5, 'received', 'control', ?6)
          ON CONFLICT DO NOTHING",

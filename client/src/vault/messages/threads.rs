@@ -1,12 +1,10 @@
 //! Threads: a message, the replies to it, and the replies to those.
 
-use sqlx::AssertSqlSafe;
-use sqlx::sqlite::SqliteConnection;
-
 use super::message::{self, SELECT};
 use crate::error::VaultError;
 use crate::model::message::Message;
 use crate::vault::db::columns::int;
+use crate::vault::db::sql::{self, AssertSqlSafe, SqliteConnection};
 
 /// Maximum number of messages that are followed from the given one.
 const MAX_THREAD: u32 = 5000;
@@ -29,7 +27,7 @@ const THREAD: &str = "WHERE m.local IN (WITH RECURSIVE
 /// Returns the thread that a message belongs to, in the order of its conversation. It is empty if there is no such message.
 pub(crate) async fn of(db: &mut SqliteConnection, local: u64) -> Result<Vec<Message>, VaultError> {
     // Both parts are constants.
-    let query = sqlx::query(AssertSqlSafe(format!("{SELECT}{THREAD}")));
+    let query = sql::query(AssertSqlSafe(format!("{SELECT}{THREAD}")));
     let rows = query.bind(int(local)).bind(MAX_THREAD).fetch_all(&mut *db).await?;
     message::read_all(db, &rows).await
 }
@@ -37,9 +35,9 @@ pub(crate) async fn of(db: &mut SqliteConnection, local: u64) -> Result<Vec<Mess
 /// Returns all steps of SQLite's plan for a thread.
 #[cfg(test)]
 pub(crate) async fn plan(db: &mut SqliteConnection) -> Result<Vec<String>, VaultError> {
-    use sqlx::Row as _;
+    use sql::Row as _;
 
     let rows =
-        sqlx::query(AssertSqlSafe(format!("EXPLAIN QUERY PLAN {SELECT}{THREAD}"))).fetch_all(db).await?;
+        sql::query(AssertSqlSafe(format!("EXPLAIN QUERY PLAN {SELECT}{THREAD}"))).fetch_all(db).await?;
     rows.iter().map(|row| Ok(row.try_get("detail")?)).collect()
 }

@@ -1,11 +1,10 @@
 //! Opened messages whose sender's chain is not here yet, in the order in which they came.
 
 use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, Millis, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, name, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// A message that was opened.
 #[derive(Debug, Clone)]
@@ -30,7 +29,7 @@ pub(crate) struct Unattributed {
 
 /// Keeps one.
 pub(crate) async fn push(db: &mut SqliteConnection, message: &Unattributed) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT OR IGNORE INTO unattributed (room, account, device, home, epoch, received, content, body_hash)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
     )
@@ -49,7 +48,7 @@ pub(crate) async fn push(db: &mut SqliteConnection, message: &Unattributed) -> R
 
 /// How many wait in a room.
 pub(crate) async fn count(db: &mut SqliteConnection, room: &RoomId) -> Result<u64, VaultError> {
-    let count: i64 = sqlx::query_scalar("SELECT count(*) FROM unattributed WHERE room = ?")
+    let count: i64 = sql::query_scalar("SELECT count(*) FROM unattributed WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_one(db)
         .await?;
@@ -58,7 +57,7 @@ pub(crate) async fn count(db: &mut SqliteConnection, room: &RoomId) -> Result<u6
 
 /// Whether one with this sealed body waits.
 pub(crate) async fn has(db: &mut SqliteConnection, body_hash: &[u8; 32]) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM unattributed WHERE body_hash = ?)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM unattributed WHERE body_hash = ?)")
         .bind(body_hash.as_slice())
         .fetch_one(db)
         .await?)
@@ -70,12 +69,12 @@ pub(crate) async fn take(
     account: &AccountId,
     home: &Domain,
 ) -> Result<Vec<Unattributed>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM unattributed WHERE account = ? AND home = ? ORDER BY id")
+    let rows = sql::query("SELECT * FROM unattributed WHERE account = ? AND home = ? ORDER BY id")
         .bind(account.as_bytes().as_slice())
         .bind(home.as_str())
         .fetch_all(&mut *db)
         .await?;
-    sqlx::query("DELETE FROM unattributed WHERE account = ? AND home = ?")
+    sql::query("DELETE FROM unattributed WHERE account = ? AND home = ?")
         .bind(account.as_bytes().as_slice())
         .bind(home.as_str())
         .execute(db)

@@ -1,10 +1,10 @@
 //! Messages that could not be opened: the lines that stand for them, until they come once more.
 
 use posthouse_spec::{BodyHash, Epoch, Millis, RoomId};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Gaps of one room that are noted: the newest ones. Of the others nothing stays but their lines.
 const MAX_GAPS: u64 = 4096;
@@ -25,14 +25,14 @@ pub(crate) async fn put(
     body: &BodyHash,
     epoch: Epoch,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO gaps (local, room, body, epoch) VALUES (?, ?, ?, ?)")
+    sql::query("INSERT OR IGNORE INTO gaps (local, room, body, epoch) VALUES (?, ?, ?, ?)")
         .bind(int(local))
         .bind(room.as_bytes().as_slice())
         .bind(body.as_bytes().as_slice())
         .bind(int(epoch.0))
         .execute(&mut *db)
         .await?;
-    sqlx::query(
+    sql::query(
         "DELETE FROM gaps WHERE room = ?1 AND local <=
          (SELECT local FROM gaps WHERE room = ?1 ORDER BY local DESC LIMIT 1 OFFSET ?2)",
     )
@@ -59,7 +59,7 @@ pub(crate) async fn unasked(
     since: Millis,
     now: Millis,
 ) -> Result<Vec<Unasked>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT room, count(DISTINCT asked) FILTER (WHERE asked > ?1 AND asked <= ?2) AS recent,
              min(asked) FILTER (WHERE asked > ?1 AND asked <= ?2) AS first
          FROM gaps WHERE room IN (SELECT room FROM rooms WHERE state = 'active')
@@ -86,7 +86,7 @@ pub(crate) async fn ask(
     limit: usize,
     now: Millis,
 ) -> Result<Vec<BodyHash>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "UPDATE gaps SET asked = ?1 WHERE local IN
              (SELECT local FROM gaps WHERE room = ?2 AND asked IS NULL ORDER BY local LIMIT +?3) RETURNING body",
     )
@@ -104,7 +104,7 @@ pub(crate) async fn find(
     room: &RoomId,
     body: &BodyHash,
 ) -> Result<Option<Gap>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT g.epoch AS epoch, coalesce(m.sent, g.asked) AS sent FROM gaps g LEFT JOIN messages m ON m.local = g.local
          WHERE g.body = ? AND g.room = ? AND g.asked IS NOT NULL",
     )
@@ -118,13 +118,13 @@ pub(crate) async fn find(
 
 /// A message is here for a sealed body: the line that stood for it goes, and its place is free for the first one.
 pub(crate) async fn close(db: &mut SqliteConnection, body: &[u8; 32]) -> Result<Option<u64>, VaultError> {
-    let row = sqlx::query("UPDATE gaps SET filled = 1 WHERE body = ? AND filled = 0 RETURNING local")
+    let row = sql::query("UPDATE gaps SET filled = 1 WHERE body = ? AND filled = 0 RETURNING local")
         .bind(body.as_slice())
         .fetch_optional(&mut *db)
         .await?;
     let Some(row) = row else { return Ok(None) };
     let local = number(&row, "local")?;
-    let gone = sqlx::query("DELETE FROM messages WHERE local = ? AND state = 'undecryptable'")
+    let gone = sql::query("DELETE FROM messages WHERE local = ? AND state = 'undecryptable'")
         .bind(int(local))
         .execute(db)
         .await?;
@@ -137,7 +137,7 @@ pub(crate) async fn set_reason(
     body: &BodyHash,
     reason: &str,
 ) -> Result<Option<u64>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "UPDATE messages SET reason = ? WHERE local = (SELECT local FROM gaps WHERE body = ? AND filled = 0) RETURNING local",
     )
     .bind(reason)

@@ -2,11 +2,11 @@
 //! one that the own relay reports.
 
 use posthouse_spec::{Domain, Millis};
-use sqlx::sqlite::SqliteConnection;
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{enum_by_name, int, name, number, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Maximum number of domains that are checked at a time.
 const MAX_DUE: u32 = 64;
@@ -49,7 +49,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     domain: &Domain,
 ) -> Result<Option<Comparison>, VaultError> {
-    let row = sqlx::query("SELECT * FROM comparisons WHERE domain = ?")
+    let row = sql::query("SELECT * FROM comparisons WHERE domain = ?")
         .bind(domain.as_str())
         .fetch_optional(db)
         .await?;
@@ -69,7 +69,7 @@ pub(crate) async fn put(
     domain: &Domain,
     comparison: &Comparison,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO comparisons (domain, outcome, failures, due) VALUES (?, ?, ?, ?)
          ON CONFLICT (domain) DO UPDATE SET outcome = excluded.outcome, failures = excluded.failures, due = excluded.due",
     )
@@ -84,7 +84,7 @@ pub(crate) async fn put(
 
 /// Returns domains to check now: those of contacts, and those that contradicted the own relay.
 pub(crate) async fn due(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Domain>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT d.domain AS domain
          FROM (SELECT substr(alias, instr(alias, '@') + 1) AS domain FROM contacts WHERE consent = 1 AND alias IS NOT NULL
              UNION SELECT domain FROM comparisons WHERE outcome = 'different') d
@@ -100,7 +100,7 @@ pub(crate) async fn due(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Do
 
 /// Returns the time of the next check that was not due yet at `began`.
 pub(crate) async fn next_due(db: &mut SqliteConnection, began: Millis) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query("SELECT min(due) AS due FROM comparisons WHERE outcome <> 'same' AND due > ?")
+    let row = sql::query("SELECT min(due) AS due FROM comparisons WHERE outcome <> 'same' AND due > ?")
         .bind(int(began.0))
         .fetch_one(db)
         .await?;
@@ -109,7 +109,7 @@ pub(crate) async fn next_due(db: &mut SqliteConnection, began: Millis) -> Result
 
 /// Returns the domains that contradict the own relay.
 pub(crate) async fn different(db: &mut SqliteConnection) -> Result<Vec<Domain>, VaultError> {
-    let rows = sqlx::query("SELECT domain FROM comparisons WHERE outcome = 'different' ORDER BY domain")
+    let rows = sql::query("SELECT domain FROM comparisons WHERE outcome = 'different' ORDER BY domain")
         .fetch_all(db)
         .await?;
     rows.iter().map(|row| name(row, "domain")).collect()
@@ -129,6 +129,6 @@ pub(crate) async fn explain(
         "UPDATE messages SET reason = NULL WHERE reason = ?1 AND state = 'queued'
              AND to_alias NOT IN (SELECT alias FROM doubted WHERE domain = ?2)"
     };
-    sqlx::query(sql).bind(reason).bind(domain.as_str()).execute(db).await?;
+    sql::query(sql).bind(reason).bind(domain.as_str()).execute(db).await?;
     Ok(())
 }

@@ -5,11 +5,11 @@ use posthouse_crypto::{Account, KnownAccount};
 use posthouse_spec::account::Chain;
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::{AccountId, Alias, ChainSeq, Millis};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use super::revocations;
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, number, optional_name};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Whether an account may write to this one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -60,7 +60,7 @@ pub(crate) async fn by_alias(
     db: &mut SqliteConnection,
     alias: &Alias,
 ) -> Result<Option<Contact>, VaultError> {
-    sqlx::query("SELECT c.*, coalesce(b.blocked, 0) AS blocked FROM contacts c LEFT JOIN blocks b ON b.account = c.account
+    sql::query("SELECT c.*, coalesce(b.blocked, 0) AS blocked FROM contacts c LEFT JOIN blocks b ON b.account = c.account
          WHERE c.alias = ?",
     )
         .bind(alias.to_string())
@@ -76,7 +76,7 @@ pub(crate) async fn named(
     db: &mut SqliteConnection,
     alias: &Alias,
 ) -> Result<Option<(AccountId, Relationship)>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT c.account, c.consent, coalesce(b.blocked, 0) AS blocked
          FROM contacts c LEFT JOIN blocks b ON b.account = c.account WHERE c.alias = ?",
     )
@@ -91,7 +91,7 @@ pub(crate) async fn by_account(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Option<Contact>, VaultError> {
-    sqlx::query("SELECT c.*, coalesce(b.blocked, 0) AS blocked FROM contacts c LEFT JOIN blocks b ON b.account = c.account
+    sql::query("SELECT c.*, coalesce(b.blocked, 0) AS blocked FROM contacts c LEFT JOIN blocks b ON b.account = c.account
          WHERE c.account = ?",
     )
         .bind(account.as_bytes().as_slice())
@@ -106,7 +106,7 @@ pub(crate) async fn alias_and_standing(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<(Option<Alias>, Relationship), VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT (SELECT alias FROM contacts WHERE account = ?1) AS alias,
              coalesce((SELECT consent FROM contacts WHERE account = ?1),
                  (SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0) AS consent,
@@ -127,7 +127,7 @@ pub(crate) async fn learn(
     now: Millis,
 ) -> Result<(), VaultError> {
     notice_revocations(&mut *db, &known.account, now).await?;
-    sqlx::query(
+    sql::query(
         "INSERT INTO contacts (account, alias, chain, bound, added, consent) VALUES (?1, ?2, ?3, ?4, ?5,
              coalesce((SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0))
          ON CONFLICT (account) DO UPDATE SET alias = excluded.alias, bound = excluded.bound,
@@ -150,7 +150,7 @@ pub(crate) async fn learn_without_alias(
     now: Millis,
 ) -> Result<(), VaultError> {
     notice_revocations(&mut *db, &known.account, now).await?;
-    sqlx::query(
+    sql::query(
         "INSERT INTO contacts (account, chain, bound, added, consent) VALUES (?1, ?2, ?3, ?4,
              coalesce((SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0))
          ON CONFLICT (account) DO UPDATE SET
@@ -181,7 +181,7 @@ pub(crate) async fn seq(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Option<ChainSeq>, VaultError> {
-    let row = sqlx::query("SELECT chain FROM contacts WHERE account = ?")
+    let row = sql::query("SELECT chain FROM contacts WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -193,7 +193,7 @@ pub(crate) async fn seq(
 /// Makes an account a contact. Only an action of the user, here or on another device, may lead to
 /// this.
 pub(crate) async fn consent(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE contacts SET consent = 1 WHERE account = ?")
+    sql::query("UPDATE contacts SET consent = 1 WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -206,7 +206,7 @@ pub(crate) async fn set_blocked(
     account: &AccountId,
     blocked: bool,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO blocks (account, blocked, told) VALUES (?, ?, 0)
          ON CONFLICT (account) DO UPDATE SET blocked = excluded.blocked, told = 0",
     )
@@ -219,13 +219,13 @@ pub(crate) async fn set_blocked(
 
 /// Marks all blocks as unknown to the relay, because it has lost them.
 pub(crate) async fn tell_blocks_again(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("UPDATE blocks SET told = 0 WHERE blocked = 1").execute(db).await?;
+    sql::query("UPDATE blocks SET told = 0 WHERE blocked = 1").execute(db).await?;
     Ok(())
 }
 
 /// Returns blocked and unblocked accounts of which the relay is not informed yet.
 pub(crate) async fn unsynced(db: &mut SqliteConnection) -> Result<Vec<(AccountId, bool)>, VaultError> {
-    let rows = sqlx::query("SELECT account, blocked FROM blocks WHERE told = 0").fetch_all(db).await?;
+    let rows = sql::query("SELECT account, blocked FROM blocks WHERE told = 0").fetch_all(db).await?;
     rows.iter()
         .map(|row| Ok((id(row, "account", AccountId::from_slice)?, number(row, "blocked")? == 1)))
         .collect()
@@ -237,7 +237,7 @@ pub(crate) async fn set_synced(
     account: &AccountId,
     blocked: bool,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE blocks SET told = 1 WHERE account = ? AND blocked = ?")
+    sql::query("UPDATE blocks SET told = 1 WHERE account = ? AND blocked = ?")
         .bind(account.as_bytes().as_slice())
         .bind(blocked)
         .execute(db)
@@ -251,7 +251,7 @@ pub(crate) async fn put_newcomer(
     known: &KnownAccount,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO newcomers (alias, account, chain, bound, seen) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (alias) DO UPDATE SET account = excluded.account, chain = excluded.chain,
              bound = excluded.bound, seen = excluded.seen",
@@ -271,7 +271,7 @@ pub(crate) async fn newcomer(
     db: &mut SqliteConnection,
     alias: &Alias,
 ) -> Result<Option<KnownAccount>, VaultError> {
-    let row = sqlx::query("SELECT * FROM newcomers WHERE alias = ?")
+    let row = sql::query("SELECT * FROM newcomers WHERE alias = ?")
         .bind(alias.to_string())
         .fetch_optional(db)
         .await?;
@@ -292,11 +292,11 @@ pub(crate) async fn repin(
     known: &KnownAccount,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE contacts SET alias = NULL WHERE alias = ?")
+    sql::query("UPDATE contacts SET alias = NULL WHERE alias = ?")
         .bind(known.alias.to_string())
         .execute(&mut *db)
         .await?;
-    sqlx::query("DELETE FROM newcomers WHERE alias = ?")
+    sql::query("DELETE FROM newcomers WHERE alias = ?")
         .bind(known.alias.to_string())
         .execute(&mut *db)
         .await?;

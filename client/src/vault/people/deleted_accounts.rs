@@ -2,10 +2,10 @@
 
 use posthouse_crypto::identity::Deleted;
 use posthouse_spec::{AccountId, Millis};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Records a deletion. Returns `false` if it was known.
 pub(crate) async fn put(
@@ -13,7 +13,7 @@ pub(crate) async fn put(
     account: &AccountId,
     deleted: Deleted,
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO deletions (account, deleted, by_owner) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
     )
     .bind(account.as_bytes().as_slice())
@@ -26,7 +26,7 @@ pub(crate) async fn put(
 
 /// Forgets that an operator has deleted an account. A deletion that its owner has signed stays.
 pub(crate) async fn lift(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM deletions WHERE account = ? AND by_owner = 0")
+    sql::query("DELETE FROM deletions WHERE account = ? AND by_owner = 0")
         .bind(account.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -38,7 +38,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Option<Deleted>, VaultError> {
-    let row = sqlx::query("SELECT deleted, by_owner FROM deletions WHERE account = ?")
+    let row = sql::query("SELECT deleted, by_owner FROM deletions WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;

@@ -1,10 +1,10 @@
 //! Table of the times at which other accounts were last active.
 
 use posthouse_spec::{AccountId, Alias, DeviceId, Millis, RoomId, SlotVersion};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, optional_name, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Stores what a device publishes, if its version is newer. Returns whether it is.
 pub(crate) async fn note(
@@ -14,7 +14,7 @@ pub(crate) async fn note(
     version: SlotVersion,
     at: Option<Millis>,
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO last_seen (room, device, account, version, at) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (room, device) DO UPDATE SET account = excluded.account, version = excluded.version, at = excluded.at
              WHERE excluded.version > version",
@@ -31,7 +31,7 @@ pub(crate) async fn note(
 
 /// Returns the time at which an account was last active on any device.
 pub(crate) async fn of(db: &mut SqliteConnection, account: &AccountId) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query("SELECT max(at) AS at FROM last_seen WHERE account = ?")
+    let row = sql::query("SELECT max(at) AS at FROM last_seen WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .fetch_one(db)
         .await?;
@@ -44,7 +44,7 @@ pub(crate) async fn last_written(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT max(sent) AS at FROM messages WHERE account = ?1 AND id IS NOT NULL AND outgoing = 0 AND rank = 4611686018427387904
              AND NOT EXISTS (SELECT 1 FROM last_seen WHERE account = ?1)",
     )
@@ -58,7 +58,7 @@ pub(crate) async fn last_written(
 pub(crate) async fn contacts(
     db: &mut SqliteConnection,
 ) -> Result<Vec<(AccountId, Option<Alias>)>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT c.account AS account, c.alias AS alias FROM contacts c LEFT JOIN blocks b ON b.account = c.account
          WHERE c.consent = 1 AND coalesce(b.blocked, 0) = 0 ORDER BY c.alias IS NULL, c.alias",
     )

@@ -2,13 +2,12 @@
 //! how their identity was verified.
 
 use posthouse_spec::{AccountId, Alias};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::model::person::{ContactStatus, Person, Proof};
 use crate::model::shown_name::Names;
 use crate::vault::db::columns::{id, number, optional_name};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 macro_rules! select {
     ($rest:literal) => {
@@ -55,7 +54,7 @@ fn read(row: &SqliteRow) -> Result<Person, VaultError> {
 
 /// Returns contacts, blocked accounts, and accounts with a name or a note.
 pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<Person>, VaultError> {
-    let rows = sqlx::query(select!(
+    let rows = sql::query(select!(
         "WHERE c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL
          ORDER BY coalesce(json_extract(n.value, '$'), c.alias) COLLATE NOCASE, c.account"
     ))
@@ -66,7 +65,7 @@ pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<Person>, Vault
 
 /// Returns the person with this alias, if [`list`] contains them.
 pub(crate) async fn listed(db: &mut SqliteConnection, alias: &Alias) -> Result<Option<Person>, VaultError> {
-    let row = sqlx::query(select!(
+    let row = sql::query(select!(
         "WHERE c.alias = ? AND (c.consent = 1 OR b.blocked = 1 OR n.value IS NOT NULL OR o.value IS NOT NULL)"
     ))
     .bind(alias.to_string())
@@ -80,7 +79,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Option<Person>, VaultError> {
-    let row = sqlx::query(select!("WHERE c.account = ?"))
+    let row = sql::query(select!("WHERE c.account = ?"))
         .bind(account.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -90,14 +89,14 @@ pub(crate) async fn find(
 /// Removes an account from the contacts. Its invitations that are not joined yet need an answer
 /// again.
 pub(crate) async fn forget(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE requests SET standing = 'asking', consented = 0 WHERE account = ?1 AND standing = 'accepted'
              AND EXISTS (SELECT 1 FROM contacts WHERE account = ?1 AND consent = 1)",
     )
     .bind(account.as_bytes().as_slice())
     .execute(&mut *db)
     .await?;
-    sqlx::query("UPDATE contacts SET consent = 0 WHERE account = ?")
+    sql::query("UPDATE contacts SET consent = 0 WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .execute(db)
         .await?;

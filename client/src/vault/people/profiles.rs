@@ -2,11 +2,10 @@
 //! profile was sent.
 
 use posthouse_spec::{AccountId, MessageId};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// Profile that an account has published.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -21,7 +20,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Option<ProfileRow>, VaultError> {
-    let row = sqlx::query("SELECT * FROM profiles WHERE account = ?")
+    let row = sql::query("SELECT * FROM profiles WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -41,7 +40,7 @@ pub(crate) async fn put(
     id: &MessageId,
     profile: &ProfileRow,
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO profiles (account, version, id, name, status, picture) VALUES (?, ?, ?, ?, ?, ?)
          ON CONFLICT (account) DO UPDATE SET version = excluded.version, id = excluded.id, name = excluded.name,
              status = excluded.status, picture = excluded.picture
@@ -65,7 +64,7 @@ pub(crate) async fn introduce(
     place: &str,
     version: u64,
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO introductions (place, version) VALUES (?, ?)
          ON CONFLICT (place) DO UPDATE SET version = excluded.version WHERE excluded.version <> version",
     )
@@ -78,6 +77,6 @@ pub(crate) async fn introduce(
 
 /// Makes the own profile be sent again, because a room has a new member.
 pub(crate) async fn forget_introduction(db: &mut SqliteConnection, place: &str) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM introductions WHERE place = ?").bind(place).execute(db).await?;
+    sql::query("DELETE FROM introductions WHERE place = ?").bind(place).execute(db).await?;
     Ok(())
 }

@@ -3,10 +3,10 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Domain, ManifestSeq, Millis, Signed};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, int};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Maximum number of manifests that are kept for each relay.
 const MAX_LINKS: u64 = 256;
@@ -16,7 +16,7 @@ pub(crate) async fn pinned(
     db: &mut SqliteConnection,
     domain: &Domain,
 ) -> Result<Option<Signed<Manifest>>, VaultError> {
-    sqlx::query("SELECT manifest FROM relays WHERE domain = ?")
+    sql::query("SELECT manifest FROM relays WHERE domain = ?")
         .bind(domain.as_str())
         .fetch_optional(db)
         .await?
@@ -35,7 +35,7 @@ pub(crate) async fn pin(
     if let Some(before) = pinned(&mut *db, domain).await? {
         keep(&mut *db, domain, &before).await?;
     }
-    sqlx::query(
+    sql::query(
         "INSERT INTO relays (domain, manifest, pinned) VALUES (?, ?, ?)
          ON CONFLICT (domain) DO UPDATE SET manifest = excluded.manifest, pinned = excluded.pinned",
     )
@@ -54,13 +54,13 @@ pub(crate) async fn keep(
     link: &Signed<Manifest>,
 ) -> Result<(), VaultError> {
     let claimed = link.peek().map_err(|fault| VaultError::Content(format!("a manifest: {fault}")))?;
-    sqlx::query("INSERT INTO links (domain, seq, manifest) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
+    sql::query("INSERT INTO links (domain, seq, manifest) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
         .bind(domain.as_str())
         .bind(int(claimed.seq.0))
         .bind(link.to_cbor())
         .execute(&mut *db)
         .await?;
-    sqlx::query(
+    sql::query(
         "DELETE FROM links WHERE domain = ?1 AND seq <=
          (SELECT seq FROM links WHERE domain = ?1 ORDER BY seq DESC LIMIT 1 OFFSET ?2)",
     )
@@ -77,7 +77,7 @@ pub(crate) async fn link_from(
     domain: &Domain,
     seq: ManifestSeq,
 ) -> Result<Option<Signed<Manifest>>, VaultError> {
-    sqlx::query("SELECT manifest FROM links WHERE domain = ? AND seq >= ? ORDER BY seq LIMIT 1")
+    sql::query("SELECT manifest FROM links WHERE domain = ? AND seq >= ? ORDER BY seq LIMIT 1")
         .bind(domain.as_str())
         .bind(int(seq.0))
         .fetch_optional(db)

@@ -5,13 +5,12 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
 use crate::model::person::Request;
 use crate::vault::db::columns::{cbor, code, enum_by_name, id, int, name, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Answer to an invitation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr)]
@@ -92,7 +91,7 @@ pub(crate) async fn insert(
     request: &RequestRow,
     welcome: Option<&WelcomeDelivery>,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT OR IGNORE INTO requests (room, account, alias, delivery, received, standing, kind) VALUES (?, ?, ?, ?, ?, ?, ?)",
     )
     .bind(request.room.as_bytes().as_slice())
@@ -112,7 +111,7 @@ pub(crate) async fn by_room(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Option<RequestRow>, VaultError> {
-    sqlx::query("SELECT * FROM requests WHERE room = ?")
+    sql::query("SELECT * FROM requests WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)
         .await?
@@ -125,7 +124,7 @@ pub(crate) async fn welcome(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Option<WelcomeDelivery>, VaultError> {
-    let row = sqlx::query("SELECT delivery FROM requests WHERE room = ? AND delivery IS NOT NULL")
+    let row = sql::query("SELECT delivery FROM requests WHERE room = ? AND delivery IS NOT NULL")
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -134,7 +133,7 @@ pub(crate) async fn welcome(
 
 /// Returns all invitations that were not refused, oldest first.
 pub(crate) async fn open(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM requests WHERE standing <> 'blocked' ORDER BY received, room")
+    let rows = sql::query("SELECT * FROM requests WHERE standing <> 'blocked' ORDER BY received, room")
         .fetch_all(db)
         .await?;
     rows.iter().map(read).collect()
@@ -143,7 +142,7 @@ pub(crate) async fn open(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, V
 /// Checks whether a verified invitation of an account to a direct room was accepted, but is not
 /// joined yet. Unverified ones do not count, because others may have sent them in its name.
 pub(crate) async fn is_joining(db: &mut SqliteConnection, account: &AccountId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM requests
              WHERE account = ? AND standing = 'accepted' AND verified = 1 AND kind = 1)",
     )
@@ -158,7 +157,7 @@ pub(crate) async fn answer(
     account: &AccountId,
     answer: Answer,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE requests SET standing = ? WHERE account = ? AND standing <> 'blocked'")
+    sql::query("UPDATE requests SET standing = ? WHERE account = ? AND standing <> 'blocked'")
         .bind(answer.name())
         .bind(account.as_bytes().as_slice())
         .execute(db)
@@ -168,7 +167,7 @@ pub(crate) async fn answer(
 
 /// Records that the user has accepted an invitation, and with it the inviter.
 pub(crate) async fn set_consented(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE requests SET consented = 1 WHERE room = ?")
+    sql::query("UPDATE requests SET consented = 1 WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -178,7 +177,7 @@ pub(crate) async fn set_consented(db: &mut SqliteConnection, room: &RoomId) -> R
 /// Checks whether the user has accepted an invitation, and has not refused it since. Others are
 /// accepted without a question.
 pub(crate) async fn is_consented(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM requests WHERE room = ? AND consented = 1 AND standing = 'accepted')",
     )
     .bind(room.as_bytes().as_slice())
@@ -188,7 +187,7 @@ pub(crate) async fn is_consented(db: &mut SqliteConnection, room: &RoomId) -> Re
 
 /// Records that the inviter's alias is verified.
 pub(crate) async fn set_verified(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE requests SET verified = 1, reason = NULL WHERE room = ?")
+    sql::query("UPDATE requests SET verified = 1, reason = NULL WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -201,7 +200,7 @@ pub(crate) async fn set_reason(
     room: &RoomId,
     reason: &str,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE requests SET reason = ? WHERE room = ?")
+    sql::query("UPDATE requests SET reason = ? WHERE room = ?")
         .bind(reason)
         .bind(room.as_bytes().as_slice())
         .execute(db)
@@ -211,7 +210,7 @@ pub(crate) async fn set_reason(
 
 /// Counts an item that was dropped.
 pub(crate) async fn count_dropped(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE requests SET dropped = dropped + 1 WHERE room = ?")
+    sql::query("UPDATE requests SET dropped = dropped + 1 WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -220,13 +219,13 @@ pub(crate) async fn count_dropped(db: &mut SqliteConnection, room: &RoomId) -> R
 
 /// Deletes an invitation that was joined or is invalid.
 pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM requests WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM requests WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 
 /// Refuses an invitation. It is kept, and can be opened again.
 pub(crate) async fn reject(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE requests SET standing = 'blocked', reason = NULL WHERE room = ?")
+    sql::query("UPDATE requests SET standing = 'blocked', reason = NULL WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -235,7 +234,7 @@ pub(crate) async fn reject(db: &mut SqliteConnection, room: &RoomId) -> Result<(
 
 /// Returns all refused invitations that can be opened again, oldest first.
 pub(crate) async fn rejected(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT * FROM requests WHERE standing = 'blocked' AND delivery IS NOT NULL ORDER BY received, room",
     )
     .fetch_all(db)
@@ -246,7 +245,7 @@ pub(crate) async fn rejected(db: &mut SqliteConnection) -> Result<Vec<RequestRow
 /// Opens the invitations of an unblocked account again, except those that were refused
 /// individually.
 pub(crate) async fn reopen(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE requests SET standing = 'asking' WHERE account = ? AND standing = 'blocked' AND delivery IS NOT NULL
              AND NOT EXISTS (SELECT 1 FROM records WHERE name = 'refused/' || lower(hex(room)) AND value IS NOT NULL)",
     )
@@ -258,7 +257,7 @@ pub(crate) async fn reopen(db: &mut SqliteConnection, account: &AccountId) -> Re
 
 /// Refuses an invitation for good. Only the record that the room is unwanted is kept.
 pub(crate) async fn block(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE requests SET standing = 'blocked', delivery = NULL, reason = NULL WHERE room = ?")
+    sql::query("UPDATE requests SET standing = 'blocked', delivery = NULL, reason = NULL WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;

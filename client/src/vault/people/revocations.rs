@@ -2,10 +2,10 @@
 
 use posthouse_crypto::Account;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Millis};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// What is known here about the revocation of a device.
 #[derive(Debug, Clone, Copy)]
@@ -40,7 +40,7 @@ pub(crate) async fn find(
     let Some(signed) = account.revocation_time(device) else { return Ok(None) };
     // A stolen device can revoke itself, with a time in the future.
     insert(&mut *db, &account.id(), device, signed.min(now)).await?;
-    let row = sqlx::query("SELECT noticed, misused FROM revocations WHERE account = ? AND device = ?")
+    let row = sql::query("SELECT noticed, misused FROM revocations WHERE account = ? AND device = ?")
         .bind(account.id().as_bytes().as_slice())
         .bind(device.as_bytes().as_slice())
         .fetch_one(db)
@@ -54,7 +54,7 @@ pub(crate) async fn set_misused(
     account: &AccountId,
     device: &DeviceId,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE revocations SET misused = 1 WHERE account = ? AND device = ?")
+    sql::query("UPDATE revocations SET misused = 1 WHERE account = ? AND device = ?")
         .bind(account.as_bytes().as_slice())
         .bind(device.as_bytes().as_slice())
         .execute(db)
@@ -68,7 +68,7 @@ async fn insert(
     device: &DeviceId,
     noticed: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO revocations (account, device, noticed) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
+    sql::query("INSERT INTO revocations (account, device, noticed) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
         .bind(account.as_bytes().as_slice())
         .bind(device.as_bytes().as_slice())
         .bind(int(noticed.0))

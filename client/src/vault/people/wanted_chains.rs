@@ -1,10 +1,10 @@
 //! Table of accounts whose chains are to be fetched, because they share a room with this device.
 
 use posthouse_spec::{AccountId, Domain};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, name};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 #[derive(Debug, Clone)]
 pub(crate) struct WantedChain {
@@ -19,7 +19,7 @@ pub(crate) async fn want(
     account: &AccountId,
     home: &Domain,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO wanted_chains (account, home) VALUES (?, ?) ON CONFLICT DO NOTHING")
+    sql::query("INSERT INTO wanted_chains (account, home) VALUES (?, ?) ON CONFLICT DO NOTHING")
         .bind(account.as_bytes().as_slice())
         .bind(home.as_str())
         .execute(db)
@@ -33,7 +33,7 @@ pub(crate) async fn want_one_of_each_relay(
     db: &mut SqliteConnection,
     own: &Domain,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT OR IGNORE INTO wanted_chains (account, home)
          SELECT account, substr(alias, instr(alias, '@') + 1) AS home FROM contacts
          WHERE account IS NOT NULL AND alias IS NOT NULL GROUP BY home HAVING home <> ?",
@@ -46,7 +46,7 @@ pub(crate) async fn want_one_of_each_relay(
 
 /// Returns all requested chains.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<WantedChain>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM wanted_chains ORDER BY account").fetch_all(db).await?;
+    let rows = sql::query("SELECT * FROM wanted_chains ORDER BY account").fetch_all(db).await?;
     rows.iter()
         .map(|row| {
             Ok(WantedChain { account: id(row, "account", AccountId::from_slice)?, home: name(row, "home")? })
@@ -56,7 +56,7 @@ pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<WantedChain>, V
 
 /// Checks whether the account of a request is also requested from another relay.
 pub(crate) async fn has_rival(db: &mut SqliteConnection, wanted: &WantedChain) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM wanted_chains WHERE account = ? AND home <> ?)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM wanted_chains WHERE account = ? AND home <> ?)")
         .bind(wanted.account.as_bytes().as_slice())
         .bind(wanted.home.as_str())
         .fetch_one(db)
@@ -69,7 +69,7 @@ pub(crate) async fn set_reason(
     wanted: &WantedChain,
     reason: &str,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE wanted_chains SET reason = ? WHERE account = ? AND home = ?")
+    sql::query("UPDATE wanted_chains SET reason = ? WHERE account = ? AND home = ?")
         .bind(reason)
         .bind(wanted.account.as_bytes().as_slice())
         .bind(wanted.home.as_str())
@@ -81,7 +81,7 @@ pub(crate) async fn set_reason(
 /// Deletes the request for a chain that was fetched or does not exist. Returns `false`, and keeps
 /// the request, if another device of the account came into doubt in the meantime.
 pub(crate) async fn remove(db: &mut SqliteConnection, wanted: &WantedChain) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "DELETE FROM wanted_chains WHERE account = ?1 AND home = ?2
              AND NOT EXISTS (SELECT 1 FROM doubted_devices WHERE account = ?1 AND asked = 0)",
     )

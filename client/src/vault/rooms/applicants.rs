@@ -1,11 +1,11 @@
 //! Table of accounts that asked to join a room through an invite link of this device.
 
 use posthouse_spec::{AccountId, Alias, DeviceId, Millis, RoomId, SealKey};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{enum_by_name, id, int, name, number, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// State of an application.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr)]
@@ -69,7 +69,7 @@ fn read(row: &SqliteRow) -> Result<ApplicantRow, VaultError> {
 
 /// Stores an application. It replaces an earlier one.
 pub(crate) async fn put(db: &mut SqliteConnection, applicant: &ApplicantRow) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT OR REPLACE INTO applicants (room, account, link, alias, device, reply, asked, received, state, change)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
     )
@@ -94,7 +94,7 @@ pub(crate) async fn find(
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Option<ApplicantRow>, VaultError> {
-    sqlx::query("SELECT * FROM applicants WHERE room = ? AND account = ?")
+    sql::query("SELECT * FROM applicants WHERE room = ? AND account = ?")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .fetch_optional(db)
@@ -108,7 +108,7 @@ pub(crate) async fn in_state(
     db: &mut SqliteConnection,
     standing: ApplicantState,
 ) -> Result<Vec<ApplicantRow>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM applicants WHERE state = ? ORDER BY received, account")
+    let rows = sql::query("SELECT * FROM applicants WHERE state = ? ORDER BY received, account")
         .bind(standing.name())
         .fetch_all(db)
         .await?;
@@ -117,7 +117,7 @@ pub(crate) async fn in_state(
 
 /// Counts all accounts that have ever applied for a room.
 pub(crate) async fn count(db: &mut SqliteConnection, room: &RoomId) -> Result<u64, VaultError> {
-    let count: i64 = sqlx::query_scalar("SELECT count(*) FROM applicants WHERE room = ?")
+    let count: i64 = sql::query_scalar("SELECT count(*) FROM applicants WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_one(db)
         .await?;

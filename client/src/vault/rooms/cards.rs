@@ -1,11 +1,10 @@
 //! Queue of cards to be sent through the relay.
 
 use posthouse_spec::{AccountId, Domain};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, name, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// An encrypted card.
 pub(crate) struct CardRow {
@@ -25,7 +24,7 @@ pub(crate) async fn push(
     home: &Domain,
     sealed: &[u8],
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO cards (account, home, sealed) VALUES (?, ?, ?)")
+    sql::query("INSERT INTO cards (account, home, sealed) VALUES (?, ?, ?)")
         .bind(account.as_bytes().as_slice())
         .bind(home.as_str())
         .bind(sealed)
@@ -36,7 +35,7 @@ pub(crate) async fn push(
 
 /// Returns all cards in order.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<CardRow>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM cards ORDER BY id").fetch_all(db).await?;
+    let rows = sql::query("SELECT * FROM cards ORDER BY id").fetch_all(db).await?;
     rows.iter()
         .map(|row| {
             Ok(CardRow {
@@ -51,6 +50,6 @@ pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<CardRow>, Vault
 
 /// Removes a card that the relay has accepted, or will never accept.
 pub(crate) async fn remove(db: &mut SqliteConnection, card: u64) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM cards WHERE id = ?").bind(int(card)).execute(db).await?;
+    sql::query("DELETE FROM cards WHERE id = ?").bind(int(card)).execute(db).await?;
     Ok(())
 }

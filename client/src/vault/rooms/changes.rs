@@ -1,12 +1,11 @@
 //! Table of the changes that the user wants in a room, until they are done or refused.
 
 use posthouse_spec::{AccountId, Millis, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange};
 use crate::vault::db::columns::{enum_by_name, id, int, number, optional_id};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Maximum number of finished changes that are listed for each room.
 const MAX_KEPT: u64 = 100;
@@ -71,7 +70,7 @@ pub(crate) async fn insert(
 ) -> Result<u64, VaultError> {
     let json = serde_json::to_string(change)
         .map_err(|error| VaultError::Content(format!("a change of a room: {error}")))?;
-    let row = sqlx::query(
+    let row = sql::query(
         "INSERT INTO changes (room, change, account, state, created) VALUES (?, ?, ?, 'waiting', ?) RETURNING id",
     )
     .bind(room.as_bytes().as_slice())
@@ -84,7 +83,7 @@ pub(crate) async fn insert(
 }
 
 pub(crate) async fn by_id(db: &mut SqliteConnection, change: u64) -> Result<Option<ChangeRow>, VaultError> {
-    sqlx::query("SELECT * FROM changes WHERE id = ?")
+    sql::query("SELECT * FROM changes WHERE id = ?")
         .bind(int(change))
         .fetch_optional(db)
         .await?
@@ -94,7 +93,7 @@ pub(crate) async fn by_id(db: &mut SqliteConnection, change: u64) -> Result<Opti
 
 /// Returns all listed changes of a room, oldest first.
 pub(crate) async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM changes WHERE room = ? ORDER BY id")
+    let rows = sql::query("SELECT * FROM changes WHERE room = ? ORDER BY id")
         .bind(room.as_bytes().as_slice())
         .fetch_all(db)
         .await?;
@@ -107,7 +106,7 @@ pub(crate) async fn in_state(
     room: &RoomId,
     state: ChangeState,
 ) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM changes WHERE room = ? AND state = ? ORDER BY id")
+    let rows = sql::query("SELECT * FROM changes WHERE room = ? AND state = ? ORDER BY id")
         .bind(room.as_bytes().as_slice())
         .bind(state.name())
         .fetch_all(db)
@@ -121,7 +120,7 @@ pub(crate) async fn set_account(
     change: u64,
     account: &AccountId,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE changes SET account = ? WHERE id = ?")
+    sql::query("UPDATE changes SET account = ? WHERE id = ?")
         .bind(account.as_bytes().as_slice())
         .bind(int(change))
         .execute(db)
@@ -131,7 +130,7 @@ pub(crate) async fn set_account(
 
 /// Deletes a change.
 pub(crate) async fn remove(db: &mut SqliteConnection, change: u64) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM changes WHERE id = ?").bind(int(change)).execute(db).await?;
+    sql::query("DELETE FROM changes WHERE id = ?").bind(int(change)).execute(db).await?;
     Ok(())
 }
 
@@ -142,7 +141,7 @@ pub(crate) async fn delay(
     due: Millis,
     why: &str,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE changes SET due = ?, reason = ? WHERE id = ?")
+    sql::query("UPDATE changes SET due = ?, reason = ? WHERE id = ?")
         .bind(int(due.0))
         .bind(why)
         .bind(int(change))
@@ -157,7 +156,7 @@ pub(crate) async fn set_state(
     state: ChangeState,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE changes SET state = ?, reason = ? WHERE id = ?")
+    sql::query("UPDATE changes SET state = ?, reason = ? WHERE id = ?")
         .bind(state.name())
         .bind(reason)
         .bind(int(change))
@@ -173,7 +172,7 @@ pub(crate) async fn requeue(
     due: Millis,
     alone: bool,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE changes SET state = 'waiting', reason = NULL, attempts = attempts + 1, due = ?, alone = max(alone, ?)
          WHERE room = ? AND state = 'deciding'",
     )
@@ -188,14 +187,14 @@ pub(crate) async fn requeue(
 /// Makes each of these changes need a commit of its own.
 pub(crate) async fn set_alone(db: &mut SqliteConnection, changes: &[u64]) -> Result<(), VaultError> {
     for change in changes {
-        sqlx::query("UPDATE changes SET alone = 1 WHERE id = ?").bind(int(*change)).execute(&mut *db).await?;
+        sql::query("UPDATE changes SET alone = 1 WHERE id = ?").bind(int(*change)).execute(&mut *db).await?;
     }
     Ok(())
 }
 
 /// Deletes the oldest finished changes.
 pub(crate) async fn prune(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "DELETE FROM changes WHERE room = ?1 AND state IN ('done', 'refused') AND id <=
          (SELECT id FROM changes WHERE room = ?1 AND state IN ('done', 'refused') ORDER BY id DESC LIMIT 1 OFFSET ?2)",
     )
@@ -209,7 +208,7 @@ pub(crate) async fn prune(db: &mut SqliteConnection, room: &RoomId) -> Result<()
 /// Returns the rooms with work: a change, a commit without a decision, a leaving member, a leaf to
 /// renew, or a room to publish. Direct rooms that are being created are handled separately.
 pub(crate) async fn rooms(db: &mut SqliteConnection, now: Millis) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT room FROM (
              SELECT room FROM changes WHERE state IN ('waiting', 'deciding')
              UNION SELECT room FROM commits UNION SELECT room FROM publications UNION SELECT room FROM leavings
@@ -229,7 +228,7 @@ pub(crate) async fn next_due(
     db: &mut SqliteConnection,
     behind: Millis,
 ) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "SELECT min(due) AS due FROM (
              SELECT due, room FROM changes WHERE state = 'waiting'
              UNION ALL SELECT due, room FROM leavings
@@ -246,7 +245,7 @@ pub(crate) async fn next_due(
 
 /// Checks whether a change is in progress, and not waiting for something unreachable.
 pub(crate) async fn is_moving(db: &mut SqliteConnection) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM changes WHERE state IN ('waiting', 'deciding') AND reason IS NULL
              AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active')))",
     )

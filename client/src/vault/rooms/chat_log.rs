@@ -3,18 +3,17 @@
 //! Triggers write it, so no command and no record of another device can forget to. Each reader remembers its position.
 
 use posthouse_spec::{AccountId, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::model::chat::ChangedChats;
 use crate::model::message::Conversation;
 use crate::vault::db::columns::{int, number, optional_id, optional_name};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Begins to write the log, unless that was done before. Returns the position of its end.
 pub(crate) async fn start(db: &mut SqliteConnection) -> Result<u64, VaultError> {
-    sqlx::query(include_str!("chat_log.sql")).persistent(false).execute(&mut *db).await?;
-    let end =
-        sqlx::query("SELECT coalesce(max(position), 0) AS position FROM chat_log").fetch_one(db).await?;
+    sql::query(include_str!("chat_log.sql")).persistent(false).execute(&mut *db).await?;
+    let end = sql::query("SELECT coalesce(max(position), 0) AS position FROM chat_log").fetch_one(db).await?;
     number(&end, "position")
 }
 
@@ -24,7 +23,7 @@ pub(crate) async fn after(
     own: &AccountId,
     position: u64,
 ) -> Result<(ChangedChats, u64), VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT max(position) AS position, max(erased) AS erased,
              CASE WHEN typeof(conversation) = 'text' THEN conversation
                  WHEN conversation = ?1 THEN (SELECT alias FROM owner)

@@ -5,12 +5,11 @@ use std::collections::HashMap;
 
 use posthouse_spec::room::RoomContext;
 use posthouse_spec::{AccountId, Millis};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use super::room::{ListedRoom, listed_columns, read_listed};
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, int, number, optional_number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// A room with the data that the list of chats shows.
 pub(crate) struct ChatRow {
@@ -83,13 +82,13 @@ macro_rules! standing_in {
 
 /// Returns all rooms except the device room, the newest first.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<ChatRow>, VaultError> {
-    let rows = sqlx::query(select!("rooms", "rooms.kind <> 4 ORDER BY rooms.created DESC"));
+    let rows = sql::query(select!("rooms", "rooms.kind <> 4 ORDER BY rooms.created DESC"));
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Returns the rooms of the conversation with this id, the newest first.
 pub(crate) async fn of(db: &mut SqliteConnection, conversation: &[u8]) -> Result<Vec<ChatRow>, VaultError> {
-    let rows = sqlx::query(select!(
+    let rows = sql::query(select!(
         "rooms",
         "(rooms.peer = ?1 OR rooms.room = ?1) AND rooms.kind <> 4 ORDER BY rooms.created DESC"
     ));
@@ -103,7 +102,7 @@ pub(crate) async fn without_room(
     own: &AccountId,
     suite: u64,
 ) -> Result<Vec<ChatRow>, VaultError> {
-    let rows = sqlx::query(select!(
+    let rows = sql::query(select!(
         standing_in!(
             "SELECT ?1 AS account WHERE EXISTS (SELECT 1 FROM messages WHERE peer = ?1)
              UNION SELECT unhex(substr(name, 7)) FROM records WHERE name GLOB 'draft/*' AND value IS NOT NULL
@@ -117,7 +116,7 @@ pub(crate) async fn without_room(
 
 /// Returns the last own message of each conversation that waits or has failed, with the number of failed ones there.
 pub(crate) async fn unsent(db: &mut SqliteConnection) -> Result<HashMap<u64, u64>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT max(local) AS local, sum(state = 'failed') AS failed FROM messages INDEXED BY messages_unsent
          WHERE state IN ('queued', 'sealed', 'failed') AND kind = 'text' AND deleted IS NULL AND rank = 4611686018427387904
          GROUP BY coalesce(peer, room, (SELECT account FROM contacts WHERE alias = to_alias), to_alias)",

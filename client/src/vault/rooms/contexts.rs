@@ -4,10 +4,10 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::RoomContext;
 use posthouse_spec::{Epoch, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, int};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Maximum number of contexts that are kept for each room. Messages of earlier epochs cannot be
 /// decrypted.
@@ -23,7 +23,7 @@ pub(crate) async fn put(
     if at(&mut *db, room, epoch).await?.as_ref() == Some(context) {
         return Ok(());
     }
-    sqlx::query(
+    sql::query(
         "INSERT INTO contexts (room, epoch, context) VALUES (?, ?, ?)
          ON CONFLICT (room, epoch) DO UPDATE SET context = excluded.context",
     )
@@ -32,7 +32,7 @@ pub(crate) async fn put(
     .bind(context.to_cbor())
     .execute(&mut *db)
     .await?;
-    sqlx::query(
+    sql::query(
         "DELETE FROM contexts WHERE room = ?1 AND epoch <=
          (SELECT epoch FROM contexts WHERE room = ?1 ORDER BY epoch DESC LIMIT 1 OFFSET ?2)",
     )
@@ -49,7 +49,7 @@ pub(crate) async fn at(
     room: &RoomId,
     epoch: Epoch,
 ) -> Result<Option<RoomContext>, VaultError> {
-    sqlx::query("SELECT context FROM contexts WHERE room = ? AND epoch <= ? ORDER BY epoch DESC LIMIT 1")
+    sql::query("SELECT context FROM contexts WHERE room = ? AND epoch <= ? ORDER BY epoch DESC LIMIT 1")
         .bind(room.as_bytes().as_slice())
         .bind(int(epoch.0))
         .fetch_optional(db)

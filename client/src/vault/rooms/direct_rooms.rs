@@ -2,11 +2,10 @@
 //! continues after a crash.
 
 use posthouse_spec::{AccountId, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number, optional_id};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// A direct room that is being created.
 pub(crate) struct PendingDirectRoom {
@@ -21,7 +20,7 @@ pub(crate) struct PendingDirectRoom {
 
 /// Starts to create a room with an account, unless this has begun.
 pub(crate) async fn begin(db: &mut SqliteConnection, peer: &AccountId) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO foundings (peer) VALUES (?)")
+    sql::query("INSERT OR IGNORE INTO foundings (peer) VALUES (?)")
         .bind(peer.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -33,7 +32,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     peer: &AccountId,
 ) -> Result<Option<PendingDirectRoom>, VaultError> {
-    let row = sqlx::query("SELECT * FROM foundings WHERE peer = ?")
+    let row = sql::query("SELECT * FROM foundings WHERE peer = ?")
         .bind(peer.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -57,7 +56,7 @@ pub(crate) async fn set_room(
     room: &RoomId,
     group_info: &[u8],
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE foundings SET room = ?, group_info = ?, founded = 0 WHERE peer = ?")
+    sql::query("UPDATE foundings SET room = ?, group_info = ?, founded = 0 WHERE peer = ?")
         .bind(room.as_bytes().as_slice())
         .bind(group_info)
         .bind(peer.as_bytes().as_slice())
@@ -68,7 +67,7 @@ pub(crate) async fn set_room(
 
 /// Records that the hub has the room.
 pub(crate) async fn set_founded(db: &mut SqliteConnection, peer: &AccountId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE foundings SET founded = 1 WHERE peer = ?")
+    sql::query("UPDATE foundings SET founded = 1 WHERE peer = ?")
         .bind(peer.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -81,7 +80,7 @@ pub(crate) async fn set_attempts(
     peer: &AccountId,
     attempts: u64,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE foundings SET attempts = ? WHERE peer = ?")
+    sql::query("UPDATE foundings SET attempts = ? WHERE peer = ?")
         .bind(int(attempts))
         .bind(peer.as_bytes().as_slice())
         .execute(db)
@@ -91,6 +90,6 @@ pub(crate) async fn set_attempts(
 
 /// Deletes the record, because the room is ready or was abandoned.
 pub(crate) async fn remove(db: &mut SqliteConnection, peer: &AccountId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM foundings WHERE peer = ?").bind(peer.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM foundings WHERE peer = ?").bind(peer.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }

@@ -2,10 +2,10 @@
 //! secrets of the epoch can be deleted.
 
 use posthouse_spec::{Domain, Epoch, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Stores the relays that will report the end of an epoch.
 pub(crate) async fn expect(
@@ -15,7 +15,7 @@ pub(crate) async fn expect(
     relays: &[Domain],
 ) -> Result<(), VaultError> {
     for relay in relays {
-        sqlx::query("INSERT OR IGNORE INTO epoch_relays (room, epoch, relay) VALUES (?, ?, ?)")
+        sql::query("INSERT OR IGNORE INTO epoch_relays (room, epoch, relay) VALUES (?, ?, ?)")
             .bind(room.as_bytes().as_slice())
             .bind(int(epoch.0))
             .bind(relay.as_str())
@@ -32,7 +32,7 @@ pub(crate) async fn set_ended(
     epoch: Epoch,
     relay: &Domain,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT OR IGNORE INTO epoch_ends (room, epoch, relay) VALUES (?, ?, ?)")
+    sql::query("INSERT OR IGNORE INTO epoch_ends (room, epoch, relay) VALUES (?, ?, ?)")
         .bind(room.as_bytes().as_slice())
         .bind(int(epoch.0))
         .bind(relay.as_str())
@@ -47,7 +47,7 @@ pub(crate) async fn take_if_ended(
     room: &RoomId,
     epoch: Epoch,
 ) -> Result<bool, VaultError> {
-    let (expected, missing): (i64, i64) = sqlx::query_as(
+    let (expected, missing): (i64, i64) = sql::query_as(
         "SELECT count(*), count(*) - count(e.relay) FROM epoch_relays r
          LEFT JOIN epoch_ends e ON e.room = r.room AND e.epoch = r.epoch AND e.relay = r.relay
          WHERE r.room = ? AND r.epoch = ?",
@@ -62,7 +62,7 @@ pub(crate) async fn take_if_ended(
             "DELETE FROM epoch_relays WHERE room = ? AND epoch = ?",
             "DELETE FROM epoch_ends WHERE room = ? AND epoch = ?",
         ] {
-            sqlx::query(sql).bind(room.as_bytes().as_slice()).bind(int(epoch.0)).execute(&mut *db).await?;
+            sql::query(sql).bind(room.as_bytes().as_slice()).bind(int(epoch.0)).execute(&mut *db).await?;
         }
     }
     Ok(over)

@@ -2,11 +2,10 @@
 //! each subject wins, in whatever order they arrive.
 
 use posthouse_spec::MessageId;
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 use crate::vault::messages::retention::ConversationId;
 
 /// Subject of a fact.
@@ -43,7 +42,7 @@ pub(crate) async fn find(
     within: &ConversationId,
     subject: &Subject,
 ) -> Result<Option<FactRow>, VaultError> {
-    let row = sqlx::query("SELECT * FROM facts WHERE conversation = ? AND subject = ?")
+    let row = sql::query("SELECT * FROM facts WHERE conversation = ? AND subject = ?")
         .bind(within.id())
         .bind(subject.name())
         .fetch_optional(db)
@@ -65,7 +64,7 @@ pub(crate) async fn put(
     subject: &Subject,
     fact: &FactRow,
 ) -> Result<bool, VaultError> {
-    let done = sqlx::query(
+    let done = sql::query(
         "INSERT INTO facts (conversation, subject, version, id, value) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (conversation, subject) DO UPDATE
              SET version = excluded.version, id = excluded.id, value = excluded.value

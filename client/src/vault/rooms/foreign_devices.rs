@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use posthouse_spec::{AccountId, DeviceId, RoomId};
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::id;
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Records a device that is not proven to belong to its account. Returns whether the account's
 /// relay has been asked since, and has answered.
@@ -16,12 +16,12 @@ pub(crate) async fn doubt(
     account: &AccountId,
     device: &DeviceId,
 ) -> Result<bool, VaultError> {
-    sqlx::query("INSERT INTO doubted_devices (account, device) VALUES (?, ?) ON CONFLICT DO NOTHING")
+    sql::query("INSERT INTO doubted_devices (account, device) VALUES (?, ?) ON CONFLICT DO NOTHING")
         .bind(account.as_bytes().as_slice())
         .bind(device.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
-    Ok(sqlx::query_scalar("SELECT asked = 1 FROM doubted_devices WHERE account = ? AND device = ?")
+    Ok(sql::query_scalar("SELECT asked = 1 FROM doubted_devices WHERE account = ? AND device = ?")
         .bind(account.as_bytes().as_slice())
         .bind(device.as_bytes().as_slice())
         .fetch_one(db)
@@ -30,7 +30,7 @@ pub(crate) async fn doubt(
 
 /// Records that the relays of all accounts with a requested chain are being asked now.
 pub(crate) async fn ask(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE doubted_devices SET asked = 2 WHERE asked = 0 AND account IN (SELECT account FROM wanted_chains)",
     )
     .execute(db)
@@ -41,7 +41,7 @@ pub(crate) async fn ask(db: &mut SqliteConnection) -> Result<(), VaultError> {
 /// Records that an account's relay has answered. Returns whether it was asked because of a device
 /// in doubt.
 pub(crate) async fn answered(db: &mut SqliteConnection, account: &AccountId) -> Result<bool, VaultError> {
-    let done = sqlx::query("UPDATE doubted_devices SET asked = 1 WHERE account = ? AND asked = 2")
+    let done = sql::query("UPDATE doubted_devices SET asked = 1 WHERE account = ? AND asked = 2")
         .bind(account.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -50,7 +50,7 @@ pub(crate) async fn answered(db: &mut SqliteConnection, account: &AccountId) -> 
 
 /// Deletes the doubts about an account's devices.
 pub(crate) async fn clear_doubts(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM doubted_devices WHERE account = ?")
+    sql::query("DELETE FROM doubted_devices WHERE account = ?")
         .bind(account.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -63,7 +63,7 @@ pub(crate) async fn of_account(
     room: &RoomId,
     account: &AccountId,
 ) -> Result<BTreeSet<DeviceId>, VaultError> {
-    let rows = sqlx::query("SELECT device FROM foreign_devices WHERE room = ? AND account = ?")
+    let rows = sql::query("SELECT device FROM foreign_devices WHERE room = ? AND account = ?")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .fetch_all(db)
@@ -82,13 +82,13 @@ pub(crate) async fn replace(
     if known.iter().eq(devices.iter().collect::<BTreeSet<_>>()) {
         return Ok(false);
     }
-    sqlx::query("DELETE FROM foreign_devices WHERE room = ? AND account = ?")
+    sql::query("DELETE FROM foreign_devices WHERE room = ? AND account = ?")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
     for device in devices {
-        sqlx::query("INSERT OR REPLACE INTO foreign_devices (room, account, device) VALUES (?, ?, ?)")
+        sql::query("INSERT OR REPLACE INTO foreign_devices (room, account, device) VALUES (?, ?, ?)")
             .bind(room.as_bytes().as_slice())
             .bind(account.as_bytes().as_slice())
             .bind(device.as_bytes().as_slice())
@@ -104,14 +104,14 @@ pub(crate) async fn retain_present(
     room: &RoomId,
     present: &[DeviceId],
 ) -> Result<(), VaultError> {
-    let rows = sqlx::query("SELECT device FROM foreign_devices WHERE room = ?")
+    let rows = sql::query("SELECT device FROM foreign_devices WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_all(&mut *db)
         .await?;
     for row in &rows {
         let device = id(row, "device", DeviceId::from_slice)?;
         if !present.contains(&device) {
-            sqlx::query("DELETE FROM foreign_devices WHERE room = ? AND device = ?")
+            sql::query("DELETE FROM foreign_devices WHERE room = ? AND device = ?")
                 .bind(room.as_bytes().as_slice())
                 .bind(device.as_bytes().as_slice())
                 .execute(&mut *db)
@@ -123,7 +123,7 @@ pub(crate) async fn retain_present(
 
 /// Checks whether there is a foreign device in a room.
 pub(crate) async fn has_any(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM foreign_devices WHERE room = ?)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM foreign_devices WHERE room = ?)")
         .bind(room.as_bytes().as_slice())
         .fetch_one(db)
         .await?)
@@ -131,7 +131,7 @@ pub(crate) async fn has_any(db: &mut SqliteConnection, room: &RoomId) -> Result<
 
 /// Sets the reason of messages that wait because of a foreign device.
 pub(crate) async fn explain(db: &mut SqliteConnection, reason: &str) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE messages SET reason = ?1 WHERE state = 'queued' AND reason IS NOT ?1
              AND local IN (SELECT local FROM intents) AND room IN (SELECT room FROM foreign_devices)",
     )
@@ -143,7 +143,7 @@ pub(crate) async fn explain(db: &mut SqliteConnection, reason: &str) -> Result<(
 
 /// Queues a room for a comparison of its devices with their accounts.
 pub(crate) async fn check_later(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO unchecked_rooms (room) VALUES (?) ON CONFLICT DO NOTHING")
+    sql::query("INSERT INTO unchecked_rooms (room) VALUES (?) ON CONFLICT DO NOTHING")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -152,13 +152,13 @@ pub(crate) async fn check_later(db: &mut SqliteConnection, room: &RoomId) -> Res
 
 /// Returns a room that is queued for this comparison.
 pub(crate) async fn unchecked(db: &mut SqliteConnection) -> Result<Option<RoomId>, VaultError> {
-    let row = sqlx::query("SELECT room FROM unchecked_rooms LIMIT 1").fetch_optional(db).await?;
+    let row = sql::query("SELECT room FROM unchecked_rooms LIMIT 1").fetch_optional(db).await?;
     row.map(|row| id(&row, "room", RoomId::from_slice)).transpose()
 }
 
 /// Removes a room from this queue.
 pub(crate) async fn checked(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM unchecked_rooms WHERE room = ?")
+    sql::query("DELETE FROM unchecked_rooms WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;

@@ -2,11 +2,11 @@
 
 use posthouse_crypto::SealSecret;
 use posthouse_spec::{Millis, RoomId};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Maximum number of revoked links that are kept, so that applicants who follow them get an answer.
 const MAX_REVOKED: u64 = 128;
@@ -47,7 +47,7 @@ pub(crate) async fn insert(
     link: &LinkRow,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let row = sqlx::query(
+    let row = sql::query(
         "INSERT INTO invite_links (room, secret, approve, uses, expires, created) VALUES (?, ?, ?, ?, ?, ?) RETURNING id",
     )
     .bind(link.room.as_bytes().as_slice())
@@ -63,12 +63,12 @@ pub(crate) async fn insert(
 
 /// Returns all links, newest first.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<LinkRow>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM invite_links ORDER BY id DESC").fetch_all(db).await?;
+    let rows = sql::query("SELECT * FROM invite_links ORDER BY id DESC").fetch_all(db).await?;
     rows.iter().map(read).collect()
 }
 
 pub(crate) async fn by_id(db: &mut SqliteConnection, link: u64) -> Result<Option<LinkRow>, VaultError> {
-    sqlx::query("SELECT * FROM invite_links WHERE id = ?")
+    sql::query("SELECT * FROM invite_links WHERE id = ?")
         .bind(int(link))
         .fetch_optional(db)
         .await?
@@ -78,13 +78,13 @@ pub(crate) async fn by_id(db: &mut SqliteConnection, link: u64) -> Result<Option
 
 /// Counts an admitted applicant.
 pub(crate) async fn count_use(db: &mut SqliteConnection, link: u64) -> Result<(), VaultError> {
-    sqlx::query("UPDATE invite_links SET used = used + 1 WHERE id = ?").bind(int(link)).execute(db).await?;
+    sql::query("UPDATE invite_links SET used = used + 1 WHERE id = ?").bind(int(link)).execute(db).await?;
     Ok(())
 }
 
 /// Uncounts an admitted applicant who could not be added.
 pub(crate) async fn give_back(db: &mut SqliteConnection, link: u64) -> Result<(), VaultError> {
-    sqlx::query("UPDATE invite_links SET used = max(used - 1, 0) WHERE id = ?")
+    sql::query("UPDATE invite_links SET used = max(used - 1, 0) WHERE id = ?")
         .bind(int(link))
         .execute(db)
         .await?;
@@ -92,8 +92,8 @@ pub(crate) async fn give_back(db: &mut SqliteConnection, link: u64) -> Result<()
 }
 
 pub(crate) async fn revoke(db: &mut SqliteConnection, link: u64) -> Result<(), VaultError> {
-    sqlx::query("UPDATE invite_links SET revoked = 1 WHERE id = ?").bind(int(link)).execute(&mut *db).await?;
-    sqlx::query(
+    sql::query("UPDATE invite_links SET revoked = 1 WHERE id = ?").bind(int(link)).execute(&mut *db).await?;
+    sql::query(
         "DELETE FROM invite_links WHERE revoked = 1 AND id <=
          (SELECT id FROM invite_links WHERE revoked = 1 ORDER BY id DESC LIMIT 1 OFFSET ?)",
     )

@@ -4,13 +4,12 @@ use posthouse_crypto::{SealSecret, link_tag};
 use posthouse_spec::card::JoinOutcome;
 use posthouse_spec::invite_link::{InviteLink, LinkTag};
 use posthouse_spec::{AccountId, Alias, Millis, RoomId, SealKey};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::model::invite_link::{Join, JoinState};
 use crate::vault::db::columns::{enum_by_name, id, int, name, number, optional_id, optional_number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 pub(crate) struct JoinRow {
     /// Public key of the link.
@@ -74,7 +73,7 @@ fn read(row: &SqliteRow) -> Result<JoinRow, VaultError> {
 }
 
 pub(crate) async fn put(db: &mut SqliteConnection, join: &JoinRow) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT OR REPLACE INTO joins (link, maker, tag, secret, asked, again, state, outcome, reason, room)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
     )
@@ -95,7 +94,7 @@ pub(crate) async fn put(db: &mut SqliteConnection, join: &JoinRow) -> Result<(),
 
 /// Returns the state of a link that was followed.
 pub(crate) async fn find(db: &mut SqliteConnection, link: &SealKey) -> Result<Option<JoinRow>, VaultError> {
-    sqlx::query("SELECT * FROM joins WHERE link = ?")
+    sql::query("SELECT * FROM joins WHERE link = ?")
         .bind(link.as_bytes().as_slice())
         .fetch_optional(db)
         .await?
@@ -106,7 +105,7 @@ pub(crate) async fn find(db: &mut SqliteConnection, link: &SealKey) -> Result<Op
 /// Returns all links for which an answer or an invitation may still arrive.
 pub(crate) async fn open(db: &mut SqliteConnection) -> Result<Vec<JoinRow>, VaultError> {
     let rows =
-        sqlx::query("SELECT * FROM joins WHERE state IN ('asking', 'waiting', 'admitted') ORDER BY asked")
+        sql::query("SELECT * FROM joins WHERE state IN ('asking', 'waiting', 'admitted') ORDER BY asked")
             .fetch_all(db)
             .await?;
     rows.iter().map(read).collect()
@@ -118,7 +117,7 @@ pub(crate) async fn asked_for(
     inviter: &AccountId,
     room: &RoomId,
 ) -> Result<Option<JoinRow>, VaultError> {
-    sqlx::query("SELECT * FROM joins WHERE tag = ? AND state IN ('asking', 'waiting', 'admitted') ORDER BY asked DESC LIMIT 1")
+    sql::query("SELECT * FROM joins WHERE tag = ? AND state IN ('asking', 'waiting', 'admitted') ORDER BY asked DESC LIMIT 1")
         .bind(link_tag(inviter, room).as_slice())
         .fetch_optional(db)
         .await?

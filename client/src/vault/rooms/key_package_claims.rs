@@ -4,11 +4,10 @@
 use posthouse_spec::account::{ClaimedKeyPackages, KeyClaim};
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::{AccountId, Millis, RoomId, Signed};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 pub(crate) struct ClaimRow {
     pub(crate) claim: Signed<KeyClaim>,
@@ -28,7 +27,7 @@ pub(crate) async fn find(
     room: Option<&RoomId>,
     account: &AccountId,
 ) -> Result<Option<ClaimRow>, VaultError> {
-    let row = sqlx::query("SELECT * FROM claims WHERE room = ? AND account = ?")
+    let row = sql::query("SELECT * FROM claims WHERE room = ? AND account = ?")
         .bind(key(room))
         .bind(account.as_bytes().as_slice())
         .fetch_optional(db)
@@ -49,7 +48,7 @@ pub(crate) async fn put(
     claim: &Signed<KeyClaim>,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO claims (room, account, claim, claimed) VALUES (?, ?, ?, ?)
          ON CONFLICT (room, account) DO UPDATE SET claim = excluded.claim, claimed = excluded.claimed, packages = NULL",
     )
@@ -69,7 +68,7 @@ pub(crate) async fn set_packages(
     account: &AccountId,
     packages: &ClaimedKeyPackages,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE claims SET packages = ? WHERE room = ? AND account = ?")
+    sql::query("UPDATE claims SET packages = ? WHERE room = ? AND account = ?")
         .bind(packages.to_cbor())
         .bind(key(room))
         .bind(account.as_bytes().as_slice())
@@ -84,7 +83,7 @@ pub(crate) async fn remove(
     room: Option<&RoomId>,
     account: &AccountId,
 ) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM claims WHERE room = ? AND account = ?")
+    sql::query("DELETE FROM claims WHERE room = ? AND account = ?")
         .bind(key(room))
         .bind(account.as_bytes().as_slice())
         .execute(db)

@@ -6,11 +6,10 @@ use std::collections::BTreeSet;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, Alias, DeviceId, Domain, Epoch, Millis, RoomId, Signed};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, code, id, int, name, number, optional_name};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct MemberRow {
@@ -51,12 +50,12 @@ pub(crate) async fn replace(
     room: &RoomId,
     members: &[MemberRow],
 ) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM members WHERE room = ?")
+    sql::query("DELETE FROM members WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
     for member in members {
-        sqlx::query("INSERT INTO members (room, account, role, home, devices) VALUES (?, ?, ?, ?, ?)")
+        sql::query("INSERT INTO members (room, account, role, home, devices) VALUES (?, ?, ?, ?, ?)")
             .bind(room.as_bytes().as_slice())
             .bind(member.account.as_bytes().as_slice())
             .bind(int(member.role.code()))
@@ -70,7 +69,7 @@ pub(crate) async fn replace(
 
 /// Returns the members of a room, those with the highest roles first.
 pub(crate) async fn list(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<ListedMember>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT m.*, c.alias AS alias, w.reason AS why, l.account IS NOT NULL AS leaving,
              (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))) AS given_name,
              (SELECT nullif(name, '') FROM profiles WHERE account = m.account) AS chosen_name
@@ -102,7 +101,7 @@ pub(crate) async fn relays_with(
     db: &mut SqliteConnection,
     local: u64,
 ) -> Result<BTreeSet<Domain>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT home FROM members WHERE room = (SELECT room FROM messages WHERE local = ?) GROUP BY home",
     )
     .bind(int(local))
@@ -116,7 +115,7 @@ pub(crate) async fn rooms_of(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT m.room AS room FROM members m JOIN rooms r ON r.room = m.room AND r.state = 'active' WHERE m.account = ?",
     )
     .bind(account.as_bytes().as_slice())
@@ -131,7 +130,7 @@ pub(crate) async fn remove(
     room: &RoomId,
     account: &AccountId,
 ) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM members WHERE room = ? AND account = ?")
+    sql::query("DELETE FROM members WHERE room = ? AND account = ?")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .execute(db)
@@ -145,7 +144,7 @@ pub(crate) async fn find(
     room: &RoomId,
     account: &AccountId,
 ) -> Result<Option<MemberRow>, VaultError> {
-    sqlx::query("SELECT * FROM members WHERE room = ? AND account = ?")
+    sql::query("SELECT * FROM members WHERE room = ? AND account = ?")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .fetch_optional(db)
@@ -162,7 +161,7 @@ pub(crate) async fn set_devices(
     epoch: Epoch,
     devices: &[DeviceId],
 ) -> Result<(), VaultError> {
-    let rows = sqlx::query("SELECT device FROM stays WHERE room = ?")
+    let rows = sql::query("SELECT device FROM stays WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_all(&mut *db)
         .await?;
@@ -171,7 +170,7 @@ pub(crate) async fn set_devices(
     let devices: BTreeSet<DeviceId> = devices.iter().copied().collect();
     let gone: Vec<DeviceId> = known.difference(&devices).copied().collect();
     for gone in gone {
-        sqlx::query("DELETE FROM stays WHERE room = ? AND device = ?")
+        sql::query("DELETE FROM stays WHERE room = ? AND device = ?")
             .bind(room.as_bytes().as_slice())
             .bind(gone.as_bytes().as_slice())
             .execute(&mut *db)
@@ -179,7 +178,7 @@ pub(crate) async fn set_devices(
     }
     let new: Vec<DeviceId> = devices.difference(&known).copied().collect();
     for new in new {
-        sqlx::query("INSERT INTO stays (room, device, since) VALUES (?, ?, ?)")
+        sql::query("INSERT INTO stays (room, device, since) VALUES (?, ?, ?)")
             .bind(room.as_bytes().as_slice())
             .bind(new.as_bytes().as_slice())
             .bind(int(epoch.0))
@@ -196,7 +195,7 @@ pub(crate) async fn device_since(
     room: &RoomId,
     device: &DeviceId,
 ) -> Result<Option<Epoch>, VaultError> {
-    let row = sqlx::query("SELECT since FROM stays WHERE room = ? AND device = ?")
+    let row = sql::query("SELECT since FROM stays WHERE room = ? AND device = ?")
         .bind(room.as_bytes().as_slice())
         .bind(device.as_bytes().as_slice())
         .fetch_optional(db)
@@ -207,7 +206,7 @@ pub(crate) async fn device_since(
 /// Checks whether the devices of a room are known. They are not for rooms that were joined by an
 /// early version.
 pub(crate) async fn has_devices(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM stays WHERE room = ?)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM stays WHERE room = ?)")
         .bind(room.as_bytes().as_slice())
         .fetch_one(db)
         .await?)
@@ -236,7 +235,7 @@ pub(crate) async fn put_leaving(
     room: &RoomId,
     leaving: &Leaving,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO leavings (room, account, claim, due) VALUES (?, ?, ?, ?)
          ON CONFLICT (room, account) DO UPDATE SET claim = excluded.claim",
     )
@@ -251,7 +250,7 @@ pub(crate) async fn put_leaving(
 
 /// Returns all members who want to leave a room.
 pub(crate) async fn leaving(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<Leaving>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM leavings WHERE room = ? ORDER BY account")
+    let rows = sql::query("SELECT * FROM leavings WHERE room = ? ORDER BY account")
         .bind(room.as_bytes().as_slice())
         .fetch_all(db)
         .await?;
@@ -264,7 +263,7 @@ pub(crate) async fn delay_leaving(
     room: &RoomId,
     due: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE leavings SET due = max(due, ?) WHERE room = ?")
+    sql::query("UPDATE leavings SET due = max(due, ?) WHERE room = ?")
         .bind(int(due.0))
         .bind(room.as_bytes().as_slice())
         .execute(db)
@@ -278,7 +277,7 @@ pub(crate) async fn remove_leaving(
     room: &RoomId,
     account: &AccountId,
 ) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM leavings WHERE room = ? AND account = ?")
+    sql::query("DELETE FROM leavings WHERE room = ? AND account = ?")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .execute(db)
@@ -288,6 +287,6 @@ pub(crate) async fn remove_leaving(
 
 /// Deletes all leave claims of a room.
 pub(crate) async fn clear_leaving(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM leavings WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM leavings WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }

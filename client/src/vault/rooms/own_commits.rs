@@ -4,10 +4,10 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::CommitUpload;
 use posthouse_spec::{AccountId, CommitHash, Epoch, Millis, RoomId};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, number};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 pub(crate) struct OwnCommit {
     pub(crate) room: RoomId,
@@ -21,7 +21,7 @@ pub(crate) struct OwnCommit {
 }
 
 pub(crate) async fn put(db: &mut SqliteConnection, commit: &OwnCommit) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO commits (room, epoch, hash, upload, again) VALUES (?, ?, ?, ?, ?)")
+    sql::query("INSERT INTO commits (room, epoch, hash, upload, again) VALUES (?, ?, ?, ?, ?)")
         .bind(commit.room.as_bytes().as_slice())
         .bind(int(commit.epoch.0))
         .bind(commit.hash.as_bytes().as_slice())
@@ -37,7 +37,7 @@ pub(crate) async fn of_room(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Option<OwnCommit>, VaultError> {
-    let row = sqlx::query("SELECT * FROM commits WHERE room = ?")
+    let row = sql::query("SELECT * FROM commits WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -49,7 +49,7 @@ pub(crate) async fn of_room(
 pub(crate) async fn of_foundings(
     db: &mut SqliteConnection,
 ) -> Result<Vec<(AccountId, OwnCommit)>, VaultError> {
-    let rows = sqlx::query("SELECT f.peer AS peer, c.* FROM foundings f JOIN commits c ON c.room = f.room")
+    let rows = sql::query("SELECT f.peer AS peer, c.* FROM foundings f JOIN commits c ON c.room = f.room")
         .fetch_all(db)
         .await?;
     rows.iter().map(|row| Ok((id(row, "peer", AccountId::from_slice)?, read(row)?))).collect()
@@ -61,7 +61,7 @@ pub(crate) async fn put_off(
     room: &RoomId,
     again: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE commits SET again = ? WHERE room = ?")
+    sql::query("UPDATE commits SET again = ? WHERE room = ?")
         .bind(int(again.0))
         .bind(room.as_bytes().as_slice())
         .execute(db)
@@ -71,7 +71,7 @@ pub(crate) async fn put_off(
 
 /// Deletes a commit that was decided, or that lost to another one.
 pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM commits WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM commits WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 

@@ -3,11 +3,10 @@
 use posthouse_crypto::room::member::NewKeyPackage;
 use posthouse_spec::room::Suite;
 use posthouse_spec::{KeyPackageHash, Millis};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 /// A key package that may not have been uploaded.
 pub(crate) struct Pending {
@@ -25,7 +24,7 @@ pub(crate) async fn insert(
     package: &NewKeyPackage,
     now: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO key_packages (hash, suite, last_resort, bytes, created) VALUES (?, ?, ?, ?, ?)")
+    sql::query("INSERT INTO key_packages (hash, suite, last_resort, bytes, created) VALUES (?, ?, ?, ?, ?)")
         .bind(package.hash.as_bytes().as_slice())
         .bind(int(suite.code()))
         .bind(last_resort)
@@ -39,7 +38,7 @@ pub(crate) async fn insert(
 /// Returns the key packages that may not have been uploaded.
 pub(crate) async fn pending(db: &mut SqliteConnection, suite: Suite) -> Result<Vec<Pending>, VaultError> {
     let rows =
-        sqlx::query("SELECT hash, last_resort, bytes FROM key_packages WHERE suite = ? AND uploaded = 0")
+        sql::query("SELECT hash, last_resort, bytes FROM key_packages WHERE suite = ? AND uploaded = 0")
             .bind(int(suite.code()))
             .fetch_all(db)
             .await?;
@@ -62,19 +61,19 @@ pub(crate) async fn has_last_resort(
 ) -> Result<bool, VaultError> {
     let text =
         "SELECT EXISTS (SELECT 1 FROM key_packages WHERE suite = ? AND last_resort = 1 AND created >= ?)";
-    Ok(sqlx::query_scalar(text).bind(int(suite.code())).bind(int(since.0)).fetch_one(db).await?)
+    Ok(sql::query_scalar(text).bind(int(suite.code())).bind(int(since.0)).fetch_one(db).await?)
 }
 
 /// Deletes the uploaded last-resort key packages, so that new ones are created.
 pub(crate) async fn forget_last_resorts(db: &mut SqliteConnection) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM key_packages WHERE last_resort = 1 AND uploaded = 1").execute(db).await?;
+    sql::query("DELETE FROM key_packages WHERE last_resort = 1 AND uploaded = 1").execute(db).await?;
     Ok(())
 }
 
 /// Marks key packages as uploaded. Their public bytes are no longer needed.
 pub(crate) async fn uploaded(db: &mut SqliteConnection, packages: &[Pending]) -> Result<(), VaultError> {
     for package in packages {
-        sqlx::query("UPDATE key_packages SET uploaded = 1, bytes = x'' WHERE hash = ?")
+        sql::query("UPDATE key_packages SET uploaded = 1, bytes = x'' WHERE hash = ?")
             .bind(package.hash.as_bytes().as_slice())
             .execute(&mut *db)
             .await?;

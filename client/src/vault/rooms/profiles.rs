@@ -1,11 +1,10 @@
 //! Table of the names, descriptions and pictures of rooms.
 
 use posthouse_spec::{MessageId, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::SqliteConnection;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct RoomProfileRow {
@@ -23,7 +22,7 @@ pub(crate) async fn find(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Option<RoomProfileRow>, VaultError> {
-    let row = sqlx::query("SELECT * FROM room_infos WHERE room = ?")
+    let row = sql::query("SELECT * FROM room_infos WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -42,7 +41,7 @@ pub(crate) async fn put(
     room: &RoomId,
     info: &RoomProfileRow,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO room_infos (room, version, id, name, description, picture) VALUES (?, ?, ?, ?, ?, ?)
          ON CONFLICT (room) DO UPDATE SET version = excluded.version, id = excluded.id, name = excluded.name,
              description = excluded.description, picture = excluded.picture",

@@ -1,10 +1,10 @@
 //! Table of rooms that this device can no longer follow, and has to catch up with or rejoin.
 
 use posthouse_spec::{Millis, RoomId};
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// A room to catch up with or rejoin.
 #[derive(Debug, Clone)]
@@ -28,7 +28,7 @@ pub(crate) async fn begin(
     lost: bool,
     due: Millis,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO healing (room, lost, due) SELECT room, ?2, ?3 FROM rooms WHERE room = ?1 AND state = 'active'
          ON CONFLICT (room) DO UPDATE SET lost = excluded.lost, due = excluded.due WHERE excluded.lost > lost",
     )
@@ -42,7 +42,7 @@ pub(crate) async fn begin(
 
 /// Checks whether this device still has to catch up with a room or rejoin it.
 pub(crate) async fn is_wanted(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar("SELECT EXISTS (SELECT 1 FROM healing WHERE room = ?)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM healing WHERE room = ?)")
         .bind(room.as_bytes().as_slice())
         .fetch_one(db)
         .await?)
@@ -55,7 +55,7 @@ pub(crate) async fn due(
     now: Millis,
     longest: u64,
 ) -> Result<Vec<PendingRejoin>, VaultError> {
-    let rows = sqlx::query("SELECT * FROM healing WHERE due <= ? OR due > ? ORDER BY due")
+    let rows = sql::query("SELECT * FROM healing WHERE due <= ? OR due > ? ORDER BY due")
         .bind(int(now.0))
         .bind(int(now.after(longest).0))
         .fetch_all(db)
@@ -68,7 +68,7 @@ pub(crate) async fn next_due(
     db: &mut SqliteConnection,
     behind: Millis,
 ) -> Result<Option<Millis>, VaultError> {
-    let row = sqlx::query("SELECT min(due) AS due FROM healing WHERE due > ?")
+    let row = sql::query("SELECT min(due) AS due FROM healing WHERE due > ?")
         .bind(int(behind.0))
         .fetch_one(db)
         .await?;
@@ -77,7 +77,7 @@ pub(crate) async fn next_due(
 
 /// Counts a failed attempt, and sets the time of the next one.
 pub(crate) async fn put_off(db: &mut SqliteConnection, room: &RoomId, due: Millis) -> Result<(), VaultError> {
-    sqlx::query("UPDATE healing SET attempts = attempts + 1, due = ? WHERE room = ?")
+    sql::query("UPDATE healing SET attempts = attempts + 1, due = ? WHERE room = ?")
         .bind(int(due.0))
         .bind(room.as_bytes().as_slice())
         .execute(db)
@@ -87,6 +87,6 @@ pub(crate) async fn put_off(db: &mut SqliteConnection, room: &RoomId, due: Milli
 
 /// Deletes a room that needs no further attempts.
 pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM healing WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM healing WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }

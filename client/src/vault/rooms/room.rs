@@ -2,14 +2,13 @@
 
 use posthouse_spec::room::{RoomKind, Suite};
 use posthouse_spec::{AccountId, Alias, Domain, Epoch, ManifestSeq, Millis, RoomId};
-use sqlx::Row as _;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
 
 use crate::error::VaultError;
 use crate::model::room_summary::RoomState;
 use crate::vault::db::columns::{
     code, enum_by_name, id, int, name, number, optional_id, optional_name, optional_number,
 };
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 use crate::vault::messages::retention::ConversationId;
 
 #[derive(Debug, Clone)]
@@ -90,7 +89,7 @@ fn read(row: &SqliteRow) -> Result<RoomRow, VaultError> {
 
 /// Stores a room that was created or joined. A known room is updated.
 pub(crate) async fn insert(db: &mut SqliteConnection, room: &RoomRow, now: Millis) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "INSERT INTO rooms (room, kind, suite, state, peer, hub, epoch, first_epoch, manifest, created)
          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
          ON CONFLICT (room) DO UPDATE SET state = excluded.state, hub = excluded.hub, epoch = excluded.epoch,
@@ -112,7 +111,7 @@ pub(crate) async fn insert(db: &mut SqliteConnection, room: &RoomRow, now: Milli
 }
 
 pub(crate) async fn by_id(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<RoomRow>, VaultError> {
-    sqlx::query("SELECT * FROM rooms WHERE room = ?")
+    sql::query("SELECT * FROM rooms WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)
         .await?
@@ -127,7 +126,7 @@ pub(crate) async fn direct(
     db: &mut SqliteConnection,
     peer: &AccountId,
 ) -> Result<Option<RoomRow>, VaultError> {
-    sqlx::query(
+    sql::query(
         "SELECT * FROM rooms WHERE peer = ? AND (state = 'active' OR room IN (SELECT room FROM healing))
          ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = rooms.room) DESC, room LIMIT 1",
     )
@@ -140,7 +139,7 @@ pub(crate) async fn direct(
 
 /// Returns all direct rooms with the account that has this alias, the newest first.
 pub(crate) async fn all_direct(db: &mut SqliteConnection, alias: &Alias) -> Result<Vec<RoomId>, VaultError> {
-    let rows = sqlx::query(
+    let rows = sql::query(
         "SELECT room FROM rooms WHERE peer = (SELECT account FROM contacts WHERE alias = ?) ORDER BY created DESC",
     )
     .bind(alias.to_string())
@@ -152,7 +151,7 @@ pub(crate) async fn all_direct(db: &mut SqliteConnection, alias: &Alias) -> Resu
 /// Returns the device room, the room of the account's own devices. If there are several, it is the
 /// one with the lowest id.
 pub(crate) async fn device_room(db: &mut SqliteConnection) -> Result<Option<RoomId>, VaultError> {
-    let row = sqlx::query("SELECT room FROM rooms WHERE kind = 4 AND state = 'active' ORDER BY room LIMIT 1")
+    let row = sql::query("SELECT room FROM rooms WHERE kind = 4 AND state = 'active' ORDER BY room LIMIT 1")
         .fetch_optional(db)
         .await?;
     row.map(|row| id(&row, "room", RoomId::from_slice)).transpose()
@@ -160,7 +159,7 @@ pub(crate) async fn device_room(db: &mut SqliteConnection) -> Result<Option<Room
 
 /// Checks whether this device is about to create or join the device room.
 pub(crate) async fn expects_device_room(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
-    Ok(sqlx::query_scalar(
+    Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM rooms WHERE kind = 4
              AND (state = 'founding' OR awaited > ? OR room IN (SELECT room FROM healing)))",
     )
@@ -172,13 +171,13 @@ pub(crate) async fn expects_device_room(db: &mut SqliteConnection, now: Millis) 
 /// Checks whether a member still has to add this device to a room.
 pub(crate) async fn is_awaited(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
     let awaited = "SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ? AND state = 'broken' AND awaited > 0)";
-    Ok(sqlx::query_scalar(awaited).bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+    Ok(sql::query_scalar(awaited).bind(room.as_bytes().as_slice()).fetch_one(db).await?)
 }
 
 /// Checks whether this device is new, and members still have to add it to rooms.
 pub(crate) async fn is_any_awaited(db: &mut SqliteConnection) -> Result<bool, VaultError> {
     let awaited = "SELECT EXISTS (SELECT 1 FROM rooms WHERE state = 'broken' AND awaited IS NOT NULL)";
-    Ok(sqlx::query_scalar(awaited).fetch_one(db).await?)
+    Ok(sql::query_scalar(awaited).fetch_one(db).await?)
 }
 
 /// Returns the usable rooms with an account.
@@ -187,7 +186,7 @@ pub(crate) async fn with_peer(
     peer: &AccountId,
 ) -> Result<Vec<RoomRow>, VaultError> {
     let rows =
-        sqlx::query("SELECT * FROM rooms WHERE peer = ? AND state IN ('founding', 'active') ORDER BY room")
+        sql::query("SELECT * FROM rooms WHERE peer = ? AND state IN ('founding', 'active') ORDER BY room")
             .bind(peer.as_bytes().as_slice())
             .fetch_all(db)
             .await?;
@@ -201,7 +200,7 @@ pub(crate) async fn set_epoch(
     epoch: Epoch,
     manifest: ManifestSeq,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE rooms SET epoch = ?, manifest = ? WHERE room = ?")
+    sql::query("UPDATE rooms SET epoch = ?, manifest = ? WHERE room = ?")
         .bind(int(epoch.0))
         .bind(int(manifest.0))
         .bind(room.as_bytes().as_slice())
@@ -216,7 +215,7 @@ pub(crate) async fn set_rejoined(
     room: &RoomId,
     epoch: Epoch,
 ) -> Result<(), VaultError> {
-    sqlx::query(
+    sql::query(
         "UPDATE rooms SET state = 'active', first_epoch = ?, stale = NULL, awaited = NULL, reason = NULL WHERE room = ?",
     )
     .bind(int(epoch.0))
@@ -229,7 +228,7 @@ pub(crate) async fn set_rejoined(
 /// Records that the room is in the same epoch as at the relay, so that messages can be encrypted
 /// again.
 pub(crate) async fn set_current(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("UPDATE rooms SET stale = NULL WHERE room = ?")
+    sql::query("UPDATE rooms SET stale = NULL WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;
@@ -243,7 +242,7 @@ pub(crate) async fn set_stale(
     room: &RoomId,
     epoch: Epoch,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE rooms SET stale = max(coalesce(stale, 0), ?) WHERE room = ?")
+    sql::query("UPDATE rooms SET stale = max(coalesce(stale, 0), ?) WHERE room = ?")
         .bind(int(epoch.0))
         .bind(room.as_bytes().as_slice())
         .execute(db)
@@ -257,7 +256,7 @@ pub(crate) async fn set_state(
     state: RoomState,
     reason: Option<&str>,
 ) -> Result<(), VaultError> {
-    sqlx::query("UPDATE rooms SET state = ?, reason = ? WHERE room = ?")
+    sql::query("UPDATE rooms SET state = ?, reason = ? WHERE room = ?")
         .bind(state.name())
         .bind(reason)
         .bind(room.as_bytes().as_slice())
@@ -268,7 +267,7 @@ pub(crate) async fn set_state(
 
 /// Deletes a room that only this device knows.
 pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM rooms WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM rooms WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
 
@@ -314,7 +313,7 @@ macro_rules! listed {
 
 /// Returns all rooms except the device room, the last used one first.
 pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<ListedRoom>, VaultError> {
-    sqlx::query(listed!("true")).fetch_all(db).await?.iter().map(read_listed).collect()
+    sql::query(listed!("true")).fetch_all(db).await?.iter().map(read_listed).collect()
 }
 
 /// Returns one room as [`list`] does.
@@ -323,7 +322,7 @@ pub(crate) async fn listed(
     room: &RoomId,
 ) -> Result<Option<ListedRoom>, VaultError> {
     let row =
-        sqlx::query(listed!("rooms.room = ?")).bind(room.as_bytes().as_slice()).fetch_optional(db).await?;
+        sql::query(listed!("rooms.room = ?")).bind(room.as_bytes().as_slice()).fetch_optional(db).await?;
     row.as_ref().map(read_listed).transpose()
 }
 
@@ -351,7 +350,7 @@ pub(crate) async fn insert_unpublished(
     room: &RoomId,
     group_info: &[u8],
 ) -> Result<(), VaultError> {
-    sqlx::query("INSERT INTO publications (room, group_info) VALUES (?, ?)")
+    sql::query("INSERT INTO publications (room, group_info) VALUES (?, ?)")
         .bind(room.as_bytes().as_slice())
         .bind(group_info)
         .execute(db)
@@ -364,7 +363,7 @@ pub(crate) async fn unpublished_group_info(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Option<Vec<u8>>, VaultError> {
-    let row = sqlx::query("SELECT group_info FROM publications WHERE room = ?")
+    let row = sql::query("SELECT group_info FROM publications WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)
         .await?;
@@ -373,7 +372,7 @@ pub(crate) async fn unpublished_group_info(
 
 /// Deletes the group info of a room that was published or closed.
 pub(crate) async fn remove_unpublished(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
-    sqlx::query("DELETE FROM publications WHERE room = ?")
+    sql::query("DELETE FROM publications WHERE room = ?")
         .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;

@@ -1,7 +1,6 @@
 //! A room that this device is in.
 
 use std::fmt;
-use std::time::SystemTime;
 
 use openmls::prelude::{MlsGroup, PastEpochDeletion, StagedWelcome, WelcomeError};
 use openmls_traits::OpenMlsProvider as _;
@@ -9,6 +8,7 @@ use posthouse_spec::policy::{Member, evaluate_founding};
 use posthouse_spec::room::{RoomContext, Suite};
 use posthouse_spec::{CommitHash, Domain, Epoch, Millis, RoomId};
 use rand_core::CryptoRng;
+use web_time::SystemTime;
 
 use super::leaf::{LeafIdentity, LeafSigner, new_leaf, to_bytes};
 use super::local_state::LocalState;

@@ -1,0 +1,8 @@
+//! A dedicated worker of a browser. It has one thread, so its objects may count as `Send`.
+
+pub mod fs;
+pub mod keyring;
+mod pool;
+mod store;
+pub mod task;
+pub mod time;

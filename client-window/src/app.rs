@@ -1,0 +1,106 @@
+//! One account of the program. A page, its files and its uploads belong to exactly one.
+
+use std::ops::Deref;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use parking_lot::Mutex;
+use posthouse_client::Profile;
+use posthouse_runtime::fs::File;
+use posthouse_service::account::Account;
+use posthouse_service::command::DEFAULT_TIMEOUT;
+use posthouse_service::rpc::RpcService;
+use tokio::sync::Notify;
+
+use crate::folder::name_of;
+use crate::settings::{SettingValues, Settings};
+use crate::summary::AccountSummary;
+use crate::uploads::Uploads;
+use crate::window::Window;
+
+/// The handle of an account. Clones share it.
+#[derive(Clone)]
+pub struct App(Arc<Parts>);
+
+/// What an account has.
+pub struct Parts {
+    pub(crate) window: Arc<Window>,
+    pub(crate) profile: Profile,
+    /// The name of the profile.
+    pub name: String,
+    pub(crate) service: RpcService,
+    /// The settings of the program.
+    pub(crate) settings: Arc<Settings>,
+    /// The settings in the folder of this profile. Of these, only the last backup counts.
+    pub(crate) own_settings: Arc<Settings>,
+    pub(crate) uploads: Uploads,
+    /// The lock on the files of drafts, once this program has read their list. Held while the list is read or written.
+    pub(crate) draft_index: tokio::sync::Mutex<Option<File>>,
+    /// The key of the chat that a window has shown last. It opens again after a reload.
+    pub(crate) shown_chat: Mutex<Option<String>>,
+    /// The name and the file of a backup that waits until the page fetches it.
+    pub(crate) backup: Mutex<Option<(String, File)>>,
+    /// Held while a backup is prepared.
+    pub(crate) backup_turn: tokio::sync::Mutex<()>,
+    /// Number of windows with this account that a person looks at.
+    pub(crate) focused: AtomicUsize,
+    pub(crate) summary: Mutex<AccountSummary>,
+    /// Asks for a new summary after a change that no event reports.
+    pub(crate) summary_outdated: Notify,
+}
+
+impl Deref for App {
+    type Target = Parts;
+
+    fn deref(&self) -> &Parts {
+        &self.0
+    }
+}
+
+impl App {
+    pub(crate) fn new(window: &Arc<Window>, profile: Profile) -> Self {
+        let settings = Arc::clone(&window.settings);
+        let is_first = profile == window.profile;
+        Self(Arc::new(Parts {
+            window: Arc::clone(window),
+            name: name_of(&profile),
+            service: RpcService::new(window.host.account(&profile), DEFAULT_TIMEOUT),
+            own_settings: if is_first { Arc::clone(&settings) } else { Arc::new(Settings::load(&profile)) },
+            settings,
+            uploads: Uploads::new(profile.dir().to_owned()),
+            draft_index: tokio::sync::Mutex::default(),
+            shown_chat: Mutex::default(),
+            backup: Mutex::default(),
+            backup_turn: tokio::sync::Mutex::default(),
+            focused: AtomicUsize::new(0),
+            summary: Mutex::new(AccountSummary::closed(&profile)),
+            summary_outdated: Notify::new(),
+            profile,
+        }))
+    }
+
+    pub(crate) fn account(&self) -> &Account {
+        self.service.account()
+    }
+
+    /// Returns the settings of the program, with the last backup of this account.
+    pub(crate) fn setting_values(&self) -> SettingValues {
+        SettingValues { backup: self.own_settings.values().backup, ..self.settings.values() }
+    }
+
+    /// Returns the address of the account if the program has others, from which it must be told apart.
+    pub(crate) fn label(&self) -> Option<String> {
+        let is_needed = self.window.has_several_accounts.load(Ordering::Relaxed);
+        self.summary.lock().address.clone().filter(|_| is_needed)
+    }
+
+    /// Returns the key of the chat that a page shows again after a reload.
+    pub fn chat_to_resume(&self) -> Option<String> {
+        self.shown_chat.lock().clone().filter(|_| self.account().is_open())
+    }
+
+    /// Returns whether a person looks at a window with this account.
+    pub(crate) fn has_focus(&self) -> bool {
+        self.focused.load(Ordering::Relaxed) > 0
+    }
+}

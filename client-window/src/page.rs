@@ -1,0 +1,170 @@
+//! The connection of a page: JSON-RPC, one message at a time.
+
+use std::sync::atomic::Ordering;
+
+use futures::StreamExt as _;
+use futures::stream::BoxStream;
+use posthouse_runtime::task::spawn;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::sync::mpsc;
+
+use crate::accounts::Accounts;
+use crate::app::App;
+use crate::requests;
+use crate::window::WindowEvent;
+
+/// Maximum number of messages that wait for the service.
+const PENDING: usize = 64;
+/// Size of the buffer to the service, bytes.
+const BUFFER: usize = 256 * 1024;
+
+/// What is read of a request, to see for whom it is.
+#[derive(Deserialize)]
+struct Call {
+    #[serde(default)]
+    id: Value,
+    method: String,
+    #[serde(default)]
+    params: Value,
+}
+
+/// The notification by which a page says whether it has the focus, and which chat it shows.
+pub(crate) const FOCUS: &str = "desktop.focus";
+
+#[derive(Default, Deserialize)]
+pub(crate) struct FocusParams {
+    /// Whether a person looks at this window.
+    focused: bool,
+    /// The key of the open chat. After a reload, the page gets it back as `show`.
+    #[serde(default)]
+    chat: Option<String>,
+}
+
+/// Tells whether a person looks at the page, until it is dropped.
+struct Focus {
+    app: App,
+    has: bool,
+}
+
+impl Focus {
+    fn set(&mut self, has: bool) {
+        match (self.has, has) {
+            (false, true) => self.app.focused.fetch_add(1, Ordering::Relaxed),
+            (true, false) => self.app.focused.fetch_sub(1, Ordering::Relaxed),
+            _ => return,
+        };
+        self.has = has;
+    }
+}
+
+impl Drop for Focus {
+    fn drop(&mut self) {
+        self.set(false);
+        // The page may have changed what other pages show of its account.
+        self.app.summary_outdated.notify_one();
+    }
+}
+
+/// Serves a page that shows the account `app`, until its messages end, `out` is closed, or the program quits.
+pub async fn serve_page(
+    accounts: Accounts,
+    app: App,
+    from_page: BoxStream<'_, String>,
+    out: mpsc::Sender<String>,
+) {
+    let (calls, called) = mpsc::channel::<String>(PENDING);
+    let (mut events, mut accounts_changed) =
+        (app.window.events.subscribe(), app.window.accounts_changed.subscribe());
+    let own_events = async {
+        loop {
+            let event = tokio::select! {
+                Ok(event) = events.recv() => event,
+                Ok(()) = accounts_changed.changed() => WindowEvent::AccountsChanged,
+                else => break,
+            };
+            if out.send(notification(event)).await.is_err() {
+                break;
+            }
+        }
+    };
+    tokio::select! {
+        () = out.closed() => {}
+        () = Box::pin(read(&accounts, &app, from_page, calls, &out)) => {}
+        () = Box::pin(use_service(&app, called, &out)) => {}
+        () = own_events => {}
+        () = app.window.quit.cancelled() => {}
+    }
+}
+
+fn notification(event: WindowEvent) -> String {
+    json!({ "jsonrpc": "2.0", "method": "event", "params": event }).to_string()
+}
+
+/// Answers the requests to this program, and passes the others on.
+async fn read(
+    accounts: &Accounts,
+    app: &App,
+    mut page: BoxStream<'_, String>,
+    calls: mpsc::Sender<String>,
+    out: &mpsc::Sender<String>,
+) {
+    let mut focus = Focus { app: app.clone(), has: false };
+    while let Some(text) = page.next().await {
+        let call: Option<Call> = serde_json::from_str(&text).ok();
+        let Some(call) = call.filter(|call| call.method.starts_with(requests::PREFIX)) else {
+            // Fails if the page is being closed.
+            let _ = calls.send(text.replace('\n', " ")).await;
+            continue;
+        };
+        if call.method == FOCUS {
+            let FocusParams { focused, chat } = FocusParams::deserialize(&call.params).unwrap_or_default();
+            focus.set(focused);
+            // The window that is reloaded next is the one with the focus.
+            if focused {
+                *app.shown_chat.lock() = chat;
+            }
+            continue;
+        }
+        let (accounts, app, out) = (accounts.clone(), app.clone(), out.clone());
+        spawn(async move {
+            let answer = match Box::pin(requests::run(&accounts, &app, &call.method, call.params)).await {
+                Ok(result) => json!({ "jsonrpc": "2.0", "id": call.id, "result": result }),
+                Err(error) => {
+                    let (code, message) = (error.code, error.message);
+                    let error = json!({ "code": -32001, "message": message, "data": { "code": code } });
+                    json!({ "jsonrpc": "2.0", "id": call.id, "error": error })
+                }
+            };
+            let _ = out.send(answer.to_string()).await;
+        });
+    }
+}
+
+/// Passes the requests of the page to the service, and its answers and events to the page.
+async fn use_service(app: &App, mut calls: mpsc::Receiver<String>, out: &mpsc::Sender<String>) {
+    let (page_side, service_side) = tokio::io::duplex(BUFFER);
+    let (input, output) = tokio::io::split(service_side);
+    let (answers, mut requests) = tokio::io::split(page_side);
+    let mut answers = BufReader::new(answers).lines();
+    let pass_calls = async {
+        while let Some(call) = calls.recv().await {
+            if requests.write_all(format!("{call}\n").as_bytes()).await.is_err() {
+                break;
+            }
+        }
+    };
+    let pass_answers = async {
+        while let Ok(Some(line)) = answers.next_line().await {
+            if out.send(line).await.is_err() {
+                break;
+            }
+        }
+    };
+    tokio::select! {
+        _ = Box::pin(app.service.serve(BufReader::new(input), output, &app.window.quit)) => {}
+        () = pass_calls => {}
+        () = pass_answers => {}
+    }
+}

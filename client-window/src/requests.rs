@@ -1,0 +1,262 @@
+//! Methods of the window, beside those of the service: they begin with `desktop.`.
+
+use std::sync::LazyLock;
+
+use posthouse_runtime::task::spawn_blocking;
+use posthouse_service::account::AccountStatus;
+use posthouse_service::failure::Failure;
+use posthouse_service::rpc::setup::{self, RecoverParams, RecoveryLosses};
+use posthouse_service::rpc::typed::{Empty, TypedMethod};
+use posthouse_spec::client::http::{CodeResponse, RegistrationRules, SignInResponse, SignInStatus};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use zeroize::Zeroizing;
+
+use crate::accounts::{Accounts, failed};
+use crate::app::App;
+use crate::settings::{SettingChanges, SettingValues};
+use crate::{account_requests, backup, drafts, emoji, qr};
+
+/// Beginning of the names of these methods.
+pub(crate) const PREFIX: &str = "desktop.";
+
+/// Names for which `desktop.NAME` is an alias of `setup.NAME`.
+pub(crate) const ALIASES: &[&str] = &[
+    "register",
+    "words",
+    "words_noted",
+    "show_words_again",
+    "link",
+    "link_number",
+    "link_finish",
+    "link_cancel",
+    "lock",
+];
+
+/// The methods that are not aliases. `desktop.focus` belongs to one window, so its socket handles it.
+pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
+    vec![
+        TypedMethod::new("desktop.status", status, "Returns the result of `setup.status`, and the settings."),
+        TypedMethod::new(
+            "desktop.prove",
+            prove,
+            "Calls one of the methods `setup.*` for a one-time code or a sign-in.",
+        ),
+        TypedMethod::new(
+            "desktop.recover",
+            recover,
+            "Calls `setup.recover`. Here `backup` is the id of an upload.",
+        ),
+        TypedMethod::new("desktop.unlock", unlock, "Calls `setup.unlock` with the passphrase in `text`."),
+        TypedMethod::new("desktop.settings", settings, "Changes the given settings, and returns all."),
+        TypedMethod::new("desktop.install", install, "Adds the program to the menu of the desktop."),
+        TypedMethod::new("desktop.qr", qr::draw, "Returns the QR code of `text`."),
+        TypedMethod::new("desktop.scan", qr::scan, "Looks for a QR code in a picture."),
+        TypedMethod::new(
+            "desktop.send_files",
+            drafts::send_files,
+            "Sends uploads as one message, and deletes them. The other parameters are those of `send`.",
+        ),
+        TypedMethod::new("desktop.forget_upload", forget_upload, "Deletes the upload whose id is `text`."),
+        TypedMethod::new("desktop.draft_files", drafts::list, "Returns the uploads that belong to drafts."),
+        TypedMethod::new(
+            "desktop.draft_options",
+            drafts::set_options,
+            "Notes how the uploads in the draft of a chat are to be sent.",
+        ),
+        TypedMethod::new("desktop.emoji", emoji::list, "Returns all emoji, or searches them."),
+        TypedMethod::new("desktop.choose_emoji", emoji::choose, "Remembers an emoji or a skin tone."),
+        TypedMethod::new(
+            "desktop.backup",
+            backup::write,
+            "Writes a backup into the folder for documents, and checks it.",
+        ),
+        TypedMethod::new(
+            "desktop.prepare_backup",
+            backup::prepare,
+            "Writes a backup and checks it. The page fetches it once, at `/files/FILES/backup`. `file` is a name for it.",
+        ),
+        TypedMethod::new(
+            "desktop.backup_saved",
+            backup::saved,
+            "Notes that the page has saved the prepared backup, and returns the settings.",
+        ),
+        TypedMethod::new(
+            "desktop.learn_words",
+            learn_words,
+            "Derives the key for backups from the 24 words in `text`, after `no-backup-key`.",
+        ),
+        TypedMethod::new(
+            "desktop.open_link",
+            open_link,
+            "Opens the link in `text` with the default browser.",
+        ),
+        TypedMethod::new("desktop.quit", quit, "Ends the program."),
+    ]
+});
+
+/// Runs a method for a page that shows the account `app`.
+///
+/// # Errors
+/// The method fails, or there is none of this name.
+pub(crate) async fn run(accounts: &Accounts, app: &App, name: &str, params: Value) -> Result<Value, Failure> {
+    if let Some(alias) = name.strip_prefix(PREFIX).filter(|alias| ALIASES.contains(alias)) {
+        return app.service.call(&format!("setup.{alias}"), params).await;
+    }
+    if let Some(method) = account_requests::METHODS.iter().find(|method| method.signature.name == name) {
+        return method.call(accounts.clone(), params).await;
+    }
+    match METHODS.iter().find(|method| method.signature.name == name) {
+        Some(method) => method.call(app.clone(), params).await,
+        None => Err(Failure::usage("unknown-method", format!("there is no method {name}"))),
+    }
+}
+
+#[derive(Deserialize)]
+struct Text {
+    /// The argument that the description of the method names.
+    text: Zeroizing<String>,
+}
+
+/// The state of the profile and of the program.
+#[derive(Serialize)]
+struct DesktopStatus {
+    #[serde(flatten)]
+    account: AccountStatus,
+    /// The settings of the window.
+    settings: SettingValues,
+    /// The relay's URL for a new account, from `--relay`.
+    relay: Option<String>,
+    /// The version of the program.
+    version: &'static str,
+}
+
+async fn status(app: App, _: Empty) -> Result<DesktopStatus, Failure> {
+    Ok(DesktopStatus {
+        account: app.account().status().await,
+        settings: app.setting_values(),
+        relay: app.window.relay.clone(),
+        version: env!("CARGO_PKG_VERSION"),
+    })
+}
+
+#[derive(Deserialize)]
+struct ProveParams {
+    /// Which method is called.
+    step: ProofStep,
+    /// The address for the code, or the code.
+    #[serde(default)]
+    text: String,
+    /// An invite token, where the relay asks for one.
+    invite: Option<String>,
+    /// The passphrase of the vault.
+    passphrase: Option<Zeroizing<String>>,
+}
+
+/// A step of what the relay wants from a new person.
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum ProofStep {
+    /// `setup.rules`.
+    Rules,
+    /// `setup.send_code`.
+    Send,
+    /// `setup.enter_code`.
+    Enter,
+    /// `setup.sign_in`.
+    SignIn,
+    /// `setup.signed_in`.
+    SignedIn,
+}
+
+/// The result of a step.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum ProofResult {
+    Rules(RegistrationRules),
+    Sent(CodeResponse),
+    Entered(Empty),
+    SignIn(SignInResponse),
+    SignedIn(bool),
+}
+
+async fn prove(app: App, params: ProveParams) -> Result<ProofResult, Failure> {
+    let ProveParams { step, text, invite, passphrase } = params;
+    let unlock = json!({ "passphrase": passphrase });
+    Ok(match step {
+        ProofStep::Rules => ProofResult::Rules(call(&app, "setup.rules", unlock).await?),
+        ProofStep::Send => {
+            let params = json!({ "address": text, "invite": invite, "passphrase": passphrase });
+            ProofResult::Sent(call(&app, "setup.send_code", params).await?)
+        }
+        ProofStep::Enter => {
+            let params = json!({ "code": text, "passphrase": passphrase });
+            ProofResult::Entered(call(&app, "setup.enter_code", params).await?)
+        }
+        ProofStep::SignIn => ProofResult::SignIn(call(&app, "setup.sign_in", unlock).await?),
+        ProofStep::SignedIn => {
+            ProofResult::SignedIn(call::<SignInStatus>(&app, "setup.signed_in", unlock).await?.signed_in)
+        }
+    })
+}
+
+async fn call<R: DeserializeOwned>(app: &App, method: &str, params: Value) -> Result<R, Failure> {
+    serde_json::from_value(app.service.call(method, params).await?).map_err(failed)
+}
+
+async fn recover(app: App, mut params: RecoverParams) -> Result<RecoveryLosses, Failure> {
+    let upload = params.backup.take().map(|id| id.display().to_string());
+    // A backup is encrypted, so it may be on the disk.
+    let backup = match upload.as_ref().and_then(|id| app.uploads.find(id)) {
+        Some(upload) => Some(app.uploads.write_out(upload).await.map_err(drafts::upload_failed)?),
+        None => None,
+    };
+    params.backup = backup.as_ref().map(|file| file.0.clone());
+    let losses = setup::recover(app.account().clone(), params).await?;
+    app.uploads.forget(upload.as_slice());
+    Ok(losses)
+}
+
+async fn unlock(app: App, Text { text }: Text) -> Result<Empty, Failure> {
+    app.account().unlock(Some(text)).await.map(|()| Empty {})
+}
+
+async fn settings(app: App, changes: SettingChanges) -> Result<SettingValues, Failure> {
+    let autostart = changes.autostart;
+    app.settings.change(|values| changes.apply(values)).map_err(failed)?;
+    app.window.settings_changed.notify_one();
+    if let Some(autostart) = autostart {
+        app.window.host.set_autostart(autostart).map_err(failed)?;
+    }
+    Ok(app.setting_values())
+}
+
+async fn install(app: App, _: Empty) -> Result<Empty, Failure> {
+    app.window.host.install().map(|()| Empty {}).map_err(failed)
+}
+
+async fn forget_upload(app: App, Text { text }: Text) -> Result<Empty, Failure> {
+    drafts::forget(&app, &[text.to_string()]).await;
+    Ok(Empty {})
+}
+
+async fn learn_words(app: App, Text { text }: Text) -> Result<Empty, Failure> {
+    app.service.learn_words(&text).await.map(|()| Empty {})
+}
+
+#[derive(Serialize)]
+struct LinkOpened {
+    /// Whether a program has opened it.
+    opened: bool,
+}
+
+async fn open_link(app: App, Text { text }: Text) -> Result<LinkOpened, Failure> {
+    let opened = spawn_blocking(move || app.window.host.open_link(&text)).await;
+    Ok(LinkOpened { opened: opened.unwrap_or_default() })
+}
+
+async fn quit(app: App, _: Empty) -> Result<Empty, Failure> {
+    app.window.quit.cancel();
+    Ok(Empty {})
+}

@@ -1,0 +1,129 @@
+//! What all accounts of a window share, and what they need from the system.
+
+use std::any::Any;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+
+use anyhow::{Result, bail};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use posthouse_client::Profile;
+use posthouse_service::account::Account;
+use serde::Serialize;
+use tokio::sync::{Notify, broadcast, watch};
+use tokio_util::sync::CancellationToken;
+
+use crate::settings::Settings;
+
+/// Maximum number of events that wait for a slow page.
+const PENDING_EVENTS: usize = 64;
+
+/// The program around a window. The provided methods are those of a web app. All may block.
+pub trait Host: Send + Sync {
+    /// Returns the account of a profile, with its vault closed.
+    fn account(&self, profile: &Profile) -> Account;
+
+    /// Returns what shows the notifications of an account.
+    fn notifier(self: Arc<Self>, window: &Arc<Window>, profile: &Profile) -> Box<dyn FnMut(Notice) + Send>;
+
+    /// Says that a profile is in this window, until the result is dropped.
+    fn claim(&self, _profile: &Profile) -> Option<Box<dyn Any + Send>> {
+        None
+    }
+
+    /// Returns the folder for a backup that no page saves.
+    fn documents(&self) -> Option<PathBuf> {
+        None
+    }
+
+    /// Adds the program to the menu of applications.
+    ///
+    /// # Errors
+    /// An entry cannot be written.
+    fn install(&self) -> Result<()> {
+        bail!("only the browser can install this app")
+    }
+
+    /// Switches the start with the system on or off.
+    ///
+    /// # Errors
+    /// The entry cannot be written or deleted.
+    fn set_autostart(&self, _is_on: bool) -> Result<()> {
+        bail!("this app cannot start with the system")
+    }
+
+    /// Opens a link with the user's browser. Returns false if the page has to.
+    fn open_link(&self, _link: &str) -> bool {
+        false
+    }
+}
+
+/// A notification about a chat.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Notice {
+    /// The key of the chat, which a click opens.
+    pub chat: String,
+    /// Who has written.
+    pub title: String,
+    /// What was written, as far as the settings show it.
+    pub text: String,
+}
+
+/// An event of the program for all its pages.
+#[derive(Debug, Clone, Copy, Serialize)]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub(crate) enum WindowEvent {
+    /// A new window takes the place of this one, which has to close itself.
+    CloseWindow,
+    /// The result of `desktop.accounts` has changed.
+    AccountsChanged,
+}
+
+/// The state that belongs to no account.
+pub struct Window {
+    pub(crate) host: Arc<dyn Host>,
+    /// The profile that the program was started with. Its folder has the settings and the list of accounts.
+    pub(crate) profile: Profile,
+    /// The relay's URL for a new account.
+    pub(crate) relay: Option<String>,
+    /// The settings.
+    pub settings: Arc<Settings>,
+    pub(crate) events: broadcast::Sender<WindowEvent>,
+    /// Reports that an account was added or removed, or that its summary has changed.
+    pub accounts_changed: watch::Sender<()>,
+    /// Reports a change of the settings.
+    pub settings_changed: Notify,
+    pub(crate) has_several_accounts: AtomicBool,
+    /// Ends the program.
+    pub quit: CancellationToken,
+}
+
+impl Window {
+    /// Reads the settings in a profile. `relay` is the relay's URL for a new account.
+    pub fn new(host: Arc<dyn Host>, profile: Profile, relay: Option<String>) -> Arc<Self> {
+        Arc::new(Self {
+            host,
+            settings: Arc::new(Settings::load(&profile)),
+            events: broadcast::Sender::new(PENDING_EVENTS),
+            accounts_changed: watch::Sender::new(()),
+            settings_changed: Notify::new(),
+            has_several_accounts: AtomicBool::new(false),
+            quit: CancellationToken::new(),
+            relay,
+            profile,
+        })
+    }
+
+    /// Asks all pages to close themselves.
+    pub fn close_pages(&self) {
+        // Fails if there is none.
+        let _ = self.events.send(WindowEvent::CloseWindow);
+    }
+}
+
+/// Returns 32 random bytes as text.
+#[must_use]
+pub fn random_token() -> String {
+    URL_SAFE_NO_PAD.encode(rand::random::<[u8; 32]>())
+}

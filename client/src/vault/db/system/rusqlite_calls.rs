@@ -1,0 +1,287 @@
+//! The part of sqlx that the vault uses, over rusqlite. Values are bound and read by the rules of sqlx.
+
+use std::borrow::Cow;
+use std::sync::Arc;
+
+use parking_lot::Mutex;
+use posthouse_runtime::task::pause;
+pub(crate) use rusqlite::Error;
+use rusqlite::fallible_iterator::FallibleIterator as _;
+use rusqlite::types::Value;
+use rusqlite::{Batch, Result, Statement};
+
+/// A connection. The lock only makes it `Sync`.
+pub(crate) struct SqliteConnection(Mutex<rusqlite::Connection>);
+
+impl From<rusqlite::Connection> for SqliteConnection {
+    fn from(connection: rusqlite::Connection) -> Self {
+        Self(Mutex::new(connection))
+    }
+}
+
+pub(crate) trait Connection {
+    async fn close(self) -> Result<()>;
+}
+
+impl Connection for SqliteConnection {
+    async fn close(self) -> Result<()> {
+        self.0.into_inner().close().map_err(|(_, error)| error)
+    }
+}
+
+/// A statement that is built from texts of this program.
+pub(crate) struct AssertSqlSafe(pub(crate) String);
+
+impl From<AssertSqlSafe> for Cow<'static, str> {
+    fn from(sql: AssertSqlSafe) -> Self {
+        sql.0.into()
+    }
+}
+
+pub(crate) fn query(sql: impl Into<Cow<'static, str>>) -> Query<SqliteRow> {
+    Query::new(sql.into(), Ok)
+}
+
+/// Returns a query for the first column.
+pub(crate) fn query_scalar<T: for<'a> Decode<'a>>(sql: &'static str) -> Query<T> {
+    Query::new(sql.into(), |row| row.try_get(0))
+}
+
+/// Returns a query for the first two columns.
+pub(crate) fn query_as<A: for<'a> Decode<'a>, B: for<'a> Decode<'a>>(sql: &'static str) -> Query<(A, B)> {
+    Query::new(sql.into(), |row| Ok((row.try_get(0)?, row.try_get(1)?)))
+}
+
+pub(crate) struct Query<T> {
+    call: Call,
+    convert: fn(SqliteRow) -> Result<T>,
+}
+
+/// What a query has without its type, so that it is compiled once.
+struct Call {
+    sql: Cow<'static, str>,
+    values: Vec<Value>,
+    is_kept: bool,
+}
+
+/// The number of rows that a statement has changed.
+pub(crate) struct Changes(u64);
+
+impl Changes {
+    pub(crate) fn rows_affected(&self) -> u64 {
+        self.0
+    }
+}
+
+impl<T> Query<T> {
+    fn new(sql: Cow<'static, str>, convert: fn(SqliteRow) -> Result<T>) -> Self {
+        Self { call: Call { sql, values: Vec::new(), is_kept: true }, convert }
+    }
+
+    pub(crate) fn bind(mut self, value: impl Encode) -> Self {
+        self.call.values.push(value.encode());
+        self
+    }
+
+    /// Says whether the prepared statement is kept. Only a text that is not kept may have several statements.
+    pub(crate) fn persistent(mut self, is_kept: bool) -> Self {
+        self.call.is_kept = is_kept;
+        self
+    }
+
+    pub(crate) async fn execute(self, db: &mut SqliteConnection) -> Result<Changes> {
+        self.call.run(db, usize::MAX).await.map(|_| Changes(db.0.get_mut().changes()))
+    }
+
+    pub(crate) async fn fetch_all(self, db: &mut SqliteConnection) -> Result<Vec<T>> {
+        self.call.run(db, usize::MAX).await?.into_iter().map(self.convert).collect()
+    }
+
+    pub(crate) async fn fetch_optional(self, db: &mut SqliteConnection) -> Result<Option<T>> {
+        self.call.run(db, 1).await?.pop().map(self.convert).transpose()
+    }
+
+    pub(crate) async fn fetch_one(self, db: &mut SqliteConnection) -> Result<T> {
+        self.fetch_optional(db).await?.ok_or(Error::QueryReturnedNoRows)
+    }
+}
+
+impl Call {
+    async fn run(self, db: &mut SqliteConnection, max_rows: usize) -> Result<Vec<SqliteRow>> {
+        pause().await;
+        let db = db.0.get_mut();
+        if self.is_kept {
+            return self.step(&mut *db.prepare_cached(&self.sql)?, max_rows);
+        }
+        let rows =
+            Batch::new(db, &self.sql).map(|mut statement| self.step(&mut statement, max_rows)).last()?;
+        Ok(rows.unwrap_or_default())
+    }
+
+    fn step(&self, statement: &mut Statement<'_>, max_rows: usize) -> Result<Vec<SqliteRow>> {
+        for (number, value) in (1..=statement.parameter_count()).zip(&self.values) {
+            statement.raw_bind_parameter(number, value)?;
+        }
+        let (mut rows, mut found) = (statement.raw_query(), Vec::<SqliteRow>::new());
+        while found.len() < max_rows
+            && let Some(row) = rows.next()?
+        {
+            let names = match found.first() {
+                Some(first) => Arc::clone(&first.names),
+                None => row.as_ref().column_names().into_iter().map(String::from).collect(),
+            };
+            let values = (0..names.len()).map(|at| row.get(at)).collect::<Result<_>>()?;
+            found.push(SqliteRow { names, values });
+        }
+        Ok(found)
+    }
+}
+
+pub(crate) struct SqliteRow {
+    names: Arc<[String]>,
+    values: Vec<Value>,
+}
+
+pub(crate) trait Row {
+    fn try_get<'a, T: Decode<'a>, C: Column>(&'a self, column: C) -> Result<T>;
+    fn try_get_raw(&self, column: impl Column) -> Result<&Value>;
+}
+
+impl Row for SqliteRow {
+    fn try_get<'a, T: Decode<'a>, C: Column>(&'a self, column: C) -> Result<T> {
+        let at = column.position(self)?;
+        T::decode(&self.values[at]).ok_or_else(|| self.wrong_type(at))
+    }
+
+    fn try_get_raw(&self, column: impl Column) -> Result<&Value> {
+        Ok(&self.values[column.position(self)?])
+    }
+}
+
+impl SqliteRow {
+    fn wrong_type(&self, at: usize) -> Error {
+        Error::InvalidColumnType(at, self.names[at].clone(), self.values[at].data_type())
+    }
+}
+
+/// The number or the name of a column.
+pub(crate) trait Column {
+    fn position(&self, row: &SqliteRow) -> Result<usize>;
+}
+
+impl Column for usize {
+    fn position(&self, row: &SqliteRow) -> Result<usize> {
+        if *self < row.values.len() { Ok(*self) } else { Err(Error::InvalidColumnIndex(*self)) }
+    }
+}
+
+impl Column for &str {
+    /// Of two columns with one name, the last counts.
+    fn position(&self, row: &SqliteRow) -> Result<usize> {
+        row.names
+            .iter()
+            .rposition(|name| name == self)
+            .ok_or_else(|| Error::InvalidColumnName((*self).to_owned()))
+    }
+}
+
+pub(crate) trait ValueRef {
+    fn is_null(&self) -> bool;
+    fn type_info(&self) -> &Self {
+        self
+    }
+}
+
+impl ValueRef for Value {
+    fn is_null(&self) -> bool {
+        *self == Self::Null
+    }
+}
+
+pub(crate) trait TypeInfo {
+    fn name(&self) -> &str;
+}
+
+impl TypeInfo for Value {
+    fn name(&self) -> &str {
+        match self {
+            Self::Null => "NULL",
+            Self::Integer(_) => "INTEGER",
+            Self::Real(_) => "REAL",
+            Self::Text(_) => "TEXT",
+            Self::Blob(_) => "BLOB",
+        }
+    }
+}
+
+/// A type that a column can be read as. Without an `Option`, `NULL` is zero or empty.
+pub(crate) trait Decode<'a>: Sized {
+    fn decode(value: &'a Value) -> Option<Self>;
+}
+
+macro_rules! decode {
+    ($($type:ty { $($pattern:pat => $result:expr),+ })+) => {$(
+        impl<'a> Decode<'a> for $type {
+            fn decode(value: &'a Value) -> Option<Self> {
+                match value {
+                    Value::Null => Some(Self::default()),
+                    $($pattern => $result,)+
+                    _ => None,
+                }
+            }
+        }
+    )+};
+}
+
+decode! {
+    bool { Value::Integer(number) => Some(*number != 0) }
+    i64 { Value::Integer(number) => Some(*number) }
+    u32 { Value::Integer(number) => (*number).try_into().ok() }
+    u16 { Value::Integer(number) => (*number).try_into().ok() }
+    u8 { Value::Integer(number) => (*number).try_into().ok() }
+    &'a str { Value::Text(text) => Some(text) }
+    String { Value::Text(text) => Some(text.clone()) }
+    &'a [u8] { Value::Blob(bytes) => Some(bytes), Value::Text(text) => Some(text.as_bytes()) }
+    Vec<u8> { Value::Blob(bytes) => Some(bytes.clone()), Value::Text(text) => Some(text.clone().into_bytes()) }
+}
+
+impl<'a, T: Decode<'a>> Decode<'a> for Option<T> {
+    fn decode(value: &'a Value) -> Option<Self> {
+        if value.is_null() { Some(None) } else { T::decode(value).map(Some) }
+    }
+}
+
+/// A type that can be bound.
+pub(crate) trait Encode {
+    fn encode(&self) -> Value;
+}
+
+macro_rules! encode {
+    ($($type:ty),+) => {$(
+        impl Encode for $type {
+            fn encode(&self) -> Value {
+                Value::from(self.to_owned())
+            }
+        }
+    )+};
+}
+
+encode!(bool, i64, i32, u32, u16, u8, str, String, [u8], Vec<u8>);
+
+impl Encode for Cow<'_, str> {
+    fn encode(&self) -> Value {
+        str::encode(self)
+    }
+}
+
+impl<T: Encode> Encode for Option<T> {
+    fn encode(&self) -> Value {
+        self.as_ref().map_or(Value::Null, T::encode)
+    }
+}
+
+impl<T: Encode + ?Sized> Encode for &T {
+    fn encode(&self) -> Value {
+        T::encode(self)
+    }
+}

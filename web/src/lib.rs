@@ -1,0 +1,11 @@
+//! The worker of the web app: the SDK, the service and the window's program as one WebAssembly module.
+//!
+//! `static/worker.js` loads it, and carries the messages and requests of the page to it. For other targets this crate is empty.
+#![cfg(target_family = "wasm")]
+
+mod browser;
+mod http;
+mod program;
+
+pub use self::http::Answer;
+pub use self::program::Program;
