@@ -1,4 +1,4 @@
-/** The beginning of `/bundle.js`. The program appends a call of `define` for each module: see `src/bundle.rs`. */
+/** The beginning of `/bundle.js`. The program appends a call of `define` for each module: see the crate `page`. */
 
 /** @typedef {(path: string) => unknown} Import */
 

@@ -3,6 +3,7 @@
  *
  * The folders are layers. Each imports only from those below it:
  *
+ *     web/                   what only the web app has: its start, notifications, updates
  *     screens/               what fills the window
  *     timeline/, composer/   the two halves of an open chat
  *     widgets/               elements that several screens use
@@ -12,12 +13,15 @@
  */
 
 import {codeOf} from './api/call-error.js';
-import {call, connect, connectionClosed, on, reportView, session} from './api/connection.js';
+import {call, connect, connectionClosed, on, reportView, restarted, session} from './api/connection.js';
 import {isTransferring} from './api/files.js';
+import {openSocket} from './api/socket.js';
 import {keepUnsentAnswers} from './composer/answer-field.js';
 import {t} from './i18n/texts.js';
-import {closestTo, fill, h} from './lib/dom.js';
+import {closestTo} from './lib/dom.js';
+import {isWeb} from './lib/form.js';
 import {accountRail, onAccountKey} from './screens/account-rail.js';
+import {showInstead} from './screens/instead.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
 import {Shell} from './screens/shell.js';
 import {supportThumbs} from './screens/thumbs.js';
@@ -36,7 +40,15 @@ const SHOWN_NOTICES = ['account-changed', 'relay-contradicted', 'clock-off'];
 const CLOSE_DELAY = 100;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
+const web = isWeb ? await import('./web/start.js') : null;
 let isVaultOpen = false;
+/** Whether this page has shown chats. It can do so only once. */
+let hasShownChats = false;
+/**
+ * Settles when the vault has closed for the 24 words, if they were asked for.
+ * @type {Promise<unknown> | undefined}
+ */
+let closingForWords;
 /** @type {Shell | undefined} */
 let shell;
 /** @type {import('./screens/first-run/first-run.js').FirstRun | undefined} */
@@ -49,6 +61,7 @@ async function showPhase() {
   if (!document.querySelector('.account-rail')) root.before(accountRail());
   // Both the step that has opened the vault and the event `vault-opened` lead here.
   if (isVaultOpen && status.phase === 'open') return;
+  if (hasShownChats && status.phase === 'open') return location.reload();
   root.classList.remove('in-chat');
   isVaultOpen = status.phase === 'open';
   if (isVaultOpen) {
@@ -56,7 +69,7 @@ async function showPhase() {
   } else {
     const {FirstRun} = await import('./screens/first-run/first-run.js');
     firstRun ??= new FirstRun(root, showPhase);
-    await firstRun.show(status);
+    await firstRun.show(status, web?.takeInvitation);
   }
   document.documentElement.dataset.ready = status.phase;
 }
@@ -68,12 +81,40 @@ async function showChats() {
     return showUnreadable(error);
   }
   shell = new Shell(root);
-  if (me.hasUnseenWords) {
-    const showWords = () => attempt(() => call('setup.show_words_again').then(showPhase));
-    toast(t('words.unseen'), {label: t('words.show'), run: showWords});
-  }
+  hasShownChats = true;
+  if (me.hasUnseenWords) toast(t('words.unseen'), {label: t('words.show'), run: showWords});
   if (firstRun?.profileName) void attempt(() => call('profile_set', {name: firstRun?.profileName}).then(loadOwnName));
   if (session.show) await shell.openTarget(session.show);
+  await web?.extendShell(shell, showWords);
+}
+
+function showWords() {
+  closingForWords = attempt(() => call('setup.show_words_again'));
+}
+
+async function onVaultClosed() {
+  if (!isVaultOpen) return;
+  // The reload removes all chats from the page's memory.
+  if (!isWeb) return location.reload();
+  // Here it would end the program, which alone knows the words, or why the vault has closed.
+  isVaultOpen = false;
+  removeChats();
+  await closingForWords;
+  await showPhase();
+}
+
+/** The worker of the web app may come back in another phase. */
+async function onRestarted() {
+  const {ready} = document.documentElement.dataset;
+  if (!ready || (await call('desktop.status')).phase === ready) return;
+  await (isVaultOpen ? onVaultClosed() : showPhase());
+}
+
+function removeChats() {
+  // This ends a recording.
+  shell?.closeChat();
+  shell = undefined;
+  for (const dialog of document.querySelectorAll('dialog')) dialog.close();
 }
 
 /** @param {unknown} error */
@@ -85,23 +126,12 @@ function showUnreadable(error) {
 }
 
 /**
- * Replaces the whole page by a message.
- * @param {string} title
- * @param {string} text
- * @param {HTMLElement} [action]
- */
-function showInstead(title, text, action) {
-  const logo = h('img.logo', {src: '/icon.svg', alt: ''});
-  fill(root, h('main.first-run', {}, logo, h('h1', {}, title), h('p', {}, text), action));
-}
-
-/**
  * Opens a link in the user's own browser. This window has a separate profile, without the user's logins.
  * @param {MouseEvent} event
  */
 async function openExternalLink(event) {
   const link = closestTo(event, 'a[target=_blank]');
-  if (!(link instanceof HTMLAnchorElement)) return;
+  if (isWeb || !(link instanceof HTMLAnchorElement)) return;
   event.preventDefault();
   const {opened} = await call('desktop.open_link', {text: link.getAttribute('href') ?? ''});
   if (!opened) open(link.href, '_blank', 'noopener,noreferrer');
@@ -131,8 +161,8 @@ for (const type of /** @type {const} */ (['dragover', 'drop'])) {
   });
 }
 
-// The reload removes all chats from the page's memory.
-on('vault-closed', () => isVaultOpen && location.reload());
+on('vault-closed', onVaultClosed);
+restarted.subscribe(() => onRestarted().catch(() => undefined));
 on('vault-opened', () => !isVaultOpen && document.documentElement.dataset.ready && showPhase());
 on('notice', ({code, detail}) => SHOWN_NOTICES.includes(code) && toast(detail));
 on('close-window', () => {
@@ -140,15 +170,15 @@ on('close-window', () => {
   storeUnsent();
   setTimeout(() => close(), CLOSE_DELAY);
 });
-connectionClosed.subscribe(() => {
-  // This ends a recording.
-  shell?.close();
-  shell = undefined;
+connectionClosed.subscribe(({end, cause}) => {
+  removeChats();
   document.querySelector('.account-rail')?.remove();
-  showInstead(t('program.gone'), t('program.start'));
+  if (web) web.showEnd(end, cause);
+  else showInstead(t('program.gone'), t('program.start'));
 });
 
-await Promise.all([applyLanguage(null), connect()]);
+await applyLanguage(null);
+await (web ? web.startWebApp() : connect(openSocket));
 reportView({focused: document.hasFocus()});
 const accountsLoaded = followAccounts();
 await showPhase();

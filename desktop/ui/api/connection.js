@@ -1,4 +1,4 @@
-/** The WebSocket to the program: JSON-RPC calls and events, typed by the definitions that the Rust code generates. */
+/** The connection to the program: JSON-RPC calls and events, typed by the definitions that the Rust code generates. */
 
 /** @import {Events, Methods} from '#api' */
 
@@ -23,16 +23,40 @@ import {CallError} from './call-error.js';
  */
 
 /**
- * The program's answer to the first message of the page.
+ * What the program says when the page connects.
  * @typedef {object} Session
- * @property {string} session Authorises uploads, and the socket after a reload.
  * @property {string} files The secret part of the URLs of files.
  * @property {string} profile The profile of the account that the page shows.
  * @property {string | null} show The chat or invite link of the start, or the chat that was open before a reload.
  */
 
-/** @typedef {{id: number, result?: unknown, error?: {message: string, data?: {code: string}}}} Response */
-/** @typedef {{method: 'event', params: {type: string}}} Notification */
+/**
+ * A request for a file: a POST if it has a body, otherwise a GET.
+ * @typedef {object} Upload
+ * @property {string} path
+ * @property {Blob} [body]
+ * @property {Record<string, string>} [headers]
+ * @property {(bytes: number) => void} [onProgress]
+ * @property {AbortSignal} [signal]
+ */
+
+/** @typedef {{session: Session, send(message: string): void, request(upload: Upload): Promise<Response>}} Program */
+
+/**
+ * The program has `ended`, the web app has `moved` to another tab, or its worker has `failed` again and again.
+ * @typedef {'ended' | 'moved' | 'failed'} End
+ */
+
+/**
+ * @typedef {object} Listener
+ * @property {(message: string) => void} onMessage
+ * @property {() => void} onRestart
+ * @property {(end: End, cause?: string) => void} onClose
+ */
+
+/** @typedef {{profile: string, chat: string, title: string, text: string}} Notice */
+/** @typedef {{id: number, result?: unknown, error?: {message: string, data?: {code: string}}}} Answer */
+/** @typedef {{method: 'event', params: {type: string}} | {method: 'notify', params: Notice}} Notification */
 
 /** The `timeout_ms` of a call that returns as soon as its work is stored, without waiting for the relay. */
 export const NO_WAIT = 1;
@@ -40,16 +64,41 @@ export const NO_WAIT = 1;
 /** Maximum time for which `answersTo` waits, milliseconds. */
 const LAST_CALLS = 3000;
 
-/** Fires when the socket closes, which happens only when the program ends. */
+/** Methods that would have their effect twice if they were repeated, beside the steps of the first run. */
+const UNREPEATABLE = [
+  'desktop.add_account',
+  'desktop.recover',
+  'device_confirm',
+  'device_link',
+  'forward',
+  'poll',
+  'report',
+  'room_create',
+  'room_link',
+];
+const isUnrepeatable = (/** @type {string} */ method, /** @type {{}} */ params) =>
+  UNREPEATABLE.includes(method) || method.startsWith('setup.') || (method === 'send' && !('key' in params));
+
+/**
+ * Fires when the connection is over for good.
+ * @type {Signal<{end: End, cause?: string}>}
+ */
 export const connectionClosed = new Signal();
+/** Fires when the worker of the web app has been started again. */
+export const restarted = new Signal();
+/**
+ * Fires when the web app is to show a notification.
+ * @type {Signal<Notice>}
+ */
+export const notified = new Signal();
 
 /** @type {Session} */
-export const session = {session: '', files: '', profile: '', show: null};
+export const session = {files: '', profile: '', show: null};
 
-/** @type {WebSocket | null} */
-let socket = null;
+/** @type {Program | null} */
+let program = null;
 let nextId = 1;
-/** @type {Map<number, {resolve(result: unknown): void, reject(error: CallError): void}>} */
+/** @type {Map<number, {method: string, params: {}, resolve(result: unknown): void, reject(error: Error): void}>} */
 const pending = new Map();
 /** @type {Signal<{type: string}>} */
 const events = new Signal();
@@ -59,38 +108,52 @@ const view = {focused: false};
 
 /**
  * Connects. Resolves when the program has accepted this page.
- * @returns {Promise<void>}
+ * @template {Program} Opened
+ * @param {(profile: string | null, listener: Listener) => Promise<Opened>} open
  */
-export function connect() {
-  const ticket = location.hash.slice(1);
-  // The ticket is a secret and valid once, so it leaves the address bar.
-  if (ticket) history.replaceState(null, '', '/');
-  const stored = {session: sessionStorage.getItem('session') ?? '', profile: sessionStorage.getItem('next')};
-  const proof = ticket ? {ticket} : stored;
+export async function connect(open) {
+  const profile = sessionStorage.getItem('next');
   sessionStorage.removeItem('next');
-  return new Promise((resolve) => {
-    const opened = new WebSocket(`ws://${location.host}/socket`);
-    opened.onopen = () => opened.send(JSON.stringify(proof));
-    opened.onmessage = ({data}) => {
-      /** @type {Session | Notification | Response} */
-      const message = JSON.parse(data);
-      if ('session' in message) {
-        Object.assign(session, message);
-        sessionStorage.setItem('session', message.session);
-        socket = opened;
-        resolve();
-      } else if ('method' in message) events.emit(message.params);
-      else settle(message);
-    };
-    // The page does not reconnect, because another program may get the port.
-    opened.onclose = () => {
-      socket = null;
-      for (const {reject} of pending.values()) reject(new CallError('interrupted'));
-      pending.clear();
-      connectionClosed.emit();
-    };
-  });
+  const opened = await open(profile, {onMessage, onRestart, onClose});
+  program = opened;
+  Object.assign(session, opened.session);
+  return opened;
 }
+
+/** @param {string} text */
+function onMessage(text) {
+  /** @type {Notification | Answer} */
+  const message = JSON.parse(text);
+  if (!('method' in message)) settle(message);
+  else if (message.method === 'notify') notified.emit(message.params);
+  else events.emit(message.params);
+}
+
+/** Repeats the calls that have no answer, in their order. */
+function onRestart() {
+  reportView({});
+  for (const [id, {method, params}] of [...pending]) {
+    if (isUnrepeatable(method, params)) settle({id, error: {message: '', data: {code: 'interrupted'}}});
+    else send({id, method, params});
+  }
+  // What was stored last may not have been reported.
+  events.emit({type: 'caught-up'});
+  restarted.emit();
+}
+
+/** @type {Listener['onClose']} */
+function onClose(end, cause) {
+  program = null;
+  for (const {reject} of pending.values()) reject(new CallError('interrupted'));
+  pending.clear();
+  connectionClosed.emit({end, cause});
+}
+
+/**
+ * Puts or gets a file.
+ * @param {Upload} upload
+ */
+export const request = (upload) => program?.request(upload) ?? Promise.reject(new TypeError('not connected'));
 
 /**
  * Chooses the account that the page shows after its next reload.
@@ -132,8 +195,8 @@ export async function answersTo(action) {
  */
 export function call(method, ...rest) {
   return new Promise((resolve, reject) => {
-    const id = nextId++;
-    if (send({id, method, params: rest[0] ?? {}})) pending.set(id, {resolve, reject});
+    const [id, params] = [nextId++, rest[0] ?? {}];
+    if (send({id, method, params})) pending.set(id, {method, params, resolve, reject});
     else reject(new CallError('interrupted'));
   });
 }
@@ -167,16 +230,15 @@ export function on(type, listener) {
 }
 
 /**
- * Returns whether the socket was open.
+ * Returns whether the page is connected.
  * @param {{id?: number, method: string, params: unknown}} request
  */
 function send(request) {
-  if (socket?.readyState !== WebSocket.OPEN) return false;
-  socket.send(JSON.stringify({jsonrpc: '2.0', ...request}));
-  return true;
+  program?.send(JSON.stringify({jsonrpc: '2.0', ...request}));
+  return program !== null;
 }
 
-/** @param {Response} response */
+/** @param {Answer} answer */
 function settle({id, result, error}) {
   const caller = pending.get(id);
   pending.delete(id);

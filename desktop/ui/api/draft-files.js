@@ -3,7 +3,7 @@
 /** @import {FileOptions} from '#api' */
 
 import {CallError} from './call-error.js';
-import {call, callQuietly, session} from './connection.js';
+import {call, callQuietly, request} from './connection.js';
 import {transfer, upload} from './files.js';
 
 /** @typedef {{onProgress?: (fraction: number) => void, signal?: AbortSignal}} Transfer */
@@ -26,10 +26,10 @@ export const draftFiles = {
    * @param {string} id
    * @param {Blob} piece
    */
-  append: (id, piece) => request(id, {method: 'POST', body: piece}),
+  append: (id, piece) => exchange(id, piece),
 
   /** @param {string} id */
-  read: (id) => request(id, {}),
+  read: (id) => exchange(id),
 
   /** @param {string} id */
   forget: (id) => callQuietly('desktop.forget_upload', {text: id}),
@@ -43,10 +43,10 @@ export const draftFiles = {
 
 /**
  * @param {string} id
- * @param {RequestInit} init
+ * @param {Blob} [body]
  */
-async function request(id, init) {
-  const response = await fetch(`/upload/${id}`, {...init, headers: {Authorization: `Bearer ${session.session}`}});
+async function exchange(id, body) {
+  const response = await request({path: `/upload/${id}`, body});
   if (!response.ok) throw new CallError('upload-failed');
   return response.blob();
 }

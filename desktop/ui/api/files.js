@@ -1,7 +1,8 @@
-/** Files go to and from the program over HTTP, not through the socket. */
+/** Files go to and from the program as HTTP, not in calls. */
 
+import {isWeb} from '../lib/form.js';
 import {CallError} from './call-error.js';
-import {session} from './connection.js';
+import {request, session} from './connection.js';
 
 let transfers = 0;
 
@@ -29,6 +30,16 @@ export function fileUrl(message, file, variant) {
 }
 
 /**
+ * Returns the attributes of a link that saves a file.
+ * @param {string} href
+ * @param {string} name
+ */
+export function downloadOf(href, name) {
+  // Chromium takes such a link past the service worker. The response says that it is a download, and has the name.
+  return isWeb && href.startsWith('/') ? {href} : {href, download: name};
+}
+
+/**
  * Returns the content of a file of a message. Rejects with a `CallError`.
  * @param {{local: number}} message
  * @param {{number: number}} file
@@ -50,27 +61,17 @@ export async function fetchFile(message, file, headers = {}) {
  * @param {{onProgress?: (fraction: number) => void, signal?: AbortSignal, headers?: Record<string, string>}} [options]
  * @returns {Promise<string>}
  */
-export function upload(file, name, {onProgress, signal, headers = {}} = {}) {
-  return new Promise((resolve, reject) => {
-    // `fetch` reports no progress.
-    const request = new XMLHttpRequest();
-    const abort = () => request.abort();
-    request.open('POST', '/upload');
-    request.setRequestHeader('Authorization', `Bearer ${session.session}`);
-    request.setRequestHeader('X-File-Name', encodeURIComponent(name));
-    for (const [header, value] of Object.entries(headers)) request.setRequestHeader(header, value);
-    request.upload.onprogress = ({loaded}) => onProgress?.(loaded / Math.max(file.size, 1));
-    // The program keeps a complete file, so the caller needs the id to delete it.
-    request.upload.onload = () => signal?.removeEventListener('abort', abort);
-    request.onload = () => {
-      if (request.status === 200) resolve(JSON.parse(request.responseText));
-      else reject(new CallError('upload', request.responseText));
-    };
-    request.onerror = () => reject(new CallError('upload-failed'));
-    request.onabort = () => reject(new DOMException('', 'AbortError'));
-    signal?.addEventListener('abort', abort);
-    request.send(file);
-  });
+export async function upload(file, name, {onProgress, signal, headers = {}} = {}) {
+  const response = await request({
+    path: '/upload',
+    body: file,
+    headers: {'Content-Type': file.type, 'X-File-Name': encodeURIComponent(name), ...headers},
+    onProgress: (bytes) => onProgress?.(bytes / Math.max(file.size, 1)),
+    signal,
+  }).catch((error) => Promise.reject(isCancelled(error) ? error : new CallError('upload-failed')));
+  if (response.ok) return response.json();
+  signal?.throwIfAborted();
+  throw new CallError('upload', await response.text());
 }
 
 /**

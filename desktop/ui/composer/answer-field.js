@@ -147,6 +147,7 @@ export class AnswerField {
     try {
       await call('send', {
         to: this.#chat.key,
+        key: crypto.randomUUID(),
         texts: [text],
         reply_to: answered.local,
         no_preview: true,

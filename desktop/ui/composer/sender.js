@@ -76,13 +76,15 @@ export class Sender {
     const to = this.#chat;
     // A message has the preview that the user has seen, or none.
     const no_preview = isVoice || !this.#preview.take();
+    // With it, a call that is repeated sends nothing twice.
+    const key = crypto.randomUUID();
     if (files.length > 0) {
-      const params = {to, text, reply_to: quote?.local, voice: isVoice, ...options};
+      const params = {to, key, text, reply_to: quote?.local, voice: isVoice, ...options};
       const {warnings} = await transfer(sendFiles(files, params, this.element));
       const note = warnings?.find(({code}) => code === 'file-note');
       if (note) toast(note.message);
     } else if (edited) await call('edit', {message: edited.local, text, timeout_ms: NO_WAIT});
-    else await call('send', {to, texts: [text], reply_to: quote?.local, no_preview, timeout_ms: NO_WAIT});
+    else await call('send', {to, key, texts: [text], reply_to: quote?.local, no_preview, timeout_ms: NO_WAIT});
   }
 
   /**

@@ -26,15 +26,26 @@ const languageOf = (tag) => tag.split('-')[0];
 /**
  * Loads the first of some languages that has texts, or else English. Returns the attributes for the root element.
  * @param {(string | null | undefined)[]} preferred Language tags.
+ * @param {boolean} [isWeb] Whether a text whose key ends in `.web` replaces the one without that ending.
  */
-export async function loadLanguage(preferred) {
+export async function loadLanguage(preferred, isWeb = false) {
   const tag = preferred.find((tag) => tag && Object.hasOwn(LANGUAGES, languageOf(tag))) ?? 'en';
   const lang = languageOf(tag);
   texts = (await LANGUAGES[lang]()).default;
+  if (isWeb) texts = withWebTexts(texts);
   // The settings name only a language. Its region, which decides about the clock, is the system's.
   chosen = tag === lang ? withRegion(lang, preferred) : tag;
   plurals = new Intl.PluralRules(lang);
   return {lang, dir: RIGHT_TO_LEFT.has(lang) ? 'rtl' : 'ltr'};
+}
+
+/**
+ * @param {Texts} all
+ * @returns {Texts}
+ */
+function withWebTexts(all) {
+  const forWeb = Object.entries(all).filter(([key]) => key.endsWith('.web'));
+  return {...all, ...Object.fromEntries(forWeb.map(([key, text]) => [key.replace(/\.web$/, ''), text]))};
 }
 
 /**

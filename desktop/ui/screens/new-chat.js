@@ -15,9 +15,10 @@ import {buttonRow, choice, field, form, searchField, submitButton} from '../widg
 import {openDialog, promptDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
 import {PeoplePicker, personChoice} from '../widgets/people-picker.js';
+import {scanCode} from '../widgets/scanner.js';
 import {attempt, toast} from '../widgets/toast.js';
 
-/** @typedef {{openChat: (key: string) => void}} Host */
+/** @typedef {{openChat: (key: string) => void, join: (link: string) => unknown}} Host */
 
 /** @param {Host} host */
 export function openNewChat(host) {
@@ -40,6 +41,7 @@ export function openNewChat(host) {
     step('group', t('group.new'), () => openNewGroup(host, {announcement: false})),
     step('bell', t('group.new.announcement'), () => openNewGroup(host, {announcement: true})),
     step('forward', t('lists'), () => attempt(openBroadcastLists)),
+    choice(() => scanInviteLink(dialog, host), h('span.choice-icon', {}, icon('scan')), t('scan')),
   ]);
 
   function render() {
@@ -82,6 +84,17 @@ export function openNewChat(host) {
     const next = stops[stops.findIndex((stop) => stop === focused()) + arrowStep(event)];
     if (next instanceof HTMLElement) next.focus();
   });
+}
+
+/**
+ * @param {HTMLDialogElement} opener Stays open if the user would rather type the link.
+ * @param {Host} host
+ */
+async function scanInviteLink(opener, host) {
+  const link = await scanCode((text) => text.startsWith('posthouse:join/'));
+  if (!link) return;
+  opener.close();
+  await host.join(link);
 }
 
 /**

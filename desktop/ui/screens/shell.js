@@ -7,6 +7,7 @@ import {reportView} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, fill, h} from '../lib/dom.js';
 import {Layer} from '../lib/layers.js';
+import {Signal} from '../lib/signal.js';
 import {isTouch} from '../lib/touch.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
 import {requestKey} from '../state/chat-rows.js';
@@ -24,6 +25,13 @@ import {settings} from './settings/apply.js';
 
 /** Screens that are not needed at the start run when the user opens them. */
 export class Shell {
+  /** The place for notes above the list. */
+  banners = h('div.banners');
+  /**
+   * Fires with the key of the chat that is open now, or an empty one.
+   * @type {Signal<string>}
+   */
+  chatShown = new Signal();
   #list = new ChatList(this);
   #main = h('div.place');
   #panel = h('div.side', {hidden: true});
@@ -180,6 +188,7 @@ export class Shell {
     // After the list, whose archive may open below the chat.
     this.#chatLayer.toggle(key !== '');
     this.#soundBar.setOpenChat(key);
+    this.chatShown.emit(this.#conversation ? key : '');
   }
 
   #sidebar() {
@@ -192,7 +201,13 @@ export class Shell {
       iconButton('add', t('chat.new'), () => this.#newChat(), {title: t('chat.new'), class: 'new-button'}),
       iconButton('settings', t('settings'), openSettings, {title: t('settings')}),
     ]);
-    return h('nav.chats', {'aria-label': t('chats')}, header, offline, this.#list.filters, this.#list.element);
+    return h('nav.chats', {'aria-label': t('chats')}, [
+      header,
+      this.banners,
+      offline,
+      this.#list.filters,
+      this.#list.element,
+    ]);
   }
 
   async #newChat() {

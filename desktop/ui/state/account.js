@@ -13,6 +13,7 @@ const WIDE_CHANGES = /** @type {const} */ ([
   'join',
   'disappeared',
   'caught-up',
+  'history-news',
   'listening',
 ]);
 

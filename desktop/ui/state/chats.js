@@ -40,6 +40,16 @@ export const isOver = ({state}) => state === 'left' || state === 'removed';
 export const needsAttention = (chat) => (isMuted(chat) ? chat.mentions > 0 : isUnread(chat) || chat.applicants > 0);
 
 /**
+ * Returns the chat whose unread message has arrived last. Muted chats count only with a mention.
+ * @param {Chat[]} all
+ */
+export const newestUnread = (all) =>
+  all
+    .filter((chat) => chat.unread > 0 && needsAttention(chat))
+    .sort((one, other) => (other.last?.local ?? 0) - (one.last?.local ?? 0))
+    .at(0);
+
+/**
  * Returns whether an action on a message is possible in a chat.
  * @param {Chat} chat
  * @param {MessageView} message

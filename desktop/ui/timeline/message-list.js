@@ -153,6 +153,7 @@ export class MessageList {
       on('disappeared', this.refresh),
       onceOpened.subscribe(this.refresh),
       on('caught-up', this.refresh),
+      on('history-news', this.refresh),
       on('chats-changed', ({erased}) => erased.includes(this.#chat.key) && this.refresh()),
       chats.changed.subscribe(() => this.#updateLatestButton()),
     ];

@@ -34,6 +34,7 @@ export class PinnedBar {
     on('disappeared', ({messages}) => messages.some((local) => this.#has(local)) && this.#refresh()),
     on('message', ({chat, news}) => chat === this.#chat.key && news?.news === 'pinned' && this.#refresh()),
     on('caught-up', this.#refresh),
+    on('history-news', this.#refresh),
     on('chats-changed', ({erased}) => erased.includes(this.#chat.key) && this.recheck()),
   ];
   #chat;

@@ -9,7 +9,7 @@
 
 import {codeOf} from '../api/call-error.js';
 import {call} from '../api/connection.js';
-import {fetchFile, fileUrl} from '../api/files.js';
+import {downloadOf, fetchFile, fileUrl} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {focused, h} from '../lib/dom.js';
 import {sleep} from '../lib/timing.js';
@@ -80,7 +80,7 @@ export class FileError {
     const error = await this.#check();
     if (error) return this.report(error);
     this.clear();
-    h('a', {href: fileUrl(this.#message, this.#file, 'download'), download: this.#file.name}).click();
+    h('a', downloadOf(fileUrl(this.#message, this.#file, 'download'), this.#file.name)).click();
   }
 
   get #status() {
@@ -190,7 +190,7 @@ export function downloadLink(className, message, file, ...children) {
   const href = fileUrl(message, file, 'download');
   const link = h(
     'a',
-    {class: className, href, download: file.name, onclick: (event) => error.download(event)},
+    {class: className, ...downloadOf(href, file.name), onclick: (event) => error.download(event)},
     children,
   );
   return [link, error.element];

@@ -4,7 +4,7 @@
 /** @import {Direction} from '../lib/gestures.js' */
 
 import {call} from '../api/connection.js';
-import {fetchFile, fileUrl} from '../api/files.js';
+import {downloadOf, fetchFile, fileUrl} from '../api/files.js';
 import {t} from '../i18n/texts.js';
 import {fromBase64url} from '../lib/base64url.js';
 import {focused, h} from '../lib/dom.js';
@@ -193,7 +193,7 @@ function mediaElement(file, src, error) {
     return h(kind, {src, 'controls': true, 'autoplay': true, 'aria-label': file.name, onerror, 'onloadeddata': onload});
   }
   const onclick = (/** @type {Event} */ event) => file.once || error.download(event);
-  return h('a.button.main', {href: src, download: file.name, onclick}, t('save'));
+  return h('a.button.main', {...downloadOf(file.once ? src : `${src}?download=true`, file.name), onclick}, t('save'));
 }
 
 /** The frame of the viewer. It opens when it is created. */

@@ -20,6 +20,15 @@ import {field} from '../../widgets/controls.js';
  * @typedef {Rules & {input: Input, element: HTMLElement, showError: (text: string) => void}} Field
  */
 
+/** The attributes of a field whose text no keyboard may change. */
+export const VERBATIM = {
+  autocomplete: 'off',
+  autocapitalize: 'none',
+  autocorrect: 'off',
+  spellcheck: 'false',
+  dir: 'ltr',
+};
+
 let lastId = 0;
 
 /** Returns a line for an error. It is hidden until `show` gets a text. */
@@ -56,7 +65,7 @@ export function checkedField(label, input, rules = {}, frame = input) {
 }
 
 /** @param {Props} props */
-export const textInput = (props) => h('input', {autocomplete: 'off', spellcheck: 'false', dir: 'ltr', ...props});
+export const textInput = (props) => h('input', {...VERBATIM, ...props});
 
 /**
  * @param {string} label
@@ -78,7 +87,7 @@ export const emptyFault = (value) => (value === '' ? 'field.empty' : undefined);
  * @param {{value?: string, hint?: string, domain?: string}} [options] With a domain, the user types only the name.
  */
 export function addressField(label, {value, hint, domain} = {}) {
-  const input = textInput({value, autocapitalize: 'none', placeholder: domain ? 'alice' : 'alice@a.example'});
+  const input = textInput({value, inputmode: 'email', placeholder: domain ? 'alice' : 'alice@a.example'});
   const frame = domain ? h('div.with-domain', {dir: 'ltr'}, input, h('span', {}, `@${domain}`)) : input;
   const codes = ['alias-taken', 'bad-name', 'other-relay', 'unknown-account', 'unknown-relay'];
   return checkedField(label, input, {hint, codes, fault: (text) => addressFault(text, domain)}, frame);
@@ -91,7 +100,7 @@ export function addressField(label, {value, hint, domain} = {}) {
 export function relayField(value) {
   const relay = textField(
     t('relay'),
-    {placeholder: 'https://', value},
+    {placeholder: 'https://', inputmode: 'url', value},
     {hint: t('relay.about'), codes: ['bad-relay-url']},
   );
   return {...relay, element: h('details', {}, h('summary', {}, t('more')), relay.element)};

@@ -5,11 +5,16 @@
 /** @import {Flow} from './steps.js' */
 
 import {call, session} from '../../api/connection.js';
+import {t} from '../../i18n/texts.js';
 import {fill, h} from '../../lib/dom.js';
+import {Layer} from '../../lib/layers.js';
+import {isTouch} from '../../lib/touch.js';
 import {accounts, isShown, removeAccount} from '../../state/accounts.js';
 import {codeText} from '../../state/error-text.js';
+import {invitationFault} from '../../state/first-run.js';
 import {attempt} from '../../widgets/toast.js';
 import {showRecover} from './recover.js';
+import {showRegister} from './register.js';
 import {UNFINISHED, showUnlock} from './unlock.js';
 import {showWelcome} from './welcome.js';
 import {showWords} from './words.js';
@@ -26,6 +31,7 @@ export class FirstRun {
   passphrase = '';
   /** @type {string[]} */
   #profiles = [];
+  #layer = new Layer(() => this.#goBack());
   #root;
   #onFinished;
 
@@ -38,8 +44,11 @@ export class FirstRun {
     this.#onFinished = onFinished;
   }
 
-  /** @param {Result<'desktop.status'>} status */
-  async show({phase, why, relay}) {
+  /**
+   * @param {Result<'desktop.status'>} status
+   * @param {() => string} [takeInvitation] Returns the one with which the page was opened, if there is one.
+   */
+  async show({phase, why, relay}, takeInvitation) {
     const account = accounts.find(isShown);
     const code = why?.code ?? '';
     const reason = why && ![...UNFINISHED, 'passphrase-needed'].includes(code) ? codeText(code, why.message) : '';
@@ -52,11 +61,17 @@ export class FirstRun {
     const replaced = account?.replaces;
     if (replaced) return showRecover(this, () => attempt(() => removeAccount(session.profile, replaced)));
     this.#profiles = (await call('desktop.other_profiles')).profiles;
-    this.showWelcome(reason);
+    const invitation = takeInvitation?.();
+    if (!invitation) return this.showWelcome(reason);
+    this.invitation = invitation;
+    const fault = invitationFault(invitation);
+    if (fault) this.showWelcome(reason, t(fault));
+    else showRegister(this);
   }
 
   finish() {
     this.passphrase = '';
+    this.#layer.toggle(false);
     this.#onFinished();
   }
 
@@ -66,8 +81,23 @@ export class FirstRun {
    */
   showStep(title, ...children) {
     const logo = h('img.logo', {src: '/icon.svg', alt: ''});
-    fill(this.#root, h('main.first-run', {}, logo, h('h1', {}, title), children));
-    /** @type {HTMLElement | null} */ (this.#root.querySelector('input, .main, .choice'))?.focus();
+    fill(this.#root, h('main.first-run', {}, logo, h('h1', {tabindex: -1}, title), children));
+    this.#layer.toggle(this.#find('.step-back') !== null);
+    // The focus in a field would raise the screen keyboard.
+    this.#find(isTouch() ? 'h1' : 'input, .main, .choice')?.focus();
+  }
+
+  #goBack() {
+    this.#layer.toggle(false);
+    this.#find('.step-back')?.click();
+  }
+
+  /**
+   * @param {string} selector
+   * @returns {HTMLElement | null}
+   */
+  #find(selector) {
+    return this.#root.querySelector(selector);
   }
 
   /**

@@ -6,11 +6,12 @@ import {codeOf} from '../../api/call-error.js';
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
+import {isWeb} from '../../lib/form.js';
 import {errorText} from '../../state/error-text.js';
-import {button, buttonRow, linkButton} from '../../widgets/controls.js';
+import {button, buttonRow} from '../../widgets/controls.js';
 import {qrCode} from '../../widgets/icons.js';
 import {addressField, relayField} from './fields.js';
-import {showForm} from './steps.js';
+import {backButton, showForm} from './steps.js';
 
 /** @param {Flow} flow */
 export function showLink(flow) {
@@ -39,8 +40,9 @@ async function showCode(flow, {code, scan}) {
     h('p', {}, t('link.scan')),
     qrCode(await call('desktop.qr', {text: scan}), t('link.code')),
     h('p.link-code', {dir: 'ltr'}, code),
-    h('p.quiet', {}, t('link.command'), h('code.link-command', {dir: 'ltr'}, `posthouse device link ${code}`)),
-    buttonRow(linkButton(t('back'), () => call('setup.link_cancel').finally(() => flow.showWelcome()))),
+    !isWeb &&
+      h('p.quiet', {}, t('link.command'), h('code.link-command', {dir: 'ltr'}, `posthouse device link ${code}`)),
+    buttonRow(backButton(() => call('setup.link_cancel').finally(() => flow.showWelcome()))),
   ]);
 }
 

@@ -9,7 +9,7 @@ import {h} from '../../lib/dom.js';
 import {recoveryWords, wordsFault} from '../../state/first-run.js';
 import {button, buttonRow, checkboxField} from '../../widgets/controls.js';
 import {openDialog} from '../../widgets/dialog.js';
-import {addressField, checkedField, relayField, textField} from './fields.js';
+import {VERBATIM, addressField, checkedField, relayField, textField} from './fields.js';
 import {showForm} from './steps.js';
 
 /**
@@ -18,7 +18,7 @@ import {showForm} from './steps.js';
  */
 export function showRecover(flow, backToLocked) {
   const address = addressField(t('address'), {value: flow.address});
-  const area = h('textarea', {rows: 3, dir: 'ltr', autocomplete: 'off', spellcheck: 'false'});
+  const area = h('textarea', {rows: 3, ...VERBATIM});
   const words = checkedField(t('words'), area, {fault: wordsFault, codes: ['wrong-words']});
   const backupCodes = ['backup-damaged', 'backup-newer', 'no-backup', 'upload', 'upload-failed'];
   const backup = textField(t('recover.backup.optional'), {type: 'file', dir: null}, {codes: backupCodes});

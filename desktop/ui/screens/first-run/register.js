@@ -9,9 +9,9 @@ import {h} from '../../lib/dom.js';
 import {sleep} from '../../lib/timing.js';
 import {errorText} from '../../state/error-text.js';
 import {invitedDomain} from '../../state/first-run.js';
-import {buttonRow, linkButton} from '../../widgets/controls.js';
+import {buttonRow} from '../../widgets/controls.js';
 import {addressField, emptyFault, relayField, textField} from './fields.js';
-import {showForm} from './steps.js';
+import {backButton, showForm} from './steps.js';
 import {showWords} from './words.js';
 
 /** @typedef {{alias: string, relay: string, invite: string, passphrase: string}} Registration */
@@ -28,7 +28,7 @@ export function showRegister(flow) {
     domain,
     hint: t(domain ? 'address.fixed' : 'address.new.about'),
   });
-  const nameProps = {value: flow.profileName, dir: 'auto', autocomplete: 'name'};
+  const nameProps = {value: flow.profileName, dir: 'auto', autocomplete: 'name', autocapitalize: 'words'};
   const name = textField(t('profile.name'), nameProps, {hint: t('profile.name.about')});
   const relay = relayField(flow.relayUrl);
   const action = async () => {
@@ -68,7 +68,7 @@ async function register(flow, registration) {
  */
 function askForAddress(flow, registration) {
   const rules = {hint: t('proof.address.about'), fault: emptyFault, codes: ['policy']};
-  const address = textField(t('proof.address'), {autocomplete: 'email'}, rules);
+  const address = textField(t('proof.address'), {autocomplete: 'email', inputmode: 'email'}, rules);
   const action = async () => {
     const {invite, passphrase} = registration;
     await call('setup.send_code', {address: address.input.value, invite, passphrase});
@@ -113,7 +113,7 @@ async function signIn(flow, registration) {
     h('p', {}, t('sign-in.about')),
     h('p.code', {dir: 'ltr'}, code),
     buttonRow(
-      linkButton(t('back'), () => showRegister(flow)),
+      backButton(() => showRegister(flow)),
       link,
     ),
   ]);

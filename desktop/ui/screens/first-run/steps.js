@@ -8,7 +8,7 @@ import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {errorText} from '../../state/error-text.js';
 import {isWeak} from '../../state/first-run.js';
-import {buttonRow, form, linkButton, submitButton} from '../../widgets/controls.js';
+import {buttonRow, form, plainButton, submitButton} from '../../widgets/controls.js';
 import {checkFields, emptyFault, errorLine, textField} from './fields.js';
 
 /** Codes with which the program says that the new vault needs a passphrase. */
@@ -38,6 +38,12 @@ const NEEDS_PASSPHRASE = ['no-keyring', 'other-unlock', 'passphrase-needed', 'wr
  */
 
 /**
+ * Returns the button that leads to the step before. The back gesture presses it.
+ * @param {() => unknown} action
+ */
+export const backButton = (action, label = t('back')) => plainButton('link step-back', action, {}, label);
+
+/**
  * Shows a form. If its action needs a passphrase, a step for that comes in between. Another error is shown at the
  * field that it is about.
  * @param {Flow} flow
@@ -48,7 +54,7 @@ export function showForm(flow, {title, about, fields, label, action, back = () =
   const button = submitButton(label);
   const elements = [...fields, error].map(({element}) => element);
   const submit = () => checkFields(fields) && run(button);
-  const content = form(submit, elements, buttonRow(linkButton(t('back'), back), button));
+  const content = form(submit, elements, buttonRow(backButton(back), button));
   const show = () => flow.showStep(title, about && h('p', {}, about), content);
 
   /** @param {HTMLButtonElement} pressed */
@@ -106,7 +112,7 @@ function askForPassphrase(flow, proceed, back, error) {
   };
   flow.showStep(t('passphrase.title'), [
     h('p', {}, t('passphrase.about')),
-    form(submit, first.element, advice, second.element, buttonRow(linkButton(t('back'), back), button)),
+    form(submit, first.element, advice, second.element, buttonRow(backButton(back), button)),
   ]);
   first.showError(error);
 }

@@ -6,15 +6,18 @@
 import {call, session} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
+import {isWeb} from '../../lib/form.js';
 import {accounts, removeAccount} from '../../state/accounts.js';
 import {invitationFault, invitedDomain} from '../../state/first-run.js';
 import {buttonRow, choice, form, linkButton, plainButton, submitButton} from '../../widgets/controls.js';
 import {icon} from '../../widgets/icons.js';
+import {scanCode} from '../../widgets/scanner.js';
 import {attempt} from '../../widgets/toast.js';
 import {checkFields, checkedField, textInput} from './fields.js';
 import {showLink} from './link.js';
 import {showRecover} from './recover.js';
 import {showRegister} from './register.js';
+import {backButton} from './steps.js';
 
 /**
  * @param {Flow} flow
@@ -22,7 +25,7 @@ import {showRegister} from './register.js';
  *   `profiles` are on this computer, but not in the window.
  */
 export function showWelcome(flow, {profiles, error, invitationError = ''}) {
-  const input = textInput({value: flow.invitation, placeholder: 'https://…/join#…'});
+  const input = textInput({value: flow.invitation, inputmode: 'url', placeholder: 'https://…/join#…'});
   const invitation = checkedField(t('invite.paste'), input, {fault: invitationFault});
   const register = (/** @type {string} */ text) => {
     flow.invitation = text.trim();
@@ -38,17 +41,26 @@ export function showWelcome(flow, {profiles, error, invitationError = ''}) {
     submitButton(t('next')),
   );
   invited.classList.add('invitation');
+  const scan = async () => {
+    const text = await scanCode((found) => Boolean(invitedDomain(found)));
+    if (text) register(text);
+  };
+  const link = way('device', t('link.this'), t('link.this.short'), () => showLink(flow));
   const isAdded = accounts.length > 1;
   flow.showStep(t(isAdded ? 'accounts.add' : 'welcome'), [
     !isAdded && h('p', {}, t('welcome.about')),
     error && h('p.error', {role: 'alert'}, error),
+    // With linking, the 24 words never pass through a page that a site serves.
+    isWeb && h('div.ways', {}, link),
     invited,
     h('div.ways', {}, [
+      isWeb && way('scan', t('invite.scan'), t('invite.scan.about'), scan),
       way('person', t('register'), t('register.about'), () => register('')),
-      way('device', t('link.this'), t('link.this.short'), () => showLink(flow)),
+      !isWeb && link,
       way('lock', t('recover'), t('recover.short'), () => showRecover(flow)),
       profiles.length > 0 && way('archive', t('profiles'), t('profiles.short'), () => showProfiles(flow, profiles)),
     ]),
+    isWeb && !isAdded && h('p.footnote', {}, t('welcome.private')),
     isAdded && buttonRow(linkButton(t('cancel'), () => attempt(() => removeAccount(session.profile)))),
   ]);
   invitation.showError(invitationError);
@@ -80,6 +92,6 @@ function showProfiles(flow, profiles) {
   flow.showStep(t('profiles'), [
     h('p', {}, t('profiles.about')),
     h('div.ways', {}, rows),
-    buttonRow(linkButton(t('back'), () => flow.showWelcome())),
+    buttonRow(backButton(() => flow.showWelcome())),
   ]);
 }

@@ -8,6 +8,7 @@ import {h} from '../../lib/dom.js';
 import {button, buttonRow, form, linkButton, submitButton} from '../../widgets/controls.js';
 import {attempt, toast} from '../../widgets/toast.js';
 import {checkFields, textField} from './fields.js';
+import {backButton} from './steps.js';
 
 /** Number of words that the user must type. */
 const CHECKED_WORDS = 3;
@@ -48,7 +49,7 @@ function checkWords(flow, words) {
   const check = () => checkFields(questions) && attempt(() => call('setup.words_noted').then(() => flow.finish()));
   const elements = questions.map(({element}) => element);
   const buttons = buttonRow(
-    linkButton(t('words.again'), () => showWords(flow)),
+    backButton(() => showWords(flow), t('words.again')),
     submitButton(t('next')),
   );
   flow.showStep(t('words.check'), h('p', {}, t('words.check.about')), form(check, elements, buttons));

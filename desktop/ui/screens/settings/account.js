@@ -3,6 +3,7 @@
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
+import {isWeb} from '../../lib/form.js';
 import {loadOwnName, me} from '../../state/account.js';
 import {avatarEditor} from '../../widgets/avatar-editor.js';
 import {button, buttonRow, choice, field, form, submitButton} from '../../widgets/controls.js';
@@ -50,11 +51,17 @@ export async function privacyPage() {
     switchRow(t('privacy.receipts'), privacy.receipts, (receipts) => call('privacy', {receipts})),
     switchRow(t('privacy.typing'), privacy.typing, (typing) => call('privacy', {typing})),
     switchRow(t('privacy.seen'), privacy.last_seen, (last_seen) => call('privacy', {last_seen})),
-    switchRow(t('privacy.previews'), privacy.link_previews, (link_previews) => call('privacy', {link_previews})),
-    h('p.quiet', {}, t('privacy.previews.about')),
+    // A page may not load the pages of other sites.
+    !isWeb && [
+      switchRow(t('privacy.previews'), privacy.link_previews, (link_previews) => call('privacy', {link_previews})),
+      h('p.quiet', {}, t('privacy.previews.about')),
+    ],
     blocked.length > 0 && h('section', {}, h('h3', {}, t('privacy.blocked')), blocked.map(blockedRow)),
-    selectRow(t('lock.after'), lockDelays, settings.lock_after, (lock_after) => changeSettings({lock_after})),
-    choice(() => call('desktop.lock_all'), icon('lock'), t('lock')),
+    // The web app has no passphrase, and opens its vault at each start.
+    !isWeb && [
+      selectRow(t('lock.after'), lockDelays, settings.lock_after, (lock_after) => changeSettings({lock_after})),
+      choice(() => call('desktop.lock_all'), icon('lock'), t('lock')),
+    ],
   ];
 }
 

@@ -4,6 +4,7 @@
 
 import {t} from '../../i18n/texts.js';
 import {fill, h} from '../../lib/dom.js';
+import {isWeb} from '../../lib/form.js';
 import {accountTitle, accounts, accountsChanged, addAccount, isShown, showAccount} from '../../state/accounts.js';
 import {accountAvatar, confirmRemoval} from '../../widgets/account.js';
 import {choice, iconButton} from '../../widgets/controls.js';
@@ -35,7 +36,7 @@ function row(account) {
 function stateOf(account) {
   const state =
     account.phase === 'locked' ? t('accounts.locked') : account.unread > 0 && t('accounts.unread', {n: account.unread});
-  return [t('accounts.profile', {profile: account.profile}), isShown(account) ? t('accounts.shown') : state]
+  return [!isWeb && t('accounts.profile', {profile: account.profile}), isShown(account) ? t('accounts.shown') : state]
     .filter(Boolean)
     .join(' · ');
 }

@@ -4,12 +4,15 @@
 
 import {callQuietly} from '../../api/connection.js';
 import {loadLanguage, t} from '../../i18n/texts.js';
+import {isWeb} from '../../lib/form.js';
+import {Signal} from '../../lib/signal.js';
 import {setEmojiChoices} from '../../state/emoji.js';
 
 /** @typedef {Result<'desktop.settings'>} Settings */
 
 /** The current settings. They are applied before any screen is shown. */
 export const settings = /** @type {Settings} */ ({});
+export const settingsChanged = new Signal();
 
 /** @param {Settings} current */
 export async function applySettings(current) {
@@ -28,9 +31,10 @@ export async function applySettings(current) {
     quit: t('quit'),
   };
   if (JSON.stringify(texts) !== JSON.stringify(current.texts)) callQuietly('desktop.settings', {texts});
+  settingsChanged.emit();
 }
 
 /** @param {string | null} language Without one, the browser's languages count. */
 export async function applyLanguage(language) {
-  Object.assign(document.documentElement, await loadLanguage([language, ...navigator.languages]));
+  Object.assign(document.documentElement, await loadLanguage([language, ...navigator.languages], isWeb));
 }

@@ -2,6 +2,7 @@
 
 import {CallError, codeOf} from '../../api/call-error.js';
 import {call, session} from '../../api/connection.js';
+import {downloadOf} from '../../api/files.js';
 import {formatDateTime} from '../../i18n/format.js';
 import {t} from '../../i18n/texts.js';
 import {fill, h} from '../../lib/dom.js';
@@ -81,7 +82,7 @@ async function saveAs(name, onChosen) {
     await body.pipeTo(await handle.createWritable());
     file = handle.name;
   } else {
-    h('a', {href: url, download: name}).click();
+    h('a', downloadOf(url, name)).click();
   }
   await applySettings(await call('desktop.backup_saved', {file}));
   return true;

@@ -6,9 +6,11 @@ import {call} from '../../api/connection.js';
 import {formatShort} from '../../i18n/format.js';
 import {t} from '../../i18n/texts.js';
 import {fill, h} from '../../lib/dom.js';
-import {choice, iconButton} from '../../widgets/controls.js';
-import {confirmDialog, promptDialog} from '../../widgets/dialog.js';
+import {isTouch} from '../../lib/touch.js';
+import {button, buttonRow, choice, field, form, iconButton, submitButton} from '../../widgets/controls.js';
+import {confirmDialog, openDialog, promptDialog} from '../../widgets/dialog.js';
 import {icon} from '../../widgets/icons.js';
+import {scanCode} from '../../widgets/scanner.js';
 import {attempt, toast} from '../../widgets/toast.js';
 
 /** @typedef {Result<'device_list'>['devices'][number]} Device */
@@ -67,13 +69,32 @@ async function revoke({device, name}) {
   if (words) await call('device_revoke', {device, words, timeout_ms: 10_000});
 }
 
+/**
+ * Resolves with the code that the new device shows, or an empty string if the user cancels.
+ * @returns {Promise<string>}
+ */
+function askForCode() {
+  const keyboard = {autocomplete: 'off', autocapitalize: 'characters', autocorrect: 'off', spellcheck: 'false'};
+  const input = h('input', {...keyboard, dir: 'ltr', autofocus: !isTouch()});
+  const scan = async () => {
+    const code = await scanCode((text) => text.startsWith('posthouse:link/'));
+    if (code) dialog.close(code);
+  };
+  const cancel = button(t('cancel'), () => dialog.close());
+  const dialog = openDialog(t('device.link'), [
+    h('p', {}, t('device.link.about')),
+    choice(scan, h('span.choice-icon', {}, icon('scan')), t('scan')),
+    form(
+      () => dialog.close(input.value.trim()),
+      field(t('device.link.code'), input),
+      buttonRow(cancel, submitButton(t('next'))),
+    ),
+  ]);
+  return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue)));
+}
+
 async function linkDevice() {
-  const code = await promptDialog({
-    title: t('device.link'),
-    text: t('device.link.about'),
-    label: t('device.link.code'),
-    action: t('next'),
-  });
+  const code = await askForCode();
   if (!code) return;
   const {number} = await call('device_link', {code, timeout_ms: 30_000});
   const same = await confirmDialog({

@@ -6,10 +6,12 @@ import {call} from '../../api/connection.js';
 import {STYLES} from '../../composer/format-bar.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
+import {isWeb} from '../../lib/form.js';
 import {me} from '../../state/account.js';
 import {choice} from '../../widgets/controls.js';
 import {icon} from '../../widgets/icons.js';
 import {attempt, toast} from '../../widgets/toast.js';
+import {additions} from './additions.js';
 import {settings} from './apply.js';
 import {changeSettings, selectRow, switchRow} from './controls.js';
 
@@ -35,7 +37,7 @@ const SHORTCUTS = [
   ['Esc', 'close'],
 ];
 
-export function notificationsPage() {
+export async function notificationsPage() {
   const install = () => call('desktop.install').then(() => toast(t('installed')));
   return [
     selectRow(
@@ -44,8 +46,11 @@ export function notificationsPage() {
       settings.notifications,
       (notifications) => changeSettings({notifications}),
     ),
-    switchRow(t('autostart'), settings.autostart, (autostart) => changeSettings({autostart})),
-    choice(() => attempt(install), icon('add'), t('install')),
+    await additions.notifications?.(),
+    !isWeb && [
+      switchRow(t('autostart'), settings.autostart, (autostart) => changeSettings({autostart})),
+      choice(() => attempt(install), icon('add'), t('install')),
+    ],
     h('p.quiet', {}, t('notifications.about')),
   ];
 }
@@ -82,10 +87,11 @@ export function keysPage() {
   return h('dl.keys', {}, shortcuts);
 }
 
-export function aboutPage() {
+export async function aboutPage() {
   return [
     h('p', {}, `Posthouse · ${me.domain}`),
     h('p.quiet', {}, t('about')),
-    choice(() => attempt(() => call('desktop.quit')), icon('close'), t('quit')),
+    await additions.about?.(),
+    !isWeb && choice(() => attempt(() => call('desktop.quit')), icon('close'), t('quit')),
   ];
 }

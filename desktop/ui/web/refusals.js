@@ -1,0 +1,74 @@
+/** The screens for a browser in which the web app does not start. */
+
+import {t} from '../i18n/texts.js';
+import {h} from '../lib/dom.js';
+import {showInstead} from '../screens/instead.js';
+import {button} from '../widgets/controls.js';
+import {attempt, toast} from '../widgets/toast.js';
+
+export const retryButton = () => button(t('message.retry'), () => location.reload(), 'main');
+
+/**
+ * Returns whether the app can start here. If not, it shows why.
+ * @param {string} invitation
+ */
+export async function checkBrowser(invitation) {
+  if (!isSecureContext) showInstead(t('start.insecure'), t('start.insecure.about'));
+  else if (isTabOnIos()) showInstallFirst(invitation);
+  else if (!hasFeatures()) showInstead(t('start.unsupported'), t('start.unsupported.about'));
+  else if (!(await hasStorage())) showNoStorage();
+  else return true;
+  return false;
+}
+
+/** @param {string} [cause] */
+export function showNoStorage(cause) {
+  showInstead(t('start.storage'), t('start.storage.about'), causeLine(cause), retryButton());
+}
+
+/**
+ * Returns the words of the browser or the program, for a report.
+ * @param {string} [cause]
+ */
+export const causeLine = (cause) => cause && h('p.cause', {dir: 'ltr', lang: 'en'}, cause);
+
+function hasFeatures() {
+  const parts = [navigator.serviceWorker, navigator.locks, navigator.storage?.getDirectory, window.WebAssembly];
+  return parts.every(Boolean) && CSS.supports('color', 'light-dark(red, red)');
+}
+
+/**
+ * Private windows of Firefox and Safari have none. Those of Chromium have it in memory, and hide that on purpose.
+ * They only refuse to keep it, which `storage.js` reports.
+ */
+async function hasStorage() {
+  try {
+    // It throws if the user has blocked the data of sites.
+    sessionStorage.getItem('');
+    await navigator.storage.getDirectory();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Such a tab gets no wake-ups, and loses its storage after seven days without use. */
+function isTabOnIos() {
+  const {userAgent, maxTouchPoints} = navigator;
+  // An iPad calls itself a Mac.
+  const isIos = /iPhone|iPad/.test(userAgent) || (userAgent.includes('Macintosh') && maxTouchPoints > 1);
+  return isIos && !Reflect.get(navigator, 'standalone') && !matchMedia('(display-mode: standalone)').matches;
+}
+
+/** @param {string} invitation The installed app has its own storage, so the user must carry it there. */
+function showInstallFirst(invitation) {
+  const copy = () => attempt(() => navigator.clipboard.writeText(invitation).then(() => toast(t('copied'))));
+  showInstead(t('start.ios'), t('start.ios.about'), [
+    h('ol.instructions', {}, [
+      invitation && h('li', {}, button(t('start.ios.copy'), copy, 'main')),
+      h('li', {}, t('start.ios.share')),
+      h('li', {}, t('start.ios.add')),
+      h('li', {}, t(invitation ? 'start.ios.paste' : 'start.ios.open')),
+    ]),
+  ]);
+}
