@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {Person, ask, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {Person, byForm, desktopStep} from './form.mjs';
+import {ask, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 
 const NARROW = {width: 400, height: 800};
-const WIDE = {width: 1200, height: 800};
 
 /** Matches a sentence of the page, in which each name is wrapped in marks that isolate its direction. */
 const sentence = (text) =>
@@ -37,6 +37,7 @@ await play(async (cast) => {
   await alice.enter();
 
   const {page} = alice;
+  const size = page.viewportSize();
   const panel = page.locator('.panel');
   const dialog = page.getByRole('dialog').last();
   const row = (name) => page.locator('.chat-row', {has: page.locator('.chat-name', {hasText: name})});
@@ -44,7 +45,7 @@ await play(async (cast) => {
   const press = (scope, name) => scope.getByRole('button', {name, exact: true}).click();
   const pick = (name) => page.getByRole('menuitem', {name}).click();
   const hasTitle = (title) => page.waitForFunction((title) => document.title === title, title);
-  const event = (text) => page.locator('.event', {hasText: sentence(text)}).waitFor();
+  const event = (text) => alice.seesBeside(page.locator('.event', {hasText: sentence(text)}));
   const lists = (...names) =>
     page.waitForFunction(
       (names) =>
@@ -53,11 +54,11 @@ await play(async (cast) => {
     );
   const stored = async (text) =>
     (await run('alice', [...keyOf('alice'), 'search', text])).filter(({local}) => local).length;
-  const group = async () =>
-    (await run('alice', [...keyOf('alice'), 'room', 'show', 'Garden'])).find(({people}) => people);
+  const group = () => alice.room('Garden');
 
   async function menu(name, ...items) {
-    await row(name).click({button: 'right'});
+    await alice.toList();
+    await alice.openMenu(row(name));
     for (const item of items) await pick(item);
   }
 
@@ -68,17 +69,23 @@ await play(async (cast) => {
   }
 
   async function closeChat() {
-    while (!(await page.locator('.own-address').isVisible())) await page.keyboard.press('Escape');
+    while ((await page.locator('#app.in-chat').count()) > 0) await alice.dismiss();
+    await alice.seesBeside(page.locator('.own-address'));
+  }
+
+  async function newChat() {
+    await alice.toList();
+    await press(page, 'New chat');
   }
 
   /** Reviews a screen in a narrow window, where it has the least room. */
   async function reviewNarrow(name) {
     await page.setViewportSize(NARROW);
     await review(page, name);
-    await page.setViewportSize(WIDE);
+    await page.setViewportSize(size);
   }
 
-  await step('the empty window says who the user is', async () => {
+  await desktopStep('the empty window says who the user is', 'the list takes its place', async () => {
     await press(page.locator('.own-address', {hasText: alice.alias}), 'Copy');
     await page.getByText('Copied').waitFor();
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), alice.alias);
@@ -88,9 +95,15 @@ await play(async (cast) => {
   await step('the menu of a row opens by right click, by its button and by the menu key', async () => {
     await hasTitle('(2) Posthouse');
     await menu('Bob Birke', 'Mark as read');
-    await row('Carol').hover();
-    await row('Carol').locator('.chat-more').click();
-    await pick('Mark as read');
+    await desktopStep('the button of a row', 'hover', async () => {
+      await row('Carol').hover();
+      await row('Carol').locator('.chat-more').click();
+      await pick('Mark as read');
+      await hasTitle('Posthouse');
+      await menu('Carol', 'Mark as unread');
+      await hasTitle('(1) Posthouse');
+    });
+    await menu('Carol', 'Mark as read');
     await hasTitle('Posthouse');
     await page.getByRole('listbox', {name: 'Chats'}).press('End');
     await page.keyboard.press('ContextMenu');
@@ -107,7 +120,8 @@ await play(async (cast) => {
     await lists('Carol Weiß');
     await alice.choose('Carol');
     await hasTitle('Posthouse');
-    await lists('Carol Weiß');
+    await alice.toList();
+    await lists(...byForm({desktop: ['Carol Weiß'], phone: []}));
     await press(page, 'Groups');
     await lists('Garden');
     await press(page, 'All');
@@ -160,11 +174,11 @@ await play(async (cast) => {
     await press(page, 'Refuse');
     await press(dialog, 'Refuse');
     await row(erin.alias).waitFor({state: 'detached'});
-    await page.setViewportSize(WIDE);
+    await page.setViewportSize(size);
   });
 
   await step('"New chat" knows people, and checks a new address', async () => {
-    await press(page, 'New chat');
+    await newChat();
     const input = page.getByLabel('Name, address or invite link');
     await dialog.getByRole('button', {name: 'Bob Birke'}).waitFor();
     await reviewNarrow('new chat');
@@ -174,7 +188,7 @@ await play(async (cast) => {
     await input.fill('weiß');
     await input.press('Enter');
     await alice.sees('Hello from carol');
-    await press(page, 'New chat');
+    await newChat();
     await press(dialog, 'New group');
     await page.getByLabel('Name or address').waitFor();
     await reviewNarrow('new group');
@@ -182,7 +196,7 @@ await play(async (cast) => {
   });
 
   await step('a broadcast list is made of names without a domain', async () => {
-    await press(page, 'New chat');
+    await newChat();
     await press(dialog, 'Broadcast lists');
     await dialog.getByLabel('nobody else sees it').fill('Neighbours');
     await dialog.getByLabel('Name or address').fill('dave');
@@ -196,10 +210,10 @@ await play(async (cast) => {
   });
 
   await step('a note to self is a chat', async () => {
-    await press(page, 'New chat');
+    await newChat();
     await dialog.getByRole('button', {name: 'Note to self'}).click();
     await alice.say('Order bulbs');
-    await row('Note to self').getByText('Order bulbs', {exact: true}).waitFor();
+    await alice.seesInList(row('Note to self').getByText('Order bulbs', {exact: true}));
     await details('Note to self');
     assert.equal(await panel.getByRole('button', {name: 'Block'}).count(), 0);
   });
@@ -213,6 +227,7 @@ await play(async (cast) => {
     assert.equal(await stored('Hello from carol'), 1);
     await menu('Carol', 'Clear the chat');
     await press(dialog, 'Clear the chat');
+    await alice.returnTo('Carol');
     await page.locator('.message-list.empty').waitFor();
     assert.equal(await stored('Hello from carol'), 0);
     await page.getByLabel('Write a message').fill('never mind');
@@ -220,9 +235,10 @@ await play(async (cast) => {
     await press(dialog, 'Delete the chat');
     await row('Carol').waitFor({state: 'detached'});
     await page.reload();
+    await alice.toList();
     await row('Garden').waitFor();
     assert.equal(await row('Carol').count(), 0);
-    await press(page, 'New chat');
+    await newChat();
     await dialog.getByRole('button', {name: 'Carol Weiß'}).waitFor();
     await page.keyboard.press('Escape');
   });
@@ -233,8 +249,7 @@ await play(async (cast) => {
     await does('bob', 'send', alice.alias, '--file', file);
     await does('bob', 'send', alice.alias, '玻璃');
     await row('Bob Birke').getByText('玻璃').waitFor();
-    await page.keyboard.press('Control+k');
-    await page.getByRole('searchbox').fill('玻');
+    await alice.search('玻');
     await dialog.getByRole('option', {name: '玻璃'}).waitFor();
     await page.getByRole('searchbox').fill('zzz');
     await dialog.getByText('Nothing found').waitFor();
@@ -259,19 +274,22 @@ await play(async (cast) => {
     assert.equal(await dialog.count(), 1);
     await press(dialog, 'Close');
     for (const {name} of [dave, erin]) await run(name, [...keyOf(name), '--timeout', '3', 'room', 'join', link]);
-    await mark('Garden', '2 people want to join').waitFor();
+    await alice.seesInList(mark('Garden', '2 people want to join'), 'Garden');
+    await alice.returnToDetails();
     await hasTitle('(1) Posthouse');
     const bar = page.locator('.applicant-bar');
-    await bar.getByText(sentence(`${dave.alias} wants to join`)).waitFor();
+    await alice.seesBeside(bar.getByText(sentence(`${dave.alias} wants to join`)));
     const waiting = panel.locator('.person-row', {hasText: erin.alias});
     assert.ok((await waiting.locator('.shown-name').boundingBox()).height < 30, 'the address has one line');
+    await alice.uncoverChat();
     await press(bar, '1 more');
     await review(page, 'applicants');
     await press(waiting, 'Refuse');
     await press(dialog, 'Refuse');
-    await mark('Garden', '1 person wants to join').waitFor();
+    await alice.seesInList(mark('Garden', '1 person wants to join'), 'Garden');
     await press(bar, 'Let in');
     await bar.waitFor({state: 'hidden'});
+    await alice.returnToDetails();
     await panel.getByText('4 members').waitFor();
     await event(`You added ${dave.alias}`);
   });
@@ -299,7 +317,7 @@ await play(async (cast) => {
     await pick('Make an owner');
     await dialog.getByText('can take your own role away').waitFor();
     await press(dialog, 'Make an owner');
-    await page.locator('.event', {hasText: /Bob Birke.* is now an owner/}).waitFor();
+    await alice.seesBeside(page.locator('.event', {hasText: /Bob Birke.* is now an owner/}));
   });
 
   await step('the rules of a group are set by those who may, and shown to all', async () => {
@@ -336,10 +354,11 @@ await play(async (cast) => {
   });
 
   await step('a chat whose first message waits or has failed stays in the list', async () => {
+    await alice.toList();
     await ask('stop a.localhost');
     await page.getByText('No connection to your relay').waitFor();
     await alice.choose('Garden');
-    await press(page, 'New chat');
+    await newChat();
     await page.getByLabel('Name, address or invite link').fill('nobody@a.localhost');
     const hasField = await dialog
       .getByRole('button', {name: 'nobody@'})
@@ -347,11 +366,13 @@ await play(async (cast) => {
     assert.ok(!hasField, 'what is typed at once would go to the last chat');
     await alice.say('Is this right?');
     await page.reload();
+    await alice.toList();
     await row('nobody@').getByText('You: Is this right?').waitFor();
     await mark('nobody@', 'Waiting to be sent').waitFor();
     await ask('start a.localhost');
     await mark('nobody@', '1 message was not sent').waitFor();
     await page.reload();
+    await alice.toList();
     await mark('nobody@', '1 message was not sent').waitFor();
   });
 

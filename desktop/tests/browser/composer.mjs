@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import {once} from 'node:events';
 import {mkdirSync, readFileSync, readdirSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {Person, byForm, desktopStep} from './form.mjs';
+import {checkProblems, does, keyOf, play, review, setup, step} from './stage.mjs';
 
 const GROUP = 'Garden';
 const BOB = 'Bob Birke';
@@ -42,6 +43,11 @@ await play(async (cast) => {
     assert.fail('the program does not have the files of the draft');
   }
 
+  async function openRow(text) {
+    await alice.toList();
+    await rowOf(text).click();
+  }
+
   async function reload() {
     await page.reload();
     await page.locator('html[data-ready=open]').waitFor();
@@ -49,8 +55,7 @@ await play(async (cast) => {
 
   /** Returns the newest message of the group, once the composer has sent it. */
   async function sent(send) {
-    const history = async () =>
-      (await run('alice', [...keyOf('alice'), 'history', GROUP, '--offline'])).filter(({local}) => local);
+    const history = async () => (await alice.history(GROUP)).filter(({local}) => local);
     const own = page.locator('.message.own');
     const [before, shown] = [await history(), await own.count()];
     await send();
@@ -69,19 +74,20 @@ await play(async (cast) => {
     await input.fill('Here they are');
     await page.getByRole('switch', {name: 'Full size'}).check();
     await alice.choose(BOB);
-    await rowOf('Draft: 2 files · Here they are').waitFor();
+    await alice.seesInList(rowOf('Draft: 2 files · Here they are'));
     await alice.choose(GROUP);
     await composer.getByText('Who has a picture?').waitFor();
     await isStored(2, ({options}) => options.as_file);
     await reload();
-    await rowOf('Draft: 2 files · Here they are').click();
+    await openRow('Draft: 2 files · Here they are');
     await composer.getByText('Who has a picture?').waitFor();
     await composer.locator('.picked-file', {hasText: 'tulips.png'}).locator('img').waitFor();
     assert.ok(await page.getByRole('switch', {name: 'Full size'}).isChecked());
-    const stored = await page.evaluate(async () => [localStorage.length, (await indexedDB.databases()).length]);
-    assert.deepEqual(stored, [0, 0]);
+    const stored = await page.evaluate(async () => [Object.keys(localStorage), (await indexedDB.databases()).length]);
+    // The web app keeps the name of its profile, and the key of its keyring.
+    assert.deepEqual(stored, byForm({desktop: [[], 0], phone: [['profile'], 1]}));
     await review(page, 'draft');
-    const {text, files, answers} = await sent(() => input.press('Enter'));
+    const {text, files, answers} = await sent(() => alice.submit(input));
     assert.deepEqual([text, files.map(({name}) => name)], ['Here they are', ['roses.png', 'tulips.png']]);
     assert.equal(answers.message.text, 'Who has a picture?');
     await rowOf('Draft').waitFor({state: 'detached'});
@@ -91,7 +97,11 @@ await play(async (cast) => {
     await attach(picture);
     await page.getByRole('switch', {name: 'View once'}).check();
     await page.getByRole('button', {name: 'Add files or a poll'}).click();
-    assert.deepEqual(await page.getByRole('menuitem').allTextContents(), ['Pictures and files', 'Poll']);
+    const sources = byForm({
+      desktop: ['Pictures and files'],
+      phone: ['Take a photo', 'Record a video', 'Gallery', 'File'],
+    });
+    assert.deepEqual(await page.getByRole('menuitem').allTextContents(), [...sources, 'Poll']);
     await page.keyboard.press('Escape');
     const {files} = await sent(() => composer.getByRole('button', {name: 'Send'}).click());
     assert.ok(files[0].once);
@@ -113,7 +123,7 @@ await play(async (cast) => {
     assert.deepEqual([await page.locator('.poll').count(), await recorder.isVisible()], [1, false]);
   });
 
-  await step('a new address of the program works in an open tab', async () => {
+  await desktopStep('a new address of the program works in an open tab', 'the web app has one address', async () => {
     const address = await alice.again(bob.alias);
     await Promise.all([page.waitForEvent('load'), page.goto(address)]);
     await alice.sees('Hello from bob');
@@ -122,10 +132,10 @@ await play(async (cast) => {
   });
 
   await step('a changed edit is not dropped for a reply', async () => {
-    await composer.locator('textarea').press('ArrowUp');
+    await alice.editLast();
     await hasText('after the poll');
     await page.keyboard.type('!');
-    await page.locator('.message', {hasText: 'after the poll'}).click({button: 'right', position: {x: 5, y: 5}});
+    await alice.openMenu(page.locator('.message', {hasText: 'after the poll'}));
     await page.getByRole('menuitem', {name: 'Reply'}).click();
     await page.getByText('Save or cancel your edit first.').waitFor();
     await hasText('after the poll!');
@@ -148,14 +158,14 @@ await play(async (cast) => {
 
     await record();
     await alice.choose(BOB);
-    await rowOf('Draft: Voice message').click();
+    await openRow('Draft: Voice message');
     await recorder.getByRole('button', {name: 'Discard the recording'}).click();
 
     await isStored(0);
     await record();
     await isStored(1, ({size}) => size > 80_000);
     await reload();
-    await rowOf('Draft: Voice message').click();
+    await openRow('Draft: Voice message');
     await recorder.locator('audio[src]').waitFor({state: 'attached'});
     await review(page, 'recording');
     await recorder.getByRole('button', {name: 'Play'}).click();
@@ -186,7 +196,7 @@ await play(async (cast) => {
     await remove.click();
   });
 
-  await step('a folder is refused at the drop', async () => {
+  await desktopStep('a folder is refused at the drop', 'no drop', async () => {
     const folder = join(setup.folder, 'photos');
     mkdirSync(folder);
     const devtools = await alice.context.newCDPSession(page);
@@ -201,7 +211,7 @@ await play(async (cast) => {
   await step('an album with a picture that cannot be converted asks once, and no key answers', async () => {
     const torn = Buffer.concat([picture.buffer.subarray(0, 200), picture.buffer.subarray(-12)]);
     await attach(picture, {...picture, name: 'torn.png', buffer: torn});
-    await input.press('Enter');
+    await alice.submit(input);
     const question = composer.getByRole('status').filter({hasText: /torn\.png.*Send as a file\?/});
     await question.waitFor();
     await page.keyboard.type('y ');
@@ -243,16 +253,21 @@ await play(async (cast) => {
     await hasText('||~[rose](https://a.example)~||');
   });
 
-  await step('Enter stays in a block of code, and Shift+Enter continues a list', async () => {
-    await input.fill('1. Dig');
-    await input.press('Shift+Enter');
-    await hasText('1. Dig\n2. ');
-    await input.fill('');
-    const {text} = await sent(() => input.pressSequentially('```\nls :smile:\n```\n'));
-    assert.equal(text, '```\nls :smile:\n```');
-  });
+  await desktopStep(
+    'Enter stays in a block of code, and Shift+Enter continues a list',
+    'Enter never sends',
+    async () => {
+      await input.fill('1. Dig');
+      await input.press('Shift+Enter');
+      await hasText('1. Dig\n2. ');
+      await input.fill('');
+      const {text} = await sent(() => input.pressSequentially('```\nls :smile:\n```\n'));
+      assert.equal(text, '```\nls :smile:\n```');
+    },
+  );
 
   await step('an exact short name wins, and one that is typed in full becomes its emoji', async () => {
+    await input.fill('');
     await input.pressSequentially(':heart');
     await composer.getByRole('option', {name: 'red heart', selected: true}).waitFor();
     await review(page, 'emoji suggestions');
@@ -306,48 +321,53 @@ await play(async (cast) => {
 
   await step('a draft outlasts a crash with its file and a long text, and a reload keeps the chat open', async () => {
     const log = 'a part of a log, '.repeat(4000);
+    const folder = () => join(alice.env.POSTHOUSE_HOME, 'default/desktop/drafts');
     await attach(picture);
     await page.getByRole('switch', {name: 'View once'}).check();
     await input.fill(log);
     await isStored(1, ({options}) => options.once);
     await reload();
     await hasText(log);
-    const folder = join(alice.env.POSTHOUSE_HOME, 'default/desktop/drafts');
-    const [stored] = readdirSync(folder).map((name) => readFileSync(join(folder, name)));
-    assert.ok(stored.length > picture.buffer.length && !stored.includes('IHDR'), 'it is encrypted');
-    writeFileSync(join(folder, 'left-by-a-crash'), 'x');
+    await desktopStep('the crash of the program', 'the reload has ended it', async () => {
+      const [stored] = readdirSync(folder()).map((name) => readFileSync(join(folder(), name)));
+      assert.ok(stored.length > picture.buffer.length && !stored.includes('IHDR'), 'it is encrypted');
+      writeFileSync(join(folder(), 'left-by-a-crash'), 'x');
 
-    alice.program.kill('SIGKILL');
-    await once(alice.program, 'exit');
-    await page.getByRole('heading', {name: 'has been closed'}).waitFor();
-    await alice.start({args: keyOf('alice')});
-    await page.goto(alice.address);
-    // Pictures may have been on their way.
-    alice.problems = alice.problems.filter((problem) => !problem.includes('net::ERR_'));
-    await alice.choose(GROUP);
-    await hasText(log);
+      alice.program.kill('SIGKILL');
+      await once(alice.program, 'exit');
+      await page.getByRole('heading', {name: 'has been closed'}).waitFor();
+      await alice.start({args: keyOf('alice')});
+      await page.goto(alice.address);
+      // Pictures may have been on their way.
+      alice.problems = alice.problems.filter((problem) => !problem.includes('net::ERR_'));
+      await alice.choose(GROUP);
+      await hasText(log);
+    });
+    await alice.sees('Who has a picture?');
     await input.fill('');
     assert.ok(await page.getByRole('switch', {name: 'View once'}).isChecked());
     await page.getByRole('switch', {name: 'View once'}).uncheck();
-    const {files} = await sent(() => input.press('Enter'));
-    assert.deepEqual([files[0].name, files[0].width], ['roses.png', 1200]);
+    const {files} = await sent(() => alice.submit(input));
+    assert.deepEqual([files[0].name, files[0].width], ['roses.png', page.viewportSize().width]);
     await isStored(0);
-    assert.deepEqual(readdirSync(folder), []);
+    await desktopStep('the crash has left no file', 'no folder', async () =>
+      assert.deepEqual(readdirSync(folder()), []),
+    );
   });
 
   await step('recent emoji and the skin tone outlast a reload, and German words find emoji', async () => {
     await call('desktop.settings', {language: 'de'});
     await reload();
     await alice.choose(GROUP);
-    await page
-      .locator('.message', {hasText: 'Who has'})
-      .first()
-      .click({button: 'right', position: {x: 5, y: 5}});
+    await alice.openMenu(page.locator('.message', {hasText: 'Who has'}).first());
     assert.deepEqual((await page.locator('.quick button').allTextContents()).slice(0, 3), ['👎🏽', '😄', '❤️']);
     await page.keyboard.press('Escape');
     await composer.getByRole('button', {name: 'Emoji'}).click();
     assert.equal(await picker.getByRole('group').first().locator('button').first().textContent(), '👎🏽');
-    await page.keyboard.type('daumen\n');
+    await byForm({
+      desktop: () => page.keyboard.type('daumen\n'),
+      phone: () => picker.getByRole('searchbox').pressSequentially('daumen\n'),
+    })();
     await hasText('👍🏽');
   });
 

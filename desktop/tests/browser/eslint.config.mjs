@@ -31,11 +31,12 @@ export default [
     rules: {
       'no-restricted-syntax': [
         'error',
-        ...NOT_BUNDLED.map((selector) => ({selector, message: 'desktop/src/bundle.rs does not know this form.'})),
+        ...NOT_BUNDLED.map((selector) => ({selector, message: 'page/src/lib.rs does not know this form.'})),
       ],
     },
   },
   {files: PAGES, ignores: STATE, languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}}},
+  {files: ['web/static/*.js'], languageOptions: {globals: {...globals.worker, ...globals.serviceworker}}},
   // Without `document` and `window`, so that unit tests can run it.
   {files: STATE, languageOptions: {globals: globals['shared-node-browser']}},
   // A translation is searched for, so it stays on one line.

@@ -1,7 +1,8 @@
 /** The small features of the composer, the menu of a message, the chat list and the settings, in one window. */
 
 import assert from 'node:assert/strict';
-import {Person, checkProblems, does, keyOf, play} from './stage.mjs';
+import {Person, desktopStep} from './form.mjs';
+import {checkProblems, does, play, step} from './stage.mjs';
 
 const BOB = 'bob@a.localhost';
 
@@ -19,9 +20,9 @@ async function composer(alice) {
   assert.equal(await input.inputValue(), `Look @${BOB} 🌷🌻`);
 
   await alice.choose(BOB);
-  await page.locator('.chat-row', {hasText: 'Draft: Look'}).waitFor();
+  await alice.seesInList(page.locator('.chat-row', {hasText: 'Draft: Look'}));
   await alice.choose('Garden');
-  await input.press('Enter');
+  await alice.submit(input);
   const sent = page.locator('.message', {has: page.locator('.mention', {hasText: BOB})});
   await sent.getByLabel(/^(Sent|Delivered)$/).waitFor();
 
@@ -32,11 +33,12 @@ async function composer(alice) {
 
   await input.fill('x'.repeat(50_000));
   await page.getByText('is too long for a message').waitFor();
-  await input.press('Enter');
+  await alice.submit(input);
   await page.getByRole('button', {name: 'Send as a file'}).click();
   await page.getByRole('button', {name: 'Remove \u2068text.txt'}).click();
   await page.getByRole('button', {name: 'Record a voice message'}).click();
   await page.getByRole('button', {name: 'Discard the recording'}).click();
+  await page.getByRole('button', {name: 'Undo'}).waitFor();
   await input.waitFor();
 }
 
@@ -44,13 +46,13 @@ async function messageMenu(alice) {
   const {page} = alice;
   await alice.act('Look', 'Who has it');
   await page.getByRole('dialog').getByText(BOB).waitFor();
-  await page.keyboard.press('Escape');
+  await alice.dismiss();
   await alice.act('Look', 'Pin for everybody');
   await alice.sees('You pinned a message');
   await alice.act('Look', 'Forward');
   await page.getByRole('checkbox', {name: BOB}).check();
   await page.getByRole('dialog').getByRole('button', {name: 'Forward'}).click();
-  await page.locator('.chat-row', {hasText: BOB}).first().getByText('You: Look').waitFor();
+  await alice.seesInList(page.locator('.chat-row', {hasText: BOB}).first().getByText('You: Look'));
   await alice.choose(BOB);
   await alice.sees('Forwarded');
   await alice.act('Hello Alice', 'Star');
@@ -70,15 +72,21 @@ async function chatList(alice) {
   await page.getByRole('button', {name: 'Unmute'}).waitFor();
   assert.equal(await page.title(), 'Posthouse');
   await page.getByRole('button', {name: 'Archive'}).click();
-  await page.getByRole('option', {name: '1 archived chat'}).waitFor();
-  await alice.choose('Garden');
-  // The field takes the focus when the messages are there.
-  await page.locator('.composer textarea:focus').waitFor();
-  await page.getByRole('listbox', {name: 'Chats'}).press('End');
-  await page.keyboard.press('Enter');
-  await page.getByRole('option', {name: 'All chats'}).waitFor();
+  await alice.toList();
+  const [archive, all] = ['1 archived chat', 'All chats'].map((name) => page.getByRole('option', {name}));
+  await archive.waitFor();
+  await desktopStep('keys open the archive', 'keys', async () => {
+    await alice.choose('Garden');
+    // The field takes the focus when the messages are there.
+    await page.locator('.composer textarea:focus').waitFor();
+    await page.getByRole('listbox', {name: 'Chats'}).press('End');
+    await page.keyboard.press('Enter');
+    await all.click();
+  });
+  await archive.click();
+  await all.waitFor();
   await alice.choose(BOB);
-  await page.locator('.chat-row.selected:not(.unread)').waitFor();
+  await alice.hasRead();
 }
 
 /** The page follows what another program has changed. */
@@ -87,9 +95,9 @@ async function changesElsewhere({page}) {
   await page.waitForFunction(() => document.title === '(1) Posthouse');
 }
 
-async function settings({page}) {
-  await page.getByRole('button', {name: 'Settings'}).click();
-  await page.getByRole('tab', {name: 'Appearance'}).click();
+async function settings(alice) {
+  const {page} = alice;
+  await alice.settings('Appearance');
   await page.getByLabel('Colours').selectOption('Dark');
   await page.locator('html[data-theme=dark]').waitFor();
   await page.getByLabel('Language').selectOption('Deutsch');
@@ -104,11 +112,9 @@ await play(async (cast) => {
   await does('bob', 'send', alice.alias, 'Hello Alice');
   await does('alice', 'accept', BOB);
   await does('alice', 'room', 'create', 'Garden', BOB);
-  await alice.start({args: keyOf('alice')});
+  await alice.enter();
   await alice.choose('Garden');
-  for (const part of [composer, messageMenu, chatList, changesElsewhere, settings]) {
-    console.log(part.name);
-    await part(alice);
-  }
+  for (const part of [composer, messageMenu, chatList, changesElsewhere, settings])
+    await step(part.name, () => part(alice));
   checkProblems(alice);
 });

@@ -15,13 +15,13 @@ use tokio::process::Command;
 use tokio::sync::Semaphore;
 
 /// Maximum time for one script.
-const PATIENCE: Duration = Duration::from_secs(480);
+const PATIENCE: Duration = Duration::from_secs(900);
 /// How to install what the tests need.
 const HOW: &str = "apt-get install nodejs npm chromium; then (cd desktop/tests/browser && npm ci)";
 /// Maximum number of scripts that run at once. A browser uses less than one core.
 const BROWSERS: u32 = 3;
-/// The script that measures times. It runs alone if `POSTHOUSE_HISTORY` asks for the figures.
-const MEASURE: &str = "measure.mjs";
+/// The scripts that measure times. Each runs alone if `POSTHOUSE_HISTORY` asks for the figures.
+const MEASURING: [&str; 2] = ["measure.mjs", "start.mjs"];
 
 static TURNS: Semaphore = Semaphore::const_new(BROWSERS as usize);
 
@@ -44,8 +44,13 @@ async fn run(script: &str) -> Result<()> {
     run_with(script, &["a.localhost", "b.localhost"]).await
 }
 
-/// Runs a script with these relays. A line of it that begins with `!` is a request, such as `!stop a.localhost`.
+/// Runs a script with these relays.
 async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
+    run_in("desktop", script, domains).await
+}
+
+/// Runs a script in a form that `form.mjs` knows. A line of it that begins with `!` is a request, such as `!stop a.localhost`.
+async fn run_in(form: &str, script: &str, domains: &[&str]) -> Result<()> {
     let (Some(node), Some(chromium)) = (tools::require("node", HOW)?, tools::require("chromium", HOW)?)
     else {
         return Ok(());
@@ -53,7 +58,7 @@ async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
     if !folder().join("node_modules/playwright-core").exists() {
         return tools::missing("the package playwright-core for Node.js", HOW);
     }
-    let is_alone = script == MEASURE && std::env::var_os("POSTHOUSE_HISTORY").is_some();
+    let is_alone = MEASURING.contains(&script) && std::env::var_os("POSTHOUSE_HISTORY").is_some();
     let _turn = TURNS.acquire_many(if is_alone { BROWSERS } else { 1 }).await?;
     let mut network = Network::new()?;
     for domain in domains {
@@ -77,7 +82,12 @@ async fn run_with(script: &str, domains: &[&str]) -> Result<()> {
         "relays": relays,
     });
     let mut command = Command::new(node);
-    command.current_dir(folder()).arg(script).env("SETUP", setup.to_string()).kill_on_drop(true);
+    command
+        .current_dir(folder())
+        .arg(script)
+        .env("SETUP", setup.to_string())
+        .env("FORM", form)
+        .kill_on_drop(true);
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
     let mut answers = child.stdin.take().context("the script has a standard input")?;
     let mut lines = BufReader::new(child.stdout.take().context("the script has a standard output")?).lines();
@@ -126,7 +136,7 @@ async fn everything_is_possible_by_keyboard_and_ear() -> Result<()> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_long_history_stays_in_its_place() -> Result<()> {
-    run_with(MEASURE, &["a.localhost"]).await
+    run_with("measure.mjs", &["a.localhost"]).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -191,4 +201,38 @@ async fn pictures_of_each_screen() -> Result<()> {
         return Ok(());
     }
     run("pictures.mjs").await
+}
+
+/// The web app. It is a build for another target, so it is made beforehand.
+mod web {
+    use super::*;
+
+    macro_rules! scripts {
+        ($($name:ident: $script:literal in $form:literal;)+) => {$(
+            #[tokio::test(flavor = "multi_thread")]
+            #[ignore = "needs the web app: `.ci/cross web`"]
+            async fn $name() -> Result<()> {
+                std::env::var_os("POSTHOUSE_SITE").context("POSTHOUSE_SITE must name what `cargo web` has made")?;
+                run_in($form, $script, &["a.localhost", "b.localhost"]).await
+            }
+        )+};
+    }
+
+    scripts! {
+        faults_lose_and_double_nothing: "faults.mjs" in "phone";
+        a_phone_is_linked_and_chats: "linking.mjs" in "phone";
+        a_push_wakes_the_closed_app: "wake.mjs" in "phone";
+        the_app_starts_updates_and_takes_shares: "app.mjs" in "phone";
+        the_app_is_small_and_starts_quickly: "start.mjs" in "phone";
+        the_story_in_firefox: "story.mjs" in "firefox";
+        story: "story.mjs" in "phone";
+        touch: "touch.mjs" in "phone";
+        chats: "chats.mjs" in "phone";
+        composer: "composer.mjs" in "phone";
+        everyday: "everyday.mjs" in "phone";
+        media: "media.mjs" in "phone";
+        names: "names.mjs" in "phone";
+        recovery: "recovery.mjs" in "phone";
+        timeline: "timeline.mjs" in "phone";
+    }
 }

@@ -4,8 +4,9 @@
  * `POSTHOUSE_HISTORY` is the number of messages of the long one.
  */
 
-import {readFileSync, writeFileSync} from 'node:fs';
+import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
+import {fill} from './history.mjs';
 import {ARGS, Person, checkProblems, does, play, run, setup} from './stage.mjs';
 import {chromium} from 'playwright-core';
 
@@ -17,37 +18,9 @@ const ROUNDS = process.env.POSTHOUSE_HISTORY ? 5 : 1;
 const SCROLLED = 10_000;
 /** Bounds that hold on a busy machine too: pixels by which what is read may move, and messages in the document. */
 const MOST = {drift: 1, elements: 300};
-const WORDS = 'the roses grow behind the old wall where nobody looks for a key in winter and the letters wait'.split(
-  ' ',
-);
 
 const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1];
 const since = (began) => performance.now() - began;
-
-/** Fills a vault with messages of different lengths. */
-async function fill(name, own, peer, count) {
-  const lines = [];
-  for (let at = 0; at < count; at++) {
-    const words = Array.from({length: 1 + ((at * 7919) % 60)}, (_, word) => WORDS[(at + word * 3) % WORDS.length]);
-    const text = `${at === 50 ? 'zinnia ' : ''}${words.join(' ')} number${at}`;
-    lines.push(
-      JSON.stringify({
-        local: at + 1,
-        sent: 1_700_000_000_000 + at * 60_000,
-        direction: at % 3 ? 'in' : 'out',
-        peer,
-        text,
-        state: at % 3 ? 'received' : 'accepted',
-        unread: false,
-        ...(at % 3 ? {sender: peer} : {sender: own.alias, account: own.account}),
-      }),
-    );
-  }
-  const file = join(setup.folder, `${name}.jsonl`);
-  writeFileSync(file, lines.join('\n'));
-  const [imported] = await run(name, ['import', file]);
-  if (imported.added !== count) throw new Error(`only ${JSON.stringify(imported)} was imported`);
-}
 
 /** Starts a browser with an address, and returns how long it takes until something is there. */
 async function startWith(address, selector) {

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {Person, browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {Person, byForm, desktopStep} from './form.mjs';
+import {browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 
 /** Draws pictures, and returns their paths. Each is a name, a width and a height. A long one has lines of text. */
 async function draw(...pictures) {
@@ -98,12 +99,15 @@ await play(async (add) => {
         .locator('.picture')
         .evaluateAll((all) => all.reduce((sum, one) => sum + one.offsetWidth * one.offsetHeight, 0));
       assert.ok(covered > 0.97 * album.width * album.height, `${count} pictures leave a hole`);
-      assert.ok(outer.width - album.width <= 10 && album.width === 352, `${outer.width} ${album.width}`);
+      assert.ok(
+        outer.width - album.width <= 10 && Math.round(album.width) === byForm({desktop: 352, phone: 300}),
+        `${outer.width} ${album.width}`,
+      );
     }
     await review(page, 'albums');
-    await picture('bed-1.png').click({button: 'right'});
+    await bob.openMenu(picture('bed-1.png'));
     await page.getByRole('menuitem', {name: 'Forward only \u2068bed-1.png'}).waitFor();
-    await page.keyboard.press('Escape');
+    await bob.dismiss();
   });
 
   await step('the viewer leads through an album, and copies, saves and forwards one picture', async () => {
@@ -127,14 +131,17 @@ await play(async (add) => {
     const forwarding = page.getByRole('dialog', {name: 'Forward'});
     await forwarding.getByRole('checkbox', {name: 'Note to self'}).check();
     await forwarding.getByRole('button', {name: 'Forward'}).click();
-    await page.locator('.chat-row', {hasText: 'Note to self'}).waitFor();
-    const [copy] = await run('bob', [...keyOf('bob'), 'history', 'me', '--offline']);
+    await byForm({
+      desktop: page.locator('.chat-row', {hasText: 'Note to self'}),
+      phone: page.locator('.toast', {hasText: /forwarded/i}),
+    }).waitFor();
+    const [copy] = await bob.history('me');
     assert.deepEqual([copy.files.map(({name}) => name), copy.text, copy.forwarded], [['bed-0.png'], '', true]);
     await page.keyboard.press('ArrowLeft');
     await viewer.getByText('1 of 3').waitFor();
   });
 
-  await step('the viewer zooms by click, wheel, keys and pinch, and pans', async () => {
+  await desktopStep('the viewer zooms by click, wheel, keys and pinch, and pans', 'mouse and keys', async () => {
     const whole = await shown();
     await page.mouse.click(600, 400);
     const enlarged = await shown();
@@ -161,12 +168,13 @@ await play(async (add) => {
     await touch('touchMove', 450, 750);
     await touch('touchEnd');
     await page.waitForFunction(exceeds, 2.9 * whole.width);
-    await page.keyboard.press('Escape');
   });
+  if (await viewer.isVisible()) await bob.dismiss();
 
   await step('a small picture is not enlarged, and nothing moves when a picture loads', async () => {
     let release;
     const held = new Promise((resolve) => (release = resolve));
+    // This holds nothing back in the web app, whose files come from its service worker.
     await page.route('**/files/**', (route) => held.then(() => route.continue()));
     await send('--file', tiny);
     await send('--file', long);
@@ -190,13 +198,14 @@ await play(async (add) => {
   await step('a long screenshot keeps its pixels, and opens at a width that can be read', async () => {
     await picture('page.png').click();
     const top = await shown();
-    assert.deepEqual([top.width, top.height], [900, 7000]);
+    assert.deepEqual([top.width, Math.round(top.height)], byForm({desktop: [900, 7000], phone: [390, 3033]}));
     await review(page, 'long screenshot');
     await page.keyboard.press('PageDown');
     assert.ok((await shown()).y < top.y - 500);
     const [download] = await Promise.all([page.waitForEvent('download'), viewer.getByLabel('Save').click()]);
     assert.ok(readFileSync(await download.path()).length <= readFileSync(long).length);
-    await page.mouse.click(20, 400);
+    // On a phone there is no room beside it.
+    await byForm({desktop: () => page.mouse.click(20, 400), phone: () => bob.dismiss()})();
     await viewer.waitFor({state: 'detached'});
   });
 
@@ -205,7 +214,7 @@ await play(async (add) => {
     await page.getByRole('button', {name: 'Open once'}).click();
     await shown();
     assert.equal(await viewer.getByRole('button', {name: /Copy|Save/}).count(), 0);
-    await page.keyboard.press('Escape');
+    await bob.dismiss();
     await bob.sees('Opened');
   });
 
@@ -268,7 +277,7 @@ await play(async (add) => {
     await video.click();
     await page.waitForFunction(() => document.querySelector('.viewer video')?.videoWidth === 320);
     await review(page, 'video in the viewer');
-    await page.keyboard.press('Escape');
+    await bob.dismiss();
   });
 
   checkProblems(bob);

@@ -2,7 +2,8 @@
 
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {Person, checkProblems, does, keyOf, picture, play, run, setup} from './stage.mjs';
+import {Person} from './form.mjs';
+import {checkProblems, does, keyOf, picture, play, run, setup} from './stage.mjs';
 
 await play(async (cast) => {
   const alice = cast(new Person('alice', 'a.localhost'));

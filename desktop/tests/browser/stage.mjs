@@ -68,6 +68,8 @@ const PHONES = [
 /** Minimum width and height of what a finger presses, pixels. */
 const MIN_TARGET = 44;
 
+const PASSPHRASE = 'correct horse';
+
 /** Asks the test for something, such as `stop a.localhost`. */
 export async function ask(request) {
   console.log(`!${request}`);
@@ -202,6 +204,9 @@ export async function does(name, ...args) {
 
 /** A person with a window. */
 export class Person {
+  /** The only host that the page asks, beside the relays of a web app. */
+  host = 'posthouse.localhost';
+
   constructor(name, relay) {
     this.name = name;
     this.relay = relays.get(relay);
@@ -272,7 +277,10 @@ export class Person {
     });
     page.on('request', (request) => {
       const {hostname, protocol} = new URL(request.url());
-      if (hostname !== 'posthouse.localhost' && !['blob:', 'data:', 'file:'].includes(protocol))
+      if (
+        ![this.host, this.host === 'localhost' && '127.0.0.1'].includes(hostname) &&
+        !['blob:', 'data:', 'file:'].includes(protocol)
+      )
         this.problems.push(`the page asks ${request.url()}`);
     });
     await page.goto(address);
@@ -288,11 +296,7 @@ export class Person {
     await page.getByText('More', {exact: true}).click();
     await page.getByLabel('Address of the relay').fill(this.relay);
     await page.getByRole('button', {name: 'Create an account'}).click();
-    // There is no keyring here.
-    await page.getByLabel('Choose a passphrase').fill('correct horse');
-    await page.getByLabel('The passphrase again').fill('correct horse');
-    await show('register');
-    await page.getByRole('button', {name: 'Next'}).click();
+    await this.protect(() => show('register'));
     await page.locator('.words li').nth(23).waitFor();
     const words = await page.locator('.words li').allTextContents();
     await show('words');
@@ -304,8 +308,87 @@ export class Person {
     this.words = words;
   }
 
+  /** There is no keyring here, so a new vault needs a passphrase. `show` is called before it is submitted. */
+  async protect(show = async () => undefined) {
+    await this.page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
+    await this.page.getByLabel('The passphrase again').fill(PASSPHRASE);
+    await show();
+    await this.page.getByRole('button', {name: 'Next'}).click();
+  }
+
+  /** Closes the vault, and opens it again. */
+  async reopenVault() {
+    await this.settings('Privacy');
+    await this.page.getByRole('button', {name: 'Lock Posthouse'}).click();
+    await this.page.getByLabel('Passphrase').fill(PASSPHRASE);
+    await this.page.keyboard.press('Enter');
+  }
+
+  /** Makes the list of chats reachable. In a window it always is. */
+  async toList() {}
+
+  /** Returns to the chat that was open before `toList`. In a window it has stayed open. */
+  async returnTo() {}
+
+  /** Makes the chat visible while its details are open. In a window they are side by side. */
+  async uncoverChat() {}
+
+  /** Returns to the details after `uncoverChat`. */
+  async returnToDetails() {}
+
+  /** Waits for a part of the list of chats. `open` is the title of the open chat, if it is needed afterwards. */
+  async seesInList(part, open = undefined) {
+    await this.toList();
+    await part.waitFor();
+    if (open) await this.returnTo(open);
+  }
+
+  /** Waits until the open chat counts as read. */
+  async hasRead() {
+    await this.page.locator('.chat-row.selected:not(.unread)').waitFor();
+  }
+
+  /** Waits for a part of the chat while a panel is open. */
+  async seesBeside(part) {
+    await part.waitFor();
+  }
+
+  /** Returns the messages of a chat that this device has. */
+  history(chat) {
+    return run(this.name, [...keyOf(this.name), 'history', chat, '--offline']);
+  }
+
+  /** Returns a group as this device knows it. */
+  async room(name) {
+    return (await run(this.name, [...keyOf(this.name), 'room', 'show', name])).find(({people}) => people);
+  }
+
+  /** Sends a text from this device, but not through the page. It may fail. */
+  async post(to, text) {
+    await run(this.name, [...keyOf(this.name), 'send', to, text]);
+  }
+
+  /** Closes the dialog, menu or viewer on top. */
+  async dismiss() {
+    await this.page.keyboard.press('Escape');
+  }
+
+  /** Opens a page of the settings. */
+  async settings(name) {
+    await this.toList();
+    await this.page.getByRole('button', {name: 'Settings'}).click();
+    await this.page.getByRole('tab', {name}).click();
+  }
+
+  /** Searches all chats. */
+  async search(text) {
+    await this.page.keyboard.press('Control+k');
+    await this.page.getByRole('searchbox').fill(text);
+  }
+
   /** Begins a chat with an address. */
   async write(alias) {
+    await this.toList();
     await this.page.getByRole('button', {name: 'New chat'}).first().click();
     await this.page.getByLabel('Name, address or invite link').fill(alias);
     await this.page.keyboard.press('Enter');
@@ -313,8 +396,18 @@ export class Person {
 
   async say(text) {
     await this.page.getByLabel('Write a message').fill(text);
-    await this.page.keyboard.press('Enter');
+    await this.submit();
     await this.sees(text);
+  }
+
+  /** Sends what a field has: by default the one with the focus. */
+  async submit(field = this.page.keyboard) {
+    await field.press('Enter');
+  }
+
+  /** Begins to edit the last own message. */
+  async editLast() {
+    await this.page.getByLabel('Write a message').press('ArrowUp');
   }
 
   /** Writes until somebody else sees it. Nobody is told while a message is on its way. */
@@ -332,17 +425,27 @@ export class Person {
     await this.page.locator('.entries').getByText(text, {exact: false}).first().waitFor();
   }
 
+  /** Opens the menu of a message or of a chat. */
+  async openMenu(element) {
+    await element.click({button: 'right', position: {x: 5, y: 5}});
+  }
+
   /** Chooses an item in the menu of a message. */
   async act(text, item) {
-    await this.page
-      .locator('.message', {hasText: text})
-      .last()
-      .click({button: 'right', position: {x: 5, y: 5}});
+    await this.openMenu(this.page.locator('.message', {hasText: text}).last());
     await this.page.getByRole('menuitem', {name: item}).click();
+  }
+
+  /** Reacts to a message in the quickest way. */
+  async react(message, emoji) {
+    await message.hover();
+    await message.getByRole('button', {name: 'React'}).click();
+    await this.page.getByRole('button', {name: emoji}).click();
   }
 
   /** Opens a chat of the list. */
   async choose(title) {
+    await this.toList();
     await this.page.locator('.chat-row', {has: this.page.locator('.chat-name', {hasText: title})}).click();
   }
 

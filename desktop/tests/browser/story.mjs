@@ -1,6 +1,7 @@
-/** The story of two people at two relays, in their windows. */
+/** The story of two people at two relays, in their windows or on their phones. */
 
-import {Person, ask, checkProblems, play, review} from './stage.mjs';
+import {Person} from './form.mjs';
+import {ask, checkProblems, play, review} from './stage.mjs';
 
 /** Returns a picture of noise, which is too long for a message. */
 async function noise(page, side) {
@@ -12,6 +13,19 @@ async function noise(page, side) {
     return canvas.toDataURL('image/jpeg');
   }, side);
   return {name: 'noise.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(address.split(',')[1], 'base64')};
+}
+
+/** Returns a PNG of 1200 by 800 pixels. */
+async function meadow(page) {
+  const address = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement('canvas'), {width: 1200, height: 800});
+    const pen = Object.assign(canvas.getContext('2d'), {fillStyle: '#5b8c4a'});
+    pen.fillRect(0, 0, 1200, 800);
+    Object.assign(pen, {fillStyle: '#fff', font: '24px sans-serif'});
+    for (let y = 30; y < 800; y += 30) pen.fillText(`Row ${y}: roses, tulips and beans`, y, y);
+    return canvas.toDataURL();
+  });
+  return Buffer.from(address.split(',')[1], 'base64');
 }
 
 await play(async (cast) => {
@@ -35,12 +49,12 @@ await play(async (cast) => {
   await alice.act('Hello Alice', 'Reply');
   await alice.say('How are the <b>roses</b>?');
   await bob.page.locator('.quote', {hasText: 'Hello Alice'}).waitFor();
-  await bob.page.locator('.message', {hasText: 'roses'}).click({button: 'right', position: {x: 5, y: 5}});
+  await bob.openMenu(bob.page.locator('.message', {hasText: 'roses'}));
   await bob.page.getByRole('button', {name: '👍'}).click();
   await alice.page.locator('.reaction', {hasText: '👍'}).waitFor();
-  await alice.page.getByLabel('Write a message').press('ArrowUp');
+  await alice.editLast();
   await alice.page.getByLabel('Write a message').fill('How are the tulips?');
-  await alice.page.keyboard.press('Enter');
+  await alice.submit();
   await bob.sees('How are the tulips?');
   await bob.say('A slip of the pen');
   await alice.sees('A slip of the pen');
@@ -80,18 +94,18 @@ await play(async (cast) => {
   await bob.page.locator('.file-card', {hasText: 'ride.avi'}).waitFor();
 
   console.log('picture');
-  const picture = await alice.page.screenshot();
+  const picture = await meadow(alice.page);
   await alice.page
     .locator('input[type=file]')
     .setInputFiles([{name: 'garden.png', mimeType: 'image/png', buffer: picture}]);
   await alice.page.getByLabel('Write a message').fill('My garden');
-  await alice.page.keyboard.press('Enter');
+  await alice.submit();
   const shown = bob.page.locator('.picture img');
   await shown.waitFor();
   await bob.page.waitForFunction(() => document.querySelector('.picture img')?.naturalWidth > 600);
   await shown.click();
   await bob.page.locator('.viewer img').waitFor();
-  await bob.page.keyboard.press('Escape');
+  await bob.dismiss();
 
   console.log('voice');
   await alice.page.getByRole('button', {name: 'Record a voice message'}).click();
@@ -112,6 +126,7 @@ await play(async (cast) => {
   await bob.page.locator('.panel').getByRole('button', {name: 'Close'}).click();
 
   console.log('group');
+  await alice.toList();
   await alice.page.getByRole('button', {name: 'New chat'}).click();
   await alice.page.getByRole('button', {name: 'New group'}).click();
   await alice.page.getByLabel('Name', {exact: true}).fill('Garden');
@@ -136,29 +151,25 @@ await play(async (cast) => {
   await alice.page.getByRole('button', {name: 'Show the picture'}).click({timeout: 120_000});
   // The small version has at most 640 pixels.
   await alice.page.waitForFunction(() => document.querySelector('.viewer img')?.naturalWidth > 640);
-  await alice.page.keyboard.press('Escape');
+  await alice.dismiss();
   await alice.page.locator('.panel').getByRole('button', {name: 'Close'}).click();
 
   console.log('search');
-  await alice.page.keyboard.press('Control+k');
-  await alice.page.getByRole('searchbox').fill('tulips');
+  await alice.search('tulips');
   await alice.page.locator('.message-result', {hasText: 'tulips'}).first().click();
   await alice.page.locator('.found', {hasText: 'tulips'}).waitFor();
 
   console.log('link a device');
   const laptop = cast(await new Person('alice', 'a.localhost').start({}, 'alice-laptop'));
-  await laptop.page.getByRole('button', {name: 'Link this computer'}).click();
+  await laptop.page.getByRole('button', {name: /^Link this/}).click();
   await laptop.page.getByLabel('Address', {exact: true}).fill(alice.alias);
   await laptop.page.getByText('More', {exact: true}).click();
   await laptop.page.getByLabel('Address of the relay').fill(alice.relay);
   await laptop.page.getByRole('button', {name: 'Next'}).click();
-  await laptop.page.getByLabel('Choose a passphrase').fill('battery staple');
-  await laptop.page.getByLabel('The passphrase again').fill('battery staple');
-  await laptop.page.getByRole('button', {name: 'Next'}).click();
+  await laptop.protect();
   const code = await laptop.page.locator('.link-code').textContent();
   await review(laptop.page, 'link code');
-  await alice.page.getByRole('button', {name: 'Settings'}).click();
-  await alice.page.getByRole('tab', {name: 'Devices'}).click();
+  await alice.settings('Devices');
   await alice.page.getByRole('button', {name: 'Link a device'}).click();
   await alice.page.getByLabel('Code that it shows').fill(code);
   await alice.page.getByRole('button', {name: 'Next'}).click();
@@ -170,9 +181,11 @@ await play(async (cast) => {
   await alice.page.getByRole('button', {name: 'It is the same'}).click();
   await laptop.choose(bob.alias);
   await laptop.sees('Hello Alice');
-  await alice.page.keyboard.press('Escape');
+  await alice.dismiss();
+  await alice.returnTo(bob.alias);
 
   console.log('lose a relay');
+  await bob.toList();
   await ask('stop b.localhost');
   await bob.page.getByText('No connection to your relay').waitFor();
   await bob.choose(alice.alias);
@@ -182,21 +195,19 @@ await play(async (cast) => {
   await ask('start b.localhost');
   await alice.sees('Is anybody there?');
   await laptop.sees('Is anybody there?');
+  // Firefox logs each attempt of the web app.
+  bob.problems = bob.problems.filter((problem) => !problem.includes('establish a connection to the server at ws:'));
 
   console.log('reload');
   await alice.page.reload();
   await alice.sees('Is anybody there?');
 
-  console.log('lock and unlock, with a file in a draft');
+  console.log('close and open the vault, with a file in a draft');
   const unsent = {name: 'unsent.txt', mimeType: 'text/plain', buffer: Buffer.from('later')};
   await alice.page.locator('.composer input[type=file]').setInputFiles(unsent);
   const files = async () => (await import('/bundle.js')).load('/api/draft-files.js').draftFiles.list();
   while ((await alice.page.evaluate(files)).length === 0) await alice.page.waitForTimeout(50);
-  await alice.page.getByRole('button', {name: 'Settings'}).click();
-  await alice.page.getByRole('tab', {name: 'Privacy'}).click();
-  await alice.page.getByRole('button', {name: 'Lock Posthouse'}).click();
-  await alice.page.getByLabel('Passphrase').fill('correct horse');
-  await alice.page.keyboard.press('Enter');
+  await alice.reopenVault();
   await alice.choose(bob.alias);
   await alice.page.locator('.picked-file', {hasText: 'unsent.txt'}).waitFor();
   checkProblems(alice, bob, laptop);

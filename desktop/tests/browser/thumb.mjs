@@ -24,8 +24,12 @@ export async function boxOf(locator) {
   await locator.waitFor();
   const isStill = () => document.getAnimations().every(({effect}) => effect.getComputedTiming().endTime === Infinity);
   await locator.page().waitForFunction(isStill);
-  await locator.scrollIntoViewIfNeeded();
-  return locator.boundingBox();
+  // A message is drawn anew when its state changes.
+  const box = await locator.scrollIntoViewIfNeeded().then(
+    () => locator.boundingBox(),
+    (error) => (error.message.includes('not attached') ? null : Promise.reject(error)),
+  );
+  return box ?? boxOf(locator);
 }
 
 async function middleOf(locator) {

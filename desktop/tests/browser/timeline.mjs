@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import de from '../../ui/i18n/de.js';
-import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {Person, byForm, desktopStep} from './form.mjs';
+import {checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 
 const CODE = 'fn main() {\n    println!("*hi*");\n}';
 const HOSTILE = {
@@ -35,10 +36,11 @@ const styleOf = (locator, name) => locator.evaluate((element, name) => getComput
 const confirm = (page, name) => page.getByRole('dialog').getByRole('button', {name, exact: true}).click();
 
 /** Sends a text, and returns its message. */
-async function send({page}, text) {
+async function send(person, text) {
+  const {page} = person;
   const last = await page.locator('main .entry').last().getAttribute('data-key');
   await fieldOf(page).fill(text);
-  await page.keyboard.press('Enter');
+  await person.submit();
   const sent = page.locator(`main .message.own:last-child:not([data-key="${last}"])`);
   await sent.getByLabel(/^(Sent|Delivered|Read)$/).waitFor();
   return page.locator(`main .entry[data-key="${await sent.getAttribute('data-key')}"]`);
@@ -90,13 +92,12 @@ async function formatting(alice, bob) {
       getSelection().empty();
       return text;
     });
-    assert.match(selected, /all along/);
+    // On a phone a long press opens the menu, so no text of a message can be selected.
+    assert.match(selected, byForm({desktop: /all along/, phone: /^$/}));
     assert.doesNotMatch(selected + (await sent.ariaSnapshot()), /gardener/);
     await review(page, 'formatting');
     await sent.getByRole('button', {name: 'Show the hidden text'}).press('Enter');
-    await sent.hover();
-    await sent.getByRole('button', {name: 'React'}).click();
-    await page.getByRole('button', {name: '👍'}).click();
+    await alice.react(sent, '👍');
     await sent.locator('.reaction').waitFor();
     assert.ok(await sent.getByText('the gardener').isVisible());
   });
@@ -115,7 +116,8 @@ async function formatting(alice, bob) {
     await sent.getByRole('button', {name: 'Show everything'}).click();
     assert.match(await sent.locator('.text').textContent(), /verse 60$/);
     await page.locator('.down').waitFor();
-    assert.ok(Math.abs((await sent.boundingBox()).y - before.y) <= 1);
+    const {y} = await sent.boundingBox();
+    assert.ok(Math.abs(y - before.y) <= 1, `it has moved from ${before.y} to ${y}`);
   });
 
   await step('hostile texts stay text, and stay in their bubbles', async () => {
@@ -190,23 +192,25 @@ async function group(alice, bob, carol) {
     await page.getByRole('heading', {level: 1, name: 'Garden'}).waitFor();
     const size = page.viewportSize();
     assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), size.height);
-    await page.setViewportSize({width: 1920, height: 1080});
-    const [column, chat] = [await page.locator('.entries').boundingBox(), await page.locator('main').boundingBox()];
-    assert.equal(column.width, 960);
-    assert.ok(Math.abs(column.x + column.width / 2 - (chat.x + chat.width / 2)) < 10);
-    await page.setViewportSize(size);
-    await thanks.hover();
+    await desktopStep('a centred column', 'the screen is narrow', async () => {
+      await page.setViewportSize({width: 1920, height: 1080});
+      const [column, chat] = [await page.locator('.entries').boundingBox(), await page.locator('main').boundingBox()];
+      assert.equal(column.width, 960);
+      assert.ok(Math.abs(column.x + column.width / 2 - (chat.x + chat.width / 2)) < 10);
+      await page.setViewportSize(size);
+      await thanks.hover();
+    });
     await review(page, 'group');
   });
 
-  await step('Reply is beside a message under the mouse', async () => {
+  await desktopStep('Reply is beside a message under the mouse', 'hover', async () => {
     await thanks.hover();
     await thanks.getByRole('button', {name: 'Reply', exact: true}).click();
     await page.locator('.composer').getByText('Reply to').waitFor();
     await page.keyboard.press('Escape');
   });
 
-  await step('typing and pasting after a click on a message go to the field', async () => {
+  await desktopStep('typing and pasting after a click on a message go to the field', 'keys', async () => {
     await thanks.locator('time').click();
     await page.keyboard.type('right ');
     await page.evaluate(() => navigator.clipboard.writeText('away'));
@@ -224,16 +228,16 @@ async function group(alice, bob, carol) {
     await thread.getByRole('textbox').fill('I bring the hose');
     await page.keyboard.press('Escape');
     await thread.waitFor({state: 'detached'});
-    await page.locator('.chat-row', {hasText: 'Draft: I bring the hose'}).waitFor();
+    await alice.seesInList(page.locator('.chat-row', {hasText: 'Draft: I bring the hose'}), 'Garden');
     await alice.act('has the key', 'Show the thread');
     await thread.getByText('has the key').waitFor();
     assert.equal(await fieldOf(page).inputValue(), '');
-    await thread.getByRole('textbox').press('Enter');
+    await alice.submit(thread.getByRole('textbox'));
     await thread.locator('.message', {hasText: 'I bring the hose'}).waitFor();
-    await messageOf(page, 'I bring the hose').locator('.quote', {hasText: 'Who waters'}).waitFor();
+    await alice.seesBeside(messageOf(page, 'I bring the hose').locator('.quote', {hasText: 'Who waters'}));
     await does('carol', 'reply', question, 'Until Tuesday, then');
     await thread.getByText('Until Tuesday, then').waitFor();
-    await page.getByRole('button', {name: '3 replies'}).waitFor();
+    await alice.seesBeside(page.locator('main button', {hasText: '3 replies'}));
     await review(page, 'thread');
     const size = page.viewportSize();
     await page.setViewportSize({width: 400, height: 800});
@@ -253,6 +257,7 @@ async function group(alice, bob, carol) {
     await page.getByRole('button', {name: '3 replies'}).click();
     await page.getByRole('complementary', {name: 'Thread'}).getByRole('textbox').fill('For the thread');
     await page.reload();
+    await alice.toList();
     await page.locator('.chat-row', {hasText: /Draft: For all\s+For the thread/}).click();
     await fieldOf(page).fill('');
   });
@@ -279,7 +284,7 @@ async function severalMessages(alice, bob) {
     writeFileSync(file, await page.screenshot({clip: {x: 0, y: 0, width: 300, height: 200}}));
     await does('bob', 'send', 'Garden', '--file', file);
     const choose = async (name) => {
-      await page.locator('.picture').click({button: 'right'});
+      await alice.openMenu(page.locator('.picture'));
       await page.getByRole('menuitem', {name}).click();
     };
     const [download] = await Promise.all([page.waitForEvent('download'), choose('Save')]);
@@ -331,7 +336,7 @@ async function severalMessages(alice, bob) {
     await page.getByRole('button', {name: 'Forward'}).click();
     await page.getByRole('checkbox', {name: bob.alias}).check();
     await confirm(page, 'Forward');
-    await page.locator('.chat-row', {hasText: bob.alias}).getByText('You: Twine').waitFor();
+    await alice.seesInList(page.locator('.chat-row', {hasText: bob.alias}).getByText('You: Twine'), 'Garden');
     await selectLastTwo();
     await keyboard.press('Delete');
     await page.getByRole('dialog', {name: 'Delete 2 messages?'}).waitFor();
@@ -348,10 +353,10 @@ async function places(alice, carol) {
   await step('the button down has the count, and a chat returns to where it was left', async () => {
     const lines = Array.from({length: 70}, (_, index) => `Seed ${index + 1}.`);
     await sendLines('carol', alice.alias, lines);
-    await page.locator('.chat-row', {hasText: 'Seed 70.'}).waitFor();
+    await alice.seesInList(page.locator('.chat-row', {hasText: 'Seed 70.'}));
     await alice.choose(carol.alias);
     await page.getByRole('button', {name: /^To the newest message, [456]\d unread messages$/}).click();
-    await page.locator('.chat-row.selected:not(.unread)').waitFor();
+    await alice.hasRead();
     const seed = messageOf(page, 'Seed 3.');
     await seed.evaluate((entry) => entry.scrollIntoView());
     await page.locator('.down').waitFor();
@@ -370,7 +375,7 @@ async function places(alice, carol) {
     await alice.sees('Office closed');
     await page.getByText('Only admins write here.').waitFor();
     assert.ok(await fieldOf(page).isHidden());
-    await messageOf(page, 'Office closed').click({button: 'right'});
+    await alice.openMenu(messageOf(page, 'Office closed'));
     await page.getByRole('menuitem', {name: 'Forward'}).waitFor();
     assert.equal(await page.getByRole('menuitem', {name: /Reply|Pin/}).count(), 0);
     await review(page, 'announcements');
@@ -390,9 +395,8 @@ async function places(alice, carol) {
   });
 
   await step("the reason of a failed message is in the user's language", async () => {
-    await run('alice', [...keyOf('alice'), 'send', 'nobody@b.localhost', 'Anybody there?']);
-    await page.getByRole('button', {name: 'Settings'}).click();
-    await page.getByRole('tab', {name: 'Appearance'}).click();
+    await alice.post('nobody@b.localhost', 'Anybody there?');
+    await alice.settings('Appearance');
     await page.getByLabel('Language').selectOption('Deutsch');
     await page.locator('html[lang=de][data-ready=open]').waitFor();
     await page.keyboard.press('Escape');

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {Person, browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {Person} from './form.mjs';
+import {browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 import {PHONE, back, boxOf, devtools, doubleTap, layers, longPress, pinch, swipe, tap} from './thumb.mjs';
 
 /** Height of the screen keyboard, pixels. */

@@ -297,7 +297,9 @@ async fn every_file_that_the_page_names_is_served() -> Result<()> {
     let roots = ["/index.html", "/loader.js", "/main.js", "/style/all.css"];
     let (mut waiting, mut known) = (roots.map(str::to_owned).to_vec(), BTreeSet::new());
     while let Some(path) = waiting.pop() {
-        if !known.insert(path.clone()) {
+        let is_worker_of_web_app =
+            path.ends_with(".js") && ui().join(format!("../../web/static{path}")).is_file();
+        if is_worker_of_web_app || !known.insert(path.clone()) {
             continue;
         }
         let answer = program.ask(Method::GET, &path, &[]).await?;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {afterEach, beforeEach, mock, test} from 'node:test';
 import {CallError} from '../../ui/api/call-error.js';
 import {ChatRows} from '../../ui/state/chat-rows.js';
-import {ChatStore, allows} from '../../ui/state/chats.js';
+import {ChatStore, allows, newestUnread} from '../../ui/state/chats.js';
 import {addressProblem, findPeople} from '../../ui/state/people.js';
 import {chat, deferred, message, settled} from './fixtures.mjs';
 
@@ -256,4 +256,16 @@ test('of ten thousand chats only those near the viewport are rendered', () => {
   assert.deepEqual(rangeAt(0), {start: 0, end: 14});
   assert.deepEqual(rangeAt(5025), {start: 96, end: 115});
   assert.equal(rangeAt(499_550).end, 10_001);
+});
+
+test('a wake-up leads to the chat with the newest unread message that is not muted', () => {
+  const unread = (key, local, fields) => chat(key, {unread: 1, last: message(local), ...fields});
+  const all = [
+    unread(BOB, 1),
+    unread(CAROL, 2),
+    unread(DAVE, 3, {muted_until: Infinity}),
+    unread('read', 4, {unread: 0}),
+  ];
+  assert.equal(newestUnread(all).key, CAROL);
+  assert.equal(newestUnread(all.slice(2)), undefined);
 });

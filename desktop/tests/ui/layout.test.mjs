@@ -15,6 +15,7 @@ const LAYERS = [
   ['widgets'],
   ['timeline', 'composer'],
   ['screens'],
+  ['web'],
   ['main.js', 'loader.js'],
 ];
 

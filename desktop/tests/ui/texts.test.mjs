@@ -146,3 +146,10 @@ test('base64url has no padding and survives a round trip', () => {
   assert.equal(toBase64url(bytes), '-__-AQ');
   assert.deepEqual(fromBase64url('-__-AQ'), bytes);
 });
+
+test('the web app has its own form of some texts', async (context) => {
+  context.after(() => loadLanguage([]));
+  assert.equal(t('link.this'), 'Link this computer');
+  await loadLanguage([], true);
+  assert.deepEqual([t('link.this'), t('cancel')], ['Link this device', 'Cancel']);
+});

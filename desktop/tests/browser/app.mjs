@@ -1,0 +1,190 @@
+/** The web app around the chats: its start, the first run, other tabs, updates, sharing, and days without a network. */
+
+import assert from 'node:assert/strict';
+import {readFile} from 'node:fs/promises';
+import {join} from 'node:path';
+import {startClosedRelay} from './closed-relay.mjs';
+import {Phone, call, site} from './phone.mjs';
+import {Person, ask, checkProblems, keyOf, play, review, run, step} from './stage.mjs';
+import {back} from './thumb.mjs';
+
+const IPHONE = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_0 like Mac OS X) AppleWebKit/605.1.15 Version/18.0 Safari/604.1';
+
+const button = (page, name) => page.getByRole('button', {name});
+const heading = (page, name) => page.getByRole('heading', {name}).waitFor();
+const field = (page) => page.getByLabel('Write a message');
+const invited = (link) => `${site.url}/#invite=${encodeURIComponent(link)}`;
+const showAgain = (page) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+
+/** Waits until the field of the open chat has a text. */
+const hasDraft = (page, text) =>
+  page.waitForFunction((text) => document.querySelector('.composer textarea')?.value === text, text);
+
+/** Opens the app in a further tab, in which a script runs first. */
+async function openWith(phone, script, argument, address = site.url) {
+  const page = await phone.open(`${site.url}/icon.svg`);
+  await page.addInitScript(script, argument);
+  await page.goto(address);
+  return page;
+}
+
+async function refusals(phone, link) {
+  site.changed.set('/posthouse.js', 'another file');
+  const {page} = await phone.start({context: {permissions: ['clipboard-read', 'clipboard-write']}});
+  await heading(page, 'could not be loaded');
+  await review(page, 'start failed');
+  site.changed.clear();
+
+  const old = await openWith(phone, () => delete Navigator.prototype.locks);
+  await heading(old, 'does not run in this browser');
+  await review(old, 'start unsupported');
+  const hidden = await openWith(phone, () => {
+    StorageManager.prototype.getDirectory = () => Promise.reject(new DOMException('', 'SecurityError'));
+  });
+  await heading(hidden, 'cannot store anything');
+  await review(hidden, 'start private');
+  const asIphone = (value) => Object.defineProperty(navigator, 'userAgent', {value});
+  const ios = await openWith(phone, asIphone, IPHONE, invited(link));
+  await heading(ios, 'Install Posthouse first');
+  await review(ios, 'start ios');
+  await button(ios, 'Copy your invitation').tap();
+  await ios.getByText('Copied').waitFor();
+  assert.equal(await ios.evaluate(() => navigator.clipboard.readText()), link);
+  await Promise.all([old, hidden, ios].map((tab) => tab.close()));
+
+  await button(page, 'Try again').tap();
+  await heading(page, 'Welcome');
+}
+
+async function firstRun({page}, link) {
+  assert.match(await page.locator('.way').first().textContent(), /^Link this device/);
+  await review(page, 'welcome');
+  await page.goto(invited(link));
+  await page.getByLabel('Your new address').waitFor();
+  assert.equal(page.url(), `${site.url}/`);
+  assert.equal(await page.locator('input:focus').count(), 0);
+  assert.equal(await back(page), 0);
+  await button(page, 'Next').tap();
+  await page.getByLabel('Your new address').fill('dora');
+  await review(page, 'register');
+  await button(page, 'Create an account').tap();
+  await page.locator('.words li').nth(23).waitFor();
+  const words = await page.locator('.words li').allTextContents();
+
+  // The app is closed before the words are noted.
+  await page.reload();
+  await page.getByText('The browser may delete the data').waitFor();
+  await review(page, 'storage warning');
+  await button(page, 'Note the 24 words').tap();
+  await page.locator('.words li').nth(23).waitFor();
+  assert.deepEqual(await page.locator('.words li').allTextContents(), words);
+  await button(page, 'I have noted them').tap();
+  for (const input of await page.locator('[data-word]').all())
+    await input.fill(words[Number(await input.getAttribute('data-word'))]);
+  await button(page, 'Next').tap();
+  await page.getByRole('navigation', {name: 'Chats'}).waitFor();
+  await button(page, 'Settings').tap();
+  await page.getByRole('tab', {name: 'About'}).tap();
+  await page.getByText(new URL(site.url).host).waitFor();
+  await page.getByText('The browser may delete your messages').waitFor();
+  assert.equal(await button(page, 'Quit').count(), 0);
+  assert.equal(await page.locator('.banner.warning').count(), 0);
+  await review(page, 'about');
+}
+
+async function secondTab(alice) {
+  const first = alice.page;
+  const second = await alice.open();
+  await heading(second, 'open in another tab');
+  await review(second, 'other tab');
+  await field(first).fill('Half a thought');
+  await button(second, 'Use here').tap();
+  await heading(first, 'open in another tab');
+  await hasDraft(second, 'Half a thought');
+  await button(first, 'Use here').tap();
+  await heading(second, 'open in another tab');
+  await hasDraft(first, 'Half a thought');
+  await second.close();
+}
+
+async function update({page}) {
+  const current = await readFile(join(process.env.POSTHOUSE_SITE, 'service-worker.js'), 'utf8');
+  site.changed.set('/service-worker.js', current.replace("'nosniff',", "'nosniff', 'x-version': 'next',"));
+  await showAgain(page);
+  await button(page, 'Update').waitFor();
+  await field(page).fill('Written before the update');
+  await showAgain(page);
+  await Promise.all([page.waitForEvent('load'), button(page, 'Update').tap()]);
+  await hasDraft(page, 'Written before the update');
+  assert.equal(await page.evaluate(async () => (await fetch('/')).headers.get('x-version')), 'next');
+}
+
+async function share(alice, bob) {
+  const {page} = alice;
+  await field(page).fill('');
+  await call(page, 'draft', {with: bob.alias, text: ''});
+  // This is the request that the system makes.
+  await page.goto('about:blank');
+  await page.setContent(`<form method=post enctype=multipart/form-data action="${site.url}/share">
+    <input name=title value=Notes><input name=text value="Notes of today">
+    <input type=file name=files><button>Go</button>`);
+  await page
+    .locator('[type=file]')
+    .setInputFiles({name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('1')});
+  await button(page, 'Go').click();
+  const dialog = page.getByRole('dialog', {name: 'Share with'});
+  await dialog.getByText('1 file · Notes of today').waitFor();
+  await review(page, 'share');
+  await button(dialog, 'Bob').tap();
+  await hasDraft(page, 'Notes of today');
+  await page.locator('.composer').getByText('notes.txt').waitFor();
+  await alice.sees('Hello from bob');
+  assert.equal(await page.locator('.entries').getByText('Notes of today').count(), 0);
+  await page.getByRole('button', {name: 'Send', exact: true}).tap();
+  await page.locator('.own .file-card').waitFor();
+}
+
+async function offline(alice, bob) {
+  checkProblems(alice);
+  site.isDown = true;
+  await ask('stop a.localhost');
+  await alice.page.goto('about:blank');
+  await alice.page.goto(site.url);
+  await alice.choose('Bob');
+  await alice.say('From the tunnel');
+  await ask('start a.localhost');
+  await alice.page.evaluate(() => dispatchEvent(new Event('online')));
+  const inbox = () => run(bob.name, [...keyOf(bob.name), 'inbox']);
+  for (const end = Date.now() + 60_000; !(await inbox()).some(({text}) => text === 'From the tunnel');)
+    assert.ok(Date.now() < end, 'the message has not arrived');
+  site.isDown = false;
+  alice.problems = alice.problems.filter((problem) => !/net::ERR_|WebSocket/.test(problem));
+}
+
+await play(async (cast) => {
+  await step('start: a browser that cannot run the app says why, and an invitation leads to an account', async () => {
+    const [dora, {link}] = [cast(new Phone('dora', 'c.localhost')), await startClosedRelay(cast)];
+    await refusals(dora, link);
+    dora.problems = [];
+    await firstRun(dora, link);
+    checkProblems(dora);
+    await dora.end();
+  });
+
+  const [alice, bob] = [cast(new Phone('alice', 'a.localhost')), new Person('bob', 'b.localhost')];
+  await step('use: a reload brings the open chat back', async () => {
+    await Promise.all([alice.enrol('Alice'), bob.enrol('Bob')]);
+    await alice.befriend(bob);
+    await alice.enter();
+    await alice.choose('Bob');
+    await alice.sees('Hello from bob');
+    await alice.say('Good morning');
+    await alice.page.reload();
+    await alice.sees('Hello from bob');
+  });
+  await step('use: a second tab takes over, with the draft', () => secondTab(alice));
+  await step('use: an update keeps the draft', () => update(alice));
+  await step('use: what another app shares goes into a draft', () => share(alice, bob));
+  await step('use: the app starts and takes a message without its site and its relay', () => offline(alice, bob));
+  checkProblems(alice);
+});
