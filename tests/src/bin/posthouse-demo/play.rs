@@ -91,6 +91,12 @@ async fn keep(network: &Network, demo: &Demo, output: &mut Output) -> Result<()>
         let home = network.folder().join("dora");
         let (home, url) = (home.display(), relay.http_url());
         output.line(&format!("    POSTHOUSE_HOME=\"{home}\" \"{desktop}\" --relay {url}"));
+        output.say("As on a phone: this makes the web app, and prints its address. It needs clang:");
+        output.line("    rustup target add wasm32-unknown-unknown && cargo web serve");
+        output.say(&format!(
+            "There, create erin@{}, with {url} as the address of the relay under \"More\".",
+            relay.domain()
+        ));
     }
     tokio::signal::ctrl_c().await.context("waiting for Ctrl-C")
 }
