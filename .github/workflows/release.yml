@@ -32,8 +32,8 @@ jobs:
           packaging/deb --out target/release-files/assets
           packaging/image --out target/release-files/assets
           packaging/exe --out target/release-files/assets
-          packaging/web --out target/release-files/assets
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          packaging/web --out target/release-files/assets
           packaging/homebrew --out target/release-files/assets "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - name: Install the packages, and start each program
         run: |

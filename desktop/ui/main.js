@@ -61,7 +61,10 @@ async function showPhase() {
   if (!document.querySelector('.account-rail')) root.before(accountRail());
   // Both the step that has opened the vault and the event `vault-opened` lead here.
   if (isVaultOpen && status.phase === 'open') return;
-  if (hasShownChats && status.phase === 'open') return location.reload();
+  if (hasShownChats && status.phase === 'open') {
+    if (firstRun?.profileName) await attempt(() => call('profile_set', {name: firstRun?.profileName}));
+    return location.reload();
+  }
   root.classList.remove('in-chat');
   isVaultOpen = status.phase === 'open';
   if (isVaultOpen) {

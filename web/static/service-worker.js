@@ -111,6 +111,9 @@ async function onTap(notification) {
  * @param {FetchEvent} event
  */
 async function keepShared(event) {
+  // A share of the system comes from no page. A site can hide where it comes from, but the person chooses the chat.
+  const {referrer} = event.request;
+  if (referrer.startsWith('http') && new URL(referrer).origin !== location.origin) return Response.redirect('/', 303);
   const form = await event.request.formData().catch(() => new FormData());
   const texts = ['title', 'text', 'url'].map((name) => form.get(name)).filter((text) => typeof text === 'string');
   // Apps often repeat the title or the link in the text.
@@ -145,7 +148,7 @@ async function stored(path) {
   const cache = await caches.open(CACHE);
   const known = await cache.match(keyOf(path));
   if (known) return known;
-  const {body} = await fetch(path, {integrity: FILES[path].integrity, cache: 'no-cache'});
+  const {body} = await fetch(path, {integrity: FILES[path].integrity, cache: 'reload'});
   const loaded = new Response(body, {headers: {'content-type': FILES[path].type}});
   await cache.put(keyOf(path), loaded.clone());
   return loaded;

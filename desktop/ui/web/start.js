@@ -4,6 +4,7 @@
 /** @import {Shell} from '../screens/shell.js' */
 
 import {chooseProfile, connect, reportView, request, session} from '../api/connection.js';
+import {isTransferring} from '../api/files.js';
 import {openWorker} from '../api/worker.js';
 import {t} from '../i18n/texts.js';
 import {showInstead} from '../screens/instead.js';
@@ -53,6 +54,7 @@ async function start() {
   history.replaceState(history.state, '', '/');
   void tab.lost.then(storeUnsent).then(program.stop);
   navigator.serviceWorker.onmessage = ({data, ports}) => data.file && serveFile(data.file, ports[0]);
+  addEventListener('beforeunload', (event) => isTransferring() && event.preventDefault());
   addEventListener('online', program.resume);
   document.addEventListener('visibilitychange', () => {
     // A phone may hide a page that keeps the focus.
