@@ -160,7 +160,7 @@ await play(async (cast) => {
       await page.getByRole('button', {name: 'Send', exact: true}).tap();
       const card = page.locator('.file-card', {hasText: `large-${size}.bin`});
       await card.waitFor({timeout: 400_000});
-      const [download] = await Promise.all([page.waitForEvent('download'), card.tap()]);
+      const [download] = await Promise.all([page.waitForEvent('download', {timeout: 400_000}), card.tap()]);
       assert.equal(await hashOf(await download.createReadStream()), await hashOf(createReadStream(path)));
       sizes.push(await memory());
       console.log(`${size} MiB stored and saved in ${Date.now() - began} ms; memory ${sizes.at(-1)} MiB`);
