@@ -6,6 +6,9 @@ import {join} from 'node:path';
 import {Person, byForm, desktopStep} from './form.mjs';
 import {browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 
+/** Returns a length as it is compared. A phone scales pictures to fractions of a pixel. */
+const pixels = (length) => byForm({desktop: length, phone: Math.round(length)});
+
 /** Draws pictures, and returns their paths. Each is a name, a width and a height. A long one has lines of text. */
 async function draw(...pictures) {
   const page = await browser.newPage();
@@ -100,7 +103,7 @@ await play(async (add) => {
         .evaluateAll((all) => all.reduce((sum, one) => sum + one.offsetWidth * one.offsetHeight, 0));
       assert.ok(covered > 0.97 * album.width * album.height, `${count} pictures leave a hole`);
       assert.ok(
-        outer.width - album.width <= 10 && Math.round(album.width) === byForm({desktop: 352, phone: 300}),
+        outer.width - album.width <= 10 && pixels(album.width) === byForm({desktop: 352, phone: 300}),
         `${outer.width} ${album.width}`,
       );
     }
@@ -198,7 +201,7 @@ await play(async (add) => {
   await step('a long screenshot keeps its pixels, and opens at a width that can be read', async () => {
     await picture('page.png').click();
     const top = await shown();
-    assert.deepEqual([top.width, Math.round(top.height)], byForm({desktop: [900, 7000], phone: [390, 3033]}));
+    assert.deepEqual([top.width, pixels(top.height)], byForm({desktop: [900, 7000], phone: [390, 3033]}));
     await review(page, 'long screenshot');
     await page.keyboard.press('PageDown');
     assert.ok((await shown()).y < top.y - 500);
