@@ -42,7 +42,7 @@ struct Running {
 impl Accounts {
     /// Starts the remembered accounts that still have a vault, or else that of the program's profile. Their vaults are closed.
     ///
-    /// The profile `wanted` needs no vault: a web app starts anew to show its first run.
+    /// The profile `wanted` is kept even without a vault, because the web app restarts its worker when an account is added.
     pub fn start(window: Arc<Window>, wanted: Option<&str>) -> Self {
         let accounts = Self { window, running: Arc::default() };
         let own = &accounts.window.profile;
