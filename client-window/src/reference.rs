@@ -63,7 +63,7 @@ fn the_types_of_the_page_are_up_to_date() -> Result<()> {
         let (params, result) = api.types_of(&format!("setup.{name}"))?;
         api.add_method(&format!("{PREFIX}{name}"), &format!("An alias of `setup.{name}`."), params, result);
     }
-    check_generated("desktop/types/api.d.ts", &api.typescript())
+    check_generated("page/types/api.d.ts", &api.typescript())
 }
 
 #[test]

@@ -17,7 +17,7 @@ const STYLES: &str = "style/all.css";
 
 /// Files of the page. A debug build reads them from the disk, so that a reload shows a change.
 #[derive(Embed)]
-#[folder = "../desktop/ui"]
+#[folder = "ui"]
 struct Page;
 
 /// Returns the file that a browser asks for by this path, if there is one. `bundle.js` contains all modules, and `bundle.css` all

@@ -1,8 +1,8 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
-const PAGES = ['desktop/ui/**/*.js', 'relay/admin/**/*.js'];
-const STATE = ['desktop/ui/{state,i18n}/**/*.js'];
+const PAGES = ['page/ui/**/*.js', 'relay/admin/**/*.js'];
+const STATE = ['page/ui/{state,i18n}/**/*.js'];
 const NOT_BUNDLED = [
   'ExportAllDeclaration',
   'ExportNamedDeclaration[declaration=null]',
@@ -27,7 +27,7 @@ export default [
   },
   {files: PAGES, rules: {'max-lines-per-function': ['error', {max: 70}], 'no-nested-ternary': 'error'}},
   {
-    files: ['desktop/ui/**/*.js'],
+    files: ['page/ui/**/*.js'],
     rules: {
       'no-restricted-syntax': [
         'error',
@@ -40,6 +40,6 @@ export default [
   // Without `document` and `window`, so that unit tests can run it.
   {files: STATE, languageOptions: {globals: globals['shared-node-browser']}},
   // A translation is searched for, so it stays on one line.
-  {files: ['desktop/ui/i18n/??.js'], rules: {'max-len': 'off'}},
+  {files: ['page/ui/i18n/??.js'], rules: {'max-len': 'off'}},
   {files: ['**/*.mjs'], languageOptions: {globals: {...globals.node, ...globals.browser}}},
 ];

@@ -1,5 +1,5 @@
 //! The page in a real browser, with real relays: each test runs a script of this folder with Playwright. One test runs the
-//! page's unit tests in `tests/ui`, which need only Node.js. With `POSTHOUSE_WINDOWS`, the clients are those for Windows.
+//! page's unit tests in `page/tests/ui`, which need only Node.js. With `POSTHOUSE_WINDOWS`, the clients are those for Windows.
 #![cfg(target_os = "linux")]
 #![expect(clippy::print_stdout, reason = "the scripts tell what they measure")]
 
@@ -116,7 +116,11 @@ async fn run_in(form: &str, script: &str, domains: &[&str]) -> Result<()> {
 async fn the_unit_tests_of_the_page_pass() -> Result<()> {
     let Some(node) = tools::require("node", HOW)? else { return Ok(()) };
     // Without arguments, Node.js runs each `*.test.mjs` of its folder.
-    let output = Command::new(node).arg("--test").current_dir(folder().join("../ui")).output().await?;
+    let output = Command::new(node)
+        .arg("--test")
+        .current_dir(folder().join("../../../page/tests/ui"))
+        .output()
+        .await?;
     let report = String::from_utf8_lossy(&output.stdout);
     ensure!(output.status.success(), "{report}{}", String::from_utf8_lossy(&output.stderr));
     ensure!(!report.lines().any(|line| line.ends_with(" pass 0")), "no test was found:\n{report}");

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import de from '../../ui/i18n/de.js';
+import de from '../../../page/ui/i18n/de.js';
 import {Person, byForm, desktopStep} from './form.mjs';
 import {checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 
