@@ -312,7 +312,7 @@ impl RelayProcess {
         let media = if self.setup.many_files {
             format!(
                 "\n[media]\nmax_file_mb = {MAX_FILE_MB}\nquota_mb_per_account = {NO_LIMIT}\ntotal_gb = {TOTAL_GB}\n\
-                 files_per_minute = {NO_LIMIT}\n"
+                 files_per_minute = {NO_LIMIT}\nmin_free_gb = 0\n"
             )
         } else {
             String::new()

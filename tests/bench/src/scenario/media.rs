@@ -31,8 +31,8 @@ use crate::stats::{median, rounded};
 const MIB: u64 = 1024 * 1024;
 /// Time in which the bodies of one sender must not repeat: far above any latency.
 const DIFFER: Duration = Duration::from_secs(30);
-/// Time for which the client tries to send a file, in seconds.
-const CLIENT_TIMEOUT: &str = "3600";
+/// Time for which the client tries to send a file, in seconds. It gets one more for each MiB.
+const CLIENT_TIMEOUT: u64 = 60;
 /// Number of times that the receiver looks for the message with the file.
 const LOOKS: u32 = 100;
 
@@ -86,7 +86,8 @@ async fn measure_client(network: &Network, large: u64, settings: &mut Map<String
         network.relays().iter().try_for_each(RelayProcess::reset_peak)?;
         let file = network.folder().join(name);
         write_noise(&file, size)?;
-        let args = ["--timeout", CLIENT_TIMEOUT, "send", bob.alias(), "--original", "--file"];
+        let timeout = (CLIENT_TIMEOUT + size / MIB).to_string();
+        let args = ["--timeout", &timeout, "send", bob.alias(), "--original", "--file"];
         let sent = MeasuredCommand::run(alice.command(&[&args[..], &[text(&file)?]].concat())).await?;
         let line = sent.line("sent")?;
         ensure!(line["state"] == "accepted", "the file was not sent: {line}");
