@@ -101,6 +101,10 @@ impl Client {
             Download { context: &self.0, local: Some(local), file: &file, others }.part(offset).await?;
         if offset + part.len() as u64 >= file.size {
             self.opened(&message, &file, None).await?;
+            // Not for each small picture of a chat.
+            if offset > 0 {
+                delete_unused(&self.0.vault).await?;
+            }
         }
         Ok(part)
     }

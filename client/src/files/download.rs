@@ -71,7 +71,7 @@ impl Download<'_> {
         }
         let shape = self.shape()?;
         let done = Arc::new(AtomicU64::new(0));
-        let (_, chunks) = self.names(shape, &done).await?;
+        let (row, chunks) = self.names(shape, &done).await?;
         let opener = BlobOpener::new(&self.file.secret.0, self.file.size).ok_or_else(|| self.damaged())?;
         let (number, skipped) = (offset / BLOB_CHUNK as u64, offset % BLOB_CHUNK as u64);
         let number = usize::try_from(number).map_err(|_| self.damaged())?;
@@ -82,6 +82,13 @@ impl Download<'_> {
         let mut content = opener.chunk(number, &sealed).ok_or_else(|| self.damaged())?;
         let skipped = content.len().min(skipped as usize);
         content.drain(..skipped);
+        // A player may read the end of a video first. Chunks that have only padding are never read.
+        if shape.has_list() && offset + content.len() as u64 >= self.file.size {
+            let folder = self.context.vault.files().clone();
+            if blocking(move || Ok(folder.has_all(&chunks[..number]))).await? {
+                self.put(&row, true).await?;
+            }
+        }
         Ok(content)
     }
 

@@ -229,6 +229,24 @@ async fn a_view_once_file_is_not_forwarded() {
 }
 
 #[tokio::test]
+async fn a_large_file_displaces_no_small_ones_and_stays_while_it_is_read() {
+    const MIB: u64 = 1024 * 1024;
+    let hub = Hub::new(World::new()).await;
+    let alice = hub.person("alice", 0).await;
+    let to = Conversation::With("bob@h.localhost".parse().unwrap());
+    sends(&alice, &to, "letter.txt", b"Dear Bob").await;
+    let large = sends(&alice, &to, "film.bin", &vec![7; 2 * MIB as usize]).await;
+    sql(&alice, "DELETE FROM uploads").await;
+    for (offset, expected) in [(0, vec![]), (MIB, vec![2])] {
+        alice.client.read_file(large, 1, offset).await.unwrap();
+        let mut tx = alice.context().vault.begin().await.unwrap();
+        let taken = blobs::take_unused(tx.db().unwrap(), MIB, Millis(0)).await.unwrap();
+        assert_eq!(taken.iter().map(|blob| blob.bytes / MIB).collect::<Vec<_>>(), expected);
+        tx.commit().await.unwrap();
+    }
+}
+
+#[tokio::test]
 async fn a_failed_message_stops_its_upload_and_keeps_its_file_for_a_retry() {
     let hub = Hub::new(World::new()).await;
     let alice = hub.person("alice", 0).await;

@@ -26,7 +26,7 @@ fn read(row: &SqliteRow) -> Result<BlobRow, VaultError> {
     })
 }
 
-/// Stores a blob, or that it was used. `complete` says whether all its chunks are in the folder.
+/// Stores a blob, or that it was used. It is not `complete` while it is downloaded or read.
 pub(crate) async fn put(
     db: &mut SqliteConnection,
     blob: &BlobRow,
@@ -36,7 +36,7 @@ pub(crate) async fn put(
     let chunks: Vec<u8> = blob.chunks.iter().flat_map(|chunk| *chunk.as_bytes()).collect();
     sql::query(
         "INSERT INTO blobs (blob, chunks, bytes, used, complete) VALUES (?, ?, ?, ?, ?)
-         ON CONFLICT (blob) DO UPDATE SET used = excluded.used, complete = max(complete, excluded.complete)",
+         ON CONFLICT (blob) DO UPDATE SET used = excluded.used, complete = excluded.complete",
     )
     .bind(blob.blob.as_bytes().as_slice())
     .bind(chunks)
@@ -79,17 +79,20 @@ pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName
     Ok(blobs.into_iter().flat_map(|blob| blob.chunks).collect())
 }
 
-/// Condition for a blob that is not a file which this device has added to the notes to self.
-macro_rules! not_noted {
+/// The blobs that may be deleted for space. `?1` is the time since which an unfinished download stays.
+macro_rules! dispensable {
     () => {
-        "NOT EXISTS (SELECT 1 FROM file_references f CROSS JOIN messages n ON n.local = f.local
-             WHERE f.blob = blobs.blob AND n.room = n.peer AND n.received IS NULL)"
+        "blobs WHERE (complete = 1 OR used < ?1) AND blob NOT IN (SELECT blob FROM uploads)
+             AND NOT EXISTS (SELECT 1 FROM file_references f CROSS JOIN messages m ON m.local = f.local
+                 WHERE f.blob = blobs.blob AND (m.state = 'failed' OR (m.room = m.peer AND m.received IS NULL)))"
     };
 }
 
-/// Deletes and returns the blobs of deleted messages, and others until the rest has at most `limit` bytes.
-/// Those that wait to be uploaded stay, those of failed messages, and downloads that were used since `recent`.
-/// Files that were added to the notes to self here stay, too, and do not count: nobody else may have them.
+/// Deletes and returns the blobs of deleted messages, and others until the rest has at most `limit` bytes. Those above a
+/// quarter of the limit go first: one video must not displace all pictures, which relays may not have any more.
+///
+/// These stay, and do not count: blobs that wait to be uploaded, those of failed messages, downloads that were used since
+/// `recent`, and files that were added to the notes to self here, which nobody else may have.
 pub(crate) async fn take_unused(
     db: &mut SqliteConnection,
     limit: u64,
@@ -101,20 +104,18 @@ pub(crate) async fn take_unused(
             .await?;
     let mut taken: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
     loop {
-        let bytes =
-            sql::query_scalar(concat!("SELECT coalesce(sum(bytes), 0) FROM blobs WHERE ", not_noted!()));
-        let bytes: i64 = bytes.fetch_one(&mut *db).await?;
+        let bytes = sql::query_scalar(concat!("SELECT coalesce(sum(bytes), 0) FROM ", dispensable!()));
+        let bytes: i64 = bytes.bind(int(recent.0)).fetch_one(&mut *db).await?;
         if bytes.unsigned_abs() <= limit {
             return Ok(taken);
         }
         let row = sql::query(concat!(
-            "DELETE FROM blobs WHERE id = (SELECT id FROM blobs WHERE ",
-            not_noted!(),
-            " AND blob NOT IN (SELECT blob FROM uploads)
-                 AND blob NOT IN (SELECT blob FROM file_references JOIN messages m USING (local) WHERE m.state = 'failed')
-                 AND (complete = 1 OR used < ?) ORDER BY used LIMIT 1) RETURNING *"
+            "DELETE FROM blobs WHERE id = (SELECT id FROM ",
+            dispensable!(),
+            " ORDER BY bytes <= ?2, used LIMIT 1) RETURNING *"
         ))
         .bind(int(recent.0))
+        .bind(int(limit / 4))
         .fetch_optional(&mut *db)
         .await?;
         match row {
