@@ -13,18 +13,26 @@ const MAX_DELAY_MS: u64 = 30_000;
 /// Growing delay between attempts.
 pub(super) struct Backoff {
     first_ms: u64,
+    /// Number of failures after which the delay doubles.
+    step: u32,
     failures: u32,
 }
 
 impl Backoff {
     /// Creates the delay between connections: 250 ms to 30 s.
     pub(super) fn connection() -> Self {
-        Self { first_ms: 250, failures: 0 }
+        Self { first_ms: 250, step: 1, failures: 0 }
     }
 
     /// Creates the delay between passes with temporary errors: 1 s to 30 s.
     pub(super) fn work() -> Self {
-        Self { first_ms: 1_000, failures: 0 }
+        Self { first_ms: 1_000, step: 1, failures: 0 }
+    }
+
+    /// Creates the delay between looks for another device: 1 s to 30 s, within six minutes. Both devices wait in turn, several
+    /// times, so delays that doubled each time would multiply.
+    pub(super) fn other_device() -> Self {
+        Self { step: 16, ..Self::work() }
     }
 
     /// Resets the delay after a success.
@@ -34,7 +42,7 @@ impl Backoff {
 
     /// Returns the next delay after a failure.
     pub(super) fn next(&mut self) -> Duration {
-        let max = exponential(self.first_ms, MAX_DELAY_MS, self.failures.into());
+        let max = exponential(self.first_ms, MAX_DELAY_MS, (self.failures / self.step).into());
         self.failures = self.failures.saturating_add(1);
         Duration::from_millis(jitter(max, rand::random()))
     }
@@ -62,6 +70,17 @@ pub(super) fn is_final(error: &ClientError) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn another_device_is_noticed_soon_after_a_minute_and_asked_rarely_after_ten() {
+        let (mut backoff, mut waited) = (Backoff::other_device(), Duration::ZERO);
+        while waited.as_secs() < 600 {
+            let delay = backoff.next();
+            assert!(waited.as_secs() >= 56 || delay <= Duration::from_secs(4), "{delay:?} after {waited:?}");
+            waited += delay;
+        }
+        assert!(backoff.next().as_secs() >= 15);
+    }
 
     #[test]
     fn the_delay_grows_to_its_maximum_and_starts_over_after_a_success() {

@@ -41,7 +41,8 @@ pub(super) async fn exchange(context: &Context, emitter: &Emitter) -> Result<(),
 }
 
 async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let mut backoff = Backoff::work();
+    // Each failed session counts against the relay's limit for linkings.
+    let (mut backoff, mut after_errors) = (Backoff::other_device(), Backoff::work());
     loop {
         let taken = history_transfers::taken(context.vault.read().await?.db()?).await?;
         let Some(taken) = taken else {
@@ -65,7 +66,7 @@ async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError
             Ok(false) => pause(context, &mut backoff).await,
             Err(error) => {
                 ignore_unless_vault(error)?;
-                pause(context, &mut backoff).await;
+                pause(context, &mut after_errors).await;
             }
         }
     }
@@ -172,7 +173,7 @@ async fn receive_from(
 }
 
 async fn send(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let mut backoff = Backoff::work();
+    let mut backoff = Backoff::other_device();
     loop {
         let mut guests = history_transfers::given(context.vault.read().await?.db()?, clock::now()).await?;
         let account = context.owner.account.now();
@@ -219,18 +220,20 @@ fn is_new_device(context: &Context) -> bool {
     Millis(clock::now().0.saturating_sub(LONGEST_WAIT_MS)) < context.owner.registered.unwrap_or_default()
 }
 
-/// Sends chunks to another device. Returns true if the session ended regularly.
+/// Sends chunks to another device. Returns true if that device was there, so that it will probably be back soon.
 async fn send_to(context: &Context, emitter: &Emitter, guest: &OutgoingHistory) -> Result<bool, ClientError> {
     let Ok(sender) = timeout(PEER_TIMEOUT, HistorySender::begin(context, guest)).await else {
         return Ok(false);
     };
     let mut sender = sender?;
     while let Ok(progress) = timeout(PEER_TIMEOUT, sender.next()).await {
-        if tell(emitter, false, progress?).await {
-            return Ok(true);
+        match progress {
+            Ok(progress) if tell(emitter, false, progress).await => break,
+            Ok(_) => {}
+            Err(error) => return ignore_unless_vault(error).map(|()| true),
         }
     }
-    Ok(false)
+    Ok(true)
 }
 
 /// Reports the progress. Returns true if the session is over.
