@@ -292,6 +292,16 @@ mod tests {
     }
 
     #[test]
+    fn the_next_owner_learns_that_a_frozen_page_pings_itself() {
+        let (mut resume, ping) = (under_way(), Message::binary(Vec::new()));
+        resume.handle_client(Incoming::Ping, ping.clone()).unwrap();
+        assert!(resume.poll_outgoing().contains(&ping));
+        resume.detach();
+        assert!(resume.attach());
+        assert_eq!(resume.poll_outgoing()[..2], [encode(&hello(1, 3)), ping]);
+    }
+
+    #[test]
     fn numbers_that_are_used_again_are_not_repeated_behind_outdated_ones() {
         let mut resume = under_way();
         assert_eq!(resume.handle_owner(&refused(2, Refusal::StaleEpoch)), Verdict::Pass);
