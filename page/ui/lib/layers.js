@@ -1,5 +1,6 @@
 /** Connects the layers of the page with the back gesture. */
 
+import {isWeb} from './form.js';
 import {LayerStack} from './layer-stack.js';
 import {isTouch} from './touch.js';
 
@@ -15,8 +16,8 @@ addEventListener('popstate', () => {
  * @returns {() => void}
  */
 export function addLayer(close) {
-  // The window of the desktop program could not close itself if it had a history.
-  if (!isTouch()) return () => undefined;
+  // The window of the desktop program could not close itself if it had a history. A tab may have one already.
+  if (!isTouch() || (!isWeb && history.length === 1)) return () => undefined;
   const remove = stack.add(close);
   showCount();
   return () => {
