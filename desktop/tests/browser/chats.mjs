@@ -64,7 +64,7 @@ await play(async (cast) => {
 
   async function details(name) {
     await alice.choose(name);
-    if (!(await panel.isVisible())) await press(page, 'Details');
+    if (!(await panel.isVisible())) await alice.openDetails();
     await panel.locator('.tiles').waitFor();
   }
 

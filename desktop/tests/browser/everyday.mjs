@@ -61,7 +61,7 @@ async function messageMenu(alice) {
 
 async function chatList(alice) {
   const {page} = alice;
-  await page.getByRole('button', {name: 'Details'}).click();
+  await alice.openDetails();
   await page.getByText('Starred').click();
   await page.locator('.panel').getByRole('button', {name: 'Hello Alice'}).click();
   await page.locator('.found', {hasText: 'Hello Alice'}).waitFor();

@@ -49,7 +49,7 @@ await play(async (cast) => {
   const {page} = alice;
   await alice.returnTo('Garden');
   assert.deepEqual(await texts(page.locator('.bubble > .who')), SHOWN);
-  await page.getByRole('button', {name: 'Details'}).click();
+  await alice.openDetails();
   assert.deepEqual(await texts(page.locator('.panel .member:enabled > :nth-child(2)')), SHOWN);
   await picture(page, 'names in a group');
   await page.locator('.panel').getByRole('button', {name: 'Close'}).click();
@@ -68,7 +68,7 @@ await play(async (cast) => {
   assert.doesNotMatch(await page.locator('body').ariaSnapshot(), /boss@/);
 
   console.log('a name that Alice gives stands alone');
-  await page.getByRole('button', {name: 'Details'}).click();
+  await alice.openDetails();
   await page.getByRole('button', {name: 'Nickname'}).click();
   await page.getByRole('dialog').getByRole('textbox').fill('Not Bob');
   await page.keyboard.press('Enter');

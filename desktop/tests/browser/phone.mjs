@@ -102,12 +102,16 @@ export class Phone extends Person {
     await this.choose(title);
   }
 
+  async openDetails() {
+    await this.press(this.page.locator('.head .title'));
+  }
+
   async uncoverChat() {
     await this.press(this.page.locator('.panel').getByRole('button', {name: 'Close'}));
   }
 
   async returnToDetails() {
-    await this.press(this.page.getByRole('button', {name: 'Details'}));
+    await this.openDetails();
   }
 
   /** The hidden list draws no rows, so this asks their source. */

@@ -3,7 +3,7 @@
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {Person} from './form.mjs';
-import {checkProblems, does, keyOf, picture, play, run, setup} from './stage.mjs';
+import {checkProblems, does, keyOf, picture, play, review, run, setup} from './stage.mjs';
 
 await play(async (cast) => {
   const alice = cast(new Person('alice', 'a.localhost'));
@@ -19,6 +19,7 @@ await play(async (cast) => {
   await page.getByLabel('Address', {exact: true}).fill(alice.alias);
   await page.getByLabel('24 words').fill(registered.find((line) => line.recovery_code).recovery_code);
   await page.getByLabel('Backup').setInputFiles(backup);
+  await review(page, 'recover');
   await page.getByText('More', {exact: true}).click();
   await page.getByLabel('Address of the relay').fill(alice.relay);
   await page.getByRole('button', {name: 'Recover my account'}).click();

@@ -105,6 +105,15 @@ export async function step(name, body) {
   await body();
 }
 
+/** Resolves with the first result of a question that is not empty. */
+export async function until(question) {
+  for (const end = Date.now() + 30_000; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 50))) {
+    const answer = await question();
+    if (answer) return answer;
+  }
+  throw new Error(`never true: ${question}`);
+}
+
 /** Fails if the page itself scrolls, or a dialog or panel scrolls sideways. */
 async function checkFit(page, name) {
   const overflowing = await page.evaluate(() => {
@@ -195,8 +204,9 @@ export const keyOf = (name) => ['--key-file', join(setup.folder, `${name}.key`)]
 /** Runs `posthouse` for a person until it succeeds: what the command names may still be on its way. */
 export async function does(name, ...args) {
   for (const end = Date.now() + 60_000; ;) {
-    const error = (await run(name, [...keyOf(name), '--timeout', '60', ...args])).find((line) => line.error)?.error;
-    if (!error) return;
+    const lines = await run(name, [...keyOf(name), '--timeout', '60', ...args]);
+    const error = lines.find((line) => line.error)?.error;
+    if (!error) return lines;
     if (Date.now() > end) throw new Error(`${name} cannot ${args.join(' ')}: ${error.message}`);
     await run(name, [...keyOf(name), 'inbox']);
   }
@@ -240,7 +250,8 @@ export class Person {
 
   /** Registers with the command line, which is quicker than `register`. */
   async enrol(name) {
-    await does(this.name, 'register', this.alias, '--relay', this.relay);
+    const lines = await does(this.name, 'register', this.alias, '--relay', this.relay);
+    this.words = lines.find((line) => line.recovery_code).recovery_code.split(' ');
     if (name) await does(this.name, 'profile', 'set', '--name', name);
     return this;
   }
@@ -329,6 +340,11 @@ export class Person {
 
   /** Returns to the chat that was open before `toList`. In a window it has stayed open. */
   async returnTo() {}
+
+  /** Opens the details of the open chat. */
+  async openDetails() {
+    await this.page.getByRole('button', {name: 'Details'}).click();
+  }
 
   /** Makes the chat visible while its details are open. In a window they are side by side. */
   async uncoverChat() {}

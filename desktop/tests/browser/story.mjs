@@ -118,7 +118,7 @@ await play(async (cast) => {
   );
 
   console.log('report');
-  await bob.page.getByRole('button', {name: 'Details'}).click();
+  await bob.openDetails();
   await bob.page.getByRole('button', {name: 'Report', exact: true}).click();
   await bob.page.getByLabel('Reason').fill('sells fake roses');
   await bob.page.getByRole('button', {name: 'Send the report'}).click();
@@ -141,7 +141,7 @@ await play(async (cast) => {
   await alice.sees('I do');
 
   console.log('large picture of the group');
-  await alice.page.getByRole('button', {name: 'Details'}).click();
+  await alice.openDetails();
   const [chooser] = await Promise.all([
     alice.page.waitForEvent('filechooser'),
     alice.page.getByRole('button', {name: 'Add a picture'}).click(),

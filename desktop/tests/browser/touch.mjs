@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {Person} from './form.mjs';
+import {Person, desktopStep} from './form.mjs';
 import {browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 import {PHONE, back, boxOf, devtools, doubleTap, layers, longPress, pinch, swipe, tap} from './thumb.mjs';
 
@@ -47,6 +47,7 @@ await play(async (add) => {
   const bubble = (text) => page.locator('.conversation .bubble', {hasText: text});
   const [list, sheet, field] = [page.locator('.chats'), page.locator('.sheet'), page.getByLabel('Write a message')];
   const [question, quoted] = [bubble('Shall we meet').first(), page.locator('.conversation .context')];
+  const title = page.locator('.head .title');
   const hasKeyboard = () => page.evaluate(() => document.activeElement.matches('input, textarea'));
   const fills = async (locator) => assert.deepEqual(await boxOf(locator), {x: 0, y: 0, ...PHONE.viewport});
   const toList = async () => {
@@ -66,7 +67,7 @@ await play(async (add) => {
     await review(page, 'list');
     await toChat();
     await fills(page.locator('.conversation'));
-    await tap(button('Details'));
+    await tap(title);
     await page.locator('.panel-body .choice').first().waitFor();
     await fills(page.locator('.panel'));
     await review(page, 'details');
@@ -83,6 +84,21 @@ await play(async (add) => {
     await page.getByRole('searchbox').fill('meadow');
     await page.getByRole('option', {name: 'The meadow'}).waitFor();
     await review(page, 'search');
+  });
+
+  await step('the head of a chat has two lines on a small phone, and cuts nothing', async () => {
+    await toChat();
+    await page.setViewportSize({width: 360, height: 640});
+    const [name, address, state] = await title.evaluate((title) => {
+      title.querySelector('.subtitle').textContent = 'typing…';
+      return [...title.querySelectorAll('bdi, .subtitle')].map((part) => ({
+        ...part.getBoundingClientRect().toJSON(),
+        isCut: part.scrollWidth > part.clientWidth,
+      }));
+    });
+    assert.deepEqual([name.isCut, address.isCut, state.isCut], [false, false, false]);
+    assert.deepEqual([address.top, state.top], [name.bottom, name.bottom]);
+    await page.setViewportSize(PHONE.viewport);
   });
 
   await step('settings are a list and its pages, without a word about keys', async () => {
@@ -188,12 +204,12 @@ await play(async (add) => {
       );
     }
     await toChat();
-    await tap(button('Details'));
+    await tap(title);
     await tap(button('Close'));
     await tap(button('Chats'));
     assert.equal(await layers(page), 0);
     await toChat();
-    await tap(button('Details'));
+    await tap(title);
     await button('Close').waitFor();
     await page.reload();
     // The program opens the chat again.
@@ -307,6 +323,13 @@ await play(async (add) => {
     await page.locator('.picked-face img').waitFor();
     assert.ok(!(await hasKeyboard()));
     await review(page, 'attached');
+    await longPress(question);
+    await tap(item('Reply'));
+    await field.fill('The meadow\nin May');
+    await page.setViewportSize({width: 360, height: 640 - KEYBOARD});
+    const {y, height} = await button('Send').boundingBox();
+    assert.ok(y + height <= 640 - KEYBOARD, 'the keyboard of a small phone covers the field');
+    await page.setViewportSize(PHONE.viewport);
     await tap(button('Send'));
     await page.locator('.own .picture').waitFor();
   });
@@ -351,7 +374,7 @@ await play(async (add) => {
     await page.getByLabel('Question').waitFor();
     await review(page, 'poll');
     await back(page);
-    await tap(button('Details'));
+    await tap(title);
     await page.locator('.member').last().scrollIntoViewIfNeeded();
     await review(page, 'details of a group');
     await back(page);
@@ -371,6 +394,15 @@ await play(async (add) => {
     await tap(page.locator('.account-button').first());
     assert.equal((await boxOf(list)).width, PHONE.viewport.width);
     await review(page, 'accounts');
+  });
+
+  await desktopStep('the window on a tablet can close itself', 'the system closes the app', async () => {
+    const tablet = await bob.context.newPage();
+    // A new window has no earlier entry in its history.
+    await tablet.evaluate((address) => location.replace(address), await bob.again(alice.alias));
+    await tap(tablet.locator('.head .title'));
+    await button('Close', tablet).waitFor();
+    await Promise.all([tablet.waitForEvent('close'), tablet.evaluate(() => void setTimeout(close))]);
   });
 
   checkProblems(bob);

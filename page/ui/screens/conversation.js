@@ -67,14 +67,14 @@ export class Conversation {
   constructor(chat, host) {
     this.chat = chat;
     this.#host = host;
-    this.#title = plainButton('title', () => host.toggleDetails(chat), {});
+    this.#title = plainButton('title', () => host.toggleDetails(chat), {'aria-description': t('details')});
     const header = h('header.head', {}, [
       iconButton('back', t('chats'), () => host.closeChat(), {class: 'back'}),
       h('h1', {}, this.#title),
       iconButton('search', t('search.here'), () => host.search(chat), {
         title: withShortcut(t('search.here'), 'Ctrl+F'),
       }),
-      iconButton('info', t('details'), () => host.toggleDetails(chat)),
+      iconButton('info', t('details'), () => host.toggleDetails(chat), {class: 'details-button'}),
     ]);
     const onSent = () => {
       void this.#list.showLatest();

@@ -49,6 +49,8 @@ export async function receiveShared(shell) {
   const summary = [shared.files.length > 0 && t('draft.files', {n: shared.files.length}), shared.text];
   const about = h('p.quiet.shared', {dir: 'auto'}, summary.filter(Boolean).join(' · '));
   const dialog = openDialog(t('share'), about, query, list);
+  // It is laid out like the other choice of a chat.
+  dialog.classList.add('forward');
 }
 
 /**
