@@ -86,21 +86,32 @@ export function openSearch(host, scope) {
     return plainButton(local ? 'result message-result' : 'result', open, {role: 'option'}, content);
   }
 
-  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, date), list, status);
+  const dateField = h('label.search-date', {}, h('span', {}, t('search.date')), date);
+  const dialog = openDialog(t('search'), h('div.search-fields', {}, input, dateField), list, status);
   dialog.classList.add('search');
   dialog.addEventListener('keydown', (event) => {
     const options = [...list.querySelectorAll('button')];
     const index = options.findIndex((option) => option === focused());
     if (event.key === 'ArrowDown') options[index + 1]?.focus();
     else if (event.key === 'ArrowUp') (options[index - 1] ?? input).focus();
-    // The search key of a screen keyboard puts that away, and so uncovers the results.
-    else if (event.key === 'Enter' && focused() === input && isTouch()) input.blur();
-    // The shown results may belong to an earlier query.
-    else if (event.key === 'Enter' && focused() === input)
-      void search().then(() => list.querySelector('button')?.click());
+    else if (event.key === 'Enter' && focused() === input) void submit(input, list, search());
     else return;
     event.preventDefault();
   });
+}
+
+/**
+ * Opens the first result. The search key of a screen keyboard only puts that away, and so uncovers the results.
+ * @param {HTMLElement} input
+ * @param {HTMLElement} list
+ * @param {Promise<void>} searched Until then the results may belong to an earlier query.
+ */
+async function submit(input, list, searched) {
+  if (isTouch()) input.blur();
+  await searched;
+  const first = list.querySelector('button');
+  if (!isTouch()) first?.click();
+  else if (focused() !== input) first?.focus();
 }
 
 /**
