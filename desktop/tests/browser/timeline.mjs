@@ -5,7 +5,7 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import de from '../../../page/ui/i18n/de.js';
 import {Person, byForm, desktopStep} from './form.mjs';
-import {checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {checkProblems, does, keyOf, play, review, run, setup, step, until} from './stage.mjs';
 
 const CODE = 'fn main() {\n    println!("*hi*");\n}';
 const HOSTILE = {
@@ -256,6 +256,10 @@ async function group(alice, bob, carol) {
     await fieldOf(page).fill('For all');
     await page.getByRole('button', {name: '3 replies'}).click();
     await page.getByRole('complementary', {name: 'Thread'}).getByRole('textbox').fill('For the thread');
+    // The program of the web app ends with the page, so it cannot store anything at that moment.
+    const read = async () => (await import('/bundle.js')).load('/api/connection.js').call('draft', {with: 'Garden'});
+    const isStored = async () => (await page.evaluate(read)).text?.endsWith('For the thread');
+    if (byForm({desktop: false, phone: true})) await until(isStored);
     await page.reload();
     await alice.toList();
     await page.locator('.chat-row', {hasText: /Draft: For all\s+For the thread/}).click();

@@ -51,7 +51,7 @@ function program() {
     await drafts.load();
     const draft = drafts.open(bob);
     await settle();
-    return {drafts, draft};
+    return {drafts, draft, chats};
   };
   return {bob, loadPage};
 }
@@ -66,6 +66,34 @@ test('an edit covers the text, the quote and the files, and is never stored as t
   const {edited, files, quote} = draft.take();
   assert.deepEqual([edited.local, files, quote], [2, [], null]);
   assert.deepEqual([draft.text, draft.quote.local, names(draft.files.items)], ['unfinished', 3, ['a']]);
+});
+
+test('an answer in a thread is stored with the draft, and stays out of the field of its page', async () => {
+  const {bob, loadPage} = program();
+  const {drafts, draft} = await loadPage();
+  draft.update(() => draft.answers.set(1, {text: 'Yes, at six', quote: message(2)}));
+  drafts.open(bob);
+  const {draft: later} = await loadPage();
+  assert.deepEqual([draft.text, draft.quote, later.text, later.quote.local], ['', null, 'Yes, at six', 2]);
+  draft.text = 'Yes';
+  const sent = draft.take();
+  bob.draft = '';
+  draft.finish(sent);
+  assert.equal(bob.draft, 'Yes, at six');
+  draft.update(() => (draft.text = 'For all'));
+  assert.deepEqual([bob.draft, bob.draft_reply_to], ['For all\nYes, at six', undefined]);
+  draft.update(() => draft.answers.clear());
+  assert.equal(bob.draft, 'For all');
+});
+
+test('a draft that is being written to the vault is not replaced by the older one there', async () => {
+  const {bob, loadPage} = program();
+  const {drafts, draft, chats} = await loadPage();
+  chats.saveDraft = () => new Promise(() => undefined);
+  draft.update(() => (draft.text = 'Hello'));
+  drafts.open(bob);
+  await settle();
+  assert.equal(draft.text, 'Hello');
 });
 
 test('a text that the vault refuses stays in the draft', async () => {

@@ -4,9 +4,11 @@
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {fill, h} from '../lib/dom.js';
+import {debounce} from '../lib/timing.js';
 import {keepKeyboard} from '../lib/touch.js';
 import {drafts} from '../state/account.js';
 import {allows} from '../state/chats.js';
+import {DRAFT_DELAY, MAX_DRAFT_DELAY} from '../state/drafts.js';
 import {errorText} from '../state/error-text.js';
 import {form} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
@@ -16,19 +18,20 @@ import {TextField} from './text-field.js';
 import {hasOwnText} from './transfer.js';
 
 /**
- * Unsent answers for which the draft of their chat had no room, by the first message of their thread.
- * @type {Map<number, {chat: Chat, text: string, target: MessageView | null}>}
+ * The keys of the chats whose answers have changed since they were stored.
+ * @type {Set<string>}
  */
-const unsent = new Map();
+const changed = new Set();
 
-/** Adds the unsent answers to the drafts of their chats. Call it before the page ends. */
+/** Stores the unsent answers with the drafts of their chats. */
 export function keepUnsentAnswers() {
-  for (const {chat, text} of unsent.values()) {
-    const draft = drafts.open(chat);
-    draft.update(() => (draft.written = [draft.written, text].filter(Boolean).join('\n')));
-  }
-  unsent.clear();
+  for (const key of changed) drafts.save(key);
+  changed.clear();
 }
+
+const keepSoon = debounce(keepUnsentAnswers, DRAFT_DELAY, MAX_DRAFT_DELAY);
+// A phone may end a page in the background without a word.
+document.addEventListener('visibilitychange', () => document.hidden && keepUnsentAnswers());
 
 /** The field of a thread. It answers the first message, unless the user has chosen another. */
 export class AnswerField {
@@ -39,6 +42,7 @@ export class AnswerField {
   /** @type {MessageView | null} */
   #target = null;
   #chat;
+  #draft;
   #onSent;
   #field;
 
@@ -48,6 +52,7 @@ export class AnswerField {
    */
   constructor(chat, onSent) {
     this.#chat = chat;
+    this.#draft = drafts.open(chat);
     this.#onSent = onSent;
     this.#field = new TextField(chat, t('thread.write'), {
       onInput: () => this.#onChange(),
@@ -84,13 +89,12 @@ export class AnswerField {
     this.focus();
   }
 
-  /** An unsent answer becomes the draft of the chat, so that the list shows it and the vault keeps it. */
+  /** An unsent answer moves to the field of the chat, if that is free. */
   close() {
-    const [{text}, answered] = [this.#field, this.#answered];
-    if (!answered || text.trim() === '') return;
-    const draft = drafts.open(this.#chat);
-    if (!draft.isEmpty || draft.quote || draft.editing) return;
-    unsent.delete(this.#thread[0].local);
+    keepUnsentAnswers();
+    const [{text}, answered, draft] = [this.#field, this.#answered, this.#draft];
+    if (!answered || text.trim() === '' || !draft.isEmpty || draft.quote || draft.editing) return;
+    draft.answers.delete(this.#thread[0].local);
     draft.text = text;
     draft.replyTo(answered);
   }
@@ -100,16 +104,18 @@ export class AnswerField {
    * @param {MessageView[]} thread
    */
   #resume(thread) {
-    const draft = drafts.open(this.#chat);
+    const draft = this.#draft;
     const quote = thread.find(({local}) => local === draft.quote?.local);
-    let begun = unsent.get(thread[0].local);
+    let begun = draft.answers.get(thread[0].local);
     if (!begun && quote && draft.written && draft.files.isEmpty && !draft.editing) {
-      begun = {chat: this.#chat, text: draft.written, target: quote === thread[0] ? null : quote};
-      unsent.set(thread[0].local, begun);
+      begun = {text: draft.written, quote};
+      draft.answers.set(thread[0].local, begun);
       draft.text = '';
       draft.cancel();
     }
-    if (begun) [this.#field.text, this.#target] = [begun.text, begun.target];
+    if (!begun) return;
+    this.#field.text = begun.text;
+    this.#target = begun.quote.local === thread[0].local ? null : begun.quote;
   }
 
   /** A first message that was deleted cannot be answered, but its thread goes on. */
@@ -118,10 +124,11 @@ export class AnswerField {
   }
 
   #onChange() {
-    const [{local}] = this.#thread;
-    const text = this.#field.text;
-    if (text) unsent.set(local, {chat: this.#chat, text, target: this.#target});
-    else unsent.delete(local);
+    const [[first], {text}, {answers}] = [this.#thread, this.#field, this.#draft];
+    if (text.trim()) answers.set(first.local, {text, quote: this.#answered ?? first});
+    else answers.delete(first.local);
+    changed.add(this.#chat.key);
+    keepSoon();
     this.#render();
   }
 
@@ -153,6 +160,7 @@ export class AnswerField {
         no_preview: true,
         timeout_ms: NO_WAIT,
       });
+      keepUnsentAnswers();
       drafts.rewrite(this.#chat.key);
       this.#onSent();
     } catch (error) {

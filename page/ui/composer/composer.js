@@ -12,6 +12,7 @@ import {debounce} from '../lib/timing.js';
 import {isTouch, keepKeyboard} from '../lib/touch.js';
 import {drafts} from '../state/account.js';
 import {MAX_FILES} from '../state/attached-files.js';
+import {DRAFT_DELAY, MAX_DRAFT_DELAY} from '../state/drafts.js';
 import {TypingThrottle} from '../state/typing.js';
 import {form, iconButton, singleClick} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
@@ -23,11 +24,6 @@ import {Sender} from './sender.js';
 import {TextField} from './text-field.js';
 import {filesOf, hasOwnText} from './transfer.js';
 import {VoiceRecorder} from './voice-recorder.js';
-
-/** Time after the last key until the draft is stored, milliseconds. */
-const DRAFT_DELAY = 800;
-/** Maximum time until the draft is stored while the user keeps typing, milliseconds. */
-const MAX_DRAFT_DELAY = 3000;
 
 /** @typedef {{label: Key, icon: IconName, accept?: string, isCamera?: boolean}} Source Where files come from. */
 

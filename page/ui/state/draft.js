@@ -24,6 +24,8 @@ const MAX_TEXT_BYTES = 48 * 1024;
  * @typedef {{text: string, action?: {label: string, run: () => unknown}}} Question
  */
 
+/** @typedef {{text: string, quote: MessageView}} Answer What is written in the field of a thread. */
+
 /** The message that is being written in a chat: text, quote, files and recording. An edit only covers it. */
 export class Draft {
   /** The text of the new message. */
@@ -34,6 +36,11 @@ export class Draft {
   editing = null;
   /** @type {Question | null} */
   question = null;
+  /**
+   * By the first message of their thread.
+   * @type {Map<number, Answer>}
+   */
+  answers = new Map();
   /** The links whose preview the user has removed from this message. */
   withoutPreview = '';
   /** Number of messages that were taken from it, and may still come back. */
@@ -59,6 +66,14 @@ export class Draft {
   /** Whether the field has nothing to send. */
   get isEmpty() {
     return this.text.trim() === '' && (this.editing !== null || this.files.isEmpty);
+  }
+
+  /** What the vault keeps. It has one draft for a chat, so the answers in threads follow the text. */
+  get kept() {
+    const answers = [...this.answers.values()];
+    const text = [this.written, ...answers.map(({text}) => text)].filter(Boolean).join('\n');
+    const isOnlyAnswer = answers.length === 1 && this.written === '' && this.files.isEmpty;
+    return {text, replyTo: (isOnlyAnswer ? answers[0].quote : this.quote)?.local};
   }
 
   get isTooLong() {

@@ -7,10 +7,14 @@ import {t} from '../i18n/texts.js';
 import {AttachedFiles} from './attached-files.js';
 import {Draft} from './draft.js';
 
+/** Time after the last key until a draft is stored, milliseconds. */
+export const DRAFT_DELAY = 800;
+/** Maximum time until it is stored while the user keeps typing, milliseconds. */
+export const MAX_DRAFT_DELAY = 3000;
 /** Maximum length of a draft that is stored, bytes of JSON. A far longer one would end the connection. */
 const MAX_STORED = 512 * 1024;
 
-/** @typedef {{text: string, replyTo: number | undefined, isRefused?: boolean}} Stored */
+/** @typedef {{text: string, replyTo: number | undefined, isRefused?: boolean, isWriting?: boolean}} Stored */
 
 export class DraftStore {
   /**
@@ -53,6 +57,8 @@ export class DraftStore {
    */
   open(chat) {
     const entry = this.#entry(chat.key);
+    // A read may overtake a write. With answers, the vault has more than belongs into the field.
+    if (entry.stored.isWriting || entry.draft.answers.size > 0) return entry.draft;
     if (isStored(entry)) entry.stored.text = entry.draft.written = chat.draft;
     this.#refresh(chat, entry).catch(() => undefined);
     return entry.draft;
@@ -64,15 +70,21 @@ export class DraftStore {
    */
   save(key) {
     const [chat, entry] = [this.#chats.find(key), this.#entry(key)];
-    const {written, quote, sending} = entry.draft;
+    const {written, kept, answers, sending} = entry.draft;
+    // The vault ends a draft that begins with the sent text, so answers are written again afterwards.
+    if (sending > 0 && answers.size > 0) entry.stored.isRefused = true;
     // What is on its way stays in the vault, because this page may be gone when it fails.
     if (!chat || isStored(entry) || (sending > 0 && written === '')) return;
     /** @type {Stored} */
-    const stored = (entry.stored = {text: written, replyTo: quote?.local});
-    stored.isRefused = new Blob([JSON.stringify(written)]).size > MAX_STORED;
+    const stored = (entry.stored = kept);
+    stored.isRefused = new Blob([JSON.stringify(kept.text)]).size > MAX_STORED;
     if (stored.isRefused) return;
+    stored.isWriting = true;
     // The vault takes no draft for an address that it does not know yet.
-    void this.#chats.saveDraft(chat, written, quote?.local).then((isTaken) => (stored.isRefused = !isTaken));
+    void this.#chats.saveDraft(chat, kept.text, kept.replyTo).then((isTaken) => {
+      stored.isWriting = false;
+      stored.isRefused ||= !isTaken;
+    });
   }
 
   /**
@@ -127,7 +139,7 @@ export class DraftStore {
     const {draft, stored} = entry;
     const {text, reply_to} = await this.#call('draft', {with: chat.key});
     const quote = reply_to === draft.quote?.local ? draft.quote : await this.#message(reply_to);
-    if (entry.stored !== stored || stored.isRefused || draft.sending > 0) return;
+    if (entry.stored !== stored || stored.isRefused || draft.sending > 0 || draft.answers.size > 0) return;
     // The user may have begun to type, and still gets the quote.
     if (draft.written === stored.text) stored.text = draft.written = text ?? '';
     draft.quote = quote;
@@ -148,4 +160,4 @@ export class DraftStore {
 
 /** @param {{draft: Draft, stored: Stored}} entry */
 const isStored = ({draft, stored}) =>
-  !stored.isRefused && draft.written === stored.text && draft.quote?.local === stored.replyTo;
+  !stored.isRefused && draft.kept.text === stored.text && draft.kept.replyTo === stored.replyTo;
