@@ -3,13 +3,25 @@
 /** @import {FileOptions} from '#api' */
 
 import {CallError} from './call-error.js';
-import {call, callQuietly, request} from './connection.js';
+import {call, callQuietly, request, restarted} from './connection.js';
 import {transfer, upload} from './files.js';
 
 /** @typedef {{onProgress?: (fraction: number) => void, signal?: AbortSignal}} Transfer */
 
+/**
+ * The ids of the files that this page has listed or stored.
+ * @type {Set<string>}
+ */
+const known = new Set();
+/** @type {Set<Promise<string>>} */
+const running = new Set();
+
 export const draftFiles = {
-  list: async () => (await call('desktop.draft_files')).files,
+  async list() {
+    const {files} = await call('desktop.draft_files');
+    for (const {id} of files) known.add(id);
+    return files;
+  },
 
   /**
    * Resolves with the id of the file.
@@ -17,9 +29,19 @@ export const draftFiles = {
    * @param {{chat: string, name: string, isRecording: boolean}} label
    * @param {Transfer} options
    */
-  store(content, {chat, name, isRecording}, options) {
+  async store(content, {chat, name, isRecording}, options) {
     const headers = {'X-Chat': encodeURIComponent(chat), ...(isRecording && {'X-Recording': '1'})};
-    return transfer(upload(content, name, {...options, headers}));
+    const stop = restarted.subscribe(() => forgetCopies(chat, name).catch(() => undefined));
+    const stored = transfer(upload(content, name, {...options, headers}));
+    running.add(stored);
+    try {
+      const id = await stored;
+      known.add(id);
+      return id;
+    } finally {
+      running.delete(stored);
+      stop();
+    }
   },
 
   /**
@@ -40,6 +62,19 @@ export const draftFiles = {
    */
   setOptions: (chat, options) => callQuietly('desktop.draft_options', {chat, ...options}),
 };
+
+/**
+ * Deletes what a worker has stored just before it died. The page has not learned its id, and uploads it again.
+ * @param {string} chat
+ * @param {string} name
+ */
+async function forgetCopies(chat, name) {
+  const {files} = await call('desktop.draft_files');
+  // The list may have a file whose id is still on its way.
+  await Promise.allSettled(running);
+  for (const file of files)
+    if (file.chat === chat && file.name === name && !known.has(file.id)) draftFiles.forget(file.id);
+}
 
 /**
  * @param {string} id

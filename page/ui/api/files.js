@@ -69,7 +69,11 @@ export async function upload(file, name, {onProgress, signal, headers = {}} = {}
     onProgress: (bytes) => onProgress?.(bytes / Math.max(file.size, 1)),
     signal,
   }).catch((error) => Promise.reject(isCancelled(error) ? error : new CallError('upload-failed')));
-  if (response.ok) return response.json();
+  if (response.ok) {
+    // The worker of the web app may die between the head and the body.
+    const id = await response.text().catch(() => null);
+    return id === null ? upload(file, name, {onProgress, signal, headers}) : JSON.parse(id);
+  }
   signal?.throwIfAborted();
   throw new CallError('upload', await response.text());
 }
