@@ -1,6 +1,7 @@
-/** Everything by keyboard, what a screen reader is told, and the contrast of every text. */
+/** Everything by keyboard, also on a phone, what a screen reader is told, and the contrast of every text. */
 
-import {Person, ask, checkProblems, play} from './stage.mjs';
+import {Person, byForm, desktopStep} from './form.mjs';
+import {ask, checkProblems, play} from './stage.mjs';
 
 /** Least contrast of text with what is behind it. */
 const CONTRAST = 4.5;
@@ -16,6 +17,23 @@ async function reach(page, name, key = 'Tab') {
     await page.keyboard.press(key);
   }
   throw new Error(`"${name}" cannot be reached by ${key}`);
+}
+
+/** Returns what a screen reader is told. Fails if a control has no name. */
+async function describe(page) {
+  const nameless = await page.evaluate(() =>
+    [...document.querySelectorAll('button, a, input, textarea, select')]
+      .filter(
+        (element) =>
+          element.checkVisibility() &&
+          !element.getAttribute('aria-label') &&
+          !element.textContent.trim() &&
+          !element.labels?.length,
+      )
+      .map((element) => element.outerHTML.slice(0, 100)),
+  );
+  if (nameless.length > 0) throw new Error(`without a name: ${nameless}`);
+  return page.locator('body').ariaSnapshot();
 }
 
 /** Returns the texts whose contrast is too low. */
@@ -69,6 +87,7 @@ await play(async (cast) => {
   const {keyboard} = page;
 
   console.log('an account by keyboard');
+  await page.locator('html[data-ready=new]').waitFor();
   await reach(page, 'Create an account');
   await keyboard.press('Enter');
   await reach(page, 'Your new address');
@@ -78,11 +97,13 @@ await play(async (cast) => {
   await reach(page, 'Address of the relay');
   await keyboard.type(alice.relay);
   await keyboard.press('Enter');
-  await page.getByLabel('Choose a passphrase').waitFor();
-  await keyboard.type('correct horse');
-  await keyboard.press('Tab');
-  await keyboard.type('correct horse');
-  await keyboard.press('Enter');
+  await desktopStep('its passphrase', 'the web app has none', async () => {
+    await page.getByLabel('Choose a passphrase').waitFor();
+    await keyboard.type('correct horse');
+    await keyboard.press('Tab');
+    await keyboard.type('correct horse');
+    await keyboard.press('Enter');
+  });
   await page.locator('.words li').nth(23).waitFor();
   const words = await page.locator('.words li').allTextContents();
   await reach(page, 'I have noted them');
@@ -98,9 +119,12 @@ await play(async (cast) => {
   await keyboard.press('Control+k');
   await keyboard.type(bob.alias);
   await keyboard.press('Enter');
+  // On a phone the first Enter only leads to the results.
+  await byForm({phone: page.locator('.result:focus')})?.press('Enter');
   await page.getByLabel('Write a message').waitFor();
+  // On a phone the field does not take the focus, but gets what is typed.
   await keyboard.type('Hello Bob');
-  await keyboard.press('Enter');
+  await keyboard.press(byForm({desktop: 'Enter', phone: 'Control+Enter'}));
   await alice.sees('Hello Bob');
   await bob.choose(alice.alias);
   await bob.page.getByRole('button', {name: 'Accept'}).click();
@@ -117,8 +141,10 @@ await play(async (cast) => {
 
   console.log('what a screen reader is told');
   // The name of the chat follows a moment after the first message.
-  for (const role of ['main', 'option']) await page.getByRole(role, {name: 'Bob Birke'}).waitFor();
-  const snapshot = await page.locator('body').ariaSnapshot();
+  await page.getByRole('main', {name: 'Bob Birke'}).waitFor();
+  let snapshot = await describe(page);
+  await alice.seesInList(page.getByRole('option', {name: 'Bob Birke'}));
+  snapshot += await describe(page);
   for (const part of [
     'navigation "Chats"',
     'button "New chat"',
@@ -131,33 +157,27 @@ await play(async (cast) => {
     const [role, name] = part.includes('/') ? part.split(' /') : [part, ''];
     if (!snapshot.includes(role) || !snapshot.includes(name)) throw new Error(`${part} is missing in\n${snapshot}`);
   }
-  const nameless = await page.evaluate(() =>
-    [...document.querySelectorAll('button, a, input, textarea, select')]
-      .filter(
-        (element) =>
-          element.checkVisibility() &&
-          !element.getAttribute('aria-label') &&
-          !element.textContent.trim() &&
-          !element.labels?.length,
-      )
-      .map((element) => element.outerHTML.slice(0, 100)),
-  );
-  if (nameless.length > 0) throw new Error(`without a name: ${nameless}`);
 
   console.log('contrast');
+  checkProblems(alice, bob);
   await ask('stop a.localhost');
   await page.getByText('No connection to your relay').waitFor();
   for (const colorScheme of ['light', 'dark']) {
     await page.emulateMedia({colorScheme});
     await page.waitForFunction((scheme) => matchMedia(`(prefers-color-scheme: ${scheme})`).matches, colorScheme);
     const low = await faint(page, CONTRAST);
-    await page.getByRole('button', {name: 'Settings'}).click();
-    await page.getByRole('tab', {name: 'Backup'}).click();
+    await alice.returnTo('Bob Birke');
+    await alice.sees('Hello Alice');
+    low.push(...(await faint(page, CONTRAST)));
+    await alice.settings('Backup');
     await page.getByText('There is no backup yet').waitFor();
     low.push(...(await faint(page, CONTRAST)));
     await page.keyboard.press('Escape');
+    await alice.toList();
     if (low.length > 0) throw new Error(`${colorScheme}: ${low.join('\n')}`);
   }
   await ask('start a.localhost');
+  // The browser of a phone reports each attempt to reach the stopped relay.
+  alice.problems = alice.problems.filter((problem) => !problem.includes(new URL(alice.relay).host));
   checkProblems(alice, bob);
 });

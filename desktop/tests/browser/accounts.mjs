@@ -4,11 +4,14 @@ import assert from 'node:assert/strict';
 import {existsSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {startClosedRelay} from './closed-relay.mjs';
-import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {Person, byForm, desktopStep} from './form.mjs';
+import {checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {PHONE} from './thumb.mjs';
 
-const SMALL = {width: 400, height: 700};
+const SMALL = byForm({desktop: {width: 400, height: 700}, phone: PHONE.viewport});
 const PASSPHRASE = 'correct horse';
 const CLUB = 'ally@b.localhost';
+const NO_PASSPHRASE = 'the web app has no passphrase';
 
 const press = (page, name) => page.getByRole('button', {name}).click();
 
@@ -46,26 +49,32 @@ async function firstRun(cast) {
   const {page} = dora;
 
   console.log('a name with a space gets plain advice');
-  await page.getByLabel('Paste your invitation').and(page.locator(':focus')).waitFor();
+  // On a phone, the focus in a field would raise the keyboard.
+  const first = byForm({
+    desktop: page.getByLabel('Paste your invitation'),
+    phone: page.getByRole('heading', {name: 'Welcome'}),
+  });
+  await first.and(page.locator(':focus')).waitFor();
   await reviewStep(page, 'welcome');
   await press(page, 'Create an account');
   await page.getByLabel('Your new address').fill('Dora Dahl@c.localhost');
   await press(page, 'Create an account');
   await hasError(page, 'Your new address', 'No spaces in the name');
 
-  console.log('the passphrase is a step of its own, and a weak one gets a warning');
   await page.getByLabel('Your new address').fill('dahl@c.localhost');
   await page.getByLabel('Your name').fill('Dora Dahl');
   await page.getByText('More', {exact: true}).click();
   await page.getByLabel('Address of the relay').fill(url);
   await reviewStep(page, 'address');
   await press(page, 'Create an account');
-  await page.getByLabel('Choose a passphrase').fill('a');
-  await page.getByText('easy to guess').waitFor();
-  await press(page, 'Use it anyway');
-  await hasError(page, 'The passphrase again', 'differ');
-  await reviewStep(page, 'passphrase');
-  await choosePassphrase(page, PASSPHRASE);
+  await desktopStep('the first run warns of a weak passphrase', NO_PASSPHRASE, async () => {
+    await page.getByLabel('Choose a passphrase').fill('a');
+    await page.getByText('easy to guess').waitFor();
+    await press(page, 'Use it anyway');
+    await hasError(page, 'The passphrase again', 'differ');
+    await reviewStep(page, 'passphrase');
+    await choosePassphrase(page, PASSPHRASE);
+  });
 
   console.log('a relay that needs an invitation says so, and its link completes another name');
   await hasError(page, 'Paste your invitation', 'You need an invitation');
@@ -89,8 +98,14 @@ async function firstRun(cast) {
   await page.getByRole('button', {name: dora.alias}).getByText('DD').waitFor();
 
   await narrowSettings(page);
+  await desktopStep('the first run follows a forgotten passphrase', NO_PASSPHRASE, () => forget(dora, url, words));
+  checkProblems(dora);
+  await dora.context.close();
+}
 
-  console.log('a forgotten passphrase leads to the recovery, and the locked vault stays');
+/** A forgotten passphrase leads to the recovery, and the locked vault stays. */
+async function forget(dora, url, words) {
+  const {page} = dora;
   await openSettings(page, 'Privacy');
   await press(page, 'Lock Posthouse');
   await page.getByLabel('Passphrase').fill('wrong');
@@ -110,8 +125,6 @@ async function firstRun(cast) {
   await page.getByRole('navigation', {name: 'Chats'}).waitFor();
   await page.getByRole('navigation', {name: 'Accounts'}).waitFor({state: 'hidden'});
   assert.ok(existsSync(join(dora.env.POSTHOUSE_HOME, 'default/vault.db')));
-  checkProblems(dora);
-  await dora.context.close();
 }
 
 async function narrowSettings(page) {
@@ -152,10 +165,32 @@ async function severalAccounts(alice, bob) {
   await shows(alice.alias);
   assert.ok(await rail.isHidden());
 
+  const remove = async () => {
+    await page.getByRole('button', {name: new RegExp(`Remove .${CLUB}`)}).click();
+    await press(page, byForm({desktop: 'Remove from this window', phone: 'Remove from this app'}));
+  };
+  const profile = await byForm({
+    async desktop() {
+      await does('alice', '--profile', 'club', 'register', CLUB, '--relay', bob.relay);
+      return 'club';
+    },
+    // Only an account that was removed leaves a profile in the web app.
+    async phone() {
+      await add();
+      await Object.assign(new Person(...CLUB.split('@')), {page}).register();
+      const profile = await page.evaluate(() => localStorage.getItem('profile'));
+      await openSettings(page, 'Accounts');
+      await remove();
+      await shows(alice.alias);
+      return profile;
+    },
+  })();
+
   console.log('a profile of this computer is added, and counts while the other one is shown');
   await add();
   await press(page, 'Open an existing account');
-  await press(page, 'club');
+  await review(page, 'existing accounts');
+  await press(page, profile);
   await shows(CLUB);
   assert.equal(await page.locator('.chat-row', {hasText: bob.alias}).count(), 0);
   await rail.getByRole('button', {name: `${alice.alias}, 1 unread chat`}).waitFor();
@@ -169,6 +204,7 @@ async function severalAccounts(alice, bob) {
   await alice.choose(bob.alias);
   await page.waitForFunction(() => document.title === '(1) Posthouse');
   await page.getByLabel('Write a message').fill('not yet sent');
+  await alice.toList();
   await rail.getByRole('button', {name: CLUB}).click();
   await shows(CLUB);
   await page.keyboard.press('Control+1');
@@ -178,16 +214,21 @@ async function severalAccounts(alice, bob) {
   await openSettings(page, 'Accounts');
   await page.getByRole('tabpanel').getByText('1 unread chat').waitFor();
   await review(page, 'settings of accounts');
-  await page.getByRole('button', {name: new RegExp(`Remove .${CLUB}`)}).click();
-  await press(page, 'Remove from this window');
+  await remove();
   await page.waitForFunction(() => document.title === 'Posthouse');
-  await page.getByRole('dialog', {name: 'Settings'}).getByRole('button', {name: 'Close'}).click();
-  await does('alice', '--profile', 'club', 'whoami');
+  await alice.dismiss();
+  await alice.toList();
+  await desktopStep('several accounts: the removed one is free for commands', 'a phone has no command line', () =>
+    does('alice', '--profile', 'club', 'whoami'),
+  );
 }
 
-async function backup({page, alias}) {
+async function backup(alice) {
+  const {page, alias} = alice;
   const verify = async (file) => {
-    const lines = await run('alice', [...keyOf('alice'), 'backup', 'verify', file]);
+    // A phone is another device than the command line, whose key does not open its backups.
+    const options = byForm({desktop: [], phone: ['--words']});
+    const lines = await run('alice', [...keyOf('alice'), 'backup', 'verify', file, ...options], alice.words.join(' '));
     assert.equal(lines.at(-1).done, 'verified');
   };
   await openSettings(page, 'Backup');
@@ -215,7 +256,8 @@ async function backup({page, alias}) {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the backup')]);
   assert.equal(download.suggestedFilename(), `${alias}.posthouse-backup`);
   await verify(await download.path());
-  await page.keyboard.press('Escape');
+  await alice.dismiss();
+  await alice.toList();
 }
 
 async function britishClock({page}) {
@@ -229,7 +271,7 @@ await play(async (cast) => {
 
   const [alice, bob] = [cast(new Person('alice', 'a.localhost')), new Person('bob', 'b.localhost')];
   await Promise.all([alice.enrol('Alice Adler'), bob.enrol()]);
-  await Promise.all([alice.befriend(bob), does('alice', '--profile', 'club', 'register', CLUB, '--relay', bob.relay)]);
+  await alice.befriend(bob);
   await alice.enter();
   await step('several accounts in one window', () => severalAccounts(alice, bob));
   await step('a backup goes where the user chooses', () => backup(alice));

@@ -5,9 +5,10 @@
  */
 
 import {readFileSync} from 'node:fs';
-import {join} from 'node:path';
 import {fill} from './history.mjs';
-import {ARGS, Person, checkProblems, does, play, run, setup} from './stage.mjs';
+import {Person, byForm} from './form.mjs';
+import {ARGS, checkProblems, does, keyOf, play, run, setup} from './stage.mjs';
+import {swipe} from './thumb.mjs';
 import {chromium} from 'playwright-core';
 
 const LONG = Number(process.env.POSTHOUSE_HISTORY ?? 2000);
@@ -36,6 +37,17 @@ async function startWith(address, selector) {
   return took;
 }
 
+/** Returns the figures of the start of a window with a chat. */
+async function measureStart(people, chat) {
+  const times = {empty: [], short: [], long: []};
+  for (let round = 0; round < ROUNDS; round++) {
+    times.empty.push(await startWith('data:text/html,<p>Hello', 'p'));
+    for (const person of people) times[person.name].push(await startWith(await person.again(chat), '.entry'));
+  }
+  const start = Object.fromEntries(Object.entries(times).map(([name, values]) => [name, median(values)]));
+  return {start_ms: start, start_to_empty: start.long / start.empty, start_growth: start.long / start.short};
+}
+
 /** Returns how long it takes until a selector is there after a click. */
 const clicked = (page, row, selector) =>
   page.evaluate(
@@ -47,6 +59,15 @@ const clicked = (page, row, selector) =>
     },
     [row, selector],
   );
+
+/** Scrolls by a number of pixels, with the wheel or with a finger. */
+const scrollBack = byForm({
+  async desktop(page, distance) {
+    await page.mouse.move(800, 400);
+    await page.mouse.wheel(0, -distance);
+  },
+  phone: (page, distance) => swipe(page.locator('.messages'), {down: distance}),
+});
 
 /** Scrolls back. Returns by how much anything moved that should have stayed, and the largest number of messages. */
 async function scroll(page) {
@@ -60,10 +81,9 @@ async function scroll(page) {
     );
   let [drift, elements, still] = [0, 0, 0];
   const seen = new Set();
-  await page.mouse.move(800, 400);
   while (still < 3 && seen.size < SCROLLED) {
     const top = await page.evaluate(() => document.querySelector('.messages').scrollTop);
-    await page.mouse.wheel(0, -6000);
+    await scrollBack(page, 6000);
     // The scroll has ended when the list has not moved for several frames. Any later movement is a fault.
     await page.evaluate(
       () =>
@@ -118,45 +138,39 @@ await play(async (cast) => {
     ['short', SHORT],
     ['long', LONG],
   ]) {
-    const key = join(setup.folder, `${name}.key`);
     const person = new Person(name, 'a.localhost');
-    const [registered] = await run(name, ['--key-file', key, 'register', person.alias, '--relay', person.relay]);
+    const [registered] = await run(name, [...keyOf(name), 'register', person.alias, '--relay', person.relay]);
     if (registered.type !== 'registered') throw new Error(JSON.stringify(registered));
-    process.env.POSTHOUSE_KEY_FILE = key;
-    await run(name, ['send', peer.alias, 'The newest message']);
+    await run(name, [...keyOf(name), 'send', peer.alias, 'The newest message']);
     const began = performance.now();
-    await fill(name, registered, peer.alias, count);
+    await fill(name, registered, peer.alias, count, keyOf(name));
     console.log(`${count} messages imported in ${(since(began) / 1000).toFixed(1)} s`);
-    people.push(cast(await person.start({args: ['--key-file', key]})));
-    delete process.env.POSTHOUSE_KEY_FILE;
+    people.push(await cast(person).enter());
   }
   const long = people[1];
 
-  const times = {empty: [], short: [], long: []};
-  for (let round = 0; round < ROUNDS; round++) {
-    times.empty.push(await startWith('data:text/html,<p>Hello', 'p'));
-    for (const person of people) times[person.name].push(await startWith(await person.again(peer.alias), '.entry'));
-  }
-  const start = Object.fromEntries(Object.entries(times).map(([name, values]) => [name, median(values)]));
+  // For the web app, `start.mjs` measures the start, and `faults.mjs` the memory of the worker.
+  const start = await byForm({desktop: measureStart})?.(people, peer.alias);
 
   const switching = {};
   const search = {};
-  for (const {name, page} of people) {
+  for (const person of people) {
+    const {name, page} = person;
     await page.locator('.chat-row').first().waitFor();
     const [opened, found] = [[], []];
     for (let round = 0; round < ROUNDS * 3; round++) {
       opened.push(await clicked(page, '.chat-row', '.entry'));
-      await page.keyboard.press('Escape');
+      await person.dismiss();
       await page.locator('.entry').first().waitFor({state: 'detached'});
     }
     for (let round = 0; round < ROUNDS; round++) {
-      await page.keyboard.press('Control+k');
+      await person.search('');
       const began = performance.now();
       // Both histories contain it once.
       await page.getByRole('searchbox').fill('zinnia');
       await page.locator('.message-result').first().waitFor();
       found.push(since(began));
-      await page.keyboard.press('Escape');
+      await person.dismiss();
     }
     switching[name] = median(opened);
     search[name] = median(found);
@@ -173,17 +187,16 @@ await play(async (cast) => {
   await inspector.send('HeapProfiler.collectGarbage');
   const figures = {
     history: LONG,
-    start_ms: start,
-    start_to_empty: start.long / start.empty,
-    start_growth: start.long / start.short,
+    ...start,
     switch_ms: switching,
     switch_growth: switching.long / switching.short,
     search_ms: search,
     search_growth: search.long / search.short,
     drift_px: scrolled.drift,
     elements: scrolled.elements,
-    program_mib: memory(long.program.pid, 'Pss'),
-    program_data_mib: memory(long.program.pid, 'Pss_Anon'),
+    ...byForm({
+      desktop: {program_mib: memory(long.program.pid, 'Pss'), program_data_mib: memory(long.program.pid, 'Pss_Anon')},
+    }),
     page_heap_mib: withGarbage,
     page_live_mib: await heap(),
   };

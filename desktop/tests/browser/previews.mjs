@@ -8,7 +8,8 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {createServer as createProxy} from 'node:http';
 import {createServer} from 'node:https';
 import {join} from 'node:path';
-import {Person, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {Person, byForm, desktopStep} from './form.mjs';
+import {browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
 
 const HOST = 'garden.example';
 const REVOCATIONS = join(setup.folder, 'web.crl');
@@ -56,6 +57,8 @@ async function startWeb(picture) {
     else if (url !== '/slow') response.setHeader('content-type', 'text/html').end(PAGE);
   });
   const proxy = createProxy().on('connect', ({url}, socket) => {
+    // The browser of a phone has this proxy too, and asks for the services of its maker.
+    if (/\.google(apis)?\.com:443$/.test(url)) return socket.destroy();
     if (url !== `${HOST}:443`) return (asked.push(url), socket.destroy());
     socket.write('HTTP/1.1 200 OK\r\n\r\n');
     server.emit('connection', socket);
@@ -66,8 +69,8 @@ async function startWeb(picture) {
   return asked;
 }
 
-async function paint(person) {
-  const page = await person.context.newPage();
+async function paint() {
+  const page = await browser.newPage({viewport: {width: 1200, height: 800}});
   await page.setContent('<body style="background: radial-gradient(#e8607a 18%, #b8304f 34%, #3f7d4e 36%, #1f4d33)">');
   const picture = await page.screenshot({clip: {x: 0, y: 0, width: 1200, height: 800}});
   await page.close();
@@ -78,11 +81,10 @@ await play(async (cast) => {
   const [alice, bob] = ['alice', 'bob'].map((name) => cast(new Person(name, 'a.localhost')));
   await Promise.all([alice.enrol('Alice Adler'), bob.enrol('Bob Birke')]);
   await alice.befriend(bob);
-  await bob.enter();
-  const asked = await startWeb(await paint(bob));
-  // From here on, both would reach the server.
-  await bob.end();
-  await Promise.all([alice.enter(), bob.enter({context: {}})]);
+  const asked = await startWeb(await paint());
+  // With it the server would also see the requests of a web app.
+  const browserArgs = ['--ignore-certificate-errors'];
+  await Promise.all([alice.enter({browserArgs}), bob.enter({browserArgs})]);
   await Promise.all([alice.choose(bob.alias), bob.choose(alice.alias)]);
   const input = alice.page.getByLabel('Write a message');
   const draft = alice.page.locator('.draft-preview');
@@ -94,15 +96,30 @@ await play(async (cast) => {
     assert.deepEqual([asked, await cards.count()], [[], 0]);
   });
 
+  const question = `Have you seen https://${HOST}/roses?`;
+  const sendPreview = byForm({
+    async desktop() {
+      await alice.settings('Privacy');
+      await alice.page.getByRole('switch', {name: 'Previews of links'}).check();
+      await alice.dismiss();
+      await input.fill(question);
+      await draft.getByText(TITLE).waitFor();
+      await review(alice.page, 'preview in a draft');
+      await input.press('Enter');
+    },
+    // The web app makes none, even if another device of the account does.
+    async phone() {
+      await does('alice', 'privacy', '--link-previews', 'on');
+      await does('alice', 'send', bob.alias, question);
+      await alice.page.locator('a.link-preview').waitFor();
+      await alice.say(`Plain https://${HOST}/plain`);
+      await bob.sees('Plain');
+      assert.equal(await cards.count(), 1);
+    },
+  });
+
   await step('the sender makes a preview, and the receiver loads nothing', async () => {
-    await alice.page.getByRole('button', {name: 'Settings'}).click();
-    await alice.page.getByRole('tab', {name: 'Privacy'}).click();
-    await alice.page.getByRole('switch', {name: 'Previews of links'}).check();
-    await alice.page.keyboard.press('Escape');
-    await input.fill(`Have you seen https://${HOST}/roses?`);
-    await draft.getByText(TITLE).waitFor();
-    await review(alice.page, 'preview in a draft');
-    await input.press('Enter');
+    await sendPreview();
     await cards.getByText(TITLE).waitFor();
     await cards.getByText(HOST, {exact: true}).waitFor();
     assert.equal(await cards.getAttribute('href'), `https://${HOST}/roses`);
@@ -111,7 +128,7 @@ await play(async (cast) => {
     assert.deepEqual(asked.splice(0), ['/roses', '/roses.png']);
   });
 
-  await step('a removed preview is not sent', async () => {
+  await desktopStep('a removed preview is not sent', 'the web app makes no previews', async () => {
     await input.fill(`Removed https://${HOST}/removed`);
     await draft.getByRole('button', {name: 'Remove the preview'}).click();
     await input.press('Enter');
