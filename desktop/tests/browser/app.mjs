@@ -5,8 +5,8 @@ import {readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {startClosedRelay} from './closed-relay.mjs';
 import {Phone, call, site} from './phone.mjs';
-import {Person, ask, checkProblems, keyOf, play, review, run, step} from './stage.mjs';
-import {back} from './thumb.mjs';
+import {Person, ask, checkProblems, keyOf, picture, play, review, run, step, until} from './stage.mjs';
+import {back, devtools} from './thumb.mjs';
 
 const IPHONE = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_0 like Mac OS X) AppleWebKit/605.1.15 Version/18.0 Safari/604.1';
 
@@ -59,7 +59,9 @@ async function refusals(phone, link) {
 async function firstRun({page}, link) {
   assert.match(await page.locator('.way').first().textContent(), /^Link this device/);
   await review(page, 'welcome');
-  await page.goto(invited(link));
+  await page.goto(link);
+  await picture(page, 'join');
+  await page.getByRole('link', {name: 'Open in the web app'}).tap();
   await page.getByLabel('Your new address').waitFor();
   assert.equal(page.url(), `${site.url}/`);
   assert.equal(await page.locator('input:focus').count(), 0);
@@ -144,6 +146,59 @@ async function share(alice, bob) {
   await page.locator('.own .file-card').waitFor();
 }
 
+async function threadAnswer(alice, bob) {
+  const answerField = () => alice.page.locator('.thread').getByRole('textbox');
+  const stored = async () => (await call(alice.page, 'draft', {with: bob.alias})).text;
+  await alice.act('Hello from bob', 'Reply');
+  await alice.say('Hello again');
+  await button(alice.page, '1 reply').tap();
+  await answerField().fill('Half an answer');
+  await until(async () => (await stored()) === 'Half an answer');
+  // The page gets no event, as when the system ends it.
+  const ended = alice.page;
+  const crashed = ended.waitForEvent('crash');
+  (await devtools(ended)).send('Page.crash').catch(() => undefined);
+  await crashed;
+  await ended.close();
+  alice.page = await alice.open();
+  await alice.choose('Bob');
+  await alice.page.locator('.composer .context', {hasText: 'Hello from bob'}).waitFor();
+  await button(alice.page, '1 reply').tap();
+  await answerField().waitFor();
+  assert.equal(await answerField().inputValue(), 'Half an answer');
+  await answerField().fill('A whole answer');
+  await alice.submit();
+  await until(async () => !(await stored()));
+  await back(alice.page);
+  await hasDraft(alice.page, '');
+}
+
+/** Runs in the worker, which then dies instead of passing on the `head` or the `body` of its next response. */
+function dieBefore(part) {
+  const post = self.postMessage;
+  self.postMessage = (message, ...rest) => {
+    if (!(part === 'head' ? message.result?.status : message.result?.byteLength)) return post(message, ...rest);
+    self.postMessage = () => undefined;
+    close();
+  };
+}
+
+async function killedUpload({page}) {
+  const file = {name: 'plan.txt', mimeType: 'text/plain', buffer: Buffer.from('Beans')};
+  const isTransferring = async () => (await import('/bundle.js')).load('/api/files.js').isTransferring();
+  const count = async () => (await call(page, 'desktop.draft_files')).files.length;
+  // The second file has the name of the first, which must stay.
+  for (const [earlier, part] of ['head', 'body'].entries()) {
+    const worker = page.workers().at(-1);
+    await worker.evaluate(dieBefore, part);
+    await Promise.all([worker.waitForEvent('close'), page.locator('.composer [type=file]').setInputFiles(file)]);
+    await until(async () => !(await page.evaluate(isTransferring)) && (await count()) === earlier + 1);
+  }
+  await page.getByRole('button', {name: 'Send', exact: true}).tap();
+  await page.locator('.file-card', {hasText: file.name}).nth(1).waitFor();
+  assert.equal(await count(), 0);
+}
+
 async function offline(alice, bob) {
   checkProblems(alice);
   site.isDown = true;
@@ -163,7 +218,10 @@ async function offline(alice, bob) {
 
 await play(async (cast) => {
   await step('start: a browser that cannot run the app says why, and an invitation leads to an account', async () => {
-    const [dora, {link}] = [cast(new Phone('dora', 'c.localhost')), await startClosedRelay(cast)];
+    const [dora, {link}] = [
+      cast(new Phone('dora', 'c.localhost')),
+      await startClosedRelay(cast, {POSTHOUSE_WEB_APP: site.url}),
+    ];
     await refusals(dora, link);
     dora.problems = [];
     await firstRun(dora, link);
@@ -185,6 +243,8 @@ await play(async (cast) => {
   await step('use: a second tab takes over, with the draft', () => secondTab(alice));
   await step('use: an update keeps the draft', () => update(alice));
   await step('use: what another app shares goes into a draft', () => share(alice, bob));
+  await step('use: an answer in a thread outlasts the end of the app', () => threadAnswer(alice, bob));
+  await step('use: a worker that dies after an upload leaves no second copy', () => killedUpload(alice));
   await step('use: the app starts and takes a message without its site and its relay', () => offline(alice, bob));
   checkProblems(alice);
 });

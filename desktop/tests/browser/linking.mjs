@@ -2,18 +2,26 @@
 
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
+import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {chromium} from 'playwright-core';
-import {Phone} from './phone.mjs';
-import {ARGS, Person, checkProblems, does, keyOf, play, review, run, setup} from './stage.mjs';
+import {Phone, call} from './phone.mjs';
+import {ARGS, Person, checkProblems, does, keyOf, play, review, run, setup, until} from './stage.mjs';
 import {back} from './thumb.mjs';
 
 const press = (page, name) => page.getByRole('button', {name}).click();
 
 /** Makes the film that a camera sees: a picture, a little askew. Chromium reads it when the camera is opened. */
-function film(picture, file) {
+function film(picture, file, firstFilters = '') {
   const filter = 'scale=300:300,pad=640:480:170:90:gray,rotate=0.1:c=gray,format=yuv420p';
-  execFileSync('ffmpeg', ['-loglevel', 'error', '-y', '-i', picture, '-vf', filter, file]);
+  execFileSync('ffmpeg', ['-loglevel', 'error', '-y', '-i', picture, '-vf', firstFilters + filter, file]);
+}
+
+/** Makes the film of the QR code of a text. */
+async function filmCode(page, text, file) {
+  const {width, modules} = await call(page, 'desktop.qr', {text});
+  writeFileSync(`${file}.pbm`, `P1 ${width} ${width}\n${modules}\n`);
+  film(`${file}.pbm`, file, 'format=gray,pad=iw+8:ih+8:4:4:white,scale=iw*8:ih*8:flags=neighbor,');
 }
 
 /** Reads the inbox of a person until it has had a message for each check. */
@@ -29,8 +37,16 @@ await play(async (cast) => {
   const [code, camera] = ['code.png', 'camera.y4m'].map((name) => join(setup.folder, name));
   const [desktop, phone] = [cast(new Person('alice', 'a.localhost')), cast(new Phone('phone', 'a.localhost'))];
   const bob = new Person('bob', 'b.localhost');
-  await Promise.all([desktop.enrol('Alice'), bob.enrol('Bob'), phone.start()]);
+  const browserArgs = [`--use-file-for-fake-video-capture=${camera}`];
+  await Promise.all([desktop.enrol('Alice'), bob.enrol('Bob'), phone.start({browserArgs})]);
   await desktop.befriend(bob);
+
+  console.log('the phone scans the invitation of a relay');
+  await phone.page.locator('html[data-ready=new]').waitFor();
+  await filmCode(phone.page, 'https://c.localhost/join#c.localhost/abcdefghijklmnopqrstuv', camera);
+  await press(phone.page, /^Scan/);
+  await phone.page.getByText('@c.localhost').waitFor();
+  await back(phone.page);
 
   console.log('the phone shows its code');
   await press(phone.page, 'Link this device');
@@ -43,7 +59,7 @@ await play(async (cast) => {
   film(code, camera);
 
   console.log('the desktop says so if it may not use its camera');
-  const args = [...ARGS, `--use-file-for-fake-video-capture=${camera}`];
+  const args = [...ARGS, ...browserArgs];
   const browser = await chromium.launch({executablePath: setup.chromium, args});
   cast({name: 'camera', problems: [], end: () => browser.close()});
   desktop.context = await browser.newContext({viewport: {width: 1200, height: 800}, locale: 'en-GB'});
@@ -74,10 +90,10 @@ await play(async (cast) => {
   await page.locator('.settings-page .names', {hasText: 'localhost'}).waitFor();
   await page.keyboard.press('Escape');
 
-  console.log('the phone has the history, and a scanner for invite links');
+  console.log('the phone has the history, and its scanner for invite links refuses another code');
   await phone.page.getByRole('button', {name: 'New chat'}).first().tap();
   await press(phone.page, 'Scan a QR code');
-  await phone.page.waitForFunction(() => document.querySelector('.scanner video').videoWidth > 0);
+  await phone.page.getByRole('status').getByText('another kind of code').waitFor();
   await review(phone.page, 'scanner');
   await press(phone.page, 'Type it instead');
   await back(phone.page);
@@ -111,5 +127,19 @@ await play(async (cast) => {
   }
   await press(phone.page, 'Play');
   await phone.page.waitForFunction(() => document.querySelector('audio').played.length === 1);
+
+  console.log('the phone joins a group by the code of its invite link');
+  await does('bob', 'room', 'create', 'Choir');
+  const [{link}] = await run('bob', [...keyOf('bob'), 'room', 'link', 'Choir']);
+  await filmCode(phone.page, link, camera);
+  await phone.toList();
+  await press(phone.page, 'New chat');
+  await press(phone.page, 'Scan a QR code');
+  await phone.page.getByRole('dialog').getByText(link).waitFor();
+  await review(phone.page, 'join question');
+  await press(phone.page, 'Join');
+  // A device of the group lets the phone in.
+  const row = phone.page.locator('.chat-row', {hasText: 'Choir'});
+  await until(() => does('bob', 'inbox').then(() => row.isVisible()));
   checkProblems(desktop, phone);
 });

@@ -6,7 +6,7 @@ import {once} from 'node:events';
 import {createServer} from 'node:http';
 import {buffer} from 'node:stream/consumers';
 import {Phone, call, site} from './phone.mjs';
-import {Person, checkProblems, does, play, review} from './stage.mjs';
+import {Person, checkProblems, does, play, review, until} from './stage.mjs';
 import {back, devtools} from './thumb.mjs';
 
 const [key, secret] = [createECDH('prime256v1'), randomBytes(16)];
@@ -14,7 +14,7 @@ const keys = {p256dh: key.generateKeys('base64url'), auth: secret.toString('base
 const bytes = (text) => Buffer.from(text, 'base64url');
 
 const service = createServer(async (request, response) => {
-  service.emit('push', {headers: request.headers, body: await buffer(request)});
+  service.emit(origin + request.url, {headers: request.headers, body: await buffer(request)});
   response.writeHead(201).end();
 });
 await once(service.listen(0, '127.0.0.1'), 'listening');
@@ -22,16 +22,18 @@ const origin = `http://127.0.0.1:${service.address().port}`;
 
 /** Runs in the page, and stands in for the browser's side of the push service. */
 function fakeSubscriptions({origin, keys}) {
+  // A page subscribes only for the account that it shows.
+  const name = () => `subscription ${localStorage.getItem('profile')}`;
   const current = () => {
-    const stored = JSON.parse(localStorage.getItem('subscription'));
-    const unsubscribe = async () => localStorage.removeItem('subscription');
+    const stored = JSON.parse(localStorage.getItem(name()));
+    const unsubscribe = async () => localStorage.removeItem(name());
     const options = {applicationServerKey: new Uint8Array(stored?.key).buffer};
     return stored && {endpoint: stored.endpoint, options, unsubscribe, toJSON: () => ({keys})};
   };
   PushManager.prototype.getSubscription = async () => current();
   PushManager.prototype.subscribe = async ({applicationServerKey}) => {
     const subscription = {endpoint: `${origin}/${crypto.randomUUID()}`, key: [...applicationServerKey]};
-    localStorage.setItem('subscription', JSON.stringify(subscription));
+    localStorage.setItem(name(), JSON.stringify(subscription));
     return current();
   };
 }
@@ -56,15 +58,6 @@ function decrypt(body) {
   cipher.setAuthTag(sealed.subarray(-16));
   // The last byte ends the record.
   return Buffer.concat([cipher.update(sealed.subarray(0, -16)), cipher.final()]).subarray(0, -1);
-}
-
-/** Resolves with the first result of a question that is not empty. */
-async function until(question) {
-  for (const end = Date.now() + 30_000; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 50))) {
-    const answer = await question();
-    if (answer) return answer;
-  }
-  throw new Error(`never true: ${question}`);
 }
 
 /** Resolves with the service worker whose scope has this path. */
@@ -97,7 +90,8 @@ await play(async (cast) => {
   const {context, page} = await alice.enter();
   await context.addInitScript(fakeSubscriptions, {origin, keys});
   await page.evaluate(fakeSubscriptions, {origin, keys});
-  const subscription = () => page.evaluate(() => JSON.parse(localStorage.getItem('subscription')));
+  const subscription = () =>
+    page.evaluate(() => JSON.parse(localStorage.getItem(`subscription ${localStorage.profile}`)));
   const endpoint = async () => (await call(page, 'wake_show')).endpoint;
 
   console.log('a tap turns wake-ups on');
@@ -109,28 +103,34 @@ await play(async (cast) => {
   assert.equal(await endpoint(), first.endpoint);
 
   console.log('a subscription that the browser has dropped is renewed');
-  await page.evaluate(() => localStorage.removeItem('subscription'));
+  await page.evaluate(() => localStorage.removeItem(`subscription ${localStorage.profile}`));
   await page.reload();
   const renewed = await until(subscription);
   await until(async () => (await endpoint()) === renewed.endpoint);
 
   console.log('a push shows a notification while no page of the app is open');
-  const path = `/push/${await page.evaluate(() => localStorage.getItem('profile'))}/`;
+  const shownPath = () => page.evaluate(() => `/push/${localStorage.profile}/`);
+  const own = {alias: alice.alias, path: await shownPath(), ...renewed};
   const tools = await devtools(page);
   const registrations = [];
   tools.on('ServiceWorker.workerRegistrationUpdated', (event) => registrations.push(...event.registrations));
   await tools.send('ServiceWorker.enable');
-  const {registrationId} = await until(() => registrations.find(({scopeURL}) => scopeURL === site.url + path));
-  const pushed = once(service, 'push', {signal: AbortSignal.timeout(60_000)});
-  await page.goto('about:blank');
-  await does('bob', 'send', alice.alias, 'Are you awake?');
-  const [{headers, body}] = await pushed;
-  checkVapid(headers.authorization, Buffer.from(renewed.key));
-  const data = decrypt(body).toString();
-  assert.doesNotMatch(data, /bob|awake/i);
-  await tools.send('ServiceWorker.deliverPushMessage', {origin: site.url, registrationId, data});
-  const woken = await workerOf(context, path);
-  await until(async () => (await shownBy(woken)).includes('Posthouse: New message'));
+  /** Closes the app, and writes to an account. Resolves with the service worker that shows the notification. */
+  const wake = async ({alias, path, endpoint, key}, text) => {
+    const {registrationId} = await until(() => registrations.find(({scopeURL}) => scopeURL === site.url + path));
+    const pushed = once(service, endpoint, {signal: AbortSignal.timeout(60_000)});
+    await page.goto('about:blank');
+    await does('bob', 'send', alias, text);
+    const [{headers, body}] = await pushed;
+    checkVapid(headers.authorization, Buffer.from(key));
+    const data = decrypt(body).toString();
+    assert.doesNotMatch(data, /bob|awake/i);
+    await tools.send('ServiceWorker.deliverPushMessage', {origin: site.url, registrationId, data});
+    const woken = await workerOf(context, path);
+    await until(async () => (await shownBy(woken)).includes('Posthouse: New message'));
+    return woken;
+  };
+  const woken = await wake(own, 'Are you awake?');
 
   console.log('a tap opens the chat, with the message');
   await page.addInitScript(() => (navigator.setAppBadge = async (count) => (window.badge = count)));
@@ -154,6 +154,24 @@ await play(async (cast) => {
   await alice.choose('Bob');
   await until(async () => (await shownBy(main)).length === 0);
 
+  console.log('each of two accounts is woken by its relay, and a tap shows that account');
+  await alice.settings('Accounts');
+  await page.getByRole('button', {name: 'Add an account'}).tap();
+  const ally = Object.assign(new Phone('ally', 'b.localhost'), {page});
+  await ally.register();
+  await until(endpoint);
+  const other = {alias: ally.alias, path: await shownPath(), ...(await subscription())};
+  assert.notDeepEqual(other.key, own.key);
+  await ally.write(bob.alias);
+  await ally.say('My other address');
+  await does('bob', 'accept', ally.alias);
+  for (const account of [own, other]) {
+    const text = `Wake up, ${account.alias.split('@')[0]}`;
+    await page.goto(site.url + (await tapNotification(await wake(account, text))));
+    await alice.sees(text);
+    assert.equal(await endpoint(), account.endpoint);
+  }
+
   console.log('the settings turn wake-ups off');
   await back(page);
   await page.getByRole('button', {name: 'Settings'}).tap();
@@ -163,5 +181,6 @@ await play(async (cast) => {
   await page.getByRole('combobox').selectOption({label: 'None'});
   await page.getByText('Notifications are off').waitFor();
   assert.equal(await endpoint(), null);
+  await until(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length === 1));
   checkProblems(alice);
 });
