@@ -102,8 +102,10 @@ impl Client {
         if offset + part.len() as u64 >= file.size {
             self.opened(&message, &file, None).await?;
             // Not for each small picture of a chat.
-            if offset > 0 {
-                delete_unused(&self.0.vault).await?;
+            if offset > 0
+                && let Err(error) = delete_unused(&self.0.vault).await
+            {
+                tracing::info!(%error, "unused files stay for now");
             }
         }
         Ok(part)

@@ -64,7 +64,7 @@ impl Download<'_> {
         Ok(tx.commit().await?)
     }
 
-    /// Returns the content from a position to the end of its chunk. Downloads only this chunk.
+    /// Returns the content from a position to the end of its chunk. Downloads no other content.
     pub(crate) async fn part(&self, offset: u64) -> Result<Zeroizing<Vec<u8>>, ClientError> {
         if offset >= self.file.size {
             return Ok(Zeroizing::default());
@@ -82,14 +82,32 @@ impl Download<'_> {
         let mut content = opener.chunk(number, &sealed).ok_or_else(|| self.damaged())?;
         let skipped = content.len().min(skipped as usize);
         content.drain(..skipped);
-        // A player may read the end of a video first. Chunks that have only padding are never read.
-        if shape.has_list() && offset + content.len() as u64 >= self.file.size {
-            let folder = self.context.vault.files().clone();
-            if blocking(move || Ok(folder.has_all(&chunks[..number]))).await? {
-                self.put(&row, true).await?;
-            }
+        if shape.has_list()
+            && offset + content.len() as u64 >= self.file.size
+            && let Err(error) = self.finish(&row, chunks, number, &done).await
+        {
+            tracing::info!(%error, "a file that was read stays incomplete");
         }
         Ok(content)
+    }
+
+    /// Completes a file whose content ends in the chunk `last`. A backup needs its padding, too.
+    async fn finish(
+        &self,
+        row: &BlobRow,
+        mut chunks: Vec<BlobName>,
+        last: usize,
+        done: &Arc<AtomicU64>,
+    ) -> Result<(), ClientError> {
+        let (padding, folder) = (chunks.split_off(last + 1), self.context.vault.files().clone());
+        // A player may read the end of a video first.
+        if !blocking(move || Ok(folder.has_all(&chunks))).await? {
+            return Ok(());
+        }
+        for chunk in padding {
+            self.chunk(chunk, self.shape()?, done).await?;
+        }
+        self.put(row, true).await
     }
 
     /// Downloads the list, or the only chunk, without storing it.

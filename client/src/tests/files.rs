@@ -235,15 +235,20 @@ async fn a_large_file_displaces_no_small_ones_and_stays_while_it_is_read() {
     let alice = hub.person("alice", 0).await;
     let to = Conversation::With("bob@h.localhost".parse().unwrap());
     sends(&alice, &to, "letter.txt", b"Dear Bob").await;
-    let large = sends(&alice, &to, "film.bin", &vec![7; 2 * MIB as usize]).await;
+    sends(&alice, &to, "older.bin", &vec![7; 3 * MIB as usize]).await;
+    let film = sends(&alice, &to, "film.bin", &vec![7; 2 * MIB as usize]).await;
     sql(&alice, "DELETE FROM uploads").await;
-    for (offset, expected) in [(0, vec![]), (MIB, vec![2])] {
-        alice.client.read_file(large, 1, offset).await.unwrap();
+    // Returns the MiB of each file that is deleted after a part of the film was read.
+    let deleted = async |offset, limit| {
+        alice.client.read_file(film, 1, offset).await.unwrap();
         let mut tx = alice.context().vault.begin().await.unwrap();
-        let taken = blobs::take_unused(tx.db().unwrap(), MIB, Millis(0)).await.unwrap();
-        assert_eq!(taken.iter().map(|blob| blob.bytes / MIB).collect::<Vec<_>>(), expected);
+        let taken = blobs::take_unused(tx.db().unwrap(), limit, Millis(0)).await.unwrap();
         tx.commit().await.unwrap();
-    }
+        taken.iter().map(|blob| blob.bytes / MIB).collect::<Vec<_>>()
+    };
+    assert!(deleted(MIB, 4 * MIB).await.is_empty(), "the last large file does not count");
+    assert_eq!(deleted(0, MIB).await, [3]);
+    assert_eq!(deleted(MIB, MIB).await, [2]);
 }
 
 #[tokio::test]

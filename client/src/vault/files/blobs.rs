@@ -79,20 +79,11 @@ pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName
     Ok(blobs.into_iter().flat_map(|blob| blob.chunks).collect())
 }
 
-/// The blobs that may be deleted for space. `?1` is the time since which an unfinished download stays.
-macro_rules! dispensable {
-    () => {
-        "blobs WHERE (complete = 1 OR used < ?1) AND blob NOT IN (SELECT blob FROM uploads)
-             AND NOT EXISTS (SELECT 1 FROM file_references f CROSS JOIN messages m ON m.local = f.local
-                 WHERE f.blob = blobs.blob AND (m.state = 'failed' OR (m.room = m.peer AND m.received IS NULL)))"
-    };
-}
-
 /// Deletes and returns the blobs of deleted messages, and others until the rest has at most `limit` bytes. Those above a
 /// quarter of the limit go first: one video must not displace all pictures, which relays may not have any more.
 ///
-/// These stay, and do not count: blobs that wait to be uploaded, those of failed messages, downloads that were used since
-/// `recent`, and files that were added to the notes to self here, which nobody else may have.
+/// These stay, and do not count: blobs that wait to be uploaded, those of failed messages, unfinished downloads and one large
+/// file that were used since `recent`, and files that were added to the notes to self here, which nobody else may have.
 pub(crate) async fn take_unused(
     db: &mut SqliteConnection,
     limit: u64,
@@ -103,24 +94,30 @@ pub(crate) async fn take_unused(
             .fetch_all(&mut *db)
             .await?;
     let mut taken: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
-    loop {
-        let bytes = sql::query_scalar(concat!("SELECT coalesce(sum(bytes), 0) FROM ", dispensable!()));
-        let bytes: i64 = bytes.bind(int(recent.0)).fetch_one(&mut *db).await?;
-        if bytes.unsigned_abs() <= limit {
-            return Ok(taken);
+    let all: i64 = sql::query_scalar("SELECT coalesce(sum(bytes), 0) FROM blobs").fetch_one(&mut *db).await?;
+    if all.unsigned_abs() <= limit {
+        return Ok(taken);
+    }
+    let rows = sql::query(
+        "SELECT id, bytes, used FROM blobs WHERE (complete = 1 OR used < ?) AND blob NOT IN (SELECT blob FROM uploads)
+             AND NOT EXISTS (SELECT 1 FROM file_references f CROSS JOIN messages m ON m.local = f.local
+                 WHERE f.blob = blobs.blob AND (m.state = 'failed' OR (m.room = m.peer AND m.received IS NULL)))
+         ORDER BY bytes > ?, used DESC",
+    );
+    let large = limit / 4;
+    let (mut total, mut has_spared) = (0, false);
+    for row in rows.bind(int(recent.0)).bind(int(large)).fetch_all(&mut *db).await? {
+        let bytes = number(&row, "bytes")?;
+        // It may be played again, or backed up.
+        if !has_spared && large < bytes && bytes <= limit && number(&row, "used")? >= recent.0 {
+            has_spared = true;
+            continue;
         }
-        let row = sql::query(concat!(
-            "DELETE FROM blobs WHERE id = (SELECT id FROM ",
-            dispensable!(),
-            " ORDER BY bytes <= ?2, used LIMIT 1) RETURNING *"
-        ))
-        .bind(int(recent.0))
-        .bind(int(limit / 4))
-        .fetch_optional(&mut *db)
-        .await?;
-        match row {
-            Some(row) => taken.push(read(&row)?),
-            None => return Ok(taken),
+        total += bytes;
+        if total > limit {
+            let delete = sql::query("DELETE FROM blobs WHERE id = ? RETURNING *");
+            taken.push(read(&delete.bind(int(number(&row, "id")?)).fetch_one(&mut *db).await?)?);
         }
     }
+    Ok(taken)
 }
