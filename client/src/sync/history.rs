@@ -62,7 +62,10 @@ async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError
             continue;
         }
         match receive_from(context, emitter, &taken).await {
-            Ok(true) => backoff.reset(),
+            Ok(true) => {
+                backoff.reset();
+                after_errors.reset();
+            }
             Ok(false) => pause(context, &mut backoff).await,
             Err(error) => {
                 ignore_unless_vault(error)?;
