@@ -85,6 +85,8 @@ async function showChats() {
   }
   shell = new Shell(root);
   hasShownChats = true;
+  // Runs after the frame that shows the list.
+  requestAnimationFrame(() => setTimeout(() => performance.mark('shown')));
   if (me.hasUnseenWords) toast(t('words.unseen'), {label: t('words.show'), run: showWords});
   if (firstRun?.profileName) void attempt(() => call('profile_set', {name: firstRun?.profileName}).then(loadOwnName));
   if (session.show) await shell.openTarget(session.show);

@@ -28,7 +28,7 @@ const POLICY = [
   "frame-ancestors 'none'",
   "base-uri 'none'",
   "require-trusted-types-for 'script'",
-  'trusted-types workers',
+  'trusted-types workers early',
 ].join('; ');
 /** Headers of every answer, so that they hold on any host. */
 const HEADERS = {
@@ -74,6 +74,10 @@ if (profile) {
 function onFetch(event) {
   const {origin, pathname, search} = new URL(event.request.url);
   const path = pathname === '/' ? '/index.html' : pathname;
+  // The request goes to the network with its own copy. This one would stay until a garbage collection, for which this
+  // worker gives no cause: a whole file would pile up in memory. Not during the event, because a browser may refuse
+  // to send a request whose body was used.
+  if (event.request.method === 'PUT') setTimeout(() => event.request.body?.cancel().catch(() => undefined));
   if (origin !== location.origin) return;
   if (path === '/share' && event.request.method === 'POST') return event.respondWith(keepShared(event));
   if (event.request.method !== 'GET') return;

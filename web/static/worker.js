@@ -5,6 +5,10 @@ import load, {Program} from './posthouse.js';
 /** Size of the parts in which a file is read, bytes. */
 const PART = 1024 * 1024;
 
+const loading = load({module_or_path: '/posthouse.wasm'});
+// `start` reports a failure.
+loading.catch(() => undefined);
+
 /** @type {Program} */
 let program;
 /**
@@ -44,7 +48,7 @@ async function start({profile, system}) {
   await hold(lock);
   postMessage({lock});
   // The last worker has the storage until it is dead.
-  const [key] = await Promise.all([keyringKey(), load({module_or_path: '/posthouse.wasm'}), hold('storage')]);
+  const [key] = await Promise.all([keyringKey(), loading, hold('storage')]);
   program = await Program.start(key, system, location.host, profile, (/** @type {string} */ text) => postMessage(text));
   key.fill(0);
   return program.profile();

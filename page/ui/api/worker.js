@@ -16,9 +16,16 @@ const PANIC_TIME = 60_000;
 /** The worker has died before it answered. */
 class Died extends TypeError {}
 
+/** @returns {Worker} The first one may come from `web/static/early.js`. */
+function newWorker() {
+  const early = Reflect.get(self, 'earlyWorker');
+  Reflect.set(self, 'earlyWorker', null);
+  return early ?? new Worker(scriptUrl('/worker.js'), {type: 'module'});
+}
+
 /** One run of the worker. */
 class Run {
-  #worker = new Worker(scriptUrl('/worker.js'), {type: 'module'});
+  #worker = newWorker();
   #nextId = 1;
   /** @type {Map<number, {resolve(answer: unknown): void, reject(error: Error): void} & Pick<Upload, 'onProgress'>>} */
   #waiting = new Map();
