@@ -66,6 +66,8 @@ pub(crate) fn write(files: &Files, folder: &Path) -> Result<()> {
         "{} has other files: name an empty folder",
         folder.display()
     );
+    // A server would prefer it to the new module. Usually there is none.
+    let _ = fs::remove_file(folder.join("posthouse.wasm.br"));
     for (path, content) in files {
         let path = folder.join(path);
         let written =

@@ -41,6 +41,7 @@ pub(crate) fn build(workspace: &Path) -> Result<Module> {
     ensure!(cargo.env_remove("RUSTC_WORKSPACE_WRAPPER").status()?.success(), "the build failed");
     let mut bindgen = Bindgen::new();
     bindgen.input_path(folder.join(TARGET).join("web/posthouse_web.wasm")).out_name("posthouse").web(true)?;
+    bindgen.remove_name_section(env::var_os("POSTHOUSE_WEB_NAMES").is_none());
     let mut bound = bindgen.remove_producers_section(true).generate_output()?;
     let (code, glue) = (bound.wasm_mut().emit_wasm(), bound.js().to_owned());
     Ok(Module { code, glue, tools: [output("rustc", &["--version"])?, clang_version] })
