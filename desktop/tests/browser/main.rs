@@ -231,11 +231,15 @@ mod web {
         the_story_in_firefox: "story.mjs" in "firefox";
         story: "story.mjs" in "phone";
         touch: "touch.mjs" in "phone";
+        access: "access.mjs" in "phone";
+        accounts: "accounts.mjs" in "phone";
         chats: "chats.mjs" in "phone";
         composer: "composer.mjs" in "phone";
         everyday: "everyday.mjs" in "phone";
+        measure: "measure.mjs" in "phone";
         media: "media.mjs" in "phone";
         names: "names.mjs" in "phone";
+        previews: "previews.mjs" in "phone";
         recovery: "recovery.mjs" in "phone";
         timeline: "timeline.mjs" in "phone";
     }

@@ -55,6 +55,13 @@ export class Phone extends Person {
 
   /** Opens the app, and makes it a further device of a person who has enrolled with the command line. */
   async enter(options = {}) {
+    await this.link(options);
+    await this.page.waitForFunction(() => window.hasHistory);
+    return this;
+  }
+
+  /** The same, but does not wait for the history. */
+  async link(options = {}) {
     await this.start(options);
     await this.page.locator('html[data-ready=new]').waitFor();
     const {code} = await call(this.page, 'setup.link', {alias: this.alias, relay: this.relay});
@@ -80,8 +87,6 @@ export class Phone extends Person {
     await Promise.all([ask('device_link', {code}), call(this.page, 'setup.link_number')]);
     await Promise.all([ask('device_confirm', {same: true}), call(this.page, 'setup.link_finish', {yes: true})]);
     await this.page.locator('html[data-ready=open]').waitFor();
-    await this.page.waitForFunction(() => window.hasHistory);
-    return this;
   }
 
   /** The web app has a keyring, and asks for no passphrase. */
