@@ -114,6 +114,7 @@ async function update({page}) {
   site.changed.set('/service-worker.js', current.replace("'nosniff',", "'nosniff', 'x-version': 'next',"));
   await showAgain(page);
   await button(page, 'Update').waitFor();
+  await review(page, 'update offer');
   await field(page).fill('Written before the update');
   await showAgain(page);
   await Promise.all([page.waitForEvent('load'), button(page, 'Update').tap()]);
@@ -246,5 +247,11 @@ await play(async (cast) => {
   await step('use: an answer in a thread outlasts the end of the app', () => threadAnswer(alice, bob));
   await step('use: a worker that dies after an upload leaves no second copy', () => killedUpload(alice));
   await step('use: the app starts and takes a message without its site and its relay', () => offline(alice, bob));
+  await step('use: the safety number fits the screen', async () => {
+    await button(alice.page, 'Details').tap();
+    await button(alice.page, 'Safety number').tap();
+    await alice.page.locator('.safety-number').waitFor();
+    await review(alice.page, 'safety number');
+  });
   checkProblems(alice);
 });

@@ -48,7 +48,7 @@ async fn page(State(app): State<App>, headers: HeaderMap) -> Response {
             ),
             "<ol><li>Installieren Sie Posthouse. Wer Sie eingeladen hat, weiß, woher Sie es bekommen.</li>\
                  <li>Kopieren Sie die ganze Adresse dieser Seite.</li>\
-                 <li>In der Desktop-App: Wählen Sie „Konto erstellen“, und fügen Sie die Adresse bei „Einladung“ ein.<br>\
+                 <li>In der Desktop-App: Fügen Sie die Adresse auf der ersten Seite ein.<br>\
                  Im Terminal: <code>posthouse register NAME --invite 'ADRESSE'</code></li></ol>",
         )
     } else {
@@ -63,7 +63,7 @@ async fn page(State(app): State<App>, headers: HeaderMap) -> Response {
             ),
             "<ol><li>Install Posthouse. Whoever has invited you knows where to get it.</li>\
                  <li>Copy the whole address of this page.</li>\
-                 <li>In the desktop client: choose “Create an account”, and paste the address at “Invitation”.<br>\
+                 <li>In the desktop client: paste the address on the first screen.<br>\
                  In a terminal: <code>posthouse register NAME --invite 'ADDRESS'</code></li></ol>",
         )
     };
