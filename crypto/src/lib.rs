@@ -41,7 +41,10 @@ pub use hash::{
     account_id, commit_hash, envelope_id, event_hash, key_hash, key_package_hash, manifest_hash, message_id,
     sha256,
 };
-pub use identity::{Account, IdentityError, KnownAccount, ProvenDevices, safety_number, verify_record};
+pub use identity::{
+    Account, IdentityError, KnownAccount, Preference, ProvenDevices, Residence, locate, safety_number,
+    verify_record,
+};
 pub use linking::{LinkAgreement, LinkKeys, LinkSecret, WeakKey, history_place, link_code, link_place};
 pub use mailbag::{OpenMailbagError, SealMailbagError, open_mailbag, seal_mailbag};
 pub use manifest::{ManifestFault, contradict, follow, follow_chain, lineage, precedes};

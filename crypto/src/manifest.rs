@@ -105,7 +105,7 @@ pub fn precedes(
     earlier: &Signed<Manifest>,
 ) -> Result<Verified<Manifest>, ManifestFault> {
     let manifest = check_alone(domain, earlier)?;
-    if manifest.seq.next() != later.seq || later.previous != Some(manifest_hash(earlier)) {
+    if manifest.seq != later.previous_seq() || later.previous != Some(manifest_hash(earlier)) {
         return Err(ManifestFault::Previous);
     }
     Ok(manifest)

@@ -2,8 +2,8 @@
 
 use posthouse_crypto::identity::{add_device, genesis, revoke_device, rotate_recovery, set_home};
 use posthouse_crypto::{
-    Account, IdentityError, ProvenDevices, SealSecret, SigningKey, account_id, event_hash, safety_number,
-    verify_record,
+    Account, IdentityError, Preference, ProvenDevices, SealSecret, SigningKey, account_id, event_hash,
+    safety_number, verify_record,
 };
 use posthouse_spec::account::{
     AccountRecord, AddDevice, AliasBinding, AliasClaim, ChainFault, DeviceKeys, DeviceProof, Event, EventBody,
@@ -438,4 +438,32 @@ fn nobody_proves_a_device_of_their_own_into_another_account() {
     for (what, events) in forged {
         assert!(!shows(&proof(events), &account, ghost.device_id()), "{what}");
     }
+}
+
+#[test]
+fn the_recovery_key_decides_between_branches() {
+    use Preference::{Extends, Older, OtherWins, PinnedWins, Same, Undecided};
+    let (base, recovery, phone) = person(10);
+    let both = |a: &Account, b: &Account| (a.prefer(b), b.prefer(a));
+    let add = |to: &Account, seed| extended(to, add_device(to, &phone, device(&key(seed)), NOW.after(9_000)));
+    let moved = |from: &Account, home: &str, at| {
+        extended(from, set_home(from, &recovery, home.parse().expect("a domain"), at))
+    };
+    let rotated = |seed| extended(&base, rotate_recovery(&base, &recovery, key(seed).public(), NOW));
+    let thief = add(&add(&base, 20), 21);
+    assert_eq!(base.prefer(&base), Same);
+    assert_eq!(both(&base, &thief), (Extends, Older));
+    assert_eq!(both(&thief, &add(&base, 22)), (Undecided, Undecided));
+
+    let first = moved(&base, "b.example", NOW.after(5));
+    assert_eq!(both(&thief, &first), (OtherWins, PinnedWins), "length and times of devices do not count");
+    let second = moved(&base, "c.example", first.winning_time(NOW));
+    assert_eq!(both(&first, &second), (OtherWins, PinnedWins));
+    assert_eq!(first.prefer(&moved(&second, "d.example", NOW)), OtherWins, "a slow clock weakens no branch");
+    let (one, other) = both(&first, &moved(&base, "c.example", NOW.after(5)));
+    assert_ne!(one.takes_other(), other.takes_other(), "equal times have one winner");
+
+    assert_eq!(both(&second, &rotated(30)), (OtherWins, PinnedWins));
+    assert_eq!(both(&rotated(30), &rotated(31)), (PinnedWins, PinnedWins));
+    assert_eq!(both(&base, &person(40).0), (PinnedWins, PinnedWins));
 }

@@ -33,6 +33,7 @@ fn first() -> Manifest {
         lineage: None,
         mailbags: None,
         circuits: None,
+        after: None,
     }
 }
 

@@ -14,7 +14,8 @@
 
 use crate::cbor::{List, Octets, Text};
 use crate::ids::{
-    AccountId, ChainSeq, DeviceId, EventHash, Incarnation, KeyPackageHash, Millis, PublicKey, SealKey, Ticket,
+    AccountId, ChainSeq, DeviceId, EventHash, Incarnation, KeyPackageHash, Millis, PublicKey, RoomId,
+    SealKey, Ticket,
 };
 use crate::limits::{MAX_CHAIN, MAX_DEVICES, MAX_EVENT, MAX_KEY_PACKAGE, MAX_PROOF_EVENTS};
 use crate::name::{Alias, Domain};
@@ -208,6 +209,16 @@ impl Payload for Login {
 }
 
 record! {
+    /// Statement of an inviter that a room is the successor of another one.
+    pub struct Continues {
+        /// The room in which the conversation was so far.
+        1 => previous: RoomId,
+        /// The successor. The statement is void in a Welcome to any other room.
+        2 => room: RoomId,
+    }
+}
+
+record! {
     /// Request for one key package of each active device of an account, in order to invite it to a
     /// room.
     pub struct KeyClaim {
@@ -229,6 +240,8 @@ record! {
         8 => nonce: Incarnation,
         /// Restricts the claim to these devices. If absent, it applies to all active devices.
         -1 => only: Option<List<DeviceId, MAX_DEVICES>>,
+        /// Present if the room continues the conversation of another one.
+        -2 => continues: Option<Continues>,
     }
 }
 

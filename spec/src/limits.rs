@@ -39,6 +39,8 @@ pub const MAX_EVENT: usize = 4 * 1024;
 pub const MAX_CHAIN: usize = 4096;
 /// Maximum number of events in a proof that devices belong to an account.
 pub const MAX_PROOF_EVENTS: usize = 256;
+/// Largest chain that a client may register or offer to a relay, bytes.
+pub const MAX_OFFERED_CHAIN: usize = 1024 * 1024;
 /// Length of a chain from which on only the recovery key may extend it, events.
 pub const MAX_DEVICE_CHAIN: usize = 1024;
 /// Size of a chain from which on only the recovery key may extend it, bytes.

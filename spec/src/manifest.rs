@@ -68,6 +68,8 @@ record! {
         /// Relays through which this one is reachable by circuit (libp2p circuit relay v2), if it
         /// has no public address.
         -2 => circuits: Option<List<Domain, MAX_CIRCUITS>>,
+        /// Position of the previous manifest, if positions were skipped after a restore.
+        -3 => after: Option<ManifestSeq>,
     }
 }
 
@@ -77,6 +79,12 @@ impl Payload for Manifest {
 }
 
 impl Manifest {
+    /// Returns the position of the manifest whose hash is `previous`; 0 for the first manifest.
+    #[must_use]
+    pub fn previous_seq(&self) -> ManifestSeq {
+        self.after.filter(|after| *after < self.seq).unwrap_or(ManifestSeq(self.seq.0.saturating_sub(1)))
+    }
+
     /// Checks whether `key` belongs to a node of this relay at `now`.
     #[must_use]
     pub fn lists_node(&self, key: &PublicKey, now: Millis) -> bool {

@@ -259,6 +259,9 @@ record! {
         2 => account: AccountId,
         /// The signature keys of the account's leaves.
         3 => leaves: List<PublicKey, MAX_DEVICES>,
+        /// Present if the account stays in the room, and has moved to this relay. The commit that
+        /// removes the leaves must add the account with this home.
+        -1 => home: Option<Domain>,
     }
 }
 

@@ -35,9 +35,11 @@ pub(crate) async fn take(
         Delivery::Decided(delivery) => decisions::take(tx, room, delivery).await,
         Delivery::EpochEnd(end) => decisions::epoch_end(tx, room, end).await,
         Delivery::Contradiction(told) => hub_evidence::take(tx, room, told).await,
-        Delivery::Welcome(_) | Delivery::Notice(_) | Delivery::Account(_) | Delivery::Card(_) => {
-            Ok(ItemOutcome::Done)
-        }
+        Delivery::Welcome(_)
+        | Delivery::Notice(_)
+        | Delivery::Account(_)
+        | Delivery::Card(_)
+        | Delivery::Restored(_) => Ok(ItemOutcome::Done),
     }
 }
 

@@ -133,6 +133,7 @@ pub(crate) async fn claim(
                 created: now,
                 nonce: Incarnation::new(rand::random()),
                 only,
+                continues: None,
             });
             let mut tx = context.vault.begin().await?;
             key_package_claims::put(tx.db()?, room, &account, &claim, now).await?;

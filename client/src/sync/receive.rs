@@ -121,6 +121,7 @@ async fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError>
     match &item {
         Delivery::Welcome(invitation) => welcome::take(tx, invitation).await,
         Delivery::Notice(notice) => take_notice(tx, notice).await,
+        Delivery::Restored(_) => Ok(()),
         Delivery::Card(card) => cards::take(tx, card).await,
         Delivery::Message(message) => route(tx, &message.room, &item).await,
         Delivery::Decided(decided) => route(tx, &decided.room, &item).await,

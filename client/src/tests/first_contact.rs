@@ -40,6 +40,7 @@ fn manifest(
         lineage: place.map(|(_, lineage)| lineage),
         mailbags: None,
         circuits: None,
+        after: None,
     });
     follow(&domain(), None, &signed).expect("it holds by itself")
 }

@@ -120,6 +120,7 @@ impl World {
             lineage: None,
             mailbags: None,
             circuits: None,
+            after: None,
         });
         let manifest = follow(&domain, None, &manifest).expect("a first manifest");
         Self { root, ordering, manifest }
@@ -302,6 +303,7 @@ impl World {
             created: Millis(1),
             nonce: Incarnation::new([7; 16]),
             only: None,
+            continues: None,
         });
         let bundle = commit.upload.welcome.expect("an invitation");
         Delivery::Welcome(WelcomeDelivery {

@@ -28,7 +28,7 @@ pub struct Account {
     recovery: Vec<PublicKey>,
     active: Vec<DeviceKeys>,
     pub(super) history: Vec<DeviceHistory>,
-    hashes: Vec<EventHash>,
+    pub(super) hashes: Vec<EventHash>,
     chain: Vec<Signed<Event>>,
     /// Size of the chain, bytes.
     size: usize,
@@ -230,6 +230,16 @@ impl Account {
     #[must_use]
     pub fn home(&self) -> &Domain {
         &self.home
+    }
+
+    /// Checks whether a relay is or was the account's home.
+    #[must_use]
+    pub fn was_at(&self, relay: &Domain) -> bool {
+        self.chain.iter().flat_map(Signed::peek).any(|event| match event.body {
+            EventBody::Genesis(genesis) => genesis.home == *relay,
+            EventBody::SetHome(set) => set.home == *relay,
+            _ => false,
+        })
     }
 
     /// Returns the current recovery key.

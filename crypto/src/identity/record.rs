@@ -32,6 +32,20 @@ impl KnownAccount {
     }
 }
 
+/// What a verified record says about the relay that serves it.
+#[derive(Debug, Clone)]
+pub enum Residence {
+    /// The relay is the account's home.
+    Home(KnownAccount),
+    /// The chain names another home. Look the account up there by its id.
+    Moved {
+        /// The alias that the account had at the relay.
+        former: Alias,
+        /// The account.
+        account: Account,
+    },
+}
+
 /// Verifies every part of a record: the binding by the relay's ordering key, the claim in it by a
 /// device of the account, and the chain. All must be for the same alias and account, and the chain
 /// must name the alias's relay as home.
@@ -46,6 +60,23 @@ pub fn verify_record(
     alias: Option<&Alias>,
     ordering: &PublicKey,
 ) -> Result<KnownAccount, IdentityError> {
+    match locate(record, alias, ordering)? {
+        Residence::Home(known) => Ok(known),
+        Residence::Moved { former, account } => {
+            Err(IdentityError::OtherHome { alias: former, home: account.home().clone() })
+        }
+    }
+}
+
+/// Like [`verify_record`], but also accepts the record of an account that has left the relay.
+///
+/// # Errors
+/// The part that is invalid.
+pub fn locate(
+    record: &AccountRecord,
+    alias: Option<&Alias>,
+    ordering: &PublicKey,
+) -> Result<Residence, IdentityError> {
     let binding = verify(&record.binding, ordering).map_err(IdentityError::Binding)?;
     let account = Account::validate(&record.chain)?;
     let claim = verify_any(&binding.claim, |key| account.ever_had(key)).map_err(IdentityError::Claim)?;
@@ -57,5 +88,8 @@ pub fn verify_record(
     if claim.account != account.id() {
         return Err(IdentityError::OtherAccount(claim.alias.clone()));
     }
-    KnownAccount::at_home(claim.alias.clone(), account, binding.bound)
+    if claim.alias.domain != *account.home() && account.was_at(&claim.alias.domain) {
+        return Ok(Residence::Moved { former: claim.alias.clone(), account });
+    }
+    KnownAccount::at_home(claim.alias.clone(), account, binding.bound).map(Residence::Home)
 }

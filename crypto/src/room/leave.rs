@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use posthouse_spec::cbor::Cbor as _;
+use posthouse_spec::policy::Member;
 use posthouse_spec::room::{Departures, LeaveClaim};
 use posthouse_spec::{PublicKey, RoomId, Signed};
 
@@ -66,4 +67,13 @@ pub(super) fn departed(
         left.extend(gone);
     }
     Ok(left)
+}
+
+/// Checks whether a valid commit uses the claim of an account that moves, without adding the
+/// account at its new home.
+pub(super) fn drops_mover(aad: &[u8], adds: &[Member]) -> bool {
+    let Ok(departures) = Departures::from_cbor(aad) else { return false };
+    departures.claims.iter().flat_map(Signed::peek).any(|LeaveClaim { account, home, .. }| {
+        home.is_some_and(|home| !adds.iter().any(|add| add.account == account && add.home == home))
+    })
 }

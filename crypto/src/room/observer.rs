@@ -25,7 +25,7 @@ use super::change::EpochState;
 use super::codec::encode;
 use super::credential::{members, relays, roster};
 use super::public_store::{Parts, PublicStore};
-use super::{RoomError, RosterMember, message, suite};
+use super::{RoomError, RosterMember, leave, message, suite};
 use crate::hash::{commit_hash, key_package_hash};
 
 /// Version of the snapshot format.
@@ -56,6 +56,9 @@ pub struct ValidatedCommit {
     pub epoch: Epoch,
     /// The key packages of the new leaves, in the order of [`Change::adds`].
     pub key_packages: Vec<KeyPackageHash>,
+    /// `true` if the commit uses a leave claim with a new home, and does not add the account there.
+    /// A hub refuses that. It is no rule of the policy, because older hubs cannot see it.
+    pub drops_mover: bool,
     room: RoomId,
     staged: StagedCommit,
 }
@@ -164,6 +167,7 @@ impl Observer {
         let before = EpochState { group: &self.group, context: &self.context, roster: &self.roster };
         let change = before.admit(&sender, &aad, &staged)?;
         Ok(ValidatedCommit {
+            drops_mover: leave::drops_mover(&aad, &change.adds),
             change,
             commit: commit_hash(commit),
             epoch: self.epoch(),

@@ -144,3 +144,57 @@ fn a_ban_removes_and_keeps_out() {
     let refused = group.pair.alice_room.invite(&mut group.pair.alice.keys, &[package.bytes]);
     assert_eq!(refused.unwrap_err(), RoomError::Policy(PolicyRule::Banned));
 }
+
+#[test]
+fn a_plain_member_replaces_the_leaves_of_the_only_owner_who_has_moved() {
+    for suite in SUITES {
+        let Group { mut pair, mut carol, mut carol_room } = Group::new(suite);
+        let home = "d.example".parse().unwrap();
+        let leaves = pair.alice_room.move_claims(&pair.alice.device, &home).unwrap();
+        pair.alice.move_to("d.example");
+        let adds = vec![pair.alice.key_package(suite).bytes];
+        let contents = CommitContents { leaves, adds, ..CommitContents::default() };
+        let proposed = carol_room.propose(&mut carol.keys, &contents).unwrap();
+        let judged = pair.observer.judge(&proposed.commit).unwrap();
+        assert!(!judged.drops_mover);
+        pair.observer.apply(judged).unwrap();
+        pair.observer.check_keys().unwrap();
+        pair.observer.agrees_with(&proposed.group_info).unwrap();
+        carol_room.merge_own(&mut carol.keys).unwrap();
+        pair.bob_room.apply(&mut pair.bob.keys, &proposed.commit).unwrap();
+        let room =
+            Room::join(&mut pair.alice.keys, &proposed.welcome.unwrap(), &proposed.group_info).unwrap();
+        assert_eq!(room.own_leaf().unwrap().home, home);
+        assert_eq!(room.context().role(&pair.alice.account.id()), Role::Owner);
+        assert_eq!(pair.observer.members().len(), 3);
+        assert!(carol_room.check_leave(&contents.leaves[0]).unwrap().is_empty(), "the claim is used up");
+    }
+}
+
+#[test]
+fn only_a_higher_role_replaces_leaves_without_a_claim() {
+    let Group { mut pair, mut carol, mut carol_room } = Group::new(Suite::Classic);
+    let removes = vec![pair.bob_room.own_leaf().unwrap().leaf];
+    pair.bob.move_to("d.example");
+    let adds = vec![pair.bob.key_package(Suite::Classic).bytes];
+    let contents = CommitContents { removes, adds, ..CommitContents::default() };
+    let refused = carol_room.propose(&mut carol.keys, &contents);
+    assert_eq!(refused.unwrap_err(), RoomError::Policy(PolicyRule::MayNotRemove));
+    let proposed = pair.alice_room.propose(&mut pair.alice.keys, &contents).unwrap();
+    pair.observer.judge(&proposed.commit).unwrap();
+    carol_room.apply(&mut carol.keys, &proposed.commit).unwrap();
+    Room::join(&mut pair.bob.keys, &proposed.welcome.unwrap(), &proposed.group_info).unwrap();
+}
+
+#[test]
+fn the_observer_notices_a_mover_who_is_not_added_at_the_new_home() {
+    let Group { mut pair, mut carol, mut carol_room } = Group::new(Suite::Classic);
+    let leaves = pair.bob_room.move_claims(&pair.bob.device, &"d.example".parse().unwrap()).unwrap();
+    let at_old_home = pair.bob.key_package(Suite::Classic).bytes;
+    for adds in [vec![], vec![at_old_home]] {
+        let contents = CommitContents { leaves: leaves.clone(), adds, ..CommitContents::default() };
+        let proposed = carol_room.propose(&mut carol.keys, &contents).unwrap();
+        assert!(pair.observer.judge(&proposed.commit).unwrap().drops_mover);
+        carol_room.drop_own(&mut carol.keys).unwrap();
+    }
+}

@@ -26,6 +26,7 @@ pub(crate) fn rng(seed: u64) -> StdRng {
 /// A person with one device.
 pub(crate) struct Person {
     pub(crate) account: Account,
+    recovery: SigningKey,
     pub(crate) device: SigningKey,
     pub(crate) keys: Keys,
     pub(crate) vault: BTreeMap<Vec<u8>, Vec<u8>>,
@@ -43,7 +44,14 @@ impl Person {
         let home = domain.parse().expect("a domain");
         let genesis = identity::genesis(&recovery, keys, home, &mut rng, NOW);
         let account = Account::validate(&[genesis]).expect("a chain of one event");
-        Self { account, device, keys: Keys::load(std::iter::empty()), vault: BTreeMap::new(), rng }
+        Self { account, recovery, device, keys: Keys::load(std::iter::empty()), vault: BTreeMap::new(), rng }
+    }
+
+    /// Moves the account to another relay. The device keeps its key, and forgets its rooms.
+    pub(crate) fn move_to(&mut self, domain: &str) {
+        let event = identity::set_home(&self.account, &self.recovery, domain.parse().expect("a domain"), NOW);
+        self.account.extend(event).expect("the recovery key may set the home");
+        self.keys = Keys::load(std::iter::empty());
     }
 
     /// Creates a room.

@@ -132,6 +132,7 @@ mod tests {
             lineage: None,
             mailbags: None,
             circuits: None,
+            after: None,
         }
     }
 

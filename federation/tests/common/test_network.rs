@@ -239,6 +239,7 @@ impl Relay {
             lineage,
             mailbags: None,
             circuits: (!through.is_empty()).then(|| List::new(through).unwrap()),
+            after: None,
         })
     }
 

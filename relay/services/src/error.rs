@@ -118,6 +118,7 @@ pub(crate) fn status(reason: Refusal) -> StatusCode {
         | Refusal::RegistrationClosed
         | Refusal::ProofRequired
         | Refusal::WrongCode
+        | Refusal::AccountMoved
         | Refusal::DeviceRevoked
         | Refusal::NoTicket => StatusCode::FORBIDDEN,
         Refusal::UnknownAccount

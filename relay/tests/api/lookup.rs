@@ -88,6 +88,7 @@ fn key_claim(by: &TestAccount, of: &TestAccount, domain: &Domain, created: Milli
         created,
         nonce: Incarnation::new([7; 16]),
         only: None,
+        continues: None,
     }
 }
 

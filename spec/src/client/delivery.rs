@@ -143,6 +143,14 @@ record! {
     }
 }
 
+record! {
+    /// A relay was restored from a copy, so messages that it had accepted may be lost.
+    pub struct RestoredDelivery {
+        /// The relay: this device's own, or one with which it shares a room.
+        1 => relay: Domain,
+    }
+}
+
 choice! {
     /// One item of a mailbox.
     pub enum Delivery {
@@ -162,5 +170,7 @@ choice! {
         9 => Contradiction(ContradictionDelivery),
         /// A card.
         11 => Card(CardDelivery),
+        /// Notice that a relay was restored from a copy.
+        12 => Restored(RestoredDelivery),
     }
 }

@@ -274,6 +274,12 @@ body! {
         /// The signed event as a CBOR byte string.
         event: Base64,
     }
+    /// `PUT /v1/accounts/{account}/chain`: replaces an account's chain by a better one. The
+    /// signatures in the chain authorise the request. Idempotent.
+    ChainRequest {
+        /// The whole chain: a CBOR array of signed events, Genesis first.
+        chain: Base64,
+    }
     /// `POST /v1/accounts/{account}/deletion`: deletes an account permanently. Idempotent.
     DeletionRequest {
         /// The signed account deletion as a CBOR byte string.
@@ -288,7 +294,7 @@ body! {
         /// Time of the deletion, milliseconds since 1970.
         deleted: Millis,
     }
-    /// Response to an appended event.
+    /// Response to an appended event, or to an offered chain.
     EventResponse {
         /// The account's chain, up to date, as a CBOR array of signed events.
         chain: Base64,
@@ -346,6 +352,10 @@ body! {
         /// Whether the operator has something to say to the device: see `GET /v1/notices`.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         notices: bool,
+        /// The account's new home, if it has left this relay. The device can still empty its
+        /// mailbox and look accounts up, but cannot send.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        moved: Option<Domain>,
     }
     /// A device of the session's account.
     DeviceInfo {
@@ -430,6 +440,10 @@ body! {
         epoch: Epoch,
         /// The room's hub.
         hub: Domain,
+        /// Time of this relay's first failed contact with the hub since the last good one,
+        /// milliseconds since 1970. Absent while the hub answers.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        hub_silent_since: Option<Millis>,
     }
     /// `POST /v1/rooms/{room}/commits`: submits a commit to the room's hub through this relay.
     CommitRequest {

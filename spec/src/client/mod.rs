@@ -90,6 +90,8 @@ codes! {
         34 => ProofRequired = "proof-required",
         /// The one-time code is wrong or has expired.
         35 => WrongCode = "wrong-code",
+        /// The account has moved to another relay. Its record names the new home.
+        36 => AccountMoved = "account-moved",
     }
 }
 
@@ -101,6 +103,7 @@ impl Refusal {
         match self {
             Self::AccountDeleted => Self::UnknownAccount,
             Self::ProofRequired | Self::WrongCode => Self::RegistrationClosed,
+            Self::AccountMoved => Self::Policy,
             old => old,
         }
     }

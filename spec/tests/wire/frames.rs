@@ -290,6 +290,7 @@ pub(crate) fn deliveries() -> Vec<(&'static str, Delivery)> {
             Delivery::Contradiction(ContradictionDelivery { room, followed: decided(), other: decided() }),
         ),
         ("card", Delivery::Card(card)),
+        ("restored", Delivery::Restored(RestoredDelivery { relay: domain("b.example") })),
     ]
 }
 

@@ -92,6 +92,13 @@ fn identity(set: &mut VectorSet) {
     set.one("key-claim", "a device requests key packages", &key_claim());
     let only = posthouse_spec::account::KeyClaim { only: Some(list(vec![phone()])), ..key_claim() };
     set.put("key-claim/only", "key-claim", "for some devices only", only.to_cbor());
+    let continues = posthouse_spec::account::Continues {
+        previous: room(),
+        room: posthouse_spec::RoomId::new([0x5c; 32]),
+    };
+    set.one("continues", "a room is the successor of another one", &continues);
+    let successor = posthouse_spec::account::KeyClaim { continues: Some(continues), ..key_claim() };
+    set.put("key-claim/continues", "key-claim", "for a successor", successor.to_cbor());
     set.signed("signed-key-claim", &key_claim());
     set.one("claimed-key-package", "one of them, with its ticket", &claimed());
     let none = list::<posthouse_spec::account::ClaimedKeyPackage, 32>(Vec::new());
@@ -118,6 +125,10 @@ fn identity(set: &mut VectorSet) {
     };
     set.put("account-record/deleted", "account-record", "of a deleted account", gone.to_cbor());
     set.one("invited", "an invited device", &invited());
+    manifests(set);
+}
+
+fn manifests(set: &mut VectorSet) {
     set.one("node", "a node of a relay", &node());
     set.put("manifest/first", "manifest", "without previous and lineage", manifest(true).to_cbor());
     set.one("mailbag-offer", "the holders, and the key for encryption", &mailbag_offer());
@@ -128,6 +139,12 @@ fn identity(set: &mut VectorSet) {
         ..manifest(false)
     };
     set.put("manifest/extended", "manifest", "with both extensions", extended.to_cbor());
+    let skipping = posthouse_spec::manifest::Manifest {
+        seq: posthouse_spec::ManifestSeq(1_790_000_000),
+        after: Some(posthouse_spec::ManifestSeq(1)),
+        ..manifest(false)
+    };
+    set.put("manifest/after", "manifest", "skips positions after a restore", skipping.to_cbor());
     set.signed("signed-manifest", &manifest(true));
 }
 
@@ -158,6 +175,8 @@ fn rooms(set: &mut VectorSet) {
     set.one("rejoin-claim", "a device replaces its own leaf", &rejoin_claim());
     set.signed("signed-rejoin-claim", &rejoin_claim());
     set.one("leave-claim", "an account leaves", &leave_claim());
+    let moving = posthouse_spec::room::LeaveClaim { home: Some(domain("c.example")), ..leave_claim() };
+    set.put("leave-claim/home", "leave-claim", "an account has moved", moving.to_cbor());
     set.signed("signed-leave-claim", &leave_claim());
     let departures = Departures { claims: list(vec![signed(&leave_claim())]) };
     set.one("departures", "the authenticated data of the commit that removes it", &departures);
@@ -328,6 +347,7 @@ fn clients(set: &mut VectorSet) {
             Delivery::Notice(inner) => ("notice-delivery", inner.to_cbor()),
             Delivery::Account(inner) => ("account-delivery", inner.to_cbor()),
             Delivery::Contradiction(inner) => ("contradiction-delivery", inner.to_cbor()),
+            Delivery::Restored(inner) => ("restored-delivery", inner.to_cbor()),
             Delivery::Card(inner) => ("card-delivery", inner.to_cbor()),
         };
         set.put(kind, kind, "a mailbox item without its choice", bytes);

@@ -137,6 +137,7 @@ pub(crate) fn key_claim() -> KeyClaim {
         created: NOW,
         nonce: Incarnation::new(fill(0x80)),
         only: None,
+        continues: None,
     }
 }
 
@@ -193,6 +194,7 @@ pub(crate) fn manifest(first: bool) -> Manifest {
         lineage: (!first).then(|| Lineage::new(fill(0x15))),
         mailbags: None,
         circuits: None,
+        after: None,
     }
 }
 
@@ -244,7 +246,7 @@ pub(crate) fn rejoin_claim() -> RejoinClaim {
 }
 
 pub(crate) fn leave_claim() -> LeaveClaim {
-    LeaveClaim { room: room(), account: bob(), leaves: list(vec![PublicKey::new(fill(0x60))]) }
+    LeaveClaim { room: room(), account: bob(), leaves: list(vec![PublicKey::new(fill(0x60))]), home: None }
 }
 
 pub(crate) fn join_ask() -> JoinAsk {

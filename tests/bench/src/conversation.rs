@@ -236,7 +236,8 @@ impl DeviceConnection {
                     Delivery::EpochEnd(_)
                     | Delivery::Account(_)
                     | Delivery::Contradiction(_)
-                    | Delivery::Card(_) => Ok(Event::Other),
+                    | Delivery::Card(_)
+                    | Delivery::Restored(_) => Ok(Event::Other),
                 }
             }
             Down::Accepted(accepted) => Ok(Event::Accepted(accepted.through)),

@@ -110,6 +110,7 @@ impl Accomplice {
             created: now(),
             nonce: Incarnation::new(rand::random()),
             only: None,
+            continues: None,
         });
         let mut stream = self.connection.open(keys::PROTOCOL).await?;
         write_frame(&mut stream, &KeysRequest::Claim(ClaimRequest { claim, claimant }).to_cbor()).await?;

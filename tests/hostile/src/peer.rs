@@ -85,6 +85,7 @@ impl Identity {
             lineage: None,
             mailbags: None,
             circuits: None,
+            after: None,
         });
         let body = manifest.as_bytes().clone();
         let server = AbortOnDropHandle::new(tokio::spawn(serve(listener, body)));

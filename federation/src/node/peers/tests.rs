@@ -23,6 +23,7 @@ fn manifest(domain: &str) -> Verified<Manifest> {
         lineage: None,
         mailbags: None,
         circuits: None,
+        after: None,
     };
     follow(&domain, None, &root.sign(&manifest)).expect("it is sound")
 }

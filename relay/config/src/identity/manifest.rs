@@ -247,6 +247,7 @@ fn compose(
         lineage: last.map(lineage),
         mailbags: announcement.mailbags.clone(),
         circuits: through(&announcement.circuits)?,
+        after: None,
     })
 }
 

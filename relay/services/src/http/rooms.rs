@@ -133,7 +133,7 @@ pub(super) async fn entrance(
 }
 
 fn room_response(info: RoomInfo) -> RoomResponse {
-    RoomResponse { room: info.room, epoch: info.epoch, hub: info.hub }
+    RoomResponse { room: info.room, epoch: info.epoch, hub: info.hub, hub_silent_since: None }
 }
 
 /// Converts a refusal to an error of the API.

@@ -38,5 +38,5 @@ pub(super) async fn login(
 ) -> ApiResult<Json<LoginResponse>> {
     let session = accounts.login(&request).await?;
     let NewSession { token, expires, notices } = session;
-    Ok(Json(LoginResponse { token: token.to_string(), expires, notices }))
+    Ok(Json(LoginResponse { token: token.to_string(), expires, notices, moved: None }))
 }

@@ -256,6 +256,7 @@ async fn claimed(world: &World, by: &Person, of: &Person) -> usize {
         created: NOW,
         nonce: Incarnation::new(rand::random()),
         only: None,
+        continues: None,
     };
     let claim = verify(&by.device.sign(&claim), &by.device.public()).unwrap();
     match world.store.claim(NOW, &claim).await.unwrap() {

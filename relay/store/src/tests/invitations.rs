@@ -29,6 +29,7 @@ pub(super) fn claim(by: &Person, target: AccountId, nonce: u8) -> Verified<KeyCl
         created: NOW,
         nonce: Incarnation::new([nonce; 16]),
         only: None,
+        continues: None,
     };
     verify(&by.device.sign(&claim), &by.device.public()).unwrap()
 }

@@ -25,6 +25,7 @@ fn manifest(seq: u64, created: u64) -> Signed<Manifest> {
         lineage: later.then(|| Lineage::new([1; 32])),
         mailbags: None,
         circuits: None,
+        after: None,
     })
 }
 

@@ -307,6 +307,7 @@ pub(super) fn shorts(mailbox: &[(u64, Delivery)]) -> Vec<String> {
             Delivery::Decided(d) => format!("decided {}", d.decided.decision.peek().unwrap().epoch),
             Delivery::Welcome(w) => format!("welcome of {}", w.invited.len()),
             Delivery::EpochEnd(e) => format!("{} ends {}", e.origin, e.epoch),
+            Delivery::Restored(r) => format!("{} was restored", r.relay),
             Delivery::Card(c) => format!("card of {}", c.origin),
             Delivery::Notice(n) => format!("{} at {}: {}", n.number, n.relay, n.failure),
             Delivery::Account(a) => format!("an account at {} stands at {}", a.home, a.seq),

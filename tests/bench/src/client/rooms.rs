@@ -65,6 +65,7 @@ impl LoadClient {
             created: now(),
             nonce: Incarnation::new(random()),
             only: None,
+            continues: None,
         };
         let claimed = self.home.claim(&self.token, &self.device.sign(&claim)).await?.into_vec();
         ensure!(!claimed.is_empty(), "{peer} has no key packages left");

@@ -101,6 +101,7 @@ impl TestMember {
             created: NOW,
             nonce: Incarnation::new([self.nonce; 16]),
             only: None,
+            continues: None,
         };
         let claim = verify(&self.device.sign(&claim), &self.device.public()).expect("just signed");
         match at.store.claim(NOW, &claim).await.expect("the store answers") {
@@ -229,7 +230,8 @@ impl TestMember {
                 | Delivery::Notice(_)
                 | Delivery::Account(_)
                 | Delivery::Contradiction(_)
-                | Delivery::Card(_) => {}
+                | Delivery::Card(_)
+                | Delivery::Restored(_) => {}
             }
         }
         texts

@@ -189,6 +189,7 @@ impl TestRelay {
             lineage: None,
             mailbags: None,
             circuits: None,
+            after: None,
         };
         let manifest = verify(&root.sign(&manifest), &root.public()).expect("just signed");
         network.manifests.lock().insert(domain(name), vec![manifest]);

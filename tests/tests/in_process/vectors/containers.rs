@@ -98,6 +98,7 @@ pub(crate) fn good() -> Vec<Value> {
         created: NOW,
         nonce: Incarnation::new([0x80; 16]),
         only: None,
+        continues: None,
     };
     let commit_claim =
         CommitClaim { room, epoch: Epoch(7), commit: posthouse_crypto::commit_hash(b"commit") };
@@ -117,7 +118,7 @@ pub(crate) fn good() -> Vec<Value> {
         entry(
             "signed-leave-claim",
             PHONE,
-            &LeaveClaim { room, account, leaves: List::new(vec![key(LEAF).public()]).unwrap() },
+            &LeaveClaim { room, account, leaves: List::new(vec![key(LEAF).public()]).unwrap(), home: None },
         ),
         entry("signed-join-ask", PHONE, &join_ask(account)),
         entry("signed-manifest", ROOT, &first_manifest()),
@@ -208,6 +209,7 @@ fn first_manifest() -> Manifest {
         lineage: None,
         mailbags: None,
         circuits: None,
+        after: None,
     }
 }
 

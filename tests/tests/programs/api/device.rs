@@ -228,6 +228,7 @@ impl TestDevice {
             created: now(),
             nonce: nonce(),
             only: None,
+            continues: None,
         };
         let answer =
             self.post("/v1/claims", json!({ "claim": Base64::of(&self.key.sign(&claim)) })).await?.ok();

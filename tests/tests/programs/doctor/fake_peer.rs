@@ -99,6 +99,7 @@ impl FakePeer {
             lineage: None,
             mailbags: None,
             circuits: None,
+            after: None,
         };
         let signed = root.sign(&manifest);
         let (served, bytes) = watch::channel(signed.as_bytes().clone());

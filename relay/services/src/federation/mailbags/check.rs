@@ -162,6 +162,7 @@ mod tests {
             lineage: None,
             mailbags: None,
             circuits: None,
+            after: None,
         }
     }
 

@@ -124,6 +124,7 @@ mod tests {
             lineage: None,
             mailbags: None,
             circuits: None,
+            after: None,
         }
     }
 
