@@ -4,8 +4,9 @@ pub(crate) mod transfers;
 pub(crate) mod typing;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::ops::Deref;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
 
 use posthouse_spec::{AccountId, Millis, RoomId};
 use tokio::sync::{Mutex, Notify};
@@ -22,7 +23,7 @@ use crate::vault::account::owner::Owner;
 
 /// An open vault with its relay.
 pub(crate) struct Context {
-    pub(crate) vault: Vault,
+    pub(crate) vault: Arc<Vault>,
     /// Relay of this account.
     pub(crate) relay: Relay,
     /// Access to the manifests that other domains publish.
@@ -41,14 +42,72 @@ pub(crate) struct Context {
     /// Rooms that are being changed.
     pub(crate) changing: KeyedLocks<RoomId>,
     /// Locked by the running sync.
-    pub(crate) syncing: Mutex<()>,
+    pub(crate) syncing: Arc<Mutex<()>>,
+    /// Locked while the sync uses this context's relay.
+    pub(crate) connected: Mutex<()>,
+    /// Locked while the vault changes over to another relay.
+    pub(crate) moving: Mutex<()>,
+    /// The context that has replaced this one after a move.
+    next: OnceLock<Box<Context>>,
     /// Held while a backup is written.
-    pub(crate) backing_up: Mutex<()>,
+    pub(crate) backing_up: Arc<Mutex<()>>,
     /// A new device that waits for the user's confirmation.
     pub(crate) linking: Mutex<Option<PendingDevice>>,
 }
 
+/// Leads to the newest context of a vault, so that all clones of a client follow a move.
+#[derive(Clone)]
+pub(crate) struct SharedContext(pub(crate) Arc<Context>);
+
+impl Deref for SharedContext {
+    type Target = Context;
+
+    fn deref(&self) -> &Context {
+        let mut context = &*self.0;
+        while let Some(next) = context.next.get() {
+            context = next;
+        }
+        context
+    }
+}
+
 impl Context {
+    pub(crate) fn new(vault: Arc<Vault>, relay: Relay, domains: Domains, owner: Owner) -> Self {
+        Self {
+            vault,
+            relay,
+            domains,
+            owner,
+            signals: Signals::default(),
+            typing: Typing::default(),
+            transfers: Arc::default(),
+            founders: KeyedLocks::default(),
+            changing: KeyedLocks::default(),
+            syncing: Arc::default(),
+            connected: Mutex::default(),
+            moving: Mutex::default(),
+            next: OnceLock::new(),
+            backing_up: Arc::default(),
+            linking: Mutex::default(),
+        }
+    }
+
+    /// Replaces this context after a move.
+    pub(crate) fn replace(&self, relay: Relay, owner: Owner) {
+        self.next.get_or_init(|| {
+            Box::new(Self {
+                transfers: Arc::clone(&self.transfers),
+                syncing: Arc::clone(&self.syncing),
+                backing_up: Arc::clone(&self.backing_up),
+                ..Self::new(Arc::clone(&self.vault), relay, self.domains.clone(), owner)
+            })
+        });
+    }
+
+    pub(crate) fn is_replaced(&self) -> bool {
+        self.next.get().is_some()
+    }
+
     /// Checks that this device is an active device of the account. Otherwise the vault is
     /// read-only: after a restore from a backup, after a revocation, or if it is an older copy of
     /// itself.
@@ -124,6 +183,8 @@ pub(crate) struct Signals {
     pub(crate) guests: Notify,
     /// Another device offers the history, or a room has changed.
     pub(crate) history: Notify,
+    /// The account moves or has moved. The sync leaves its relay.
+    pub(crate) moved: Notify,
     work: Notify,
     wanted: AtomicU64,
     done: AtomicU64,

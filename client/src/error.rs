@@ -294,6 +294,7 @@ impl ClientError {
                     | Refusal::ShuttingDown
                     | Refusal::Unauthenticated
                     | Refusal::ClockSkew
+                    | Refusal::AccountMoved
             ),
             _ => false,
         }

@@ -65,7 +65,7 @@ pub use client::{
     AbuseReport, ChatChanges, Client, ConversationFlag, CreatedRoom, FileStream, FileToSend, NewDevice,
     NewPerson, Picture, Recovered, Recovery, Registered, StoredFiles,
 };
-pub use client::{BadPoll, NewMessage, QueuedMessage, web_device_name};
+pub use client::{BadPoll, Move, NewMessage, QueuedMessage, web_device_name};
 pub use enrol::recovery::OldDevices;
 pub use error::device::DeviceFault;
 pub use error::file::FileFault;
@@ -99,6 +99,7 @@ pub use model::message::ReceiptCounts;
 pub use model::message::Sent;
 pub use model::message::SentToRoom;
 pub use model::message::Unread;
+pub use model::moving::{ChatNotice, MovePlan, RoomMoves, SuccessorOffer, WaitingChat};
 pub use model::person::PeerRef;
 pub use model::person::Request;
 pub use model::person::SafetyNumber;

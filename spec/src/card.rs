@@ -5,11 +5,13 @@
 //! user of one relay sent a card to an account at another, but neither its purpose nor the link.
 //! All cards have the same length, so the size reveals nothing about the content.
 
+use crate::account::Event;
 use crate::cbor::{Cbor, Malformed};
 use crate::content::unpad;
 use crate::ids::{AccountId, DeviceId, Millis, SealKey};
 use crate::limits::{CARD_LEN, MAX_EVENT};
 use crate::name::Alias;
+use crate::room::LeaveClaim;
 use crate::sign1::{Payload, Signed};
 use crate::{choice, codes, record};
 
@@ -72,6 +74,16 @@ record! {
     }
 }
 
+record! {
+    /// News of a move. The receiver fetches the account from its new home.
+    pub struct Moved {
+        /// The account.
+        1 => account: AccountId,
+        /// Its last `set-home`.
+        2 => event: Signed<Event>,
+    }
+}
+
 choice! {
     /// Content of a card. It is padded, and then encrypted.
     pub enum Card {
@@ -79,6 +91,10 @@ choice! {
         1 => JoinAsk(Signed<JoinAsk>),
         /// The answer to it.
         2 => JoinAnswer(JoinAnswer),
+        /// An account has moved. It is encrypted to the key of a device.
+        3 => Moved(Moved),
+        /// A member has moved, and asks for the replacement of its leaves. It is encrypted to the key of a device.
+        4 => Readmit(Signed<LeaveClaim>),
     }
 }
 

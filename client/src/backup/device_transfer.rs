@@ -21,7 +21,8 @@ const PAGE: u32 = 128;
 const UNKNOWN_DATA: &str = "it contains data that this version does not know";
 /// Tables that are not transferred: the history, what only this vault waits for, and large pictures. A device refuses tables
 /// that its version does not know.
-const NOT_TRANSFERRED: &[&str] = &["messages", "marks", "unattributed", "wanted_chains", "large_pictures"];
+const NOT_TRANSFERRED: &[&str] =
+    &["messages", "marks", "unattributed", "wanted_chains", "large_pictures", "former_aliases", "rosters"];
 
 fn transferred() -> impl Iterator<Item = &'static Table> {
     BACKUP_TABLES.iter().filter(|table| !NOT_TRANSFERRED.contains(&table.name))

@@ -14,6 +14,7 @@ use crate::vault::account::history_transfers::Wanted;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::db::tables::{HISTORY_TABLES, OnConflict, REFERENCED_TABLES, Table};
+use crate::vault::rooms::successors;
 
 /// Target size of a chunk, bytes. The last row may exceed it.
 const CHUNK_BYTES: usize = 192 * 1024;
@@ -149,5 +150,6 @@ pub(crate) async fn unpack(db: &mut SqliteConnection, chunk: &Chunk, now: Millis
             .map(TableAction::Import)
     };
     import_frames(&mut *db, &chunk.frames, known, OnConflict::Stays).await?;
-    Ok(tables::await_rooms_behind(db, before, now).await?)
+    tables::await_rooms_behind(db, before, now).await?;
+    Ok(successors::link(db).await?)
 }

@@ -13,9 +13,10 @@ use crate::error::ClientError;
 use crate::error::history::HistoryError;
 use crate::profile::{Profile, Unlock};
 use crate::vault::Vault;
-use crate::vault::account::{backup_key, owner, records};
+use crate::vault::account::{backup_key, own_move, owner, records};
 use crate::vault::db::scratch::Scratch;
 use crate::vault::db::tables;
+use crate::vault::rooms::successors;
 
 impl Client {
     /// Writes a backup that only its owner can read, with the files that this device has. It
@@ -48,6 +49,7 @@ impl Client {
         }
         let mut tx = self.0.vault.begin().await?;
         records::mirror(tx.db()?, clock::now()).await?;
+        own_move::keep_rosters(tx.db()?).await?;
         tx.commit().await?;
         let backup = backup_key::of(self.0.vault.read().await?.db()?, &owner.account.recovery()).await?;
         let backup = backup.ok_or(HistoryError::NoBackupKey)?;
@@ -115,6 +117,7 @@ async fn restore_into(vault: &Vault, path: &Path, words: &str) -> Result<Report,
     let restore = async move {
         let report = opened.load(tx.db()?, Some(vault.files()), clock::now()).await?;
         tables::settle(tx.db()?, clock::now()).await?;
+        successors::link(tx.db()?).await?;
         tx.commit().await?;
         Ok::<_, ClientError>(report)
     };

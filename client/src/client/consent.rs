@@ -79,7 +79,10 @@ impl Client {
         contacts::consent(tx.db()?, &account).await?;
         requests::answer(tx.db()?, &account, Answer::Accepted).await?;
         tx.commit().await?;
-        for request in asking.into_iter().filter(|request| request.account == account && request.verified) {
+        for request in asking
+            .into_iter()
+            .filter(|request| request.account == account && request.verified && request.continues.is_none())
+        {
             // The next sync retries this, and reports the error.
             if let Err(error) = sync::join_now(&self.0, &request).await {
                 tracing::warn!(%error, "cannot join the room yet; the next sync retries");

@@ -162,10 +162,11 @@ impl Client {
         };
         let (device, own) = (found.device, owner.device.device_id());
         let undoes = added == AddedDevices::Revoke && !found.own;
-        let goes = |account: &Account| next_to_go(account, signer, &device, undoes.then_some(&own));
+        let goes =
+            |account: &Account, time| next_to_go(account, signer, &device, undoes.then_some(&own), time);
         let doing = "revoke a device";
         let after =
-            account_chain::extend(&self.0.relay, &owner.alias, (*account).clone(), doing, &goes).await?;
+            account_chain::overrule(&self.0.relay, &owner.alias, (*account).clone(), doing, &goes).await?;
         let mut tx = ClientTx::begin(&self.0).await?;
         verification::update_own_account(tx.vault.db()?, owner, &after).await?;
         if found.own {
@@ -223,11 +224,12 @@ fn next_to_go(
     signer: &SigningKey,
     device: &DeviceId,
     spared: Option<&DeviceId>,
+    time: Millis,
 ) -> Option<Signed<Event>> {
     let from = spared.and_then(|spared| account.undo_from(device, spared));
     let next = if account.is_active(device) { *device } else { *account.added_by(device, from?).first()? };
     let undo_from = spared.and_then(|spared| account.undo_from(&next, spared));
-    Some(revoke_device(account, signer, next, undo_from, clock::now()))
+    Some(revoke_device(account, signer, next, undo_from, time))
 }
 
 /// Trims and validates a device name.

@@ -378,7 +378,9 @@ fn unreadable(path: &Path) -> impl Fn(std::io::Error) -> HistoryError {
 /// messages.
 async fn scope_of(db: &mut SqliteConnection, of: &Conversation) -> Result<(Scope, bool), VaultError> {
     Ok(match of {
-        Conversation::Room(room) => (Scope::Room(*room), room::by_id(db, room).await?.is_some()),
+        Conversation::Room(room) => {
+            (Scope::Room(room::chat_id(db, room).await?), room::by_id(db, room).await?.is_some())
+        }
         Conversation::With(alias) => {
             let peer = account_of(db, alias).await?;
             (pages::with(db, alias, peer).await?, peer.is_some())

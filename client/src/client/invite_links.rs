@@ -43,7 +43,7 @@ impl Client {
         let now = tx.now;
         let mut link = LinkRow {
             id: 0,
-            room: *room,
+            room: row.room,
             secret: SealSecret::generate(&mut rand::rng()),
             approve: terms.approve,
             uses: terms.uses,
@@ -53,7 +53,7 @@ impl Client {
         };
         link.id = invite_links::insert(tx.vault.db()?, &link, now).await?;
         tx.commit().await?;
-        Ok(shown(&self.0.owner, &link))
+        Ok(shown(&self.0.owner, &link, room))
     }
 
     /// Returns the active links to a room that were created on this device, newest first.
@@ -62,8 +62,9 @@ impl Client {
     /// The vault cannot be read.
     pub async fn links(&self, room: &RoomId) -> Result<Vec<RoomLink>, ClientError> {
         let links = invite_links::all(self.0.vault.read().await?.db()?).await?;
-        let here = links.iter().filter(|link| link.room == *room && !link.revoked);
-        Ok(here.map(|link| shown(&self.0.owner, link)).collect())
+        let current = room::current_id(self.0.vault.read().await?.db()?, room).await?;
+        let here = links.iter().filter(|link| link.room == current && !link.revoked);
+        Ok(here.map(|link| shown(&self.0.owner, link, room)).collect())
     }
 
     /// Revokes a link. `named` is the link itself or its number.
@@ -87,6 +88,7 @@ impl Client {
     /// The vault cannot be read.
     pub async fn applicants(&self, room: &RoomId) -> Result<Vec<Applicant>, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
+        let room = &room::current_id(tx.vault.db()?, room).await?;
         let mut shown = Vec::new();
         for applicant in applicants::in_state(tx.vault.db()?, ApplicantState::Asking).await? {
             if applicant.room == *room {
@@ -175,17 +177,18 @@ async fn leads_to(tx: &mut ClientTx<'_>, link: &InviteLink) -> Result<Option<Roo
     let Some(maker) = contacts::by_alias(tx.vault.db()?, &link.maker).await? else { return Ok(None) };
     let maker = maker.account.id();
     let rooms = room::list(tx.vault.db()?).await?;
-    let here = rooms.iter().map(|listed| &listed.row).filter(|room| room.is_in_use());
-    Ok(here.map(|room| room.room).find(|room| link_tag(&maker, room) == link.tag))
+    let mut here = rooms.iter().map(|listed| &listed.row).filter(|room| room.is_in_use());
+    Ok(here.find(|room| link_tag(&maker, &room.current) == link.tag).map(|room| room.room))
 }
 
 async fn asking(tx: &mut ClientTx<'_>, room: &RoomId, alias: &Alias) -> Result<ApplicantRow, ClientError> {
+    let room = &room::current_id(tx.vault.db()?, room).await?;
     let asking = applicants::in_state(tx.vault.db()?, ApplicantState::Asking).await?;
     let found = asking.into_iter().find(|applicant| applicant.room == *room && applicant.alias == *alias);
     Ok(found.ok_or_else(|| LinkFault::NoApplicant(alias.clone()))?)
 }
 
-fn shown(owner: &Owner, link: &LinkRow) -> RoomLink {
+fn shown(owner: &Owner, link: &LinkRow, chat: &RoomId) -> RoomLink {
     let text = InviteLink {
         maker: owner.alias.clone(),
         key: link.secret.public(),
@@ -193,7 +196,7 @@ fn shown(owner: &Owner, link: &LinkRow) -> RoomLink {
     };
     RoomLink {
         id: link.id,
-        room: link.room,
+        room: *chat,
         link: text.to_string(),
         approve: link.approve,
         uses: link.uses,

@@ -20,10 +20,12 @@ mod invite_links;
 mod link_previews;
 mod local_values;
 mod message_actions;
+mod moving;
 mod new_message;
 mod new_person;
 mod pictures;
 mod presence;
+mod room_moves;
 mod rooms;
 mod saving;
 mod send;
@@ -39,23 +41,11 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{Alias, Millis, RoomId};
-use tokio::sync::{Mutex, mpsc};
+use tokio::sync::mpsc;
 use zeroize::Zeroizing;
 
-pub use self::abuse_report::AbuseReport;
-pub use self::chats::ChatChanges;
-pub use self::conversation_settings::ConversationFlag;
-pub use self::devices::web_device_name;
-pub use self::enrolment::{NewDevice, Recovered, Recovery};
-pub use self::files::{FileStream, FileToSend, StoredFiles};
-pub use self::new_message::{BadPoll, NewMessage, QueuedMessage};
-pub use self::new_person::NewPerson;
-pub use self::pictures::Picture;
-pub use self::rooms::CreatedRoom;
-use crate::clock;
 use crate::connection::{Domains, Relay, RelayUrl};
-use crate::context::typing::Typing;
-use crate::context::{Context, KeyedLocks, Signals};
+use crate::context::{Context, SharedContext};
 use crate::enrol::{cloned_vault, register};
 use crate::error::device::DeviceFault;
 use crate::error::room::RoomFault;
@@ -63,12 +53,9 @@ use crate::error::{ClientError, VaultError};
 use crate::history::retention::delete_old;
 use crate::model::event::{Event, SyncReport, Until};
 use crate::model::invite_link::LinkFault;
-use crate::model::message::Message;
-use crate::model::message::Unread;
-use crate::model::person::PeerRef;
-use crate::model::person::Whoami;
-use crate::model::room_summary::RoomState;
-use crate::model::room_summary::RoomSummary;
+use crate::model::message::{Message, Unread};
+use crate::model::person::{PeerRef, Whoami};
+use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::profile::{Profile, Unlock};
 use crate::rooms::slots::rounded;
 use crate::vault::Vault;
@@ -78,11 +65,23 @@ use crate::vault::delivery::{receipts, slot_state};
 use crate::vault::messages::{expiry, message};
 use crate::vault::rooms::room;
 use crate::vault::rooms::room::ListedRoom;
-use crate::{sync, vault};
+use crate::{clock, sync, vault};
+
+pub use self::abuse_report::AbuseReport;
+pub use self::chats::ChatChanges;
+pub use self::conversation_settings::ConversationFlag;
+pub use self::devices::web_device_name;
+pub use self::enrolment::{NewDevice, Recovered, Recovery};
+pub use self::files::{FileStream, FileToSend, StoredFiles};
+pub use self::moving::Move;
+pub use self::new_message::{BadPoll, NewMessage, QueuedMessage};
+pub use self::new_person::NewPerson;
+pub use self::pictures::Picture;
+pub use self::rooms::CreatedRoom;
 
 /// An open vault. Clones share it. Only one process can open a vault at a time.
 #[derive(Clone)]
-pub struct Client(Arc<Context>);
+pub struct Client(SharedContext);
 
 /// Result of a registration.
 pub struct Registered {
@@ -263,20 +262,7 @@ impl Client {
     }
 
     fn with(vault: Vault, relay: Relay, domains: Domains, owner: Owner) -> Self {
-        Self(Arc::new(Context {
-            vault,
-            relay,
-            domains,
-            owner,
-            signals: Signals::default(),
-            typing: Typing::default(),
-            transfers: Arc::default(),
-            founders: KeyedLocks::default(),
-            changing: KeyedLocks::default(),
-            syncing: Mutex::new(()),
-            backing_up: Mutex::new(()),
-            linking: Mutex::default(),
-        }))
+        Self(SharedContext(Arc::new(Context::new(Arc::new(vault), relay, domains, owner))))
     }
 
     /// Lets the sync share changed records with the account's other devices.

@@ -150,7 +150,7 @@ async fn typing_room(db: &mut SqliteConnection, of: &Conversation) -> Result<Opt
     let row = match (&key, of) {
         (ConversationId::Peer(peer), Conversation::With(_)) => room::direct(db, peer).await?,
         (ConversationId::Room(room), _) | (ConversationId::Peer(_), Conversation::Room(room)) => {
-            room::by_id(db, room).await?
+            room::current(db, room).await?
         }
     };
     let allowed = privacy::find(db, Some(&key)).await?.typing;

@@ -2,6 +2,7 @@
 //! need no network. A sync executes them.
 
 use posthouse_spec::client::http::Base64;
+use posthouse_spec::policy::PolicyRule;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, RoomId};
 
@@ -9,21 +10,22 @@ use super::Client;
 use crate::error::ClientError;
 use crate::error::room::RoomFault;
 use crate::model::person::PeerRef;
-use crate::model::room::{NewRoom, PictureChange, ProfileChange, RoomMember, RoomProfile};
+use crate::model::room::{NewRoom, PictureChange, ProfileChange, RoomEvent, RoomMember, RoomProfile};
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
-use crate::model::room_summary::RoomRules;
-use crate::model::room_summary::RoomState;
+use crate::model::room_summary::{RoomRules, RoomState};
 use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::notes::keep_if_alone;
-use crate::rooms::{after_commit, closed, create, decisions, leaving, profile};
+use crate::rooms::own_commit::failed;
+use crate::rooms::{after_commit, closed, create, decisions, leaving, plan, profile, removals, room_events};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
+use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{cards, changes, contexts, members, profiles, rejoins, room};
+use crate::vault::rooms::{absent_members, cards, changes, contexts, members, profiles, rejoins, room};
 
 /// Result of creating a room.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -90,7 +92,10 @@ impl Client {
             _ => None,
         };
         let now = tx.now;
-        let id = changes::insert(tx.vault.db()?, room, change, account.as_ref(), now).await?;
+        if let RoomChange::Remove { member } | RoomChange::Ban { member } = change {
+            remove_awaited(&mut tx, &row, member).await?;
+        }
+        let id = changes::insert(tx.vault.db()?, &row.room, change, account.as_ref(), now).await?;
         self.finish(tx).await?;
         let (change, state) = (change.clone(), ChangeState::Waiting);
         Ok(ChangeStatus { id, room: *room, change, state, reason: None })
@@ -102,8 +107,8 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn changes(&self, room: &RoomId) -> Result<Vec<ChangeStatus>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        room::by_id(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let rows = changes::of_room(reader.db()?, room).await?;
+        let row = room::current(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
+        let rows = changes::of_room(reader.db()?, &row.room).await?;
         Ok(rows.iter().map(ChangeRow::shown).collect())
     }
 
@@ -114,6 +119,7 @@ impl Client {
     /// The vault cannot be read.
     pub async fn is_queued(&self, room: &RoomId) -> Result<bool, ClientError> {
         let mut reader = self.0.vault.read().await?;
+        let room = &room::current_id(reader.db()?, room).await?;
         Ok(outbox::has_control(reader.db()?, room).await? || !cards::all(reader.db()?).await?.is_empty())
     }
 
@@ -123,8 +129,9 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn members(&self, room: &RoomId) -> Result<Vec<RoomMember>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let row = room::by_id(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let mut listed = members::list(reader.db()?, room).await?;
+        let row = room::current(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
+        let mut listed = members::select(reader.db()?, &row.room, Some(&row.chat)).await?;
+        let context = contexts::newest(reader.db()?, &row.room).await?;
         drop(reader);
         if listed.is_empty() && matches!(row.state, RoomState::Founding | RoomState::Active) {
             // The room was joined by a version that did not store members.
@@ -144,12 +151,14 @@ impl Client {
                 alias,
                 account: listed.row.account,
                 name: listed.given_name.or(listed.chosen_name),
-                role: listed.row.role,
+                role: context.as_ref().map_or(listed.row.role, |context| context.role(&listed.row.account)),
                 home: listed.row.home,
                 devices: listed.row.devices,
                 own,
                 leaving: listed.leaving,
-                reason: listed.reason,
+                reason: listed.reason.or_else(|| {
+                    (listed.row.devices == 0).then(|| "has not followed the group yet".to_owned())
+                }),
             }
         });
         let mut shown: Vec<RoomMember> = shown.collect();
@@ -163,8 +172,8 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn room_profile(&self, room: &RoomId) -> Result<RoomProfile, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        room::by_id(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let row = profiles::find(reader.db()?, room).await?;
+        let chat = room::by_id(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?.chat;
+        let row = profiles::find(reader.db()?, &chat).await?;
         Ok(row.map_or_else(RoomProfile::default, |row| RoomProfile {
             name: row.name,
             description: row.description,
@@ -189,6 +198,7 @@ impl Client {
         if !profile::may_change(&context, role) {
             return Err(not_allowed("change its name, description or picture", context.policy.change, role));
         }
+        let room = &row.chat;
         let before = profiles::find(tx.vault.db()?, room).await?;
         let (name, description, picture) =
             before.map(|row| (row.name, row.description, row.picture)).unwrap_or_default();
@@ -221,7 +231,7 @@ impl Client {
             return Err(closed(row));
         }
         let own = self.0.owner.account.id();
-        let others: Vec<Role> = members::list(tx.vault.db()?, room)
+        let others: Vec<Role> = members::list(tx.vault.db()?, &row.room)
             .await?
             .into_iter()
             .filter(|member| member.row.account != own)
@@ -257,12 +267,12 @@ fn by_name(member: &RoomMember) -> (bool, Option<String>, AccountId) {
 /// Returns a group or announcement room if actions are possible. While this device rejoins the
 /// room, actions are accepted and wait.
 pub(super) async fn usable_room(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<RoomRow, ClientError> {
-    let row = room::by_id(tx.vault.db()?, room).await?;
+    let row = room::current(tx.vault.db()?, room).await?;
     let row = row.filter(|row| matches!(row.kind, RoomKind::Group | RoomKind::Announcement));
     let row = row.ok_or(RoomFault::Unknown(*room))?;
     match row.state {
         RoomState::Founding | RoomState::Active => Ok(row),
-        RoomState::Broken if rejoins::is_wanted(tx.vault.db()?, room).await? => Ok(row),
+        RoomState::Broken if rejoins::is_wanted(tx.vault.db()?, &row.room).await? => Ok(row),
         _ if room::is_awaited(tx.vault.db()?, room).await? => {
             let reason = row.reason.unwrap_or_default();
             Err(RoomFault::Over { state: "not open to this device yet", reason }.into())
@@ -320,6 +330,21 @@ async fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange
     }
 }
 
+/// Removes a member who has not arrived in a successor yet. If its founder invites them all the same, this device removes them then.
+async fn remove_awaited(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
+    let Some(account) = contacts::account_of(tx.vault.db()?, member).await? else { return Ok(()) };
+    if absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await?.is_none() {
+        return Ok(());
+    }
+    let (own, (context, _)) = (tx.owner.account.id(), context_and_role(tx, room).await?);
+    if !removals::may_remove(&context, &own, &account) {
+        return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
+    }
+    removals::note(tx, room, &account, &own).await?;
+    let removed = RoomEvent::Removed { by: Some(own), accounts: vec![account] };
+    room_events::put(tx, &room.room, Some(own), &removed, EventTime::Decided(None)).await
+}
+
 async fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<(), ClientError> {
     let RoomChange::Add { alias } = change else { return Ok(()) };
     if *alias == tx.owner.alias {
@@ -343,7 +368,8 @@ async fn check_member(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Re
         }
     };
     if let Some(account) = account
-        && members::find(tx.vault.db()?, &room.room, &account).await?.is_some()
+        && (members::find(tx.vault.db()?, &room.room, &account).await?.is_some()
+            || absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await?.is_some())
     {
         return Ok(());
     }
@@ -362,8 +388,8 @@ impl Client {
     /// There is no such room, or the vault cannot be read.
     pub async fn room_rules(&self, room: &RoomId) -> Result<Option<RoomRules>, ClientError> {
         let mut reader = self.0.vault.read().await?;
-        let row = room::by_id(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let Some(context) = contexts::at(reader.db()?, room, row.epoch).await? else { return Ok(None) };
+        let row = room::current(reader.db()?, room).await?.ok_or(RoomFault::Unknown(*room))?;
+        let Some(context) = contexts::at(reader.db()?, &row.room, row.epoch).await? else { return Ok(None) };
         let mut banned = Vec::new();
         for account in context.banned.iter().flat_map(|banned| banned.iter()) {
             let (alias, _) = contacts::alias_and_standing(reader.db()?, account).await?;

@@ -159,8 +159,12 @@ impl Client {
     pub async fn request_file(&self, local: u64, number: u64) -> Result<(), ClientError> {
         let (message, file) = self.stored_file(local, number).await?;
         let mut tx = ClientTx::begin(&self.0).await?;
-        let is_note = message.peer_account == Some(tx.owner.account.id());
-        let room = if is_note { room::device_room(tx.vault.db()?).await? } else { message.room };
+        let room = match (message.peer_account, message.room) {
+            (Some(peer), _) if peer == tx.owner.account.id() => room::device_room(tx.vault.db()?).await?,
+            (Some(peer), _) => room::direct(tx.vault.db()?, &peer).await?.map(|room| room.room),
+            (None, Some(room)) => Some(room::current_id(tx.vault.db()?, &room).await?),
+            (None, None) => None,
+        };
         let Some(room) = room else { return self.finish(tx).await };
         ask_for_file(&mut tx, &room, file.blob).await?;
         self.finish(tx).await

@@ -359,7 +359,7 @@ pub(super) async fn check_writes(tx: &mut ClientTx<'_>, room: &RoomId) -> Result
 /// Returns the conversation with a recipient, if there is one yet.
 async fn conversation_of(tx: &mut ClientTx<'_>, to: &To) -> Result<Option<ConversationId>, ClientError> {
     Ok(match to {
-        To::Room(room) => Some(ConversationId::Room(*room)),
+        To::Room(room) => Some(ConversationId::Room(room::chat_id(tx.vault.db()?, room).await?)),
         To::Person(alias) if *alias == tx.owner.alias => Some(ConversationId::Peer(tx.owner.account.id())),
         To::Person(alias) => {
             contacts::named(tx.vault.db()?, alias).await?.map(|(peer, _)| ConversationId::Peer(peer))
@@ -373,7 +373,8 @@ pub(super) async fn mentions(tx: &mut ClientTx<'_>, to: &To, text: &str) -> Resu
     if !text.contains('@') {
         return Ok(Mentions::default());
     }
-    let listed = members::list(tx.vault.db()?, room).await?;
+    let current = room::current_id(tx.vault.db()?, room).await?;
+    let listed = members::select(tx.vault.db()?, &current, Some(room)).await?;
     let people: Vec<(Alias, AccountId)> =
         listed.into_iter().filter_map(|member| Some((member.alias?, member.row.account))).collect();
     List::new(mentioned(text, &people))

@@ -51,6 +51,8 @@ pub(crate) struct Relay {
     url: RelayUrl,
     session: Mutex<Session>,
     notices: AtomicBool,
+    /// Whether the relay has said that the account has left it.
+    pub(crate) was_left: AtomicBool,
     /// When a lasting connection asks for notices.
     notices_due: parking_lot::Mutex<Option<time::Instant>>,
     storage: StorageDownloads,
@@ -80,6 +82,7 @@ impl Relay {
             url,
             session: Mutex::default(),
             notices: AtomicBool::new(false),
+            was_left: AtomicBool::new(false),
             notices_due: parking_lot::Mutex::default(),
             storage: StorageDownloads::default(),
         })
@@ -403,6 +406,7 @@ impl Relay {
         let answer: LoginResponse = self
             .post_unauthenticated(doing, "/v1/sessions", &LoginRequest { login: Base64::of(&login) })
             .await?;
+        self.was_left.store(answer.moved.is_some(), Ordering::Relaxed);
         Ok(LoggedIn { token: answer.token.into(), clock_ahead: ahead, notices: answer.notices })
     }
 

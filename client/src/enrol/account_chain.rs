@@ -1,17 +1,21 @@
 //! The account's chain of signed events at its relay: looking it up by alias without a session, and
 //! extending it.
 
+use posthouse_crypto::identity::Preference;
 use posthouse_crypto::{Account, KnownAccount, event_hash, verify_record};
 use posthouse_spec::account::{AccountRecord, Chain, Event};
 use posthouse_spec::client::Refusal;
-use posthouse_spec::client::http::{AccountResponse, Base64, EventRequest, EventResponse};
+use posthouse_spec::client::http::{AccountResponse, Base64, ChainRequest, EventRequest, EventResponse};
 use posthouse_spec::manifest::Manifest;
-use posthouse_spec::{Alias, Signed};
+use posthouse_spec::{Alias, Millis, Signed};
+use reqwest::Method;
 
 use super::register;
+use crate::clock;
 use crate::connection::Relay;
 use crate::error::ClientError;
 use crate::identity::verification::have_common_history;
+use crate::vault::account::owner;
 
 /// Maximum number of consecutive attempts to sign an event, if other devices extend the chain
 /// meanwhile.
@@ -42,7 +46,8 @@ pub(crate) async fn look_up(
     Ok(AccountLookup { manifest, record, known })
 }
 
-async fn ask(relay: &Relay, alias: &Alias, doing: &str) -> Result<AccountRecord, ClientError> {
+/// Returns the record of an alias, without verifying it.
+pub(super) async fn ask(relay: &Relay, alias: &Alias, doing: &str) -> Result<AccountRecord, ClientError> {
     let answer: AccountResponse =
         relay.get_unauthenticated(doing, &format!("/v1/names/{}", alias.name)).await?;
     answer.record.read().map_err(|fault| relay.wrong(doing, &format!("the account's record: {fault}")))
@@ -100,7 +105,13 @@ pub(crate) async fn restore_lost_events(
     let is_beginning = there.len() < known.len()
         && there.iter().zip(known).all(|(there, known)| event_hash(there) == event_hash(known));
     if !is_beginning {
-        return Ok(false);
+        let loses = Account::validate(&there).is_ok_and(|there| {
+            there.id() == account.id() && account.prefer(&there) == Preference::PinnedWins
+        });
+        if loses {
+            replace(relay, account, doing).await?;
+        }
+        return Ok(loses);
     }
     let path = format!("/v1/accounts/{}/events", account.id());
     for event in known.iter().skip(there.len()) {
@@ -129,4 +140,59 @@ fn check_extension(account: &Account, chain: &Chain, alias: &Alias) -> Result<Ac
         return Err(ClientError::UntrustedAccount { alias: alias.clone(), why });
     }
     Ok(after)
+}
+
+/// Extends a chain as [`extend`] does, without a relay.
+pub(super) fn extend_here(
+    alias: &Alias,
+    mut account: Account,
+    wanted: NextEvent<'_>,
+) -> Result<Account, ClientError> {
+    while let Some(event) = wanted(&account) {
+        account.extend(event).map_err(|fault| ClientError::UntrustedAccount {
+            alias: alias.clone(),
+            why: fault.to_string(),
+        })?;
+    }
+    Ok(account)
+}
+
+/// Extends a chain with events of the recovery key, for which `wanted` gets the time. If the relay has another branch, the result
+/// replaces that.
+pub(crate) async fn overrule(
+    relay: &Relay,
+    alias: &Alias,
+    account: Account,
+    doing: &str,
+    wanted: &(dyn Fn(&Account, Millis) -> Option<Signed<Event>> + Sync),
+) -> Result<Account, ClientError> {
+    let there = Account::validate_as(&account.id(), &ask(relay, alias, doing).await?.chain).ok();
+    let time = time_after(there.iter().chain([&account]));
+    if there.is_none_or(|there| have_common_history(&account, &there)) {
+        return extend(relay, alias, account, doing, &|account| wanted(account, time)).await;
+    }
+    let account = extend_here(alias, account, &|account| wanted(account, time))?;
+    replace(relay, &account, doing).await.map(|()| account)
+}
+
+/// Returns a time with which an event of the recovery key wins against these chains.
+pub(super) fn time_after<'a>(seen: impl Iterator<Item = &'a Account>) -> Millis {
+    seen.fold(clock::now(), |time, account| account.winning_time(time))
+}
+
+/// Gives a relay a chain that is better than its own.
+pub(super) async fn replace(relay: &Relay, account: &Account, doing: &str) -> Result<(), ClientError> {
+    let (path, request) = (
+        format!("/v1/accounts/{}/chain", account.id()),
+        ChainRequest { chain: Base64::of(&owner::chain_of(account)?) },
+    );
+    let answer: EventResponse =
+        relay.request_unauthenticated(doing, Method::PUT, &path, Some(&request)).await?;
+    let is_taken = answer.chain.read::<Chain>().is_ok_and(|chain| chain.starts_with(account.chain()));
+    if is_taken {
+        Ok(())
+    } else {
+        Err(relay
+            .wrong(doing, "it keeps another list of devices; revoke an unknown device with the 24 words"))
+    }
 }

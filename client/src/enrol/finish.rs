@@ -12,6 +12,7 @@ use crate::vault::account::owner::{OwnAccount, Owner};
 use crate::vault::account::{enrolments, owner};
 use crate::vault::db::tables;
 use crate::vault::people::relays;
+use crate::vault::rooms::successors;
 
 /// New identity of a vault.
 pub(crate) struct Enrolment<'a> {
@@ -60,6 +61,7 @@ pub(crate) async fn finish_enrolment(tx: &mut Tx<'_>, enrolled: Enrolment<'_>) -
     owner::set_relay_url(&mut *db, relay_url).await?;
     owner::enrol(&mut *db, &keys, account, now).await?;
     tables::reset_device(&mut *db, now).await?;
+    successors::link(&mut *db).await?;
     Ok(enrolments::end(db).await?)
 }
 

@@ -19,5 +19,7 @@ pub(crate) mod finish;
 pub(crate) mod history_transfer;
 pub(crate) mod link_existing_device;
 pub(crate) mod link_new_device;
+pub(crate) mod move_account;
+mod new_home;
 pub(crate) mod recovery;
 pub(crate) mod register;

@@ -66,7 +66,12 @@ pub(crate) fn recover<'a>(
 
 /// Returns the next event of a recovery. It adds the new device first, and then revokes the others
 /// until it is alone. So a device that a thief adds meanwhile is revoked, too.
-fn next(account: &Account, signer: &SigningKey, new: &DeviceKeys, old: OldDevices) -> Option<Signed<Event>> {
+pub(super) fn next(
+    account: &Account,
+    signer: &SigningKey,
+    new: &DeviceKeys,
+    old: OldDevices,
+) -> Option<Signed<Event>> {
     let is_in = account.is_active(&new.device);
     let mut others = account.devices().iter().map(|keys| keys.device).filter(|device| *device != new.device);
     let goes = |other: DeviceId, spared: &DeviceId| {

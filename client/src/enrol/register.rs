@@ -18,11 +18,14 @@ use posthouse_spec::{Alias, Domain, Incarnation, Signed};
 
 use crate::clock;
 use crate::connection::{Relay, RelayUrl};
+use crate::error::history::HistoryError;
 use crate::error::{ClientError, VaultError};
 use crate::vault::Vault;
+use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::owner::{OwnAccount, Owner};
 use crate::vault::account::{backup_key, owner};
 use crate::vault::db::file::file_error;
+use crate::vault::db::tables;
 use crate::vault::people::{contacts, relays, wanted_chains};
 use crate::vault::rooms::own_key_packages;
 
@@ -200,7 +203,7 @@ pub(crate) async fn register_again(
 
 /// Sends the account's chain and the alias claim. Returns the relay's manifest and the alias
 /// binding.
-async fn submit(
+pub(super) async fn submit(
     vault: &Vault,
     relay: &Relay,
     owner: &Owner,
@@ -236,4 +239,22 @@ async fn submit(
         return Err(wrong("it is for another claim".to_owned()));
     }
     Ok((offered, binding))
+}
+
+/// Stores an account in an empty vault, as a backup without history would.
+pub(crate) async fn restore(vault: &Vault, alias: &Alias, account: Account) -> Result<(), ClientError> {
+    let (now, mut tx) = (clock::now(), vault.begin().await?);
+    if owner::load(tx.db()?).await?.is_some() {
+        return Err(HistoryError::HasVault.into());
+    }
+    // The move replaces the keys and the claim.
+    let owner = Owner {
+        account: OwnAccount::new(account),
+        recovery: None,
+        ..new_owner(alias, &RelayUrl::default_for(&alias.domain)?)?
+    };
+    owner::insert(tx.db()?, &owner, now).await?;
+    owner::enrol(tx.db()?, &NewDeviceKeys::generate(), &owner.account.now(), now).await?;
+    tables::settle(tx.db()?, now).await?;
+    Ok(tx.commit().await?)
 }

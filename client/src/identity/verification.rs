@@ -2,27 +2,30 @@
 //! that a relay reports is checked against the pinned state first. A look-up returns the best known
 //! chain of an account, and only from the relay that this chain names as home.
 
-use posthouse_crypto::identity::{Deleted, verify_deleted};
-use posthouse_crypto::{Account, KnownAccount, Verified, event_hash, safety_number, verify_record};
+use posthouse_crypto::identity::{Deleted, IdentityError, Preference, verify_deleted};
+use posthouse_crypto::{Account, KnownAccount, Residence, Verified, event_hash, locate};
 use posthouse_spec::account::AccountRecord;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{AccountResponse, RelayResponse};
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::Decided;
-use posthouse_spec::{AccountId, Alias, Domain, Signed};
+use posthouse_spec::{AccountId, Alias, Domain, Millis, Signed};
 use reqwest::Method;
 
-use super::manifest_chain;
 use super::manifest_chain::{follow_relay, verified};
+use super::{chains, manifest_chain};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
 use crate::vault::account::owner::Owner;
-use crate::vault::account::{owner, records};
 use crate::vault::db::sql::SqliteConnection;
+use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::contacts::Contact;
-use crate::vault::people::{contacts, relays, revocations};
+use crate::vault::people::{account_news, contacts, former_aliases, relays};
 
+/// Maximum number of moves that one look-up follows.
+const MAX_MOVES: usize = 8;
 /// Marks a request without a body.
 const NOTHING: Option<&()> = None;
 
@@ -95,8 +98,9 @@ async fn explain_unknown_relay<T>(
 }
 
 /// Fetches the account of an alias and checks every part of the response. [`update_contact`] then
-/// compares it with the pinned account.
+/// compares it with the pinned account. If the account has moved, the result has its new alias.
 pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAccount, ClientError> {
+    let alias = &former_aliases::resolve(context.vault.read().await?.db()?, alias).await?;
     let doing = format!("find {alias}");
     let path = format!("/v1/aliases/{alias}");
     let answer = context.relay.ask(&context.owner, &doing, Method::GET, &path, NOTHING).await;
@@ -106,24 +110,69 @@ pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAcc
         answer.manifest.read().map_err(|fault| untrusted(format!("their relay's manifest: {fault}")))?;
     let manifest = follow_relay(context, &alias.domain, &manifest).await?;
     let record: AccountRecord = answer.record.read().map_err(|fault| untrusted(fault.to_string()))?;
-    let found = verify_record(&record, Some(alias), &manifest.ordering)
-        .map_err(|fault| untrusted(fault.to_string()))?;
-    let account = best_chain(context, found.account).await?;
-    KnownAccount::at_home(found.alias, account, found.bound).map_err(|fault| untrusted(fault.to_string()))
+    let (id, home) = match read_record(context, &record, Some(alias), &manifest, &untrusted).await? {
+        Whereabouts::Here(known) => return Ok(*known),
+        Whereabouts::Left(id, home) => (id, home),
+    };
+    let known = find_account(context, &id, &home).await?.known;
+    let mut tx = context.vault.begin().await?;
+    if contacts::named(tx.db()?, alias).await?.is_some_and(|(pinned, _)| pinned != id) {
+        return Err(ClientError::AccountChanged(alias.clone()));
+    }
+    let stored = update_contact(tx.db()?, &known).await;
+    if stored.is_ok() {
+        former_aliases::put(tx.db()?, &id, alias, &known.alias).await?;
+    }
+    tx.commit().await?;
+    stored.map(|()| known)
 }
 
-/// Returns the pinned chain of an account if the fetched one is only its beginning. A relay could
-/// otherwise bring a revoked device back. A chain that contradicts the pinned one is returned, and
-/// refused when it is stored.
-async fn best_chain(context: &Context, fetched: Account) -> Result<Account, ClientError> {
-    let pinned = if fetched.id() == context.owner.account.id() {
+/// Where an account is, by a relay's record and the best known chain.
+enum Whereabouts {
+    Here(Box<KnownAccount>),
+    /// It was at that relay, and has moved to this one.
+    Left(AccountId, Domain),
+}
+
+/// Verifies a record. The pinned chain replaces a worse one in it: a relay could otherwise bring a revoked device back, or keep an
+/// account that has left. If neither is better, the result is refused when it is stored.
+async fn read_record(
+    context: &Context,
+    record: &AccountRecord,
+    alias: Option<&Alias>,
+    relay: &Verified<Manifest>,
+    untrusted: &(dyn Fn(String) -> ClientError + Sync),
+) -> Result<Whereabouts, ClientError> {
+    let fault = |fault: IdentityError| untrusted(fault.to_string());
+    let (alias, fetched, bound) = match locate(record, alias, &relay.ordering).map_err(fault)? {
+        Residence::Home(found) => (found.alias, found.account, found.bound),
+        Residence::Moved { former, account } => (former, account, Millis(0)),
+    };
+    // A relay binds aliases of its own domain only.
+    if alias.domain != relay.domain {
+        return Err(untrusted(format!("{alias} is not an alias of that relay")));
+    }
+    let id = fetched.id();
+    let pinned = if id == context.owner.account.id() {
         Some(Account::clone(&context.owner.account.now()))
     } else {
-        let contact = contacts::by_account(context.vault.read().await?.db()?, &fetched.id()).await?;
-        contact.map(|contact| contact.account)
+        contacts::by_account(context.vault.read().await?.db()?, &id).await?.map(|contact| contact.account)
     };
-    let is_better = |pinned: &Account| pinned.seq() > fetched.seq() && have_common_history(pinned, &fetched);
-    Ok(pinned.filter(is_better).unwrap_or(fetched))
+    let rank = pinned.as_ref().map(|pinned| pinned.prefer(&fetched));
+    let best = pinned
+        .filter(|_| matches!(rank, Some(Preference::Older | Preference::PinnedWins)))
+        .unwrap_or(fetched);
+    if *best.home() == alias.domain {
+        return Ok(Whereabouts::Here(Box::new(KnownAccount::at_home(alias, best, bound).map_err(fault)?)));
+    }
+    if rank == Some(Preference::PinnedWins) {
+        // Two devices have moved the account at once. The one at this relay may not know.
+        let mut tx = context.vault.begin().await?;
+        account_news::push(tx.db()?, &AccountNews { account: id, notice: None, stale: Some(alias.domain) })
+            .await?;
+        tx.commit().await?;
+    }
+    Ok(Whereabouts::Left(id, best.home().clone()))
 }
 
 /// Result of looking up an account by its id.
@@ -134,37 +183,52 @@ pub(crate) struct FoundAccount {
     pub(crate) deleted: Option<Deleted>,
 }
 
-/// Fetches an account from the relay that one of its devices names, and checks every part of the
+/// Fetches an account from the relay that one of its devices names, or from where it has moved since, and checks every part of the
 /// response.
 pub(crate) async fn find_account(
     context: &Context,
     account: &AccountId,
     home: &Domain,
 ) -> Result<FoundAccount, ClientError> {
-    let doing = format!("find a member of a room at {home}");
-    let path = format!("/v1/accounts/{account}?home={home}");
-    let answer: AccountResponse =
-        context.relay.ask(&context.owner, &doing, Method::GET, &path, NOTHING).await?;
-    let untrusted = |why: String| ClientError::UntrustedMember { home: home.clone(), why };
-    let manifest: Signed<Manifest> =
-        answer.manifest.read().map_err(|fault| untrusted(format!("its manifest: {fault}")))?;
-    let manifest = follow_relay(context, home, &manifest).await?;
-    let record: AccountRecord = answer.record.read().map_err(|fault| untrusted(fault.to_string()))?;
-    let known =
-        verify_record(&record, None, &manifest.ordering).map_err(|fault| untrusted(fault.to_string()))?;
-    if known.account.id() != *account {
-        return Err(untrusted("it is the record of another account".to_owned()));
+    let mut next = home.clone();
+    for _ in 0..=MAX_MOVES {
+        let home = next;
+        let doing = format!("find a member of a room at {home}");
+        let path = format!("/v1/accounts/{account}?home={home}");
+        let answer: AccountResponse =
+            context.relay.ask(&context.owner, &doing, Method::GET, &path, NOTHING).await?;
+        let untrusted = |why: String| ClientError::UntrustedMember { home: home.clone(), why };
+        let manifest: Signed<Manifest> =
+            answer.manifest.read().map_err(|fault| untrusted(format!("its manifest: {fault}")))?;
+        let manifest = follow_relay(context, &home, &manifest).await?;
+        let record: AccountRecord = answer.record.read().map_err(|fault| untrusted(fault.to_string()))?;
+        next = match read_record(context, &record, None, &manifest, &untrusted).await? {
+            Whereabouts::Left(id, new) if id == *account => new,
+            Whereabouts::Here(known) if known.account.id() == *account => {
+                let deleted = verify_deleted(&record, &known.account, &manifest.ordering)
+                    .map_err(|fault| untrusted(fault.to_string()))?;
+                return Ok(FoundAccount { known: *known, deleted });
+            }
+            _ => return Err(untrusted("it is the record of another account".to_owned())),
+        };
     }
-    // A relay binds aliases of its own domain only.
-    if known.alias.domain != *home {
-        return Err(untrusted(format!("{} is not an alias of that relay", known.alias)));
-    }
-    let best = best_chain(context, known.account).await?;
-    let known = KnownAccount::at_home(known.alias, best, known.bound)
-        .map_err(|fault| untrusted(fault.to_string()))?;
-    let deleted = verify_deleted(&record, &known.account, &manifest.ordering)
-        .map_err(|fault| untrusted(fault.to_string()))?;
-    Ok(FoundAccount { known, deleted })
+    Err(ClientError::UntrustedMember {
+        home: next,
+        why: "the account has moved too often to be followed".to_owned(),
+    })
+}
+
+/// Fetches, stores and returns the account of a room member.
+pub(crate) async fn refresh_member(
+    context: &Context,
+    account: &AccountId,
+    home: &Domain,
+) -> Result<Account, ClientError> {
+    let known = find_account(context, account, home).await?.known;
+    let mut tx = context.vault.begin().await?;
+    let stored = update_member(tx.db()?, &known).await;
+    tx.commit().await?;
+    stored.map(|()| known.account)
 }
 
 /// Stores the account of a room member. Membership in a room never changes which account an alias
@@ -177,11 +241,17 @@ pub(crate) async fn update_member(
     let before = contacts::by_account(&mut *db, &known.account.id()).await?;
     let named = before.as_ref().and_then(|before| before.alias.as_ref());
     if named.is_some_and(|named| *named != known.alias && named.domain == *known.account.home()) {
-        check_common_history(before.as_ref(), known)?;
-        return Ok(contacts::learn_without_alias(db, known, clock::now()).await?);
+        return store_chain(db, before.as_ref(), known).await.map(drop);
     }
     match update_contact(&mut *db, known).await {
         Err(ClientError::AccountChanged(_)) => {
+            account_news::warn(
+                db,
+                known.account.id(),
+                ChatNotice::AddressTwice { alias: known.alias.clone() },
+            )
+            .await?;
+            store_chain(db, before.as_ref(), known).await?;
             Ok(contacts::learn_without_alias(db, known, clock::now()).await?)
         }
         met => met,
@@ -205,44 +275,44 @@ pub(crate) async fn update_contact(
         return Err(ClientError::AccountChanged(known.alias.clone()));
     }
     let before = contacts::by_account(&mut *db, &known.account.id()).await?;
-    check_common_history(before.as_ref(), known)?;
-    if before.is_some_and(|before| has_new_number(&before.account, &known.account)) {
-        records::clear(&mut *db, &records::verified(&known.account.id()), now).await?;
+    if !store_chain(db, before.as_ref(), known).await? {
+        return Ok(());
+    }
+    if let Some(from) =
+        before.and_then(|before| before.alias).filter(|from| from.domain != known.alias.domain)
+    {
+        let (account, to) = (known.account.id(), known.alias.clone());
+        former_aliases::put(db, &account, &from, &to).await?;
+        account_news::push(
+            db,
+            &AccountNews { account, notice: Some(ChatNotice::AccountMoved { from, to }), stale: None },
+        )
+        .await?;
     }
     contacts::learn(db, known, now).await?;
     Ok(())
 }
 
-/// Checks whether the person's half of the safety number changed, so that the user must compare it
-/// again.
-fn has_new_number(before: &Account, now: &Account) -> bool {
-    let half = |account| safety_number(account, account);
-    before.seq() != now.seq() && half(before) != half(now)
+/// Stores the found chain of a known account if it is the better one. Returns whether its alias is at the account's home.
+async fn store_chain(
+    db: &mut SqliteConnection,
+    before: Option<&Contact>,
+    known: &KnownAccount,
+) -> Result<bool, ClientError> {
+    let Some(before) = before else { return Ok(true) };
+    match chains::store(db, &before.account, &known.account).await? {
+Preference::Undecided => Err(ClientError::UntrustedAccount { alias: known.alias.clone(), why: "their account has two histories that contradict each other; ask them which devices are theirs".to_owned() }),
+rank => Ok(rank.takes_other() || before.account.home() == known.account.home()),
+}
 }
 
-/// Checks that the known and the found chain of an account are one history.
-fn check_common_history(before: Option<&Contact>, known: &KnownAccount) -> Result<(), ClientError> {
-    match before {
-        Some(before) if !have_common_history(&before.account, &known.account) => {
-            Err(ClientError::UntrustedAccount {
-                alias: known.alias.clone(),
-                why: "their account has two histories that contradict each other; ask them which \
-                      devices are theirs"
-                    .to_owned(),
-            })
-        }
-        _ => Ok(()),
-    }
-}
-
-/// Stores a longer chain of this account.
+/// Stores a better chain of this account.
 pub(crate) async fn update_own_account(
     db: &mut SqliteConnection,
     owner: &Owner,
     found: &Account,
 ) -> Result<(), ClientError> {
-    let before = owner.account.now();
-    if !have_common_history(&before, found) {
+    if chains::store_own(db, owner, found).await? == Preference::Undecided {
         return Err(ClientError::UntrustedAccount {
             alias: owner.alias.clone(),
             why: "your own account has two histories that contradict each other: somebody else may \
@@ -251,23 +321,22 @@ pub(crate) async fn update_own_account(
                 .to_owned(),
         });
     }
-    if found.seq() > before.seq() {
-        revocations::notice(&mut *db, found, before.seq(), clock::now()).await?;
-        owner::set_chain(db, found).await?;
-        // Updated before the commit: if the commit fails, the longer chain is fetched again, and it
-        // is valid in any case.
-        owner.account.grow(found.clone());
-    }
+
     Ok(())
 }
 
-/// Fetches the chain of this account from the relay, and stores it if it is longer.
+/// Fetches the chain of this account from the relay, and stores it if it is better. A fork is only a warning: the user
+/// has to list and revoke devices then.
 pub(crate) async fn refresh_own(context: &Context) -> Result<(), ClientError> {
     let owner = &context.owner;
     let found = find_account(context, &owner.account.id(), &owner.alias.domain).await?;
     let mut tx = context.vault.begin().await?;
-    update_own_account(tx.db()?, owner, &found.known.account).await?;
-    Ok(tx.commit().await?)
+    let rank = chains::store_own(tx.db()?, owner, &found.known.account).await?;
+    tx.commit().await?;
+    if rank.takes_other() {
+        context.signals.want_work();
+    }
+    Ok(())
 }
 
 /// Returns true if one chain is the beginning of the other.

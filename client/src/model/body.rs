@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::file::StoredFile;
 use super::link_preview::LinkPreview;
+use crate::model::moving::ChatNotice;
 
 /// Maximum length of a text that is sent with its preview, bytes. Both must fit into one message.
 const MAX_PREVIEWED_TEXT: usize = 32 * 1024;
@@ -52,6 +53,9 @@ pub(crate) enum Expiry {
 pub(crate) struct Details {
     /// Whether the text was forwarded from another message.
     pub(crate) forwarded: bool,
+    /// What a system message says. It is no event, because own devices of earlier versions could not read that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) notice: Option<ChatNotice>,
     /// Files that belong to the text.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) files: Vec<StoredFile>,
@@ -96,6 +100,7 @@ impl MessageBody {
             caption: (!self.details.files.is_empty()).then_some(self.text.len() as u64),
             poll: self.details.poll.then_some(true),
             preview: self.details.preview.as_ref().filter(|_| has_room).and_then(LinkPreview::to_content),
+            ..Extras::default()
         };
         let seconds = |value: u64| u32::try_from(value).unwrap_or(u32::MAX);
         let expires = self.expiry.map(|expiry| match expiry {

@@ -14,6 +14,7 @@ use super::reaction::{Quote, Reaction};
 use super::room::{MessageKind, RoomEvent};
 use super::shown_name::{Names, ShownName};
 use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
 
 /// Direction of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -193,6 +194,9 @@ pub struct Message {
     /// In the result of a search: the name of the file by which it was found, if its text alone does not match.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub matched_file: Option<String>,
+    /// What a system message without `news` says.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notice: Option<ChatNotice>,
 }
 
 /// A person whom a text mentions.

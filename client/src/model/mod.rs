@@ -11,6 +11,7 @@ pub(crate) mod file;
 pub(crate) mod invite_link;
 pub(crate) mod link_preview;
 pub(crate) mod message;
+pub(crate) mod moving;
 pub(crate) mod person;
 pub(crate) mod presence;
 pub(crate) mod reaction;

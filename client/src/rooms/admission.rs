@@ -105,9 +105,10 @@ pub(crate) async fn take_back(tx: &mut ClientTx<'_>, applicant: ApplicantRow) ->
 
 /// Returns the applicant in the form that is shown to the user.
 pub(crate) async fn shown(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<Applicant, ClientError> {
-    let info = profiles::find(tx.vault.db()?, &applicant.room).await?;
+    let room = room::chat_id(tx.vault.db()?, &applicant.room).await?;
+    let info = profiles::find(tx.vault.db()?, &room).await?;
     Ok(Applicant {
-        room: applicant.room,
+        room,
         room_name: info.map(|info| info.name),
         alias: applicant.alias.clone(),
         account: applicant.account,
@@ -129,7 +130,9 @@ async fn current_outcome(
 
 async fn conditions(tx: &mut ClientTx<'_>, applicant: &ApplicantRow) -> Result<JoinConditions, ClientError> {
     let closed = JoinConditions { may_add: false, member: false, banned: false, full: false };
-    let usable = room::by_id(tx.vault.db()?, &applicant.room).await?.is_some_and(|room| room.is_in_use());
+    let usable = room::by_id(tx.vault.db()?, &applicant.room)
+        .await?
+        .is_some_and(|room| room.is_in_use() && room.is_current());
     if !usable || !desync::check(tx, &applicant.room).await? {
         return Ok(closed);
     }

@@ -11,19 +11,24 @@ use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
-use super::{closed, device_checks, devices, facts, leaving, profile, roles, room_events, slots};
+use super::{
+    closed, device_checks, devices, facts, leaving, lost_messages, profile, readmission, removals, roles,
+    room_events, slots,
+};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
-use crate::vault::delivery::{receipts, slot_state};
+use crate::vault::delivery::{receipts, sent_counts, slot_state};
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::{contacts, profiles, wanted_chains};
 use crate::vault::rooms::members::MemberRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, foreign_devices, key_package_claims, members};
+use crate::vault::rooms::{
+    absent_members, changes, contexts, foreign_devices, key_package_claims, members, movers, room,
+};
 
 /// First delay after a commit that lost to another one, milliseconds. It doubles with each loss.
 const FIRST_RETRY_MS: u64 = 200;
@@ -34,6 +39,7 @@ const MAX_DOUBLINGS: u64 = 5;
 const LOSSES_BEFORE_PRIORITY: u64 = 3;
 
 /// Members and context of a room at one epoch, to be compared with those after a commit.
+#[derive(Clone)]
 pub(crate) struct RoomSnapshot {
     context: RoomContext,
     accounts: BTreeSet<AccountId>,
@@ -88,6 +94,9 @@ pub(crate) async fn record(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
     contexts::put(tx.vault.db()?, room, epoch, &context).await?;
     let devices: Vec<DeviceId> = leaves.iter().map(|leaf| leaf.member.device).collect();
     members::set_devices(tx.vault.db()?, room, epoch, &devices).await?;
+    if room::current_id(tx.vault.db()?, room).await? == *room {
+        sent_counts::add_audience(tx.vault.db()?, room).await?;
+    }
     foreign_devices::retain_present(tx.vault.db()?, room, &devices).await?;
     slots::keep_key(tx, room).await?;
     slot_state::want(tx.vault.db()?, room, SlotKind::LastSeen).await?;
@@ -121,8 +130,20 @@ pub(crate) async fn handle(
         return close_removed(tx, room, by, change, time).await;
     }
     let after = RoomSnapshot::of(state, false);
+    // Those who arrive in a successor are no news.
+    let mut known = before.clone();
+    let awaited = absent_members::awaited(tx.vault.db()?, &room.chat)
+        .await?
+        .into_iter()
+        .filter(|awaited| awaited.home.is_some());
+    known
+        .accounts
+        .extend(awaited.map(|awaited| awaited.account).filter(|account| after.accounts.contains(account)));
     let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
-    record(tx, &room.room).await?;
+    follow_members(tx, room, &before, &after, change).await?;
+    if !room.is_current() {
+        return Ok(());
+    }
     for member in &change.adds {
         device_checks::check_entered(tx, &room.room, member).await?;
         if !is_own && !before.accounts.contains(&member.account) {
@@ -137,7 +158,7 @@ pub(crate) async fn handle(
     if matches!(room.kind, RoomKind::Group | RoomKind::Announcement) {
         // Changes that this device missed, or that a foreign device made, are not a member's.
         let by = Some(by).filter(|_| !is_back && !is_forged);
-        for told in room_news(by, &before, &after, change) {
+        for told in room_news(by, &known, &after, &left(change)) {
             let by = match &told {
                 // A member leaves by their own action. The committer only carries it out.
                 RoomEvent::Left { accounts } => accounts.first().copied(),
@@ -146,11 +167,11 @@ pub(crate) async fn handle(
             room_events::put(tx, &room.room, by, &told, time).await?;
         }
     }
-    for came in after.accounts.difference(&before.accounts) {
-        receipts::set_joined(tx.vault.db()?, &room.room, came).await?;
+    for came in after.accounts.difference(&known.accounts) {
+        receipts::set_joined(tx.vault.db()?, &room.chat, came).await?;
     }
     if !change.adds.is_empty() {
-        profiles::forget_introduction(tx.vault.db()?, &room.room.to_string()).await?;
+        profiles::forget_introduction(tx.vault.db()?, &room.chat.to_string()).await?;
     }
     for gone in before.accounts.difference(&after.accounts) {
         members::remove_leaving(tx.vault.db()?, &room.room, gone).await?;
@@ -164,6 +185,69 @@ pub(crate) async fn handle(
         return leaving::renew_leave_claim(tx, room).await;
     }
     roles::end_absent(tx, &room.room).await
+}
+
+/// Stores the new members, and what follows for those who come back or go.
+async fn follow_members(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    before: &RoomSnapshot,
+    after: &RoomSnapshot,
+    change: &Change,
+) -> Result<(), ClientError> {
+    let audience = sent_counts::audience(tx.vault.db()?, &room.room).await?;
+    if room.is_current() && change.adds.iter().any(|added| audience.contains(&added.device)) {
+        // The device has moved, or comes from another room of the conversation.
+        lost_messages::compare(tx, &room.room).await?;
+    }
+    record(tx, &room.room).await?;
+    for added in &change.adds {
+        movers::remove(tx.vault.db()?, &room.room, &added.account).await?;
+    }
+    if !room.is_group() {
+        return Ok(());
+    }
+    for removed in &change.removes {
+        if room.is_current() && !after.accounts.contains(&removed.account) {
+            sent_counts::remove_audience(tx.vault.db()?, &room.room, &removed.device).await?;
+        }
+    }
+    let (by, left) = (committer(change), left(change));
+    let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
+    // After a rejoin it is not known who has removed them.
+    let is_known = matches!(change.committer, Committer::Member(_));
+    let remover =
+        |account: &AccountId| (*account, if is_known && !left.contains(account) { by } else { *account });
+    let gone: Vec<_> = before.accounts.difference(&after.accounts).map(remover).collect();
+    removals::after_commit(tx, room, &by, &came, &gone).await
+}
+
+/// Shows how the members, roles and rules of a successor differ from those of the room that it replaces.
+pub(super) async fn report_differences(
+    tx: &mut ClientTx<'_>,
+    from: &RoomRow,
+    to: &RoomRow,
+    by: AccountId,
+) -> Result<(), ClientError> {
+    let mut snapshots = Vec::new();
+    for room in [from, to] {
+        let Some(context) = contexts::newest(tx.vault.db()?, &room.room).await? else { return Ok(()) };
+        let members = members::select(tx.vault.db()?, &room.room, Some(&to.chat)).await?;
+        snapshots.push(RoomSnapshot {
+            context,
+            accounts: members.iter().map(|member| member.row.account).collect(),
+            had_own: false,
+        });
+    }
+    for told in room_news(Some(by), &snapshots[0], &snapshots[1], &BTreeSet::new()) {
+        room_events::put(tx, &to.room, Some(by), &told, EventTime::Decided(None)).await?;
+    }
+    Ok(())
+}
+
+/// Returns the accounts whose leaves a commit removes by their own claims.
+fn left(change: &Change) -> BTreeSet<AccountId> {
+    change.removes.iter().filter(|gone| change.left.contains(&gone.leaf)).map(|gone| gone.account).collect()
 }
 
 /// Checks whether a commit is by a device that does not belong to the account that it names.
@@ -185,6 +269,15 @@ async fn close_removed(
     time: EventTime,
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
+    if let Some(added) =
+        change.adds.iter().find(|added| added.account == own && added.home != tx.owner.alias.domain)
+    {
+        // Another device has moved the account. This one is added again when it has followed.
+        wanted_chains::want(tx.vault.db()?, &own, &added.home).await?;
+        room.state = RoomState::Broken;
+        tx.work = true;
+        return Ok(room::set_awaited(tx.vault.db()?, &room.room, tx.now).await?);
+    }
     let went = change.removes.iter().find(|gone| gone.account == own);
     let left = room.state == RoomState::Left || went.is_some_and(|gone| change.left.contains(&gone.leaf));
     if left {
@@ -192,7 +285,7 @@ async fn close_removed(
     }
     let who = room_events::name(tx, &by).await?;
     closed::close(tx, room, RoomState::Removed, &format!("{who} removed you from the room")).await?;
-    if room.kind == RoomKind::Own {
+    if room.kind == RoomKind::Own || !room.is_current() {
         return Ok(());
     }
     let told = RoomEvent::Removed { by: Some(by), accounts: vec![own] };
@@ -208,12 +301,14 @@ async fn finish_own_changes(
     change: &Change,
 ) -> Result<(), ClientError> {
     let mut reconciled = Vec::new();
+    let mut has_carried = false;
     for mut row in changes::in_state(tx.vault.db()?, &room.room, ChangeState::Deciding).await? {
         let left_out = match (&row.change, &row.account) {
             (RoomChange::Add { .. }, Some(account)) => devices::describe_missing(tx, room, account).await?,
             _ => None,
         };
         changes::set_state(tx.vault.db()?, row.id, ChangeState::Done, left_out.as_deref()).await?;
+        has_carried |= row.carried;
         reconciled.extend(row.account.filter(|_| matches!(row.change, RoomChange::Devices { .. })));
         (row.state, row.reason) = (ChangeState::Done, left_out);
         if room.kind != RoomKind::Own {
@@ -228,8 +323,12 @@ async fn finish_own_changes(
         // If the account's new device does not remove a revoked one, an admin does.
         devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
+    if has_carried {
+        removals::announce_awaited(tx, room).await?;
+    }
     if !change.adds.is_empty() {
-        profile::offer(tx, &room.room).await?;
+        profile::offer(tx, &room.chat).await?;
+        readmission::offer_rule(tx, room).await?;
         facts::offer(tx, room).await?;
         if room.kind == RoomKind::Own {
             records::mark_all_unsynced(tx.vault.db()?).await?;
@@ -271,14 +370,8 @@ fn room_news(
     by: Option<AccountId>,
     before: &RoomSnapshot,
     after: &RoomSnapshot,
-    change: &Change,
+    left: &BTreeSet<AccountId>,
 ) -> Vec<RoomEvent> {
-    let left: BTreeSet<AccountId> = change
-        .removes
-        .iter()
-        .filter(|gone| change.left.contains(&gone.leaf))
-        .map(|gone| gone.account)
-        .collect();
     let added: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
     let (went, removed): (Vec<AccountId>, Vec<AccountId>) =
         before.accounts.difference(&after.accounts).copied().partition(|account| left.contains(account));

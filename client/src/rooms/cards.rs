@@ -1,4 +1,4 @@
-//! Processes received cards: an account follows an invite link of this device, or a link's creator
+//! Processes received cards: an account has moved or follows an invite link of this device, or a link's creator
 //! answers this account. All other cards are for another device of the account, or invalid, and are
 //! dropped.
 
@@ -8,6 +8,7 @@ use posthouse_spec::client::delivery::CardDelivery;
 use posthouse_spec::{PublicKey, Signed};
 
 use super::client_tx::ClientTx;
+use super::moved_accounts;
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
@@ -22,17 +23,22 @@ const MAX_APPLICANTS: u64 = 10_000;
 
 /// Processes a card.
 pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(), ClientError> {
+    match open_card(&tx.owner.seal, &card.sealed) {
+        Ok(Card::Moved(moved)) => return moved_accounts::take_moved(tx, &moved).await,
+        Ok(Card::Readmit(claim)) => return moved_accounts::take_readmit(tx, claim).await,
+        _ => {}
+    }
     for link in invite_links::all(tx.vault.db()?).await? {
         match open_card(&link.secret, &card.sealed) {
             Ok(Card::JoinAsk(ask)) => return take_join_request(tx, &link, &ask, card).await,
-            Ok(Card::JoinAnswer(_)) | Err(CardError::Malformed(_)) => return Ok(()),
+            Ok(_) | Err(CardError::Malformed(_)) => return Ok(()),
             Err(CardError::Seal(_)) => {}
         }
     }
     for join in joins::open(tx.vault.db()?).await? {
         match open_card(&join.secret, &card.sealed) {
             Ok(Card::JoinAnswer(answer)) => return take_answer(tx, join, answer.outcome).await,
-            Ok(Card::JoinAsk(_)) | Err(CardError::Malformed(_)) => return Ok(()),
+            Ok(_) | Err(CardError::Malformed(_)) => return Ok(()),
             Err(CardError::Seal(_)) => {}
         }
     }

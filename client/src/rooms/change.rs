@@ -20,6 +20,7 @@ use super::key_packages::CheckedKeyPackage;
 use super::own_commit::CommitOutcome;
 use super::plan::{Plan, RoomView};
 use super::prepare_change::PreparedChanges;
+use super::readmission::Replacement;
 use super::{create, desync, devices, leaf_renewal, own_commit, plan, prepare_change};
 use crate::clock;
 use crate::context::Context;
@@ -157,7 +158,7 @@ async fn propose(
         let wanted = changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await?;
         let leaving_members = members::leaving(tx.vault.db()?, id).await?;
         let now = tx.now;
-        let revoked = revoked(&mut tx, id, &wanted).await?;
+        let (revoked, replaced) = outdated_leaves(&mut tx, id, &wanted).await?;
         let renewal = leaf_renewals::is_due(tx.vault.db()?, id, now).await?;
         let (state, keys) = tx.vault.room(id)?;
         let renewed = state.has_renewed() || state.context().kind == RoomKind::Own;
@@ -166,13 +167,26 @@ async fn propose(
             leaves.entry(leaf.member.account).or_default().push(leaf.member.leaf);
         }
         let (own, suite) = (context.owner.account.id(), state.suite());
-        let there: BTreeSet<DeviceId> = state.members().iter().map(|leaf| leaf.member.device).collect();
+        let there: BTreeSet<DeviceId> = state
+            .members()
+            .iter()
+            .filter(|leaf| !replaced.contains_key(&leaf.member.account))
+            .map(|leaf| leaf.member.device)
+            .collect();
         let packages = packages_to_add(&prepared.packages, &there);
-        let view =
-            RoomView { own, suite, context: state.context(), leaves, revoked, now, ready: &prepared.ready };
+        let view = RoomView {
+            own,
+            suite,
+            context: state.context(),
+            leaves,
+            revoked,
+            replaced,
+            now,
+            ready: &prepared.ready,
+        };
         let mut plan = plan::plan(&view, &wanted, &packages);
         let due = leaving_members.iter().any(|leaving| leaving.due <= now);
-        if due || !plan.is_empty() {
+        if plan.contents.leaves.is_empty() && (due || !plan.is_empty()) {
             // Members who are removed anyway need no leave claim.
             let gone = |leaving: &AccountId| {
                 view.leaves
@@ -233,18 +247,21 @@ fn packages_to_add(
     packages.iter().map(|(account, fit)| (*account, missing(fit))).collect()
 }
 
-/// Returns the leaves of revoked devices, for the accounts whose devices are to be updated.
-async fn revoked(
+/// Returns the leaves of revoked devices and of members who have moved, for the accounts whose devices are to be updated.
+async fn outdated_leaves(
     tx: &mut ClientTx<'_>,
     id: &RoomId,
     wanted: &[ChangeRow],
-) -> Result<BTreeMap<AccountId, Vec<u32>>, ClientError> {
-    let mut revoked = BTreeMap::new();
-    let about = wanted.iter().filter(|row| matches!(row.change, RoomChange::Devices { .. }));
+) -> Result<(BTreeMap<AccountId, Vec<u32>>, BTreeMap<AccountId, Replacement>), ClientError> {
+    let (mut revoked, mut replaced) = (BTreeMap::new(), BTreeMap::new());
+    let about = wanted.iter().filter(|row| matches!(row.change, RoomChange::Devices { .. }) && !row.carried);
     for account in about.filter_map(|row| row.account).collect::<BTreeSet<_>>() {
         revoked.insert(account, devices::revoked_leaves(tx, id, &account).await?);
+        replaced.extend(
+            devices::compare(tx, id, &account).await?.and_then(|found| Some((account, found.replacement?))),
+        );
     }
-    Ok(revoked)
+    Ok((revoked, replaced))
 }
 
 /// Stores the results of the changes that need no commit.
@@ -287,7 +304,10 @@ async fn reject_or_split(
     error: &RoomError,
 ) -> Result<(), ClientError> {
     record_results(tx, id, plan).await?;
-    match (&plan.taken[..], plan.contents.leaves.is_empty()) {
+    // A claim that is not from a leaving member belongs to a change.
+    let nobody_leaves =
+        plan.contents.leaves.is_empty() || members::leaving(tx.vault.db()?, id).await?.is_empty();
+    match (&plan.taken[..], nobody_leaves) {
         (_, false) => {
             // Invalid leave claims must not block other changes. A member who still wants to leave
             // sends a new one.

@@ -4,7 +4,9 @@
 use std::collections::HashMap;
 
 use posthouse_crypto::message_id;
+use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
+use posthouse_spec::content::{MimiContent, Unread};
 use posthouse_spec::{MessageId, Millis, RoomId};
 
 use crate::clock;
@@ -13,10 +15,12 @@ use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
 use crate::vault::Tx;
 use crate::vault::account::owner::Owner;
+use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred::QueueLoad;
 use crate::vault::messages::system_messages::ControlMessage;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{deferred, message, system_messages};
+use crate::vault::rooms::room;
 
 /// Maximum number of deferred messages for one room: enough for a month of lively chat.
 const MAX_HELD_ITEMS: u64 = 10_000;
@@ -116,6 +120,25 @@ impl<'a> ClientTx<'a> {
         Ok(system_messages::note_control(self.vault.db()?, &control, now).await?.then_some(id))
     }
 
+    /// Queues content that only clients read, for exactly this room. Returns its local number.
+    pub(crate) async fn queue_control(&mut self, room: &RoomId, content: &[u8]) -> Result<u64, ClientError> {
+        let local = system_messages::insert_control(
+            self.vault.db()?,
+            room,
+            &self.owner.account.id(),
+            content,
+            self.now,
+        )
+        .await?;
+        outbox::intend_for_room(self.vault.db()?, local).await?;
+        Ok(local)
+    }
+
+    /// Queues a request or a statement for the clients in a room.
+    pub(crate) async fn tell(&mut self, room: &RoomId, unread: &Unread) -> Result<(), ClientError> {
+        self.queue_control(room, &MimiContent::unread(rand::random(), unread).to_cbor()).await.map(drop)
+    }
+
     /// Reports a notice to the user after the commit.
     pub(crate) fn notice(&mut self, code: &str, detail: String, room: Option<RoomId>) {
         tracing::warn!(code, detail, "notice");
@@ -161,7 +184,12 @@ impl<'a> ClientTx<'a> {
     }
 
     /// Commits the transaction. Returns the events to report, and whether there is work.
-    pub(crate) async fn commit(self) -> Result<(Vec<Event>, bool), VaultError> {
+    pub(crate) async fn commit(mut self) -> Result<(Vec<Event>, bool), VaultError> {
+        for event in &mut self.events {
+            if let Event::Notice(Notice { room: Some(room), .. }) = event {
+                *room = room::chat_id(self.vault.db()?, room).await?;
+            }
+        }
         self.vault.commit().await?;
         if self.timers {
             self.signals.timers.notify_one();

@@ -13,7 +13,7 @@ use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::files::uploads;
 use crate::vault::messages::message;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, members, own_commits, own_key_packages, room};
+use crate::vault::rooms::{changes, members, own_commits, own_key_packages, rejoins, room};
 
 /// Closes a room. Its history is kept.
 pub(crate) async fn close(
@@ -33,11 +33,11 @@ pub(crate) async fn close(
         // same key back into the room.
         own_key_packages::forget_last_resorts(tx.vault.db()?).await?;
     }
-    if room.is_over() {
+    if room.is_over() && room.is_current() {
         let own = tx.owner.account.id();
         members::remove(tx.vault.db()?, &id, &own).await?;
         // This device would not learn that the picture was replaced.
-        large_pictures::stop_keeping(tx.vault.db()?, PictureOwner::Room(id)).await?;
+        large_pictures::stop_keeping(tx.vault.db()?, PictureOwner::Room(room.chat)).await?;
     }
     for wanted in [ChangeState::Waiting, ChangeState::Deciding] {
         for mut change in changes::in_state(tx.vault.db()?, &id, wanted).await? {
@@ -66,5 +66,14 @@ pub(crate) async fn fail_waiting(
             tx.emit(Event::Failed { local, code: code.to_owned(), reason: reason.to_owned() });
         }
     }
+    Ok(())
+}
+
+/// Stops writing in a direct room. It is still read, and the chat continues in another one.
+pub(crate) async fn retire_direct(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    rejoins::remove(tx.vault.db()?, room).await?;
+    room::set_state(tx.vault.db()?, room, RoomState::Broken, Some("the chat continues in a new room"))
+        .await?;
+    tx.work = true;
     Ok(())
 }

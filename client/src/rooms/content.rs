@@ -5,16 +5,16 @@
 
 use posthouse_crypto::message_id;
 use posthouse_spec::cbor::{Cbor as _, Malformed};
-use posthouse_spec::content::MimiContent;
+use posthouse_spec::content::{Count, Extras, MimiContent, Unread};
 use posthouse_spec::room::{RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Domain};
 
 use super::authorship::Authorship;
 use super::client_tx::ClientTx;
-use super::undecrypted::ResendOutcome;
 use super::{
-    authorship, clearing, device_room, device_room_history, facts, introduction, leaving, message_actions,
-    notes, profile, room_events, slots, timers, undecrypted,
+    authorship, chain_news, clearing, counts, device_room, device_room_history, devices, facts, introduction,
+    leaving, lost_messages, message_actions, notes, profile, readmission, removals, room_events, slots,
+    timers, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -42,7 +42,22 @@ pub(crate) async fn take(
     room: &mut RoomRow,
     message: Unattributed,
 ) -> Result<(), ClientError> {
-    let authorship = authorship::of_message(tx, &message).await?;
+    let chain = devices::account_of(tx, &message.account).await?;
+    let authorship = authorship::of_message(tx, &message, chain.as_deref()).await?;
+    // Before the author is judged: their device may be missing only from the chain that is known here.
+    if let Ok(content) = MimiContent::from_cbor(&message.content) {
+        if let Some(Ok(Unread { chain: Some(news), .. })) = content.as_unread() {
+            if tx.note_control(&message).await?.is_some() {
+                chain_news::take(tx, room, &news).await?;
+            }
+            return Ok(());
+        }
+        if let (Some(chain), Ok(Extras { head: Some(head), .. })) = (&chain, content.extras())
+            && authorship != Authorship::Revoked
+        {
+            chain_news::take_head(tx, &message, chain, head).await?;
+        }
+    }
     if authorship == Authorship::Confirmed {
         return store(tx, room, &message).await;
     }
@@ -72,9 +87,10 @@ pub(crate) async fn attribute(
     why: Option<&str>,
 ) -> Result<(), ClientError> {
     room_events::rename(tx, account).await?;
+    let chain = devices::account_of(tx, account).await?;
     for message in unattributed::take(tx.vault.db()?, account, home).await? {
         let Some(mut room) = room::by_id(tx.vault.db()?, &message.room).await? else { continue };
-        let reason = match (authorship::of_message(tx, &message).await?, why) {
+        let reason = match (authorship::of_message(tx, &message, chain.as_deref()).await?, why) {
             (Authorship::Confirmed, _) => {
                 store(tx, &mut room, &message).await?;
                 continue;
@@ -90,19 +106,30 @@ pub(crate) async fn attribute(
     Ok(())
 }
 
+/// Takes a message whose sender is confirmed. If it was sent again, its own room may be another one than `room`.
 async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed) -> Result<(), ClientError> {
     let sender = &message.account;
-    let context = contexts::at(tx.vault.db()?, &room.room, message.epoch).await?;
+    if !room.is_current() && !is_heard_in_former(tx, room, sender).await? {
+        return Ok(());
+    }
     let content = match MimiContent::from_cbor(&message.content) {
         Ok(content) => content,
         Err(fault) => {
             return show_reason(tx, room, message, &malformed(&fault)).await;
         }
     };
-    match undecrypted::take(tx, room, message, &content).await? {
-        ResendOutcome::No => {}
-        ResendOutcome::Done => return Ok(()),
-        ResendOutcome::Late(late) => return Box::pin(store(tx, room, &late)).await,
+    if let Some(late) = take_repair(tx, room, message, &content).await? {
+        for late in late {
+            Box::pin(store(tx, room, &late)).await?;
+        }
+        return Ok(());
+    }
+    let extras = content.extras().unwrap_or_default();
+    if extras.fallback == Some(true) {
+        return tx.note_control(message).await.map(drop);
+    }
+    if let Some(count) = &extras.count {
+        counts::take(tx, room, message, count).await?;
     }
     if room.kind == RoomKind::Own {
         return match content.as_own_history() {
@@ -110,11 +137,81 @@ async fn store(tx: &mut ClientTx<'_>, room: &mut RoomRow, message: &Unattributed
             None if *sender == tx.owner.account.id() && notes::is_note(&content) => {
                 let mut notes = notes::room_of(tx.owner);
                 let note = Unattributed { room: notes.room, ..message.clone() };
-                Box::pin(store(tx, &mut notes, &note)).await
+                store_in_chat(tx, &mut notes, &note, content, extras.count).await
             }
             _ => device_room::take(tx, message, &content).await,
         };
     }
+    store_in_chat(tx, room, message, content, extras.count).await
+}
+
+/// Checks whether a message in a former room of a group counts: both its sender and this account must still be in the group.
+async fn is_heard_in_former(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    sender: &AccountId,
+) -> Result<bool, ClientError> {
+    Ok(removals::belongs(tx.vault.db()?, room, sender).await?
+        && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over()))
+}
+
+/// Takes an `unread` or an `again`, and returns the messages that it brings. Returns `None` for other content.
+async fn take_repair(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    message: &Unattributed,
+    content: &MimiContent,
+) -> Result<Option<Vec<Unattributed>>, ClientError> {
+    let (unread, again) = (content.as_unread(), content.as_again());
+    if unread.is_none() && again.is_none() {
+        return Ok(None);
+    }
+    let mut late = Vec::new();
+    if tx.note_control(message).await?.is_none() || room.state != RoomState::Active {
+        return Ok(Some(late));
+    }
+    if let Some(Ok(unread)) = unread {
+        undecrypted::answer(tx, message, &unread).await?;
+        if let Some(gaps) = &unread.gaps {
+            lost_messages::answer(tx, room, message, gaps).await?;
+        }
+        if let Some(newest) = &unread.newest {
+            counts::take_marker(tx, room, message, newest).await?;
+        }
+        if let Some(awaited) = &unread.awaited {
+            removals::take_awaited(tx, room, message.account, awaited).await?;
+        }
+        if let Some(rule) = &unread.readmission {
+            readmission::take_rule(tx, room, message.account, rule).await?;
+        }
+    }
+    if let Some(Ok(again)) = again
+        && again.device == tx.owner.device.device_id()
+    {
+        late = lost_messages::take_answer(tx, message, &again).await?;
+        late.extend(undecrypted::decrypt_resent(tx, message, &again).await?);
+    }
+    Ok(Some(late))
+}
+
+async fn store_in_chat(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    message: &Unattributed,
+    content: MimiContent,
+    count: Option<Count>,
+) -> Result<(), ClientError> {
+    if let Some(count) = &count
+        && counts::is_duplicate(tx, message, count).await?
+    {
+        return Ok(());
+    }
+    let sender = &message.account;
+    // A role in a former room gives no right.
+    let context = match room.is_current() {
+        true => contexts::at(tx.vault.db()?, &room.room, message.epoch).await?,
+        false => contexts::newest(tx.vault.db()?, &room.current).await?,
+    };
     if let Some(context) = &context
         && take_control(tx, room, context, message, &content).await?
     {
@@ -176,7 +273,7 @@ async fn take_control(
     match (info, leave) {
         (Some(Ok(info)), _) => {
             let time = room_events::time_of_change(content, id, info.version, message.received);
-            profile::take(tx, &room.room, context, &message.account, id, &info, time).await?
+            profile::take(tx, &room.chat, context, &message.account, id, &info, time).await?
         }
         (_, Some(Ok(claim))) => leaving::take(tx, room, &message.account, claim).await?,
         (Some(Err(fault)), _) | (_, Some(Err(fault))) => {
@@ -214,14 +311,14 @@ async fn put(
     theirs: bool,
     body: Result<&MessageBody, &str>,
 ) -> Result<(), ClientError> {
-    if room.kind == RoomKind::Own {
-        // People see nothing of that room.
+    if room.kind == RoomKind::Own || !theirs && !room.is_current() {
+        // People see nothing of the device room, and nothing of strangers in a former room.
         return tx.note_control(message).await.map(drop);
     }
-    let id = message_id(&message.account, &room.room, &message.content);
+    let id = message_id(&message.account, &message.room, &message.content);
     let extras = MimiContent::from_cbor(&message.content).and_then(|content| content.extras());
     let stored = Incoming {
-        room: &room.room,
+        room: &room.chat,
         peer: room.peer.as_ref(),
         account: theirs.then_some(&message.account),
         id: theirs.then_some(&id),
@@ -244,7 +341,7 @@ async fn put(
     if !theirs {
         return Ok(tx.emit_message(local).await?);
     }
-    slots::hear(tx, &room.room, (&message.device, &message.account), local).await?;
+    slots::hear(tx, &room.current, (&message.device, &message.account), local).await?;
     let disappears = body.is_ok_and(|body| body.expiry.is_some());
     if message_actions::catch_up(tx, room, &id).await?
         && device_room::catch_up(tx, &id).await?

@@ -70,6 +70,8 @@ pub(super) async fn create_local(
             .map_err(|error| failed("create a room", &error))?;
     let row = RoomRow {
         room: id,
+        chat: id,
+        current: id,
         kind,
         suite,
         state: RoomState::Founding,

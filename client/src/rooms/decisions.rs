@@ -227,8 +227,8 @@ pub(crate) async fn emit_room_changed(tx: &mut ClientTx<'_>, room: &RoomRow) -> 
         Some(peer) => contacts::alias_and_standing(tx.vault.db()?, peer).await?.0,
         None => None,
     };
-    let name = profiles::find(tx.vault.db()?, &room.room).await?.map(|info| info.name);
-    tx.emit(Event::RoomChanged { room: room.room, peer, name });
+    let name = profiles::find(tx.vault.db()?, &room.chat).await?.map(|info| info.name);
+    tx.emit(Event::RoomChanged { room: room.chat, peer, name });
     Ok(())
 }
 

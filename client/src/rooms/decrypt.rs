@@ -169,8 +169,11 @@ async fn store_undecrypted(
 ) -> Result<(), ClientError> {
     let hash = sha256(&message.body);
     // A ciphertext that arrives twice cannot be decrypted again, because its key was deleted after
-    // use. Nothing is lost.
-    if message::was_opened(tx.vault.db()?, &hash).await? || unattributed::has(tx.vault.db()?, &hash).await? {
+    // use. Nothing is lost. What a former room loses is requested by its count.
+    if !room.is_current()
+        || message::was_opened(tx.vault.db()?, &hash).await?
+        || unattributed::has(tx.vault.db()?, &hash).await?
+    {
         return Ok(());
     }
     let reason = format!("a message from {} could not be opened: {why}", message.origin);
@@ -191,7 +194,7 @@ pub(crate) async fn put_line(
     body_hash: Option<[u8; 32]>,
 ) -> Result<Option<u64>, ClientError> {
     let line = Incoming {
-        room: &room.room,
+        room: &room.chat,
         peer: room.peer.as_ref(),
         account: None,
         id: None,

@@ -37,7 +37,7 @@ pub(crate) async fn mark_desynced(
     room::set_state(tx.vault.db()?, &id, RoomState::Broken, Some(&reason)).await?;
     room.state = RoomState::Broken;
     tx.work = true;
-    if room.kind != RoomKind::Own {
+    if room.kind != RoomKind::Own && room.is_current() {
         tx.notice("room-lost", reason, Some(id));
     }
     Ok(())
@@ -101,7 +101,7 @@ pub(crate) async fn mark_broken(
     } else {
         closed::close(tx, room, RoomState::Broken, why).await?;
     }
-    if room.kind != RoomKind::Own {
+    if room.kind != RoomKind::Own && room.is_current() {
         tx.notice("room-broken", why.to_owned(), Some(room.room));
     }
     Ok(())

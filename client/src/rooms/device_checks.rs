@@ -11,7 +11,7 @@ use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::{devices, roles, room_events};
 use crate::error::ClientError;
-use crate::vault::people::{revocations, wanted_chains};
+use crate::vault::people::{former_aliases, revocations, wanted_chains};
 use crate::vault::rooms::{foreign_devices, members, room};
 
 /// Reason shown for messages that wait because such a device is in the room.
@@ -66,7 +66,10 @@ pub(crate) async fn check_entered(
     let (account, now) = (&member.account, tx.now);
     let Some(chain) = devices::account_of(tx, account).await? else { return Ok(()) };
     if !chain.had(&member.device) || *chain.home() != member.home {
-        return check(tx, room, account).await;
+        check(tx, room, account).await?;
+    }
+    if !chain.was_at(&member.home) {
+        return Ok(());
     }
     let Some(revocation) = revocations::find(tx.vault.db()?, &chain, &member.device, now).await? else {
         return Ok(());
@@ -98,8 +101,17 @@ pub(crate) async fn refresh_newcomer(tx: &mut ClientTx<'_>, member: &Member) -> 
 /// Compares an account's devices in a room with its chain, as far as this is known here. While a
 /// room contains a foreign device, nothing is encrypted for it.
 async fn check(tx: &mut ClientTx<'_>, room: &RoomId, account: &AccountId) -> Result<(), ClientError> {
-    let (foreign, _) = compare(tx, room, account).await?;
-    set_foreign(tx, room, account, &foreign).await
+    let (foreign, newer) = compare(tx, room, account).await?;
+    for member in newer {
+        wanted_chains::want(tx.vault.db()?, account, &member.home).await?;
+        tx.work = true;
+    }
+    set_foreign(tx, room, account, &foreign).await?;
+    // Whoever has added the account may not have known of its move.
+    if devices::account_of(tx, account).await?.is_some_and(|chain| chain.homes().len() > 1) {
+        devices::reconcile(tx, room, account, Urgency::Soon).await?;
+    }
+    Ok(())
 }
 
 /// Returns an account's foreign devices in a room, and the devices whose leaves name a later
@@ -111,12 +123,17 @@ async fn compare(
 ) -> Result<(Vec<DeviceId>, Vec<Member>), ClientError> {
     let Some(chain) = devices::account_of(tx, account).await? else { return Ok(Default::default()) };
     let before = foreign_devices::of_account(tx.vault.db()?, room, account).await?;
+    let homes = former_aliases::homes(tx.vault.db()?, &chain).await?;
     let (state, _) = tx.vault.room(room)?;
     let (mut foreign, mut newer) = (Vec::new(), Vec::new());
     for leaf in state.members().into_iter().filter(|leaf| leaf.member.account == *account) {
         let device = leaf.member.device;
-        let is_foreign = if leaf.member.home != *chain.home() {
-            true
+        let is_foreign = if !homes.contains(&leaf.member.home) {
+            // An active device may have moved by events that are not known here yet.
+            let may_have_moved =
+                chain.is_active(&device) && !chain.held(&device, leaf.claim.seq, &leaf.claim.head);
+            newer.extend(may_have_moved.then_some(leaf.member));
+            !may_have_moved
         } else if chain.had(&device) {
             // A device that was in the room before its revocation only waits for its removal.
             !chain.is_active(&device) && before.contains(&device)
@@ -185,7 +202,7 @@ pub(crate) async fn check_rooms(tx: &mut ClientTx<'_>) -> Result<(), ClientError
     while let Some(room) = foreign_devices::unchecked(tx.vault.db()?).await? {
         foreign_devices::checked(tx.vault.db()?, &room).await?;
         let row = room::by_id(tx.vault.db()?, &room).await?;
-        if !row.is_some_and(|row| row.is_in_use()) || tx.vault.room(&room).is_err() {
+        if !row.is_some_and(|row| row.is_in_use() && row.is_current()) || tx.vault.room(&room).is_err() {
             continue;
         }
         for member in members::list(tx.vault.db()?, &room).await? {

@@ -13,27 +13,24 @@ use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, Millis, RoomId};
 use serde::de::DeserializeOwned;
 
-use super::clearing;
 use super::client_tx::ClientTx;
 use super::create::create_local;
-use super::devices;
 use super::devices::Urgency;
 use super::key_packages::DEFAULT_SUITE;
-use super::timers;
+use super::{clearing, devices, successor, timers};
 use crate::error::{ClientError, VaultError};
 use crate::model::person::PersonProfile;
 use crate::model::presence::PrivacyChange;
-use crate::vault::account::own_profile;
 use crate::vault::account::records::Record;
-use crate::vault::account::{broadcast_lists, device_names, privacy, records};
-use crate::vault::delivery::{outbox, slot_state};
+use crate::vault::account::{broadcast_lists, device_names, own_profile, privacy, records};
+use crate::vault::delivery::slot_state;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{actions, deferred, expiry, message, retention, system_messages};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::Answer;
 use crate::vault::people::{contacts, person, requests};
-use crate::vault::rooms::{members, room};
+use crate::vault::rooms::{members, room, successors};
 
 /// Time that each device leaves to the one before it to create the room, milliseconds.
 const CREATE_DELAY_MS: u64 = 10 * 60 * 1000;
@@ -115,9 +112,7 @@ pub(super) async fn send(
     room: &RoomId,
     content: &MimiContent,
 ) -> Result<(), ClientError> {
-    let (own, now) = (tx.owner.account.id(), tx.now);
-    let local = system_messages::insert_control(tx.vault.db()?, room, &own, &content.to_cbor(), now).await?;
-    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
+    tx.queue_control(room, &content.to_cbor()).await.map(drop)
 }
 
 fn encode(record: &Record) -> Result<OwnRecord, posthouse_spec::Malformed> {
@@ -207,6 +202,11 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
     let Some((kind, of)) = record.name.split_once('/') else { return Ok(()) };
     let (value, now) = (record.value.as_deref(), tx.now);
     match kind {
+        "successor" => {
+            if let Some((_, succession)) = successors::read(record) {
+                successor::relink(tx, &succession.previous).await?;
+            }
+        }
         "hidden" => {
             if let (Some(id), Some(how)) = (MessageId::from_slice(&decode_hex(of)), value) {
                 actions::hide_named(tx.vault.db()?, &id, how).await?;

@@ -9,15 +9,19 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use posthouse_crypto::Account;
+use posthouse_crypto::room::RosterMember;
 use posthouse_spec::policy::Member;
-use posthouse_spec::room::{Role, RoomContext, RoomKind};
-use posthouse_spec::{AccountId, DeviceId, RoomId};
+use posthouse_spec::room::RoomKind;
+use posthouse_spec::{AccountId, DeviceId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
-use super::desync;
+use super::readmission::Replacement;
+use super::{closed, desync, readmission, removals};
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
-use crate::vault::people::{contacts, deleted_accounts};
+use crate::vault::people::{
+    account_news, contacts, deleted_accounts, former_aliases, revocations, wanted_chains,
+};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, foreign_devices, key_package_claims, members};
 
@@ -48,6 +52,7 @@ pub(crate) async fn follow(
     account: &AccountId,
     turn: Urgency,
 ) -> Result<(), ClientError> {
+    tx.work |= !changes::hasten_carried(tx.vault.db()?, account).await?.is_empty();
     for room in members::rooms_of(tx.vault.db()?, account).await? {
         if desync::check(tx, &room).await? {
             reconcile(tx, &room, account, turn).await?;
@@ -66,9 +71,18 @@ pub(crate) async fn reconcile(
     let own = tx.owner.account.id();
     let Some(chain) = chain_of(tx, account).await? else { return Ok(()) };
     let found = compare_with(tx, room, chain).await?;
+    if found.has_moved && tx.vault.room(room)?.0.context().kind == RoomKind::Direct {
+        return closed::retire_direct(tx, room).await;
+    }
+    // Only a few members get the claim of a member who has moved.
+    let turn = if found.replacement.as_ref().is_some_and(|replacement| replacement.claim.is_some()) {
+        Urgency::Now
+    } else {
+        turn
+    };
     let (state, _) = tx.vault.room(room)?;
     let people = state.members().iter().map(|leaf| leaf.member.account).collect::<BTreeSet<_>>().len() as u64;
-    let goes = found.has_revoked && may_remove(state.context(), &own, account);
+    let goes = found.has_revoked && removals::may_remove(state.context(), &own, account);
     if found.missing.is_empty() && !goes {
         return Ok(());
     }
@@ -112,6 +126,10 @@ pub(crate) struct DeviceComparison {
     pub(crate) is_represented: bool,
     /// Whether a device is in the room that is not active, or that names another relay.
     pub(crate) has_revoked: bool,
+    /// Whether its leaves are from before a move.
+    has_moved: bool,
+    /// How this device replaces them, if it does. Then all devices are missing.
+    pub(crate) replacement: Option<Replacement>,
 }
 
 /// Compares the devices of an account with those in a room. Returns `None` if the account is
@@ -132,17 +150,34 @@ async fn compare_with(
 ) -> Result<DeviceComparison, ClientError> {
     let account = chain.account.id();
     let foreign = foreign_devices::of_account(tx.vault.db()?, room, &account).await?;
-    let (state, _) = tx.vault.room(room)?;
-    let leaves = state.members().into_iter().map(|leaf| leaf.member);
-    let there: Vec<Member> = leaves.filter(|leaf| leaf.account == account).collect();
+    let mut leaves = tx.vault.room(room)?.0.members();
+    leaves.retain(|leaf| leaf.member.account == account);
+    let has_moved = !chain.is_deleted && leaves.iter().any(|leaf| chain.has_left(leaf));
+    let there: Vec<Member> = leaves.into_iter().map(|leaf| leaf.member).collect();
+    let has = |leaf: &Member| chain.has(leaf, &foreign);
     // A foreign leaf must not draw the account's real devices into a room.
-    let is_member = there.iter().any(|leaf| chain.has(leaf) || !foreign.contains(&leaf.device));
-    let active = chain.account.devices().iter().map(|keys| keys.device);
-    let missing = active.filter(|device| there.iter().all(|leaf| leaf.device != *device));
+    let is_member = there.iter().any(|leaf| has(leaf) || !foreign.contains(&leaf.device));
+    let replacement = match has_moved && is_member {
+        true => {
+            readmission::replacement(tx, room, &chain.account, there.iter().map(|leaf| leaf.leaf).collect())
+                .await?
+        }
+        false => None,
+    };
+    let adds = is_member
+        && has_moved == replacement.is_some()
+        && !account_news::is_forked(tx.vault.db()?, account).await?;
+    let missing = chain
+        .active
+        .iter()
+        .copied()
+        .filter(|device| has_moved || there.iter().all(|leaf| leaf.device != *device));
     Ok(DeviceComparison {
-        missing: if is_member && !chain.is_deleted { missing.collect() } else { Vec::new() },
-        is_represented: there.iter().any(|leaf| chain.has(leaf)),
-        has_revoked: there.iter().any(|leaf| !chain.has(leaf)),
+        missing: if adds { missing.collect() } else { Vec::new() },
+        is_represented: !has_moved && there.iter().any(has),
+        has_revoked: !there.iter().all(has),
+        has_moved,
+        replacement,
         account: chain.account,
     })
 }
@@ -175,12 +210,13 @@ pub(crate) async fn revoked_leaves(
 ) -> Result<Vec<u32>, ClientError> {
     let own = tx.owner.account.id();
     let Some(chain) = chain_of(tx, account).await? else { return Ok(Vec::new()) };
+    let foreign = foreign_devices::of_account(tx.vault.db()?, room, account).await?;
     let (state, _) = tx.vault.room(room)?;
-    if !may_remove(state.context(), &own, account) {
+    if !removals::may_remove(state.context(), &own, account) {
         return Ok(Vec::new());
     }
     let leaves = state.members().into_iter().map(|leaf| leaf.member);
-    let goes = leaves.filter(|leaf| leaf.account == *account && !chain.has(leaf));
+    let goes = leaves.filter(|leaf| leaf.account == *account && !chain.has(leaf, &foreign));
     Ok(goes.map(|leaf| leaf.leaf).collect())
 }
 
@@ -189,22 +225,45 @@ struct KnownChain {
     account: Arc<Account>,
     /// Whether the account was deleted. Then it has no active devices, whatever its chain says.
     is_deleted: bool,
+    /// Devices that no known chain has revoked.
+    active: Vec<DeviceId>,
+    /// Its home, and its former ones.
+    homes: BTreeSet<Domain>,
+    /// Relays that are being asked for a later chain.
+    asked: Vec<Domain>,
 }
 
 impl KnownChain {
-    /// Checks whether a leaf is of an active device of the account, at its home relay.
-    fn has(&self, leaf: &Member) -> bool {
-        !self.is_deleted && self.account.is_active(&leaf.device) && *self.account.home() == leaf.home
+    /// Checks whether a leaf may stay. One with an unknown home may, until it is found to be foreign.
+    fn has(&self, leaf: &Member, foreign: &BTreeSet<DeviceId>) -> bool {
+        self.active.contains(&leaf.device)
+            && (self.homes.contains(&leaf.home) || !foreign.contains(&leaf.device))
+    }
+
+    /// Checks whether a leaf is from before the account's last move, and not from a later one that is still unknown here.
+    fn has_left(&self, leaf: &RosterMember) -> bool {
+        let (home, claim) = (&leaf.member.home, &leaf.claim);
+        let is_earlier = home != self.account.home()
+            || self.account.homes().last().is_some_and(|(moved, _)| claim.seq < *moved);
+        is_earlier
+            && self.homes.contains(home)
+            && (self.account.held(&claim.device, claim.seq, &claim.head) || !self.asked.contains(home))
     }
 }
 
-async fn chain_of(tx: &mut ClientTx<'_>, account: &AccountId) -> Result<Option<KnownChain>, ClientError> {
-    if *account == tx.owner.account.id() {
-        return Ok(Some(KnownChain { account: tx.owner.account.now(), is_deleted: false }));
-    }
-    let is_deleted = deleted_accounts::find(tx.vault.db()?, account).await?.is_some();
-    let contact = contacts::by_account(tx.vault.db()?, account).await?;
-    Ok(contact.map(|contact| KnownChain { account: Arc::new(contact.account), is_deleted }))
+async fn chain_of(tx: &mut ClientTx<'_>, id: &AccountId) -> Result<Option<KnownChain>, ClientError> {
+    let Some(account) = account_of(tx, id).await? else { return Ok(None) };
+    let db = tx.vault.db()?;
+    let is_deleted = deleted_accounts::find(db, id).await?.is_some();
+    let revoked = revocations::devices(db, id).await?;
+    let active = account
+        .devices()
+        .iter()
+        .map(|keys| keys.device)
+        .filter(|device| !is_deleted && !revoked.contains(device))
+        .collect();
+    let (homes, asked) = (former_aliases::homes(db, &account).await?, wanted_chains::relays(db, id).await?);
+    Ok(Some(KnownChain { account, is_deleted, active, homes, asked }))
 }
 
 /// Returns an account, as far as its chain is known here.
@@ -212,14 +271,10 @@ pub(crate) async fn account_of(
     tx: &mut ClientTx<'_>,
     account: &AccountId,
 ) -> Result<Option<Arc<Account>>, ClientError> {
-    Ok(chain_of(tx, account).await?.map(|known| known.account))
-}
-
-/// Checks whether the room allows this account to remove devices of another one, or its own.
-fn may_remove(context: &RoomContext, own: &AccountId, account: &AccountId) -> bool {
-    let role = context.role(own);
-    own == account
-        || (context.kind != RoomKind::Direct && role >= Role::Admin && role > context.role(account))
+    if *account == tx.owner.account.id() {
+        return Ok(Some(tx.owner.account.now()));
+    }
+    Ok(contacts::by_account(tx.vault.db()?, account).await?.map(|contact| Arc::new(contact.account)))
 }
 
 #[cfg(test)]

@@ -189,6 +189,8 @@ pub(crate) async fn found(
     .map_err(|error| failed("create a room", &error))?;
     let row = RoomRow {
         room: id,
+        chat: id,
+        current: id,
         kind: RoomKind::Direct,
         suite,
         state: RoomState::Founding,

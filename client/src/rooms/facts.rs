@@ -6,17 +6,15 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{Fact, MimiContent, Timer};
 use posthouse_spec::limits::MAX_TIMER;
 use posthouse_spec::room::{RoomContext, RoomKind};
-use posthouse_spec::{AccountId, MessageId, RoomId};
+use posthouse_spec::{AccountId, MessageId};
 
 use super::client_tx::ClientTx;
 use super::large_picture::{self, Arrival};
 use super::room_events;
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
-use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::PictureOwner;
 use crate::vault::messages::order::EventTime;
-use crate::vault::messages::system_messages;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::people::profiles;
 use crate::vault::people::profiles::ProfileRow;
@@ -101,6 +99,7 @@ pub(crate) async fn settle(
     let told = match subject {
         Subject::Timer => RoomEvent::Timer { by, seconds: value },
         Subject::Pin(_) => RoomEvent::Pinned { by, pinned: value.is_some() },
+        Subject::Readmission => return Ok(()),
     };
     room_events::put(tx, &room.room, by, &told, time).await
 }
@@ -111,11 +110,5 @@ pub(super) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
     let Some(FactRow { version, value: Some(seconds), .. }) = timer else { return Ok(()) };
     let fact = Fact::Timer(Timer { version, seconds: Some(seconds) });
     let content = MimiContent::fact(rand::random(), &fact).to_cbor();
-    queue(tx, &room.room, &content).await
-}
-
-async fn queue(tx: &mut ClientTx<'_>, room: &RoomId, content: &[u8]) -> Result<(), ClientError> {
-    let (own, now) = (tx.owner.account.id(), tx.now);
-    let local = system_messages::insert_control(tx.vault.db()?, room, &own, content, now).await?;
-    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
+    tx.queue_control(&room.room, &content).await.map(drop)
 }

@@ -12,13 +12,17 @@ use super::client_tx::ClientTx;
 use super::decisions::{emit_room_changed, is_hub};
 use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
-use super::{after_commit, device_checks, devices, introduction, leaf_renewal, room_events};
+use super::{
+    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, removals, room_events,
+    successor,
+};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
 use crate::model::message::MessageState;
 use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
+use crate::vault::delivery::missing;
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
 use crate::vault::messages::order::{self, EventTime};
@@ -26,7 +30,9 @@ use crate::vault::people::requests;
 use crate::vault::people::requests::RequestRow;
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{direct_rooms, foreign_devices, joins, own_commits, room};
+use crate::vault::rooms::{
+    absent_members, direct_rooms, foreign_devices, joins, members, own_commits, reentries, room,
+};
 
 /// Joins a room, and processes the deferred items. The hub's decision must have been checked.
 ///
@@ -49,15 +55,19 @@ pub(crate) async fn join(
     let account = tx.owner.account.now();
     let own = request.account == account.id();
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
-    check_leaves(&state, &account, inviter).map_err(invalid)?;
+    let before = room::by_id(tx.vault.db()?, &request.room).await?;
+    let is_back = before.as_ref().is_some_and(|before| !before.is_over());
+    check_leaves(&state, &account, inviter, is_back).map_err(invalid)?;
     // If a device of this account is in the room already, there is no new member.
     let (own, device) = (account.id(), tx.owner.device.device_id());
     let members: Vec<Member> = state.members().into_iter().map(|leaf| leaf.member).collect();
     let further = members.iter().any(|member| member.account == own && member.device != device);
     let other = members.iter().map(|member| member.account).find(|member| *member != own);
     let peer = (state.context().kind == RoomKind::Direct).then(|| other.unwrap_or(request.account));
-    let mut room = RoomRow {
+    let room = RoomRow {
         room: state.id(),
+        chat: state.id(),
+        current: state.id(),
         kind: state.context().kind,
         suite: state.suite(),
         state: RoomState::Active,
@@ -78,7 +88,7 @@ pub(crate) async fn join(
         introduction::after_accepting(tx, &request.alias).await?;
     }
     requests::remove(tx.vault.db()?, &request.room).await?;
-    after_commit::record(tx, &room.room).await?;
+    let mut room = enter_chat(tx, room, before.as_ref(), request, &members).await?;
     for member in members.iter().filter(|member| member.account != request.account) {
         device_checks::refresh_newcomer(tx, member).await?;
     }
@@ -89,7 +99,7 @@ pub(crate) async fn join(
     tx.work = true;
     if let Some(peer) = &peer {
         drop_unpublished_room(tx, peer).await?;
-    } else if !further {
+    } else if !further && request.continues.is_none() && !(is_back && account.homes().len() > 1) {
         let by = request.account;
         let told = RoomEvent::Added { by: Some(by), accounts: vec![own] };
         let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
@@ -107,6 +117,48 @@ pub(crate) async fn join(
         report_dropped(tx, &room, request).await?;
     }
     emit_room_changed(tx, &room).await
+}
+
+/// Stores the members of a joined room, and makes it a part of its chat. `before` is what was known of it.
+async fn enter_chat(
+    tx: &mut ClientTx<'_>,
+    room: RoomRow,
+    before: Option<&RoomRow>,
+    request: &RequestRow,
+    leaves: &[Member],
+) -> Result<RoomRow, ClientError> {
+    let id = room.room;
+    if let Some(before) = before {
+        if before.is_over() {
+            missing::forget(tx.vault.db()?, &id).await?;
+        }
+        // Members have come and gone while this device was away.
+        for member in members::list(tx.vault.db()?, &id).await? {
+            let account = member.row.account;
+            if before.is_current() && leaves.iter().all(|leaf| leaf.account != account) {
+                removals::note(tx, before, &account, &account).await?;
+            }
+        }
+        for leaf in leaves {
+            if before.is_current()
+                && !absent_members::stop_awaiting(tx.vault.db()?, &before.chat, &leaf.account).await?
+                && members::find(tx.vault.db()?, &id, &leaf.account).await?.is_none()
+            {
+                absent_members::lift_removal(tx.vault.db()?, &before.chat, &leaf.account).await?;
+            }
+        }
+    }
+    after_commit::record(tx, &id).await?;
+    if room.is_group() {
+        successor::relink(tx, &request.continues.unwrap_or(id)).await?;
+    }
+    let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
+    if room.is_current() {
+        reentries::remove(tx.vault.db()?, &id).await?;
+        removals::enforce(tx, &room).await?;
+        lost_messages::compare(tx, &id).await?;
+    }
+    Ok(room)
 }
 
 /// Marks an invite link as joined.
@@ -151,7 +203,7 @@ fn check(
 
 /// Checks that the inviter is in the room and may invite, and that all devices of the inviter and
 /// of this account belong to their accounts. Other members are checked when they send a message.
-fn check_leaves(state: &Room, own: &Account, inviter: &Account) -> Result<(), String> {
+fn check_leaves(state: &Room, own: &Account, inviter: &Account, is_back: bool) -> Result<(), String> {
     let (context, members) = (state.context(), state.members());
     for leaf in &members {
         let member = &leaf.member;
@@ -164,16 +216,19 @@ fn check_leaves(state: &Room, own: &Account, inviter: &Account) -> Result<(), St
             }
             _ => continue,
         };
-        if member.home != *owner.home() || !owner.held(&member.device, leaf.claim.seq, &leaf.claim.head) {
+        // The head of an active device may be on a branch that has lost since.
+        let is_theirs =
+            owner.is_active(&member.device) || owner.held(&member.device, leaf.claim.seq, &leaf.claim.head);
+        if !is_theirs || !owner.was_at(&member.home) {
             return Err(format!("a device in the room does not belong to {whose}"));
         }
     }
     if !members.iter().any(|leaf| leaf.member.account == inviter.id()) {
         return Err("the inviter is not in the room".to_owned());
     }
-    // Any member may add further devices of a member.
+    // Any member may add further devices of a member, or replace the leaves of one who has moved.
     let there = members.iter().filter(|leaf| leaf.member.account == own.id()).count() > 1;
-    if !there && context.role(&inviter.id()) < context.policy.add {
+    if !there && !is_back && context.role(&inviter.id()) < context.policy.add {
         return Err("the inviter may not add anybody to the room".to_owned());
     }
     Ok(())
@@ -205,7 +260,7 @@ async fn report_dropped(
         request.dropped
     );
     let line = Incoming {
-        room: &room.room,
+        room: &room.chat,
         peer: room.peer.as_ref(),
         account: None,
         id: None,

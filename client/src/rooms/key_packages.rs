@@ -5,18 +5,22 @@ use std::collections::BTreeSet;
 use posthouse_crypto::room::inspect_key_package;
 use posthouse_crypto::room::member::LeafIdentity;
 use posthouse_crypto::{Account, KnownAccount};
-use posthouse_spec::account::{ClaimedKeyPackage, ClaimedKeyPackages, DeviceProof, Invited, KeyClaim};
+use posthouse_spec::account::{
+    ClaimedKeyPackage, ClaimedKeyPackages, Continues, DeviceProof, Invited, KeyClaim,
+};
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, ClaimRequest, ClaimResponse};
 use posthouse_spec::room::Suite;
-use posthouse_spec::{AccountId, DeviceId, Incarnation, RoomId, Signed};
+use posthouse_spec::{AccountId, DeviceId, Domain, Incarnation, RoomId, Signed};
 use reqwest::Method;
 
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::vault::account::owner::Owner;
-use crate::vault::rooms::key_package_claims;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::people::revocations;
+use crate::vault::rooms::{absent_members, key_package_claims, room, successors};
 
 /// Returns the identity that this device puts into its leaves.
 pub(crate) fn leaf_identity(owner: &Owner) -> LeafIdentity<'_> {
@@ -59,11 +63,12 @@ pub(crate) fn check_key_packages(
 fn fit_package(package: &ClaimedKeyPackage, account: &Account, suite: Suite) -> Option<CheckedKeyPackage> {
     let info = inspect_key_package(&package.key_package).ok()?;
     let claim = &info.claim;
+    // The head may be on a branch that has lost since. A device deletes its key packages when it moves.
     let theirs = claim.account == account.id()
         && claim.device == package.device
         && claim.home == *account.home()
         && account.is_active(&claim.device)
-        && account.held(&claim.device, claim.seq, &claim.head);
+        && account.homes().last().is_some_and(|(moved, _)| claim.seq >= *moved);
     (theirs && info.suite == suite).then(|| CheckedKeyPackage {
         bytes: package.key_package.to_vec(),
         invited: Invited {
@@ -113,7 +118,8 @@ pub(crate) async fn claim(
     let before = key_package_claims::find(context.vault.read().await?.db()?, room, &account).await?;
     let claim: Signed<KeyClaim> = match before {
         Some(before)
-            if now.abs_diff(before.made) < CLAIM_LIFETIME_MS && is_for_suite(suite, &before.claim) =>
+            if now.abs_diff(before.made) < CLAIM_LIFETIME_MS
+                && is_for(suite, asked.account.home(), &before.claim) =>
         {
             if let Some(packages) = before.packages {
                 return Ok(packages);
@@ -123,6 +129,7 @@ pub(crate) async fn claim(
         _ => {
             let only = asked.only.clone().map(List::new).transpose();
             let only = only.map_err(|fault| VaultError::Content(format!("too many devices: {fault}")))?;
+            let continues = continues(context.vault.read().await?.db()?, room, &account).await?;
             let claim = owner.device.sign(&KeyClaim {
                 claimant: owner.account.id(),
                 device: owner.device.device_id(),
@@ -133,7 +140,7 @@ pub(crate) async fn claim(
                 created: now,
                 nonce: Incarnation::new(rand::random()),
                 only,
-                continues: None,
+                continues,
             });
             let mut tx = context.vault.begin().await?;
             key_package_claims::put(tx.db()?, room, &account, &claim, now).await?;
@@ -154,13 +161,18 @@ pub(crate) async fn claim(
         .read()
         .map_err(|fault| context.relay.wrong(&doing, &format!("the key packages: {fault}")))?;
     let mut tx = context.vault.begin().await?;
+    let revoked = revocations::devices(tx.db()?, &account).await?;
+    let packages = List::new(
+        packages.into_vec().into_iter().filter(|package| !revoked.contains(&package.device)).collect(),
+    )
+    .unwrap_or_default();
     key_package_claims::set_packages(tx.db()?, room, &account, &packages).await?;
     tx.commit().await?;
     Ok(packages)
 }
 
-fn is_for_suite(suite: Suite, claim: &Signed<KeyClaim>) -> bool {
-    claim.peek().is_ok_and(|claim| u64::from(claim.suite) == suite.code())
+fn is_for(suite: Suite, home: &Domain, claim: &Signed<KeyClaim>) -> bool {
+    claim.peek().is_ok_and(|claim| u64::from(claim.suite) == suite.code() && claim.domain == *home)
 }
 
 /// Deletes a claim that returned nothing useful, so that the next attempt makes a new one.
@@ -172,4 +184,19 @@ pub(crate) async fn forget(
     let mut tx = context.vault.begin().await?;
     key_package_claims::remove(tx.db()?, room, account).await?;
     Ok(tx.commit().await?)
+}
+
+/// Returns which room a successor continues for an account: the last one in which that was.
+async fn continues(
+    db: &mut SqliteConnection,
+    room: Option<&RoomId>,
+    account: &AccountId,
+) -> Result<Option<Continues>, VaultError> {
+    let Some(room) = room else { return Ok(None) };
+    let Some(succession) = successors::find(db, room).await? else { return Ok(None) };
+    let chat = room::chat_id(db, room).await?;
+    let previous = absent_members::find_awaited(db, &chat, account)
+        .await?
+        .map_or(succession.previous, |awaited| awaited.room);
+    Ok(Some(Continues { previous, room: *room }))
 }

@@ -10,11 +10,10 @@ use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, Signed};
 
 use super::client_tx::ClientTx;
-use super::closed;
+use super::{closed, removals};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
-use crate::vault::messages::system_messages;
 use crate::vault::rooms::members;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::room::RoomRow;
@@ -51,6 +50,10 @@ pub(crate) async fn take(
         }
         // Another device of this account left for all of them.
         Ok(_) if *sender == tx.owner.account.id() => closed::close(tx, room, RoomState::Left, LEFT).await,
+        Ok(_) if !room.is_current() => {
+            removals::note(tx, room, sender, sender).await?;
+            removals::enforce(tx, room).await
+        }
         Ok(_) => {
             let own = tx.owner.account.id();
             let role = members::find(tx.vault.db()?, &room.room, &own).await?.map(|member| member.role);
@@ -85,9 +88,7 @@ pub(crate) async fn queue_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> 
         why: error.to_string(),
     })?;
     let content = MimiContent::leave(rand::random(), &claim).to_cbor();
-    let (own, now) = (owner.account.id(), tx.now);
-    let local = system_messages::insert_control(tx.vault.db()?, &room.room, &own, &content, now).await?;
-    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
+    tx.queue_control(&room.room, &content).await.map(drop)
 }
 
 /// Queues a new leave claim if this device is still in the room after a commit, unless one is still

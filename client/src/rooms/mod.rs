@@ -6,16 +6,20 @@
 //! - A change that the user wants (`change`, `prepare_change`, `plan`) becomes a commit
 //!   (`own_commit`).
 //! - A device that can no longer follow a room (`desync`) rejoins it (`rejoin`).
+//! - Messages that are lost on their way come again (`counts`, `lost_messages`).
+//! - A group can continue at another hub (`successor`, `removals`), and a member at another relay (`moved_accounts`, `readmission`).
 
 pub(crate) mod admission;
 pub(crate) mod after_commit;
 pub(crate) mod authorship;
 pub(crate) mod cards;
+pub(crate) mod chain_news;
 pub(crate) mod change;
 pub(crate) mod clearing;
 pub(crate) mod client_tx;
 pub(crate) mod closed;
 pub(crate) mod content;
+pub(crate) mod counts;
 pub(crate) mod create;
 pub(crate) mod decisions;
 pub(crate) mod decrypt;
@@ -34,16 +38,21 @@ pub(crate) mod key_packages;
 pub(crate) mod large_picture;
 pub(crate) mod leaf_renewal;
 pub(crate) mod leaving;
+pub(crate) mod lost_messages;
 pub(crate) mod message_actions;
+pub(crate) mod moved_accounts;
 pub(crate) mod notes;
 pub(crate) mod own_commit;
 pub(crate) mod plan;
 pub(crate) mod prepare_change;
 pub(crate) mod profile;
+pub(crate) mod readmission;
 pub(crate) mod rejoin;
+pub(crate) mod removals;
 pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod slots;
+pub(crate) mod successor;
 pub(crate) mod timers;
 pub(crate) mod undecrypted;
 pub(crate) mod welcome;

@@ -26,6 +26,8 @@ pub(crate) fn room_of(owner: &Owner) -> RoomRow {
     let own = owner.account.id();
     RoomRow {
         room: notes::room_id(&own),
+        chat: notes::room_id(&own),
+        current: notes::room_id(&own),
         kind: RoomKind::Direct,
         suite: DEFAULT_SUITE,
         state: RoomState::Active,

@@ -11,10 +11,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_crypto::room::member::CommitContents;
 use posthouse_spec::cbor::List;
 use posthouse_spec::policy::PolicyRule;
-use posthouse_spec::room::{Role, RoomContext, RoomPolicy, Suite};
-use posthouse_spec::{AccountId, Millis};
+use posthouse_spec::room::{LeaveClaim, Role, RoomContext, RoomPolicy, Suite};
+use posthouse_spec::{AccountId, Millis, Signed};
 
 use super::key_packages::CheckedKeyPackage;
+use super::readmission::Replacement;
 use crate::model::room_change::{RoomChange, Who};
 use crate::vault::rooms::changes::ChangeRow;
 
@@ -34,6 +35,8 @@ pub(crate) struct RoomView<'a> {
     pub(crate) leaves: BTreeMap<AccountId, Vec<u32>>,
     /// Leaves of revoked devices that this account may remove, by account.
     pub(crate) revoked: BTreeMap<AccountId, Vec<u32>>,
+    /// Members who have moved, and whose leaves this device replaces.
+    pub(crate) replaced: BTreeMap<AccountId, Replacement>,
     /// Current time.
     pub(crate) now: Millis,
     /// Changes for which nothing is missing. A change of devices waits until it is one of them.
@@ -134,10 +137,13 @@ fn is_about_same(a: &ChangeRow, b: &ChangeRow) -> bool {
     }
 }
 
-/// Checks whether a change takes a right from this account that the other changes need.
+/// Checks whether a change takes a right from this account that the other changes need, or replaces leaves.
 fn needs_own_commit(view: &RoomView<'_>, change: &ChangeRow) -> bool {
     match &change.change {
         RoomChange::Transfer { .. } => true,
+        RoomChange::Devices { .. } => {
+            change.account.is_some_and(|account| view.replaced.contains_key(&account))
+        }
         RoomChange::Role { .. } => change.account == Some(view.own),
         _ => false,
     }
@@ -152,6 +158,7 @@ struct Draft {
     /// Whether the commit changes the room context.
     context_changed: bool,
     removes: Vec<u32>,
+    claims: Vec<Signed<LeaveClaim>>,
     fit: Vec<CheckedKeyPackage>,
     leaves: usize,
     full: bool,
@@ -168,6 +175,7 @@ impl Draft {
             policy: context.policy.clone(),
             context_changed: false,
             removes: Vec::new(),
+            claims: Vec::new(),
             fit: Vec::new(),
             leaves: view.leaves.values().map(Vec::len).sum(),
             full: false,
@@ -182,7 +190,8 @@ impl Draft {
         packages: &BTreeMap<AccountId, Vec<CheckedKeyPackage>>,
     ) -> Step {
         match &change.change {
-            RoomChange::Add { .. } => return self.add(view, change.account, packages),
+            RoomChange::Add { .. } => return self.add(view, change, packages),
+            RoomChange::Devices { .. } if change.carried => return self.add(view, change, packages),
             RoomChange::Devices { .. } => return self.devices(view, change.account, packages),
             _ => {}
         }
@@ -212,10 +221,10 @@ impl Draft {
     fn add(
         &mut self,
         view: &RoomView<'_>,
-        account: Option<AccountId>,
+        change: &ChangeRow,
         packages: &BTreeMap<AccountId, Vec<CheckedKeyPackage>>,
     ) -> Step {
-        let Some(account) = account else { return Step::NotReady };
+        let Some(account) = change.account else { return Step::NotReady };
         if view.leaves.contains_key(&account) {
             return Step::Done;
         }
@@ -223,7 +232,7 @@ impl Draft {
             return Step::Refused(in_words(PolicyRule::Banned));
         }
         let Some(fit) = packages.get(&account) else { return Step::NotReady };
-        let has_role = view.context.role(&account) > Role::Member;
+        let has_role = view.context.role(&account) > Role::Member && !change.carried;
         if has_role && view.context.role(&view.own) != Role::Owner {
             return Step::NotReady;
         }
@@ -256,6 +265,14 @@ impl Draft {
         }
         let fit = packages.get(&account).map_or(&[][..], Vec::as_slice);
         let revoked = view.revoked.get(&account).map_or(&[][..], Vec::as_slice);
+        if let Some(replacement) = view.replaced.get(&account).filter(|_| !fit.is_empty()) {
+            match &replacement.claim {
+                Some(claim) => self.claims.push(claim.clone()),
+                None => self.removes.extend(&replacement.leaves),
+            }
+            self.fit.extend(fit.iter().cloned());
+            return Step::Taken;
+        }
         if !fit.is_empty() {
             if self.context_changed || self.fit.len() + fit.len() > MAX_ADDED && !self.fit.is_empty() {
                 return Step::Later;
@@ -370,6 +387,7 @@ impl Draft {
     fn finish(self, view: &RoomView<'_>, plan: &mut Plan) {
         plan.contents.adds = self.fit.iter().map(|fit| fit.bytes.clone()).collect();
         plan.contents.removes = self.removes;
+        plan.contents.leaves = self.claims;
         plan.fit = self.fit;
         if !self.context_changed {
             return;

@@ -5,14 +5,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures::{StreamExt as _, stream};
-use posthouse_crypto::KnownAccount;
+use posthouse_crypto::{Account, KnownAccount};
 use posthouse_spec::room::{Role, Suite};
 use posthouse_spec::{AccountId, Alias, Millis};
 
 use super::client_tx::ClientTx;
 use super::desync::Progress;
+use super::devices::Urgency;
 use super::key_packages::{CheckedKeyPackage, ClaimTarget, check_key_packages};
-use super::{devices, key_packages};
+use super::{devices, key_packages, readmission};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -22,11 +23,14 @@ use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::db::deadlines::LONGEST_CHANGE_MS;
 use crate::vault::people::contacts;
 use crate::vault::rooms::changes::ChangeRow;
+use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, key_package_claims, members};
+use crate::vault::rooms::{absent_members, changes, contexts, key_package_claims, members, movers};
 
 /// Minimum delay of a change of devices that cannot be made yet, milliseconds.
 const MIN_DELAY_MS: u64 = 60 * 1_000;
+/// The same for an invitation to a successor, for which a person is waiting.
+const MIN_CARRIED_DELAY_MS: u64 = 5_000;
 /// Maximum delay of such a change, milliseconds.
 const MAX_DELAY_MS: u64 = LONGEST_CHANGE_MS;
 /// Time that a returning member has for bringing a new device, milliseconds: a day. Then the revoked
@@ -82,7 +86,10 @@ pub(crate) async fn resolve(
             Prepared::TooEarly => {}
             Prepared::Postponed(why) => {
                 let now = clock::now();
-                let delay = now.0.saturating_sub(change.created.0).clamp(MIN_DELAY_MS, MAX_DELAY_MS);
+                let delay = now
+                    .0
+                    .saturating_sub(change.created.0)
+                    .clamp(if change.carried { MIN_CARRIED_DELAY_MS } else { MIN_DELAY_MS }, MAX_DELAY_MS);
                 let mut tx = context.vault.begin().await?;
                 changes::delay(tx.db()?, change.id, now.after(delay), &why).await?;
                 tx.commit().await?;
@@ -130,6 +137,7 @@ async fn prepare(context: &Context, room: &RoomRow, change: &ChangeRow) -> Resul
     let found = match &change.change {
         RoomChange::Add { alias } => prepare_add(context, room, change, alias).await,
         RoomChange::Policy { .. } => Ok(Prepared::Ready),
+        RoomChange::Devices { .. } if change.carried => prepare_carried(context, room, change).await,
         RoomChange::Devices { .. } => prepare_devices(context, room, change).await,
         other => match other.about() {
             Some(Who::Alias(alias)) if change.account.is_none() => {
@@ -229,6 +237,11 @@ async fn prepare_add(
     let there = members::find(tx.db()?, &room.room, &account).await?.is_some();
     let agreed = contexts::at(tx.db()?, &room.room, room.epoch).await?;
     tx.commit().await?;
+    if agreed.as_ref().is_some_and(|agreed| agreed.role(&own) >= Role::Admin)
+        && approve_move(context, room, &known.account).await?
+    {
+        return Ok(Prepared::Waiting("they are being invited".to_owned()));
+    }
     if there || agreed.as_ref().is_some_and(|agreed| agreed.is_banned(&account)) {
         return Ok(Prepared::Ready);
     }
@@ -246,6 +259,84 @@ async fn prepare_add(
         return Ok(Prepared::Waiting(without_packages(alias, room.suite)));
     }
     Ok(Prepared::Packages(account, fit))
+}
+
+/// Takes an admin's addition of a member as the approval of their move. Returns whether an invitation to a successor waited for it.
+async fn approve_move(context: &Context, room: &RoomRow, account: &Account) -> Result<bool, ClientError> {
+    let (id, mut tx) = (account.id(), ClientTx::begin(context).await?);
+    let mover = movers::find(tx.vault.db()?, &room.room, &id).await?;
+    let is_new = account.homes().len() > 1 && mover.approved.as_ref() != Some(account.home());
+    if is_new {
+        movers::put(
+            tx.vault.db()?,
+            &room.room,
+            &id,
+            &Mover { approved: Some(account.home().clone()), ..mover },
+        )
+        .await?;
+        devices::reconcile(&mut tx, &room.room, &id, Urgency::Now).await?;
+    }
+    let is_carried = changes::hasten_carried(tx.vault.db()?, &id).await?.contains(&room.room);
+    tx.commit().await?;
+    if is_new {
+        context.signals.want_work();
+    }
+    Ok(is_carried)
+}
+
+/// Claims key packages of a member of the previous room. Their relay may be gone until they move, so no failure is final.
+async fn prepare_carried(
+    context: &Context,
+    room: &RoomRow,
+    change: &ChangeRow,
+) -> Result<Prepared, ClientError> {
+    let Some(id) = change.account.filter(|_| change.due <= clock::now()) else {
+        return Ok(Prepared::TooEarly);
+    };
+    let mut tx = ClientTx::begin(context).await?;
+    let awaited =
+        absent_members::find_awaited(tx.vault.db()?, &room.chat, &id).await?.and_then(|awaited| awaited.home);
+    let is_there = members::find(tx.vault.db()?, &room.room, &id).await?.is_some();
+    let account = devices::account_of(&mut tx, &id).await?;
+    let is_held = match (&account, &awaited) {
+        (Some(account), Some(home)) if account.home() != home => {
+            readmission::is_held(&mut tx, room, account).await?
+        }
+        _ => false,
+    };
+    tx.commit().await?;
+    let Some(home) = awaited else {
+        return Ok(if is_there {
+            Prepared::Ready
+        } else {
+            Prepared::Refused("they were removed".to_owned())
+        });
+    };
+    if is_held {
+        return Ok(Prepared::Postponed("they have moved, and wait for an admin".to_owned()));
+    }
+    let home = account.as_ref().map_or(&home, |account| account.home());
+    let claimed = async {
+        // No change of their devices is announced while they are in no room with this device.
+        let account = verification::refresh_member(context, &id, home).await?;
+        if account.home() != home {
+            return Ok(Vec::new());
+        }
+        let asked = ClaimTarget { account: &account, name: "a member".to_owned(), only: None };
+        Ok(check_key_packages(
+            &key_packages::claim(context, &asked, Some(&room.room), room.suite).await?,
+            &account,
+            room.suite,
+        ))
+    };
+    match claimed.await {
+        Ok(fit) if !fit.is_empty() => Ok(Prepared::Packages(id, fit)),
+        Err(error @ ClientError::Vault(_)) => Err(error),
+        _ => {
+            key_packages::forget(context, Some(&room.room), &id).await?;
+            Ok(Prepared::Postponed(format!("waiting for {home}")))
+        }
+    }
 }
 
 /// Explains why an account without suitable key packages cannot be invited. The suite may be the

@@ -14,13 +14,11 @@ use super::room_events::{self, OwnChange};
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::room::RoomEvent;
-use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::messages::order::EventTime;
 use crate::vault::messages::retention::ConversationId;
-use crate::vault::messages::system_messages;
-use crate::vault::rooms::profiles;
 use crate::vault::rooms::profiles::RoomProfileRow;
+use crate::vault::rooms::{profiles, room};
 
 /// Version of a profile that a member sends to new members without the right to change the room.
 /// Any other version replaces it.
@@ -99,16 +97,17 @@ pub(crate) async fn change(
     let info = info(tx, room, change.version, name, description, picture).await?;
     let content = change.date(MimiContent::room_info(rand::random(), &info)).to_cbor();
     let own = tx.owner.account.id();
+    let current = room::current_id(tx.vault.db()?, room).await?;
     let row = RoomProfileRow {
         version: info.version,
-        id: message_id(&own, room, &content),
+        id: message_id(&own, &current, &content),
         name: name.to_owned(),
         description: description.to_owned(),
         picture: picture.map(<[u8]>::to_vec),
     };
     profiles::put(tx.vault.db()?, room, &row).await?;
     if spread {
-        queue(tx, room, &content).await?;
+        tx.queue_control(&current, &content).await?;
     }
     report_change(tx, room, before.as_ref(), &row, own, change.happened(row.id)).await
 }
@@ -118,13 +117,8 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), Cl
     let Some(row) = profiles::find(tx.vault.db()?, room).await? else { return Ok(()) };
     let info = info(tx, room, row.version, &row.name, &row.description, row.picture.as_deref()).await?;
     let content = MimiContent::room_info(rand::random(), &info).to_cbor();
-    queue(tx, room, &content).await
-}
-
-async fn queue(tx: &mut ClientTx<'_>, room: &RoomId, content: &[u8]) -> Result<(), ClientError> {
-    let (own, now) = (tx.owner.account.id(), tx.now);
-    let local = system_messages::insert_control(tx.vault.db()?, room, &own, content, now).await?;
-    Ok(outbox::intend_for_room(tx.vault.db()?, local).await?)
+    let current = room::current_id(tx.vault.db()?, room).await?;
+    tx.queue_control(&current, &content).await.map(drop)
 }
 
 /// Returns a profile as it is sent, with the room's large picture.

@@ -27,9 +27,10 @@ use crate::error::{ClientError, VaultError};
 use crate::identity::verification;
 use crate::model::room_summary::RoomState;
 use crate::vault::rooms::own_commits::OwnCommit;
+use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::rejoins::PendingRejoin;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{contexts, own_commits, rejoins, room};
+use crate::vault::rooms::{contexts, own_commits, reentries, rejoins, room};
 
 /// First delay after a failed attempt, milliseconds. It doubles with each attempt.
 const FIRST_WAIT_MS: u64 = 1_000;
@@ -203,6 +204,9 @@ async fn give_up(
                 let why = "this device is no longer in the room";
                 closed::close(&mut tx, &mut room, RoomState::Removed, why).await?;
             }
+        }
+        if room.kind == RoomKind::Direct {
+            reentries::put(tx.vault.db()?, &Reentry::direct(*id)).await?;
         }
         decisions::emit_room_changed(&mut tx, &room).await?;
     }

@@ -10,7 +10,7 @@ use posthouse_spec::{AccountId, RoomId};
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
-use crate::vault::rooms::changes;
+use crate::vault::rooms::{absent_members, changes, room};
 
 /// Queues a change for each account that has a role and no device in the room, if this account is
 /// an owner. It is a change of devices, which is planned from the state of the room at that time.
@@ -26,7 +26,12 @@ pub(crate) async fn end_absent(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(
     let holders = context.owners.iter().chain(context.admins.iter()).copied();
     let absent: Vec<AccountId> =
         holders.filter(|account| leaves.iter().all(|leaf| leaf.member.account != *account)).collect();
+    let chat = room::chat_id(tx.vault.db()?, room).await?;
     for account in absent {
+        // They may not have arrived in a successor yet.
+        if chat != *room && !absent_members::is_removed(tx.vault.db()?, &chat, &account).await? {
+            continue;
+        }
         let change = RoomChange::Devices { member: Who::Account(account) };
         let waiting = changes::in_state(tx.vault.db()?, room, ChangeState::Waiting).await?;
         if waiting.iter().all(|row| row.change != change || row.due > now) {

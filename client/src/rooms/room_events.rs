@@ -8,6 +8,7 @@ use posthouse_spec::{AccountId, Domain, MessageId, Millis, RoomId};
 
 use super::client_tx::ClientTx;
 use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::vault::messages::order::{self, EventTime};
 use crate::vault::messages::retention::ConversationId;
@@ -33,10 +34,37 @@ pub(crate) async fn put(
     let text = describe(tx, news).await?;
     let own = by == Some(tx.owner.account.id());
     let live = own || tx.is_live();
-    let line = SystemMessage { room, by: by.as_ref(), own, news, text: &text, time, live };
+    let line =
+        SystemMessage { room, by: by.as_ref(), own, news: Some(news), notice: None, text: &text, time, live };
     let now = tx.time();
     let local = system_messages::insert(tx.vault.db()?, &line, now).await?;
     Ok(tx.emit_message(local).await?)
+}
+
+/// Adds a notice to the history of a room. Returns its local number.
+pub(crate) async fn put_notice(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    notice: ChatNotice,
+) -> Result<u64, ClientError> {
+    let who = match notice.account() {
+        Some(account) => name(tx, &account).await?,
+        None => String::new(),
+    };
+    let (text, now, time) = (notice.line(&who), tx.time(), EventTime::Decided(None));
+    let line = SystemMessage {
+        room,
+        by: None,
+        own: false,
+        news: None,
+        notice: Some(notice),
+        text: &text,
+        time,
+        live: true,
+    };
+    let local = system_messages::insert(tx.vault.db()?, &line, now).await?;
+    tx.emit_message(local).await?;
+    Ok(local)
 }
 
 /// Asks the relays of a room for accounts that this device has never seen in it. A ban names only the account, not its relay.

@@ -156,12 +156,12 @@ async fn apply_receipts(
     let (mut news, mut last) = (false, (0, 0));
     for receipt in told.newest.iter() {
         // Most receipts are for messages of other accounts.
-        let Some(had) = receipts::find_own(tx.vault.db()?, &own, &room.room, &receipt.delivered).await?
+        let Some(had) = receipts::find_own(tx.vault.db()?, &own, &room.chat, &receipt.delivered).await?
         else {
             continue;
         };
         let read = match &receipt.read {
-            Some(stub) => receipts::find_own(tx.vault.db()?, &own, &room.room, stub).await?,
+            Some(stub) => receipts::find_own(tx.vault.db()?, &own, &room.chat, stub).await?,
             None => None,
         };
         news |= set_reached(tx, room, account, had.elsewhere, (had.local, 0)).await?;
@@ -174,7 +174,7 @@ async fn apply_receipts(
     if news {
         let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
         let (delivered, read) = last;
-        let told = ReceiptUpdate { room: room.room, alias, account: *account, delivered, read };
+        let told = ReceiptUpdate { room: room.chat, alias, account: *account, delivered, read };
         tx.emit(Event::Receipt(told));
     }
     Ok(())
@@ -187,7 +187,7 @@ async fn set_reached(
     elsewhere: bool,
     places: (u64, u64),
 ) -> Result<bool, VaultError> {
-    receipts::set_reached(tx.vault.db()?, &room.room, account, elsewhere, places).await
+    receipts::set_reached(tx.vault.db()?, &room.chat, account, elsewhere, places).await
 }
 
 /// Returns the encrypted contents of at most `limit` slots that have changed.
@@ -233,7 +233,7 @@ fn needs_upload(slot: &OwnSlot, body: &SlotBody) -> bool {
 /// Returns the content for a slot of this device, or `None` if nothing is to be published.
 async fn body(tx: &mut ClientTx<'_>, slot: &OwnSlot) -> Result<Option<SlotBody>, ClientError> {
     let Some(room) = room::by_id(tx.vault.db()?, &slot.room).await? else { return Ok(None) };
-    if room.state != RoomState::Active || room.kind == RoomKind::Own {
+    if room.state != RoomState::Active || room.kind == RoomKind::Own || !room.is_current() {
         return Ok(None);
     }
     if foreign_devices::has_any(tx.vault.db()?, &room.room).await? {

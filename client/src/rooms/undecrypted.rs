@@ -13,16 +13,14 @@ use posthouse_spec::{BlobName, BodyHash, DeviceId, Millis, RoomId, SealKey};
 
 use super::client_tx::ClientTx;
 use crate::error::{ClientError, VaultError};
-use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::delivery::{outbox, sent_ciphertexts};
+use crate::vault::delivery::sent_ciphertexts;
 use crate::vault::files::uploads;
 use crate::vault::messages::unattributed::Unattributed;
+use crate::vault::messages::undecrypted;
 use crate::vault::messages::undecrypted::Unasked;
-use crate::vault::messages::{system_messages, undecrypted};
 use crate::vault::people::contacts;
 use crate::vault::rooms::members;
-use crate::vault::rooms::room::RoomRow;
 
 /// Maximum number of requests in a room within a minute. Several may be necessary, because missing
 /// messages are noticed one by one.
@@ -38,16 +36,6 @@ const MAX_RESENT_TO_ALL: u64 = 4096;
 const OTHERS_WAIT_MS: std::ops::Range<u64> = 10_000..40_000;
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// Result of processing a message that may be a request or an answer.
-pub(crate) enum ResendOutcome {
-    /// It is neither.
-    No,
-    /// It was processed.
-    Done,
-    /// It contained a message that could not be decrypted before.
-    Late(Unattributed),
-}
-
 /// Requests the messages of a room that could not be decrypted.
 pub(crate) async fn ask(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     let now = tx.now;
@@ -57,7 +45,7 @@ pub(crate) async fn ask(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), Clie
         if bodies.is_empty() {
             return Ok(());
         }
-        send(tx, room, &MimiContent::unread(rand::random(), &Unread { bodies, files: None })).await?;
+        tx.tell(room, &Unread { bodies, ..Unread::default() }).await?;
     }
     Ok(())
 }
@@ -83,47 +71,28 @@ pub(crate) async fn ask_for_file(
     blob: BlobName,
 ) -> Result<(), ClientError> {
     let files = List::new(vec![blob]).ok();
-    send(tx, room, &MimiContent::unread(rand::random(), &Unread { files, ..Unread::default() })).await?;
-    Ok(())
+    tx.tell(room, &Unread { files, ..Unread::default() }).await
 }
 
-async fn send(tx: &mut ClientTx<'_>, room: &RoomId, content: &MimiContent) -> Result<u64, ClientError> {
-    let (own, now) = (tx.owner.account.id(), tx.now);
-    let local = system_messages::insert_control(tx.vault.db()?, room, &own, &content.to_cbor(), now).await?;
-    outbox::intend_for_room(tx.vault.db()?, local).await?;
-    Ok(local)
-}
-
-/// Processes a request for messages, or the answer to one.
-pub(crate) async fn take(
+/// Answers a request for undecryptable messages, or for files.
+pub(super) async fn answer(
     tx: &mut ClientTx<'_>,
-    room: &RoomRow,
     message: &Unattributed,
-    content: &MimiContent,
-) -> Result<ResendOutcome, ClientError> {
-    let (unread, again) = (content.as_unread(), content.as_again());
-    if unread.is_none() && again.is_none() {
-        return Ok(ResendOutcome::No);
+    unread: &Unread,
+) -> Result<(), ClientError> {
+    let later = tx.now.after(rand::random_range(OTHERS_WAIT_MS));
+    for blob in unread.files.iter().flat_map(|files| files.iter()) {
+        uploads::request(tx.vault.db()?, &message.room, blob, tx.now, later).await?;
+        tx.files = true;
     }
-    if tx.note_control(message).await?.is_none() || room.state != RoomState::Active {
-        return Ok(ResendOutcome::Done);
-    }
-    match (unread, again) {
-        (Some(Ok(unread)), _) => {
-            let later = tx.now.after(rand::random_range(OTHERS_WAIT_MS));
-            for blob in unread.files.iter().flat_map(|files| files.iter()) {
-                uploads::request(tx.vault.db()?, &room.room, blob, tx.now, later).await?;
-                tx.files = true;
-            }
-            resend(tx, message, &unread).await?;
-        }
-        (_, Some(Ok(again))) if again.device == tx.owner.device.device_id() => {
-            return decrypt_resent(tx, message, &again).await;
-        }
-        // Malformed, or for another device.
-        _ => {}
-    }
-    Ok(ResendOutcome::Done)
+    if unread.bodies.is_empty() { Ok(()) } else { resend(tx, message, unread).await }
+}
+
+/// Returns the number of answers that a device may still get today.
+pub(super) async fn answers_left(tx: &mut ClientTx<'_>, device: &DeviceId) -> Result<u64, ClientError> {
+    let since = Millis(tx.now.0.saturating_sub(DAY_MS));
+    let (to_device, to_all) = sent_ciphertexts::resent_since(tx.vault.db()?, device, since).await?;
+    Ok(MAX_RESENT.saturating_sub(to_device).min(MAX_RESENT_TO_ALL.saturating_sub(to_all)))
 }
 
 /// Resends messages of this device to one that could not decrypt them.
@@ -137,9 +106,7 @@ async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) 
         members::set_devices(tx.vault.db()?, &room, epoch, &devices).await?;
     }
     let Some(since) = members::device_since(tx.vault.db()?, &room, &device).await? else { return Ok(()) };
-    let day = Millis(now.0.saturating_sub(DAY_MS));
-    let (to_device, to_all) = sent_ciphertexts::resent_since(tx.vault.db()?, &device, day).await?;
-    let mut left = MAX_RESENT.saturating_sub(to_device).min(MAX_RESENT_TO_ALL.saturating_sub(to_all));
+    let mut left = answers_left(tx, &device).await?;
     for body in unread.bodies.iter() {
         let Some(sealed) = sent_ciphertexts::find(tx.vault.db()?, body).await? else { continue };
         // A device may not read messages from before it joined.
@@ -149,14 +116,16 @@ async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) 
         }
         left -= 1;
         let inner = sealed.content.and_then(|content| seal(&key, &room, body, &content));
-        let again = MimiContent::again(rand::random(), &Again { device, body: *body, sealed: inner });
-        let local = send(tx, &room, &again).await?;
+        let again =
+            MimiContent::again(rand::random(), &Again { device, body: *body, sealed: inner, gap: None });
+        let local = tx.queue_control(&room, &again.to_cbor()).await?;
         sent_ciphertexts::set_resent(tx.vault.db()?, &device, body, local, now).await?;
     }
     Ok(())
 }
 
-fn seal<const MAX: usize>(
+/// Encrypts an answer for the device that has asked.
+pub(super) fn seal<const MAX: usize>(
     key: &SealKey,
     room: &RoomId,
     body: &BodyHash,
@@ -167,7 +136,10 @@ fn seal<const MAX: usize>(
 }
 
 /// Returns the encryption key of the device that sent a message.
-async fn key_of(tx: &mut ClientTx<'_>, message: &Unattributed) -> Result<Option<SealKey>, ClientError> {
+pub(super) async fn key_of(
+    tx: &mut ClientTx<'_>,
+    message: &Unattributed,
+) -> Result<Option<SealKey>, ClientError> {
     let find = |account: &Account| {
         account.devices().iter().find(|keys| keys.device == message.device).map(|keys| keys.seal)
     };
@@ -179,36 +151,36 @@ async fn key_of(tx: &mut ClientTx<'_>, message: &Unattributed) -> Result<Option<
 }
 
 /// Decrypts a message that was resent. It replaces the placeholder.
-async fn decrypt_resent(
+pub(super) async fn decrypt_resent(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
     again: &Again,
-) -> Result<ResendOutcome, ClientError> {
+) -> Result<Option<Unattributed>, ClientError> {
     let room = message.room;
     // Only messages that were requested are accepted, and only once.
     let Some(gap) = undecrypted::find(tx.vault.db()?, &room, &again.body).await? else {
-        return Ok(ResendOutcome::Done);
+        return Ok(None);
     };
     let Some(sealed) = &again.sealed else {
         let reason = "it could not be opened, and its sender no longer has it";
         if let Some(local) = undecrypted::set_reason(tx.vault.db()?, &again.body, reason).await? {
             tx.emit_message(local).await?;
         }
-        return Ok(ResendOutcome::Done);
+        return Ok(None);
     };
     let content = match open(&tx.owner.seal, &Again::bound(&room, &again.body), sealed) {
         Ok(content) => content.to_vec(),
         Err(error) => {
             tracing::info!(%room, %error, "cannot decrypt a message that was sent again");
-            return Ok(ResendOutcome::Done);
+            return Ok(None);
         }
     };
     let nested = MimiContent::from_cbor(&content)
         .is_ok_and(|content| content.as_again().is_some() || content.as_unread().is_some());
     if nested {
-        return Ok(ResendOutcome::Done);
+        return Ok(None);
     }
-    Ok(ResendOutcome::Late(Unattributed {
+    Ok(Some(Unattributed {
         content,
         epoch: gap.epoch,
         received: gap.sent,

@@ -2,7 +2,7 @@
 
 use posthouse_crypto::room::{Observer, RosterMember};
 use posthouse_crypto::{Account, KnownAccount, Verified, verify};
-use posthouse_spec::account::KeyClaim;
+use posthouse_spec::account::{Continues, KeyClaim};
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Alias, DeviceId, Millis, PublicKey};
@@ -54,6 +54,12 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     {
         return Ok(());
     }
+    // Anybody who knows the id of a room could give it to another one, and so take over its chat.
+    if let (Ok(room), Some(here)) = (&room, &here)
+        && (room.context().kind, &room.context().ordering.leader.domain) != (here.kind, &here.hub)
+    {
+        return Ok(());
+    }
     // An invalid group info is detected when the room is joined.
     let kind = room.as_ref().map_or(RoomKind::Direct, |room| room.context().kind);
     let asked = kind != RoomKind::Direct
@@ -79,6 +85,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         account: claim.claimant,
         alias: claim.alias.clone(),
         kind,
+        continues: None,
         received: welcome.received,
         answer,
         verified: false,
@@ -90,6 +97,17 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     }
     // Invitations by blocked accounts are stored, too. The room is joined if they are unblocked.
     requests::insert(tx.vault.db()?, &request, Some(welcome)).await?;
+    if let Some(Continues { previous, room }) = claim.continues
+        && room == welcome.room
+        && previous != room
+        && here.is_none()
+        && (room::by_id(tx.vault.db()?, &previous).await?.is_some()
+            || requests::by_room(tx.vault.db()?, &previous).await?.is_some())
+    {
+        // The inviter's role in the group decides, and not whether they are a contact.
+        tx.work = true;
+        return Ok(requests::set_continues(tx.vault.db()?, &room, Some(&previous), Answer::Accepted).await?);
+    }
     if answer == Answer::Accepted && is_of_contact(tx, &request, welcome).await? {
         // This cannot wait, because their messages in other rooms now wait for this one.
         requests::set_verified(tx.vault.db()?, &request.room).await?;
@@ -218,7 +236,7 @@ async fn is_of_contact(
     }))
 }
 
-/// Checks whether a request comes from the account behind an alias at its home relay, and from an
+/// Checks whether a request comes from the account behind an alias at its present or a former home, and from an
 /// active device of it.
 pub(crate) fn is_theirs(
     alias: &Alias,
@@ -227,7 +245,7 @@ pub(crate) fn is_theirs(
     welcome: &WelcomeDelivery,
 ) -> bool {
     request.alias == *alias
-        && alias.domain == *account.home()
+        && account.was_at(&alias.domain)
         && request.account == account.id()
         && welcome.claim.peek().is_ok_and(|claim| account.is_active(&claim.device))
 }

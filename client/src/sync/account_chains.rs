@@ -7,11 +7,12 @@ use super::pending::PassOutcome;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::verification;
+use crate::identity::verification::FoundAccount;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::devices::Urgency;
-use crate::rooms::{content, deleted_account, device_checks, devices};
+use crate::rooms::{chain_news, content, deleted_account, device_checks, devices};
 use crate::vault::people::wanted_chains::WantedChain;
-use crate::vault::people::{deleted_accounts, wanted_chains};
+use crate::vault::people::{account_news, contacts, deleted_accounts, wanted_chains};
 use crate::vault::rooms::foreign_devices;
 
 /// Number of accounts that are fetched concurrently.
@@ -57,7 +58,10 @@ async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<(), ClientE
 
 /// Fetches one account chain. Returns true if it may be available later.
 async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) -> Result<bool, ClientError> {
-    let found = verification::find_account(context, &wanted.account, &wanted.home).await;
+    // Only an answer that is newer than the message can show that a relay withholds its head.
+    let unknown = account_news::unknown_head(context.vault.read().await?.db()?, &wanted.account).await?;
+    let found = find(context, &wanted).await;
+    let answered = found.is_ok();
     let mut tx = ClientTx::begin(context).await?;
     let owner = &context.owner;
     let met = match found {
@@ -71,12 +75,22 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
         },
         Err(error) => Err(error),
     };
+    let newest = account_news::unknown_head(tx.vault.db()?, &wanted.account).await?;
+    let is_overtaken =
+        newest.map(|newest| newest.head) != unknown.as_ref().map(|unknown| unknown.head.clone());
+    if let Some(unknown) = unknown.filter(|_| !is_overtaken) {
+        chain_news::ask(&mut tx, &wanted.account, unknown, answered).await?;
+    }
     let retry = match met {
         Err(error @ ClientError::Vault(_)) => return Err(error),
         Err(error) if error.is_temporary() => {
             let why = format!("waiting for {}", wanted.home);
             wanted_chains::set_reason(tx.vault.db()?, &wanted, &why).await?;
             true
+        }
+        _ if is_overtaken => {
+            tx.work = true;
+            false
         }
         met => {
             // A chain that cannot be fetched now is requested again with the next item from the
@@ -100,6 +114,22 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
     context.signals.connection.notify_one();
     emitter.emit_all(events).await;
     Ok(retry)
+}
+
+/// Looks an account up. If the relay is a former home that does not answer, it asks the present one.
+async fn find(context: &Context, wanted: &WantedChain) -> Result<FoundAccount, ClientError> {
+    let found = verification::find_account(context, &wanted.account, &wanted.home).await;
+    if found.is_ok() {
+        return found;
+    }
+    let known = contacts::by_account(context.vault.read().await?.db()?, &wanted.account).await?;
+    match known
+        .map(|known| known.account)
+        .filter(|known| *known.home() != wanted.home && known.was_at(&wanted.home))
+    {
+        Some(known) => verification::find_account(context, &wanted.account, known.home()).await,
+        None => found,
+    }
 }
 
 /// Checks whether the answer to a request settles doubts about the account's devices: it is from

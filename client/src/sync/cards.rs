@@ -1,8 +1,11 @@
 //! Processing of invite links: asking the makers of links, checking applicants, and sending cards.
 
+use std::collections::BTreeSet;
+
 use futures::{StreamExt as _, stream};
 use posthouse_crypto::seal_card;
 use posthouse_spec::card::{Card, JoinAsk};
+use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, CardRequest, CardResponse};
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{AccountId, Domain};
@@ -191,8 +194,20 @@ async fn finish(context: &Context, emitter: &Emitter, tx: ClientTx<'_>) -> Resul
 async fn send(context: &Context) -> Result<Vec<Result<(), ClientError>>, ClientError> {
     let waiting = cards::all(context.vault.read().await?.db()?).await?;
     let mut sent = Vec::new();
+    let mut unknown = BTreeSet::new();
     for card in waiting {
-        let asked = post(context, card.account, card.home, card.sealed).await;
+        let send = || post(context, card.account, card.home.clone(), card.sealed.clone());
+        let mut asked = if unknown.contains(&card.home) { Ok(()) } else { send().await };
+        // After a move, the new relay has not met the others yet. Cards for one that it cannot find are dropped, and made again later.
+        if let Err(ClientError::Refused { reason: Refusal::UnknownRelay, .. }) = asked {
+            asked = match verification::ask_relay(context, &card.home).await {
+                Ok(_) => send().await,
+                Err(_) => {
+                    unknown.insert(card.home.clone());
+                    Ok(())
+                }
+            };
+        }
         if asked.as_ref().is_err_and(ClientError::is_temporary) {
             // All cards take the same path, so the others wait, too.
             sent.push(asked);

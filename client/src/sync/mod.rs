@@ -25,11 +25,13 @@ mod notices;
 mod pending;
 mod people;
 mod receive;
+mod reentry;
 mod rejoin;
 mod room_changes;
 mod session;
 mod slots;
 mod submit;
+mod successors;
 #[cfg(test)]
 pub(crate) mod testing;
 mod upload_wait;
@@ -46,36 +48,99 @@ use tokio_util::sync::CancellationToken;
 
 use self::backoff::{Backoff, is_final};
 use self::emitter::Emitter;
+use crate::clock;
+use crate::context::{Context, SharedContext};
+use crate::enrol::{account_chain, move_account, register};
+use crate::error::ClientError;
+use crate::error::device::DeviceFault;
+use crate::model::event::{Event, Notice, SyncReport, UnsentMessage, Until};
+use crate::vault::account::own_move::MoveStage;
+use crate::vault::account::{own_move, owner};
+use crate::vault::delivery::outbox;
+use crate::vault::people::requests;
+
 pub(crate) use self::key_packages::top_up;
 pub(crate) use self::people::{join_now, shown};
 pub(crate) use self::submit::nothing_to_send;
 pub(crate) use self::upload_wait::UploadWait;
-use crate::clock;
-use crate::context::Context;
-use crate::enrol::{account_chain, register};
-use crate::error::ClientError;
-use crate::error::device::DeviceFault;
-use crate::model::event::{Event, Notice, SyncReport, UnsentMessage, Until};
-use crate::vault::account::owner;
-use crate::vault::delivery::outbox;
-use crate::vault::people::requests;
 
-/// Runs a sync.
+/// Runs a sync. After a move of the account it continues at the new relay.
 pub(crate) fn run(
-    context: &Context,
+    shared: &SharedContext,
     until: Until,
     wait: UploadWait,
     events: mpsc::Sender<Event>,
 ) -> BoxFuture<'_, Result<SyncReport, ClientError>> {
     Box::pin(async move {
-        context.enrolled()?;
-        let _turn = context.syncing.try_lock().map_err(|_| ClientError::SyncRunning)?;
+        shared.enrolled()?;
+        let _turn = shared.syncing.try_lock().map_err(|_| ClientError::SyncRunning)?;
         let emitter = Emitter::new(events);
-        let mut ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
+        loop {
+            let context = &**shared;
+            if !follow_move(context, &emitter, &until).await? {
+                return report(context, &emitter).await;
+            }
+            let connected = context.connected.lock().await;
+            if !context.is_replaced() {
+                tokio::select! {
+                    ended = at_relay(context, &emitter, until.clone(), wait) => return ended,
+                    () = context.signals.moved.notified() => {}
+                }
+            }
+            drop(connected);
+            drop(context.moving.lock().await);
+            if context.is_replaced() {
+                let alias = shared.owner.alias.clone();
+                let detail = format!("your account has moved: you are {alias} now");
+                emitter
+                    .emit(Event::Notice(Notice {
+                        code: "account-moved".to_owned(),
+                        detail,
+                        alias: Some(alias),
+                        room: None,
+                    }))
+                    .await;
+            }
+        }
+    })
+}
+
+/// Follows a move that another device has made. Returns `false` if the sync was cancelled while it waited for the new relay.
+async fn follow_move(context: &Context, emitter: &Emitter, until: &Until) -> Result<bool, ClientError> {
+    let mut backoff = Backoff::connection();
+    loop {
+        let Some(moved) = own_move::find(context.vault.read().await?.db()?, MoveStage::ToFollow).await?
+        else {
+            return Ok(true);
+        };
+        if !moved.is_active(&context.owner.device.device_id()) {
+            return Err(DeviceFault::Revoked(context.owner.alias.clone()).into());
+        }
+        let relay = move_account::relay_of(context, moved.home(), None).await?;
+        match (move_account::follow(context, moved.home(), relay).await, until) {
+            (Err(error), Until::Cancelled(token)) if error.is_temporary() => {
+                if !pause(emitter, token, &mut backoff, &error).await {
+                    return Ok(false);
+                }
+            }
+            (followed, _) => return followed.map(|()| true),
+        }
+    }
+}
+
+/// Runs a sync with the relay of this context.
+fn at_relay<'a>(
+    context: &'a Context,
+    emitter: &'a Emitter,
+    until: Until,
+    wait: UploadWait,
+) -> BoxFuture<'a, Result<SyncReport, ClientError>> {
+    Box::pin(async move {
+        let mut ended = Box::pin(everything(context, emitter, until.clone(), wait)).await;
         if let Err(ClientError::Refused { reason: Refusal::UnknownAccount, .. }) = &ended {
             Box::pin(register::register_again(&context.vault, &context.relay, &context.owner, None)).await?;
-            tell_registered_again(context, &emitter).await;
-            ended = Box::pin(everything(context, &emitter, until.clone(), wait)).await;
+            tell_registered_again(context, emitter).await;
+            ended = Box::pin(everything(context, emitter, until.clone(), wait)).await;
         }
         if let Err(ClientError::Refused { reason: Refusal::Unauthenticated, .. }) = &ended
             && account_chain::restore_lost_events(
@@ -86,7 +151,7 @@ pub(crate) fn run(
             .await?
         {
             // The relay had lost the event that added this device.
-            ended = Box::pin(everything(context, &emitter, until, wait)).await;
+            ended = Box::pin(everything(context, emitter, until, wait)).await;
         }
         let fault = match &ended {
             Err(ClientError::Refused { reason: Refusal::DeviceRevoked, .. }) => DeviceFault::Revoked,
@@ -96,11 +161,11 @@ pub(crate) fn run(
                 ended?;
                 // The caller shows the history next. This also deletes the files of messages that others
                 // have deleted.
-                expiry::delete_due(context, &emitter).await?;
+                expiry::delete_due(context, emitter).await?;
                 if wait == UploadWait::Brief {
-                    upload_wait::tell_waiting(context, &emitter).await?;
+                    upload_wait::tell_waiting(context, emitter).await?;
                 }
-                return report(context, &emitter).await;
+                return report(context, emitter).await;
             }
         };
         let fault = fault(context.owner.alias.clone());
@@ -198,16 +263,29 @@ async fn live(context: &Context, emitter: &Emitter, token: &CancellationToken) -
         if emitter.was_connected() {
             backoff.reset();
         }
-        let wait = backoff.next();
-        tracing::info!(%error, ?wait, "the connection was lost");
-        let retry_in_ms = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
-        emitter.emit(Event::Disconnected { reason: error.to_string(), retry_in_ms }).await;
-        tokio::select! {
-            () = token.cancelled() => return Ok(()),
-            () = time::sleep(wait) => {}
-            () = time::resumed() => backoff.reset(),
+        if !pause(emitter, token, &mut backoff, &error).await {
+            return Ok(());
         }
     }
+}
+
+/// Reports an error, and waits before the next connection. Returns `false` if the sync was cancelled.
+async fn pause(
+    emitter: &Emitter,
+    token: &CancellationToken,
+    backoff: &mut Backoff,
+    error: &ClientError,
+) -> bool {
+    let wait = backoff.next();
+    tracing::info!(%error, ?wait, "the connection was lost");
+    let retry_in_ms = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
+    emitter.emit(Event::Disconnected { reason: error.to_string(), retry_in_ms }).await;
+    tokio::select! {
+        () = token.cancelled() => return false,
+        () = time::sleep(wait) => {}
+        () = time::resumed() => backoff.reset(),
+    }
+    true
 }
 
 async fn report(context: &Context, emitter: &Emitter) -> Result<SyncReport, ClientError> {

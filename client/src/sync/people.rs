@@ -13,6 +13,7 @@ use posthouse_spec::{Domain, RoomId};
 use reqwest::Method;
 
 use super::emitter::Emitter;
+use super::successors;
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -65,7 +66,8 @@ pub(super) async fn process_requests(
     context: &Context,
     emitter: &Emitter,
 ) -> Result<RequestsOutcome, ClientError> {
-    let open = requests::open(context.vault.read().await?.db()?).await?;
+    let mut open = requests::open(context.vault.read().await?.db()?).await?;
+    open.extend(requests::to_successors(context.vault.read().await?.db()?).await?);
     let mut outcome = RequestsOutcome::default();
     let requests = open.into_iter().map(|request| process_request(context, emitter, request));
     let mut results = stream::iter(requests).buffer_unordered(AT_ONCE);
@@ -121,6 +123,11 @@ async fn process_request(
         }
     }
     if request.answer != Answer::Accepted {
+        return Ok(false);
+    }
+    if let Some(previous) = &request.continues
+        && !successors::admit(context, emitter, &request, previous).await?
+    {
         return Ok(false);
     }
     fetch_hub(context, &request).await?;
@@ -332,6 +339,7 @@ pub(crate) async fn join_now(
     join(&mut tx, request, &welcome, &inviter, &hub, &decision).await?;
     let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
+    context.signals.want_work();
     Ok(Some(events))
 }
 

@@ -3,7 +3,7 @@
 
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
-use posthouse_spec::client::delivery::{AccountDelivery, NoticeDelivery};
+use posthouse_spec::client::delivery::{AccountDelivery, Failure, NoticeDelivery};
 use posthouse_spec::client::socket::Push;
 use posthouse_spec::{MailboxSeq, RoomId};
 
@@ -15,13 +15,14 @@ use crate::model::event::Event;
 use crate::model::message::Message;
 use crate::rooms::client_tx::{ClientTx, ItemOutcome};
 use crate::rooms::devices::Urgency;
-use crate::rooms::{cards, decrypt, desync, devices, welcome};
+use crate::rooms::{cards, decrypt, desync, devices, lost_messages, welcome};
 use crate::vault::account::owner;
 use crate::vault::messages::message;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests, wanted_chains};
-use crate::vault::rooms::room;
+use crate::vault::rooms::members::ListedMember;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{members, room};
 
 /// Maximum number of events that are held back.
 const MAX_HELD: usize = 4096;
@@ -121,7 +122,7 @@ async fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError>
     match &item {
         Delivery::Welcome(invitation) => welcome::take(tx, invitation).await,
         Delivery::Notice(notice) => take_notice(tx, notice).await,
-        Delivery::Restored(_) => Ok(()),
+        Delivery::Restored(restored) => lost_messages::after_restore(tx, &restored.relay).await,
         Delivery::Card(card) => cards::take(tx, card).await,
         Delivery::Message(message) => route(tx, &message.room, &item).await,
         Delivery::Decided(decided) => route(tx, &decided.room, &item).await,
@@ -207,6 +208,9 @@ async fn take_account(tx: &mut ClientTx<'_>, word: &AccountDelivery) -> Result<(
 
 /// Processes a notice that an accepted message was not delivered everywhere.
 async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
+    if is_repaired(tx, notice).await? {
+        return Ok(());
+    }
     let Some(local) = message::by_number(tx.vault.db()?, &notice.room, notice.number).await? else {
         let detail = format!("a message was not delivered at {}: {}", notice.relay, notice.detail);
         tx.notice(notice.failure.name(), detail, Some(notice.room));
@@ -221,4 +225,18 @@ async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(
         tx.work = true;
     }
     Ok(())
+}
+
+/// Checks whether a message that was not delivered comes again by itself: the room is replaced, or the relay has no member any more.
+async fn is_repaired(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<bool, ClientError> {
+    let Some(room) = room::current(tx.vault.db()?, &notice.room).await? else { return Ok(false) };
+    if notice.failure == Failure::Lost && room.peer.is_some() {
+        lost_messages::replace_direct(tx, &room).await?;
+        return Ok(true);
+    }
+    let members = members::select(tx.vault.db()?, &room.room, Some(&room.chat)).await?;
+    let is_there = |member: &ListedMember| {
+        *member.alias.as_ref().map_or(&member.row.home, |alias| &alias.domain) == notice.relay
+    };
+    Ok(!members.is_empty() && !members.iter().any(is_there) && notice.relay != tx.owner.alias.domain)
 }

@@ -226,7 +226,7 @@ async fn read_ephemeral(
     push: &EphemeralPush,
 ) -> Result<Option<TypingUpdate>, ClientError> {
     let Some(row) = room::by_id(tx.db()?, &push.room).await? else { return Ok(None) };
-    if row.state != RoomState::Active || row.epoch != push.epoch {
+    if row.state != RoomState::Active || row.epoch != push.epoch || !row.is_current() {
         return Ok(None);
     }
     let Ok((state, keys)) = tx.room(&push.room) else { return Ok(None) };
@@ -243,7 +243,7 @@ async fn read_ephemeral(
     if contact.is_some_and(|contact| !authorship::is_current(&contact.account, &member)) {
         return Ok(None);
     }
-    let room_name = profiles::find(tx.db()?, &push.room).await?.map(|info| info.name);
+    let room_name = profiles::find(tx.db()?, &row.chat).await?.map(|info| info.name);
     let for_ms = if typing { TYPING_MS } else { 0 };
-    Ok(Some(TypingUpdate { room: push.room, room_name, alias, account: member.account, typing, for_ms }))
+    Ok(Some(TypingUpdate { room: row.chat, room_name, alias, account: member.account, typing, for_ms }))
 }

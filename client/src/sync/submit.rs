@@ -6,15 +6,16 @@
 //! move down.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use posthouse_crypto::message_id;
 use posthouse_runtime::time::Instant;
+use posthouse_spec::Number;
 use posthouse_spec::cbor::{Cbor as _, Octets};
 use posthouse_spec::client::socket::{Refused, Submit};
 use posthouse_spec::client::{Refusal, Up};
 use posthouse_spec::limits::SUBMIT_WINDOW;
-use posthouse_spec::{Number, RoomId};
 use tokio::sync::mpsc;
 
 use super::emitter::Emitter;
@@ -23,14 +24,14 @@ use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::event::{Event, Notice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::desync;
 use crate::rooms::notes::keep_if_alone;
+use crate::rooms::{counts, desync, lost_messages};
 use crate::vault::Tx;
 use crate::vault::account::owner;
 use crate::vault::delivery::outbox::{Outgoing, PendingMessage};
 use crate::vault::delivery::{outbox, sent_ciphertexts};
 use crate::vault::messages::message::EncryptedForm;
-use crate::vault::messages::{expiry, message, notes, order};
+use crate::vault::messages::{expiry, message, order};
 use crate::vault::rooms::{rejoins, room};
 
 /// How long the decision that ended an epoch may take through the mailbox before the relay is asked for it, milliseconds.
@@ -146,7 +147,9 @@ impl Submitter {
         if self.refusal.is_some() && self.in_flight.is_empty() {
             self.close_up(context, emitter).await?;
         }
-        if self.refusal.is_some() || self.busy_until.is_some_and(|until| Instant::now() < until) {
+        // A relay that the account has left would refuse the messages. They wait for the new one.
+        let was_left = context.relay.was_left.load(Ordering::Relaxed);
+        if was_left || self.refusal.is_some() || self.busy_until.is_some_and(|until| Instant::now() < until) {
             return Ok(());
         }
         self.busy_until = None;
@@ -252,30 +255,31 @@ async fn move_down(tx: &mut Tx<'_>, item: &Outgoing, to: Number) -> Result<(), C
 }
 
 /// A relay that was restored from a copy has forgotten numbers that it accepted. They are given again, to what comes
-/// next; what they stood for cannot be sent again, and that is said.
+/// next; what they stood for is sent again to those who miss it.
 async fn close_up_after_restore(
     context: &Context,
     emitter: &Emitter,
     accepted: Number,
 ) -> Result<(), ClientError> {
-    let mut tx = context.vault.begin().await?;
-    let last = owner::positions(tx.db()?).await?.last_number;
-    let items = outbox::behind(tx.db()?, accepted, u32::MAX).await?;
+    let mut tx = ClientTx::begin(context).await?;
+    let last = owner::positions(tx.vault.db()?).await?.last_number;
+    let items = outbox::behind(tx.vault.db()?, accepted, u32::MAX).await?;
     let first = items.first().map_or(last.next(), |item| item.number);
     let lost = first.0.saturating_sub(accepted.next().0);
     if lost > 0 {
         let mut next = accepted.next();
         for item in &items {
-            move_down(&mut tx, item, next).await?;
+            move_down(&mut tx.vault, item, next).await?;
             next = next.next();
         }
-        owner::set_last_number(tx.db()?, Number(next.0 - 1)).await?;
+        owner::set_last_number(tx.vault.db()?, Number(next.0 - 1)).await?;
+        lost_messages::after_restore(&mut tx, &context.owner.alias.domain).await?;
     }
     tx.commit().await?;
     if lost > 0 {
         let detail = format!(
             "the relay has forgotten {lost} messages that it had accepted; it may have been restored from a backup. \
-             Ask whether your last messages arrived"
+             Those that have not arrived are sent again"
         );
         let notice = Notice { code: "relay-restored".to_owned(), detail, alias: None, room: None };
         emitter.emit(Event::Notice(notice)).await;
@@ -313,7 +317,7 @@ pub(super) async fn seal(
             Ok(outgoing) => {
                 last = outgoing.number;
                 if item.shown {
-                    events.push(Event::Sealed { local: item.local, room: shown_in(context, &item) });
+                    events.push(Event::Sealed { local: item.local, room: item.stored_in });
                 }
                 sealed.push(outgoing);
             }
@@ -342,11 +346,6 @@ async fn has_notes_to_keep(context: &Context) -> Result<bool, ClientError> {
         && !outbox::waiting_notes(context.vault.read().await?.db()?, &account.id()).await?.is_empty())
 }
 
-/// Returns the room to which a message belongs.
-fn shown_in(context: &Context, item: &PendingMessage) -> RoomId {
-    if item.is_note { notes::room_id(&context.owner.account.id()) } else { item.room }
-}
-
 /// Seals one message; the inner error is the room's, and concerns this message alone.
 async fn seal_one(
     tx: &mut Tx<'_>,
@@ -372,18 +371,20 @@ async fn seal_one(
             (content.to_cbor(), Some(at))
         }
     };
-    let shown_in = shown_in(context, item);
-    let id = message_id(&own, &shown_in, &content);
+    let id_room = if item.is_note { item.stored_in } else { item.room };
+    let epoch = tx.room(&item.room)?.0.epoch();
+    let content = counts::stamp(tx.db()?, &context.owner, item, (id_room, epoch), content).await?;
+    let id = message_id(&own, &id_room, &content);
     let (room, keys) = tx.room(&item.room)?;
     let body = match room.seal(keys, &content) {
         Ok(body) => body,
         Err(error) => return Ok(Err(error.to_string())),
     };
-    let epoch = room.epoch();
+
     let outgoing = Outgoing { number, room: item.room, epoch, body, local: item.local };
     let sealed = EncryptedForm {
         local: item.local,
-        room: &shown_in,
+        room: &item.stored_in,
         peer: item.peer.as_ref(),
         id: &id,
         content: &content,

@@ -5,21 +5,30 @@
 //! that is down causes long timeouts.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use posthouse_runtime::time;
-use posthouse_spec::Domain;
+use posthouse_spec::{Domain, Millis};
 
 use super::backoff::{Backoff, is_final};
 use super::emitter::Emitter;
 use super::notices::Notices;
-use super::{account_chains, cards, device_room, key_packages, pending, people, rejoin, room_changes};
+use super::{
+    account_chains, cards, device_room, key_packages, pending, people, reentry, rejoin, room_changes,
+};
 use crate::clock;
 use crate::context::Context;
 use crate::enrol::account_chain;
 use crate::error::ClientError;
 use crate::identity::{first_contact, verification};
 use crate::model::event::{Event, Notice};
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{lost_messages, moved_accounts};
+use crate::vault::account::own_move;
+use crate::vault::account::own_move::MoveStage;
+use crate::vault::delivery::{missing, sent_counts};
+use crate::vault::people::account_news;
 
 /// Timeout for the manifest of another domain in a continuous sync.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(8);
@@ -41,6 +50,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Res
         compare_for,
         warned: BTreeSet::new(),
         notices: Notices::new(context, live),
+        due: None,
     };
     let mut backoff = Backoff::work();
     loop {
@@ -56,6 +66,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Res
             room_changes::next_due(context, began).await?,
             rejoin::next_due(context, began).await?,
             first_contact::next_due(context, began).await?,
+            worker.due.map(|due| Duration::from_millis(due.0.saturating_sub(clock::now().0))),
         ];
         let retry = (unfinished && live).then(|| backoff.next());
         let wait = retry
@@ -96,6 +107,8 @@ struct Worker<'a> {
     /// Contradicting domains that were already reported on this connection.
     warned: BTreeSet<Domain>,
     notices: Notices,
+    /// Time of the next attempt to enter a chat again, or to request lost messages.
+    due: Option<Millis>,
 }
 
 impl Worker<'_> {
@@ -109,6 +122,11 @@ impl Worker<'_> {
                 Err(error) if is_final(&error) => return Err(error),
                 Err(error) => retry |= self.handle_error(error).await?,
             }
+        }
+        if context.relay.was_left.load(Ordering::Relaxed)
+            && let Err(error) = verification::refresh_own(context).await
+        {
+            retry |= self.handle_error(error).await?;
         }
         // A chain with a single event cannot be incomplete.
         let own = context.owner.account.now();
@@ -136,7 +154,9 @@ impl Worker<'_> {
         if let Err(error) = people::tell_blocks(context).await {
             retry |= self.handle_error(error).await?;
         }
-        let (healed, seen, drained, resumed, provided, changed, met, carded, compared) = tokio::join!(
+        self.repair().await?;
+        let (reentered, healed, seen, drained, resumed, provided, changed, met, carded, compared) = tokio::join!(
+            Box::pin(reentry::process(context, emitter)),
             Box::pin(rejoin::rejoin_due(context, emitter)),
             Box::pin(people::process_requests(context, emitter)),
             Box::pin(pending::drain(context, emitter)),
@@ -153,6 +173,7 @@ impl Worker<'_> {
         }
         healed?;
         rejoin::ask(context).await?;
+        self.due = reentered?.into_iter().chain(self.repair().await?).min();
         let seen = seen?;
         // Joining a room consumes a key package.
         self.stocked &= !seen.joined;
@@ -172,6 +193,41 @@ impl Worker<'_> {
             retry |= self.handle_error(error).await?;
         }
         Ok(retry)
+    }
+
+    /// Follows news about accounts, and queues markers and requests for lost messages. Returns the time of the next request. This needs
+    /// no relay, so it is also done before the requests that may wait for a dead one.
+    async fn repair(&self) -> Result<Option<Millis>, ClientError> {
+        let context = self.context;
+        let mut reader = context.vault.read().await?;
+        let db = reader.db()?;
+        if context.signals.is_caught_up() && own_move::find(db, MoveStage::ToFollow).await?.is_some() {
+            context.signals.moved.notify_one();
+            drop(reader);
+            return std::future::pending().await;
+        }
+        // The mailbox may still contain what seems to be lost.
+        let is_caught_up = context.signals.is_caught_up();
+        let next = missing::unasked(db).await?.into_iter().map(|(_, due)| due).min().filter(|_| is_caught_up);
+        let has_due = is_caught_up
+            && (next.is_some_and(|next| next <= clock::now())
+                || !sent_counts::wanted_markers(db).await?.is_empty());
+        if !has_due && !account_news::has_any(db).await? {
+            return Ok(next);
+        }
+        drop(reader);
+        let mut tx = ClientTx::begin(context).await?;
+        moved_accounts::follow_news(&mut tx).await?;
+        if has_due {
+            lost_messages::send_due(&mut tx).await?;
+        }
+        let (events, work) = tx.commit().await?;
+        if work {
+            context.signals.want_work();
+        }
+        context.signals.connection.notify_one();
+        self.emitter.emit_all(events).await;
+        Ok(next)
     }
 
     /// Returns errors of the vault, which end the sync. Reports any other error once. Returns true

@@ -31,6 +31,8 @@ fn context() -> RoomContext {
 
 fn row(id: u64, about: u8, change: RoomChange) -> ChangeRow {
     ChangeRow {
+        chat: RoomId::new([0; 32]),
+        carried: false,
         id,
         room: RoomId::new([7; 32]),
         change,
@@ -95,7 +97,11 @@ fn planned_without(
     let (own, suite, now) = (account(OWN), Suite::PostQuantum, Millis(100));
     let revoked = revoked.iter().map(|(of, leaf)| (account(*of), vec![*leaf])).collect();
     let ready = &changes.iter().map(|change| change.id).filter(|id| *id != UNPREPARED).collect();
-    plan(&RoomView { own, suite, context, leaves, revoked, now, ready }, changes, packages)
+    plan(
+        &RoomView { own, suite, context, leaves, revoked, replaced: BTreeMap::new(), now, ready },
+        changes,
+        packages,
+    )
 }
 
 fn devices(id: u64, about: u8) -> ChangeRow {

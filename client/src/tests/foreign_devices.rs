@@ -140,7 +140,7 @@ async fn a_device_that_a_revoked_one_has_proven_is_found_out() {
     let by_thief = add_device(&account, &phone.device, keys, clock::now());
     chain.push(revoke_device(&account, &phone.device, phone.device.device_id(), None, clock::now()));
     let account = Account::validate(&chain).expect("a chain");
-    owner.account.grow(account);
+    owner.account.replace(account);
     bob.knows(&alice).await;
     bob.finds_out(&founded.room).await;
     bob.client.accept(alice.alias()).await.expect("joined");
@@ -169,7 +169,7 @@ async fn a_device_that_enters_after_its_revocation_is_foreign_unless_the_commit_
         account.extend(add_device(&account, &owner.device, phone.public(), clock::now())).expect("added");
         let revocation = revoke_device(&account, &phone.device, phone.device.device_id(), None, clock::now());
         account.extend(revocation).expect("revoked");
-        owner.account.grow(account);
+        owner.account.replace(account);
         bob.knows(&alice).await;
         bob.finds_out(&founded.room).await;
         bob.client.accept(alice.alias()).await.expect("joined");
@@ -196,7 +196,7 @@ async fn a_device_that_came_and_was_revoked_while_the_invitation_waited_is_not_f
     account.extend(add_device(&account, &owner.device, phone.public(), clock::now())).expect("added");
     let revocation = revoke_device(&account, &phone.device, phone.device.device_id(), None, clock::now());
     account.extend(revocation).expect("revoked");
-    owner.account.grow(account);
+    owner.account.replace(account);
     let ghost = Ghost::enters_with(&founded.room, &alice, &alice, &phone.device).await;
     bob.gets(&[founded.welcome.clone(), world.decided(founded.room, world.decide(&ghost.commit))]).await;
     bob.knows(&alice).await;

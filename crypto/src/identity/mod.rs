@@ -10,6 +10,7 @@ mod added_devices;
 mod deletion;
 mod error;
 mod events;
+mod landmarks;
 mod preference;
 mod proof;
 mod record;

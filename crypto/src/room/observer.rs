@@ -17,7 +17,7 @@ use openmls::prelude::{
 use openmls::treesync::LeafNodeSource;
 use openmls_traits::crypto::OpenMlsCrypto as _;
 use posthouse_spec::cbor::{Cbor, Reader, Writer};
-use posthouse_spec::policy::{Change, evaluate_founding};
+use posthouse_spec::policy::{Change, Member, evaluate_founding};
 use posthouse_spec::room::{RoomContext, Suite};
 use posthouse_spec::{CommitHash, Domain, Epoch, KeyPackageHash, Malformed, RoomId};
 
@@ -240,7 +240,7 @@ impl Observer {
 
     /// Verifies the end of a GroupInfo: the confirmation tag, the index of the signing leaf, and
     /// the signature.
-    fn check_signed(&self, group_info: &VerifiableGroupInfo) -> Result<(), RoomError> {
+    fn check_signed(&self, group_info: &VerifiableGroupInfo) -> Result<&RosterMember, RoomError> {
         let signed = group_info.unsigned_payload().map_err(RoomError::mls)?;
         let before =
             group_info.group_context().tls_serialized_len() + group_info.extensions().tls_serialized_len();
@@ -256,7 +256,14 @@ impl Observer {
         let signer = &self.roster[place.map_err(|_| RoomError::Disagreement("signer"))?];
         let key = SignaturePublicKey::from(&signer.claim.leaf_key.as_bytes()[..]);
         let key = key.into_signature_public_key_enriched(self.group.ciphersuite().signature_algorithm());
-        group_info.verify_no_out(&suite::crypto()?, &key).map_err(RoomError::mls)
+        group_info.verify_no_out(&suite::crypto()?, &key).map_err(RoomError::mls)?;
+        Ok(signer)
+    }
+
+    /// Returns the leaf that has signed a GroupInfo of this observer's state.
+    #[must_use]
+    pub fn signer(&self, group_info: &[u8]) -> Option<&Member> {
+        Some(&self.check_signed(&message::read_group_info(group_info).ok()?).ok()?.member)
     }
 
     /// Verifies that a device can rejoin with a GroupInfo, which may lack the ratchet tree. It must

@@ -2,6 +2,7 @@
 //! under a text key, as the draft specifies for private use. Other clients ignore it.
 
 use super::{Attachment, LinkPreview, MimiContent};
+use super::{Count, Head};
 use crate::cbor::{Cbor, List, Malformed, Reader, Writer};
 use crate::ids::{AccountId, Millis};
 use crate::limits::{MAX_FILES, MAX_MENTIONS};
@@ -33,6 +34,12 @@ record! {
         -4 => poll: Option<bool>,
         /// The preview of a link in the text.
         -5 => preview: Option<LinkPreview>,
+        /// Position of the message among those of its device in the room.
+        -6 => count: Option<Count>,
+        /// Last event of the sender's chain. Absent if that is Genesis.
+        -7 => head: Option<Head>,
+        /// `true` if the text is only for clients that do not know successor rooms.
+        -8 => fallback: Option<bool>,
     }
 }
 

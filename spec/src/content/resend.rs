@@ -4,11 +4,11 @@
 //! it again. So the request goes to the whole room. The answer is encrypted a second time, to the
 //! key of the device that asked.
 
-use super::MimiContent;
+use super::{ChainNews, Gap, MimiContent, Newest, Readmission};
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
-use crate::ids::{BlobName, BodyHash, DeviceId, RoomId};
+use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
 use crate::labels::AGAIN_SEAL;
-use crate::limits::{MAX_BODY, MAX_FILES, MAX_UNREAD};
+use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_UNREAD};
 use crate::record;
 
 /// Media type of an [`Unread`].
@@ -19,12 +19,24 @@ pub const AGAIN: &str = "application/vnd.posthouse.again+cbor";
 record! {
     /// Request for messages that the sender of this request could not decrypt, or for files. The device
     /// that encrypted the messages sends them again. Whoever has the files uploads them again.
+    ///
+    /// It also carries what else clients tell each other, because earlier versions show a line for each unknown media type.
     #[derive(Default)]
     pub struct Unread {
         /// SHA-256 of each encrypted message.
         1 => bodies: List<BodyHash, MAX_UNREAD>,
         /// Blobs that no relay has any more.
         -1 => files: Option<List<BlobName, MAX_FILES>>,
+        /// Counts that have not arrived.
+        -2 => gaps: Option<List<Gap, MAX_UNREAD>>,
+        /// The sender's view of an account's chain.
+        -3 => chain: Option<ChainNews>,
+        /// A marker: the sender's newest count in each room of the conversation.
+        -4 => newest: Option<List<Newest, MAX_UNREAD>>,
+        /// The accounts that the founder of a successor is still going to invite.
+        -5 => awaited: Option<List<AccountId, MAX_LEAVES>>,
+        /// The group's rule for members who move.
+        -6 => readmission: Option<Readmission>,
     }
 }
 
@@ -38,6 +50,8 @@ record! {
         /// The encoded content, encrypted to that device; absent if the message is no longer
         /// available.
         3 => sealed: Option<Octets<MAX_BODY>>,
+        /// The counts that this answer covers. Then `body` is random, and `sealed` contains a [`Resent`](super::Resent).
+        -1 => gap: Option<Gap>,
     }
 }
 

@@ -3,7 +3,10 @@
 use posthouse_spec::account::EventBody;
 use posthouse_spec::card::{JoinAnswer, JoinOutcome};
 use posthouse_spec::client::{Refusal, socket};
-use posthouse_spec::content::{Extras, OwnRecords, Pin, Profile, RoomInfo, Timer};
+use posthouse_spec::content::{
+    Again, ChainNews, Count, Extras, Gap, Head, Newest, OwnRecords, Pin, Profile, Readmission, Resent,
+    RoomInfo, Timer, Unread,
+};
 use posthouse_spec::peer::{deliver, hello, room as peer_room};
 use posthouse_spec::room::{Departures, Role, RoomContext, RoomKind, Suite};
 use posthouse_spec::{Cbor, MessageId, Payload};
@@ -184,6 +187,7 @@ fn rooms(set: &mut VectorSet) {
     set.signed("signed-join-ask", &join_ask());
     set.one("join-outcome", "a code", &JoinOutcome::UsedUp);
     set.one("join-answer", "the answer to the request", &JoinAnswer { outcome: JoinOutcome::Waits });
+    set.one("moved", "the news of a move", &moved());
     set.each("card", "the content of a card, before padding", cards());
     set.one("welcome-bundle", "what new members need", &welcome_bundle());
     set.put("commit-upload/plain", "commit-upload", "without new members", commit_upload(false).to_cbor());
@@ -371,6 +375,7 @@ fn contents_of_messages(set: &mut VectorSet) {
     set.one("link-preview", "the preview of a link", &link_preview());
     let previewed = Extras { preview: Some(link_preview()), ..Extras::default() };
     set.put("extras/preview", "extras", "a text with the preview of a link", previewed.to_cbor());
+    moving(&mut set);
     set.one("timer", "the timer for disappearing messages", &Timer { version: 2, seconds: Some(86_400) });
     let pin = Pin { version: 1, message: MessageId::new(fill(0x01)), pinned: true };
     set.one("pin", "a pinned message", &pin);
@@ -410,4 +415,39 @@ fn contents_of_messages(set: &mut VectorSet) {
         own_history(false).to_cbor(),
     );
     set.put("own-history/answered", "own-history", "the answer", own_history(true).to_cbor());
+}
+
+fn moving(set: &mut VectorSet) {
+    let epoch = posthouse_spec::Epoch(3);
+    let count = Count { number: 8, previous: Some(epoch), earlier: Some(MessageId::new(fill(0x01))) };
+    set.one("count", "of a message that was encrypted for another room before", &count);
+    let head = Head { seq: posthouse_spec::ChainSeq(2), hash: octets(&fill::<16>(0x30)) };
+    set.one("head", "the third event of a chain", &head);
+    let counted =
+        Extras { count: Some(Count { earlier: None, ..count }), head: Some(head), ..Extras::default() };
+    set.put("extras/counted", "extras", "with count and head", counted.to_cbor());
+    let newest = Newest { room: room(), count: 8, epoch };
+    set.one("newest", "an entry of a marker", &newest);
+    let gap = Gap { device: phone(), room: room(), first: 3, last: 7 };
+    set.one("gap", "five lost messages", &gap);
+    set.one("resent", "one of them", &Resent { contents: list(vec![octets(b"content")]) });
+    set.put(
+        "again/gap",
+        "again",
+        "the answer for a gap",
+        Again { gap: Some(gap.clone()), ..again(true) }.to_cbor(),
+    );
+    let news = ChainNews { account: alice(), events: chain() };
+    set.one("chain-news", "a whole chain", &news);
+    let rule = Readmission { version: 2, by_admin: true };
+    set.one("readmission", "members who move need an admin", &rule);
+    let all = Unread {
+        gaps: Some(list(vec![gap])),
+        chain: Some(news),
+        newest: Some(list(vec![newest])),
+        awaited: Some(list(vec![bob()])),
+        readmission: Some(rule),
+        ..Unread::default()
+    };
+    set.put("unread/moving", "unread", "with each statement between clients", all.to_cbor());
 }

@@ -260,9 +260,21 @@ pub(crate) fn join_ask() -> JoinAsk {
     }
 }
 
+pub(crate) fn moved() -> Moved {
+    Moved {
+        account: alice(),
+        event: signed(&event(EventBody::SetHome(SetHome { home: domain("c.example") }))),
+    }
+}
+
 pub(crate) fn cards() -> Vec<(&'static str, Card)> {
     let answer = JoinAnswer { outcome: JoinOutcome::Waits };
-    vec![("join-ask", Card::JoinAsk(signed(&join_ask()))), ("join-answer", Card::JoinAnswer(answer))]
+    vec![
+        ("join-ask", Card::JoinAsk(signed(&join_ask()))),
+        ("join-answer", Card::JoinAnswer(answer)),
+        ("moved", Card::Moved(moved())),
+        ("readmit", Card::Readmit(signed(&LeaveClaim { home: Some(domain("c.example")), ..leave_claim() }))),
+    ]
 }
 
 pub(crate) fn room_info(picture: bool) -> RoomInfo {
@@ -356,7 +368,7 @@ pub(crate) fn entrance(tree: bool) -> Entrance {
 }
 
 pub(crate) fn unread() -> Unread {
-    Unread { bodies: list(vec![BodyHash::new(fill(0xa0)), BodyHash::new(fill(0xa1))]), files: None }
+    Unread { bodies: list(vec![BodyHash::new(fill(0xa0)), BodyHash::new(fill(0xa1))]), ..Unread::default() }
 }
 
 pub(crate) fn missing_file() -> Unread {
@@ -365,7 +377,7 @@ pub(crate) fn missing_file() -> Unread {
 
 pub(crate) fn again(kept: bool) -> Again {
     let body = BodyHash::new(fill(0xa0));
-    Again { device: phone(), body, sealed: kept.then(|| octets(b"sealed content")) }
+    Again { device: phone(), body, sealed: kept.then(|| octets(b"sealed content")), gap: None }
 }
 
 pub(crate) fn own_records() -> [OwnRecord; 2] {

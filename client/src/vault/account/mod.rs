@@ -6,6 +6,7 @@ pub(crate) mod device_names;
 pub(crate) mod enrolments;
 pub(crate) mod history_transfers;
 pub(crate) mod local_values;
+pub(crate) mod own_move;
 pub(crate) mod own_profile;
 pub(crate) mod owner;
 pub(crate) mod privacy;

@@ -103,7 +103,8 @@ pub(crate) async fn load(db: &mut SqliteConnection) -> Result<Option<Owner>, Vau
     }))
 }
 
-fn chain_of(account: &Account) -> Result<Chain, VaultError> {
+/// Returns the chain of an account as it is stored and sent.
+pub(crate) fn chain_of(account: &Account) -> Result<Chain, VaultError> {
     List::new(account.chain().to_vec())
         .map_err(|fault| VaultError::Content(format!("the own chain: {fault}")))
 }
@@ -260,12 +261,9 @@ impl OwnAccount {
         self.now().recovery()
     }
 
-    /// Replaces the account by one with a longer chain. A shorter chain is outdated and ignored.
-    pub(crate) fn grow(&self, account: Account) {
-        let mut now = self.now.write();
-        if account.id() == self.id && account.seq() > now.seq() {
-            *now = Arc::new(account);
-        }
+    /// Replaces the account by one with a better chain.
+    pub(crate) fn replace(&self, account: Account) {
+        *self.now.write() = Arc::new(account);
     }
 }
 

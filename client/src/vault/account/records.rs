@@ -22,6 +22,7 @@
 //! | `name/ACCOUNT`, `note/ACCOUNT` | name and note that the user gave to an account |
 //! | `profile` | profile that this account publishes |
 //! | `large-picture` | reference to the large version of its picture |
+//! | `successor/ROOM` | [which room](crate::vault::rooms::successors::Succession) this one continues |
 //! | `refused/ROOM` | `true`: the user refused the invitation |
 //! | `verified/ACCOUNT` | `true`: the safety numbers were compared and are equal |
 //!

@@ -45,7 +45,7 @@ pub(crate) const BACKUP_TABLES: &[Table] = &[
     Table { name: "contacts", except: &[] },
     Table { name: "blocks", except: &[] },
     Table { name: "newcomers", except: &[] },
-    Table { name: "rooms", except: &["stale", "awaited"] },
+    Table { name: "rooms", except: &["stale", "awaited", "chat", "current"] },
     Table { name: "messages", except: &["number"] },
     Table { name: "marks", except: &[] },
     Table { name: "facts", except: &[] },
@@ -62,6 +62,8 @@ pub(crate) const BACKUP_TABLES: &[Table] = &[
     Table { name: "privacy", except: &[] },
     Table { name: "lists", except: &[] },
     Table { name: "list_people", except: &[] },
+    Table { name: "former_aliases", except: &[] },
+    Table { name: "rosters", except: &[] },
 ];
 
 /// Tables that a device transfers to a new device of the account, from the newest row backwards.
@@ -78,7 +80,7 @@ pub(crate) const REFERENCED_TABLES: &[Table] = &[
     Table { name: "relays", except: &[] },
     Table { name: "contacts", except: &[] },
     Table { name: "profiles", except: &[] },
-    Table { name: "rooms", except: &["stale", "awaited"] },
+    Table { name: "rooms", except: &["stale", "awaited", "chat", "current"] },
     Table { name: "room_infos", except: &[] },
     Table { name: "facts", except: &[] },
     Table { name: "receipts", except: &[] },
@@ -144,6 +146,19 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "shared_files",
     "local_values",
     "send_keys",
+    "sent_counts",
+    "audience",
+    "markers",
+    "heard_counts",
+    "missing",
+    "awaited_members",
+    "removals",
+    "movers",
+    "account_news",
+    "warnings",
+    "unknown_heads",
+    "reentries",
+    "own_move",
 ];
 
 /// Tables that only the device that wrote them can use.
@@ -174,7 +189,18 @@ const DEVICE_TABLES: &[&str] = &[
     "foreign_devices",
     "unchecked_rooms",
     "renewals",
+    "sent_counts",
+    "audience",
+    "markers",
+    "heard_counts",
+    "missing",
+    "movers",
+    "reentries",
 ];
+/// Those of them that a move keeps: the last state of each group, and what the user wants there.
+const GROUP_TABLES: &[&str] = &["contexts", "members", "changes", "leavings"];
+/// Those that a move also keeps if the device stays the same, so that lost messages can come again.
+const COUNT_TABLES: &[&str] = &["stays", "sent_counts", "audience", "heard_counts", "missing"];
 /// Time that a room has to add a new device, milliseconds. After that, messages for it take another
 /// way.
 const AWAITED_MS: u64 = 60_000;
@@ -364,6 +390,24 @@ pub(crate) async fn reset_device(
     db: &mut SqliteConnection,
     now: posthouse_spec::Millis,
 ) -> Result<(), VaultError> {
+    reset(db, &[], now).await
+}
+
+/// Does the same for a move to another relay. A group that is being created stays, and gets a successor.
+pub(crate) async fn reset_for_move(
+    db: &mut SqliteConnection,
+    is_same_device: bool,
+    now: posthouse_spec::Millis,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE rooms SET state = 'active' WHERE state = 'founding' AND kind NOT IN (1, 4) OR room IN (SELECT room FROM healing)").execute(&mut *db).await?;
+    reset(db, &[GROUP_TABLES, if is_same_device { COUNT_TABLES } else { &[] }].concat(), now).await
+}
+
+async fn reset(
+    db: &mut SqliteConnection,
+    kept: &[&str],
+    now: posthouse_spec::Millis,
+) -> Result<(), VaultError> {
     sql::query(
         "INSERT OR IGNORE INTO intents (local, alias)
          SELECT local, coalesce(to_alias, '') FROM messages WHERE local IN (SELECT local FROM outbox)",
@@ -376,6 +420,9 @@ pub(crate) async fn reset_device(
     .execute(&mut *db)
     .await?;
     for table in DEVICE_TABLES {
+        if kept.contains(table) {
+            continue;
+        }
         sql::query(AssertSqlSafe(format!("DELETE FROM {table}"))).execute(&mut *db).await?;
     }
     sql::query("DELETE FROM rooms WHERE state = 'founding'").execute(&mut *db).await?;

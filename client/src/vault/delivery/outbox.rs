@@ -18,6 +18,8 @@ pub(crate) struct PendingMessage {
     /// Local number.
     pub(crate) local: u64,
     pub(crate) room: RoomId,
+    /// The room under which the message is stored.
+    pub(crate) stored_in: RoomId,
     /// Peer of a direct room.
     pub(crate) peer: Option<AccountId>,
     /// Time at which it was written.
@@ -50,24 +52,18 @@ pub(crate) struct Outgoing {
 
 /// Stores the intent to send a message to a person or a room.
 pub(crate) async fn intend_to(db: &mut SqliteConnection, local: u64, to: &To) -> Result<(), VaultError> {
-    match to {
-        To::Person(alias) => intend(db, local, alias).await,
-        To::Room(_) => intend_for_room(db, local).await,
-    }
+    let alias = to.alias(db).await?.unwrap_or_default();
+    sql::query("INSERT INTO intents (local, alias) VALUES (?, ?)")
+        .bind(int(local))
+        .bind(alias)
+        .execute(db)
+        .await?;
+    Ok(())
 }
 
 /// Stores an intent for the room that the message names.
 pub(crate) async fn intend_for_room(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
     sql::query("INSERT INTO intents (local, alias) VALUES (?, '')").bind(int(local)).execute(db).await?;
-    Ok(())
-}
-
-async fn intend(db: &mut SqliteConnection, local: u64, alias: &Alias) -> Result<(), VaultError> {
-    sql::query("INSERT INTO intents (local, alias) VALUES (?, ?)")
-        .bind(int(local))
-        .bind(alias.to_string())
-        .execute(db)
-        .await?;
     Ok(())
 }
 
@@ -110,22 +106,24 @@ macro_rules! pending {
 /// Returns the intents whose rooms are ready, in order. An intent that names a room stays in it; the others go
 /// to the direct room in which the peer wrote last, or else to that with the lowest id. A room that was left
 /// gets only the announcement of that. A person whose domain contradicts this account's relay gets nothing.
-/// A note goes to the device room, as soon as that has another device.
+/// A note goes to the device room, as soon as that has another device. In a group, all but control messages go to its current room.
 pub(crate) async fn sealable(
     db: &mut SqliteConnection,
     limit: u32,
 ) -> Result<Vec<PendingMessage>, VaultError> {
     let rows = sql::query(pending!(
-        "r.room AS room, r.peer AS peer
+        "r.room AS room, coalesce(m.room, r.room) AS stored_in, r.peer AS peer
          FROM intents i
          JOIN messages m ON m.local = i.local
          LEFT JOIN contacts c ON c.alias = i.alias
          JOIN rooms r ON r.room = CASE WHEN m.room = m.account THEN
              (SELECT o.room FROM members n JOIN rooms o ON o.room = n.room
                  WHERE n.account = m.account AND n.devices > 1 AND o.kind = 4 AND o.state = 'active' ORDER BY o.room LIMIT 1)
-             ELSE coalesce(m.room, (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active'
+             ELSE coalesce((SELECT current FROM rooms f WHERE f.room = m.room AND (m.kind <> 'control' OR m.deleted IS NOT NULL)), m.room,
+                 (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active'
                  ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1)) END
          WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
+             AND r.room NOT IN (SELECT back FROM removals WHERE back IS NOT NULL)
              AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
          ORDER BY i.local LIMIT +?"
@@ -142,7 +140,7 @@ pub(crate) async fn waiting_notes(
     own: &AccountId,
 ) -> Result<Vec<PendingMessage>, VaultError> {
     let rows = sql::query(pending!(
-        "m.room AS room, m.peer AS peer FROM intents i CROSS JOIN messages m ON m.local = i.local
+        "m.room AS room, m.room AS stored_in, m.peer AS peer FROM intents i CROSS JOIN messages m ON m.local = i.local
          WHERE i.alias = (SELECT alias FROM owner) AND m.room = ? AND i.local NOT IN (SELECT local FROM uploads)
          ORDER BY i.local"
     ));
@@ -170,6 +168,7 @@ fn read_pending(row: &SqliteRow) -> Result<PendingMessage, VaultError> {
     Ok(PendingMessage {
         local: number(row, "local")?,
         room: id(row, "room", RoomId::from_slice)?,
+        stored_in: id(row, "stored_in", RoomId::from_slice)?,
         peer: optional_id(row, "peer", AccountId::from_slice)?,
         sent: Millis(number(row, "sent")?),
         body: body(row)?,
@@ -222,11 +221,12 @@ pub(crate) async fn intents_for(db: &mut SqliteConnection, alias: &Alias) -> Res
 }
 
 /// Detaches messages that wait to be encrypted again from a broken room, so that they go to the next one.
-/// Deleted messages are dropped, and a mark keeps its content.
+/// Deleted messages and those for that room alone are dropped, and a mark keeps its content.
 pub(crate) async fn requeue_from_broken_rooms(db: &mut SqliteConnection) -> Result<(), VaultError> {
     sql::query(
         "DELETE FROM intents WHERE local IN (SELECT m.local FROM messages m JOIN rooms r ON r.room = m.room
-             WHERE m.deleted IS NOT NULL AND r.state = 'broken' AND r.peer IS NOT NULL)",
+             WHERE m.local = intents.local AND r.state = 'broken' AND r.peer IS NOT NULL
+                 AND (m.deleted IS NOT NULL OR intents.alias = '' AND r.room NOT IN (SELECT room FROM healing)))",
     )
     .execute(&mut *db)
     .await?;
@@ -246,7 +246,8 @@ pub(crate) async fn intents_of_room(
     room: &RoomId,
 ) -> Result<Vec<u64>, VaultError> {
     let rows = sql::query(
-        "SELECT i.local AS local FROM intents i JOIN messages m ON m.local = i.local WHERE m.room = ? ORDER BY i.local",
+        "SELECT i.local AS local FROM intents i JOIN messages m ON m.local = i.local 
+         WHERE coalesce((SELECT current FROM rooms f WHERE f.room = m.room AND m.kind <> 'control'), m.room) = ? ORDER BY i.local",
     )
     .bind(room.as_bytes().as_slice())
     .fetch_all(db)
@@ -366,7 +367,7 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
     .execute(&mut *db)
     .await?;
     let rows = sql::query(
-        "SELECT o.local AS local, iif(m.room = m.account, m.room, o.room) AS room FROM outbox o JOIN messages m ON m.local = o.local
+        "SELECT o.local AS local, coalesce(m.room, o.room) AS room FROM outbox o JOIN messages m ON m.local = o.local
          WHERE o.number <= ? AND m.kind <> 'control' ORDER BY o.number",
     )
     .bind(int(through.0))

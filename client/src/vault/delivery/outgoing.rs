@@ -10,6 +10,7 @@ use crate::model::body::{Expiry, Mentions, MessageBody};
 use crate::vault::db::columns::{int, json_column, number};
 use crate::vault::db::sql::{self, SqliteConnection};
 use crate::vault::messages::order;
+use crate::vault::people::former_aliases;
 
 /// Recipient of a message.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,11 +31,12 @@ impl fmt::Display for To {
 }
 
 impl To {
-    fn alias(&self) -> Option<String> {
-        match self {
-            Self::Person(alias) => Some(alias.to_string()),
+    /// Returns the current alias of the person.
+    pub(super) async fn alias(&self, db: &mut SqliteConnection) -> Result<Option<String>, VaultError> {
+        Ok(match self {
+            Self::Person(alias) => Some(former_aliases::resolve(db, alias).await?.to_string()),
             Self::Room(_) => None,
-        }
+        })
     }
 
     fn room(&self) -> Option<&[u8]> {
@@ -53,6 +55,7 @@ pub(crate) async fn insert(
     body: &MessageBody,
     now: Millis,
 ) -> Result<u64, VaultError> {
+    let alias = to.alias(db).await?;
     let timer = match body.expiry {
         Some(Expiry::AfterReading(seconds)) => Some(seconds),
         _ => None,
@@ -60,10 +63,11 @@ pub(crate) async fn insert(
     let row = sql::query(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, text, state, about, mentions, details, timer)
          VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
-             iif(?1 = (SELECT alias FROM owner), ?3, ?2), ?3, 1, ?4, ?5, 'queued', ?6, ?7, ?8, ?9)
+             iif(?1 = (SELECT alias FROM owner), ?3, coalesce((SELECT chat FROM rooms WHERE room = ?2), ?2)),
+             ?3, 1, ?4, ?5, 'queued', ?6, ?7, ?8, ?9)
          RETURNING local",
     )
-    .bind(to.alias())
+    .bind(alias)
     .bind(to.room())
     .bind(author.as_bytes().as_slice())
     .bind(int(now.0))
@@ -100,13 +104,16 @@ pub(crate) async fn insert_mark(
     mark: &Outgoing<'_>,
     now: Millis,
 ) -> Result<u64, VaultError> {
+    let alias = mark.to.alias(db).await?;
     let row = sql::query(
         "INSERT INTO messages (to_alias, peer, room, account, outgoing, sent, content, state, kind, about, id)
          VALUES (?1, iif(?1 = (SELECT alias FROM owner), ?3, (SELECT account FROM contacts WHERE alias = ?1)),
-             iif(?1 = (SELECT alias FROM owner), ?3, ?2), ?3, 1, ?4, ?5, 'queued', ?8, ?6, ?7)
+             iif(?1 = (SELECT alias FROM owner), ?3,
+                 coalesce((SELECT iif(?8 = 'control', current, chat) FROM rooms WHERE room = ?2), ?2)),
+             ?3, 1, ?4, ?5, 'queued', ?8, ?6, ?7)
          RETURNING local",
     )
-    .bind(mark.to.alias())
+    .bind(alias)
     .bind(mark.to.room())
     .bind(mark.author.as_bytes().as_slice())
     .bind(int(now.0))

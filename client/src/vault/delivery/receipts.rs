@@ -33,7 +33,8 @@ pub(crate) async fn set_newest(
 ) -> Result<(), VaultError> {
     sql::query(
         "INSERT INTO heard (room, device, account, newest) VALUES (?, ?, ?, ?)
-         ON CONFLICT (room, device) DO UPDATE SET account = excluded.account, newest = max(newest, excluded.newest)",
+         ON CONFLICT (room, device) DO UPDATE SET account = excluded.account, newest = excluded.newest
+         WHERE (SELECT moment FROM messages WHERE local = excluded.newest) >= coalesce((SELECT moment FROM messages WHERE local = newest), 0)",
     )
     .bind(room.as_bytes().as_slice())
     .bind(device.as_bytes().as_slice())
@@ -53,17 +54,19 @@ pub(crate) struct NewestMessage {
     pub(crate) read: Option<MessageId>,
 }
 
-/// Returns the newest messages of the devices that wrote last.
+/// Returns the newest messages of the devices that wrote last. A receipt would also cover missing messages, so their devices get none.
 pub(crate) async fn newest_messages(
     db: &mut SqliteConnection,
     room: &RoomId,
     limit: usize,
 ) -> Result<Vec<NewestMessage>, VaultError> {
     let rows = sql::query(
-        "SELECT h.device AS device, h.account AS account, h.newest AS newest, m.id AS id,
-             (SELECT min(u.local) FROM messages u WHERE u.unread = 1 AND u.room = h.room AND u.account = h.account) AS unread
+        "SELECT h.device AS device, h.account AS account, h.newest AS newest, m.id AS id, m.room AS chat,
+             (SELECT min(u.local) FROM messages u WHERE u.unread = 1 AND u.room = m.room AND u.account = h.account) AS unread
          FROM heard h JOIN messages m ON m.local = h.newest
-         WHERE h.room = ? AND m.id IS NOT NULL ORDER BY h.newest DESC LIMIT +?",
+         WHERE h.room = ? AND m.id IS NOT NULL
+             AND NOT EXISTS (SELECT 1 FROM missing g WHERE g.device = h.device AND g.via = h.room)
+         ORDER BY h.newest DESC LIMIT +?",
     )
     .bind(room.as_bytes().as_slice())
     .bind(int(limit as u64))
@@ -75,7 +78,13 @@ pub(crate) async fn newest_messages(
         let unread = row.try_get::<Option<i64>, _>("unread")?;
         let read = match unread {
             Some(unread) if unread <= row.try_get::<i64, _>("newest")? => {
-                read_before(db, room, &id(row, "account", AccountId::from_slice)?, unread).await?
+                read_before(
+                    db,
+                    &id(row, "chat", RoomId::from_slice)?,
+                    &id(row, "account", AccountId::from_slice)?,
+                    unread,
+                )
+                .await?
             }
             _ => Some(delivered),
         };
@@ -223,10 +232,11 @@ pub(crate) async fn recipients(
              coalesce(h.delivered, 0) AS delivered, coalesce(h.read, 0) AS read,
              coalesce(e.delivered, 0) AS delivered_elsewhere, coalesce(e.read, 0) AS read_elsewhere
          FROM members n LEFT JOIN contacts c ON c.account = n.account
-             LEFT JOIN arrivals a ON a.room = n.room AND a.account = n.account
-             LEFT JOIN receipts h ON h.room = n.room AND h.account = n.account AND h.elsewhere = 0
-             LEFT JOIN receipts e ON e.room = n.room AND e.account = n.account AND e.elsewhere = 1
-         WHERE n.room = ? AND n.account <> ? ORDER BY c.alias IS NULL, c.alias, n.account",
+             LEFT JOIN arrivals a ON a.room = ?1 AND a.account = n.account
+             LEFT JOIN receipts h ON h.room = ?1 AND h.account = n.account AND h.elsewhere = 0
+             LEFT JOIN receipts e ON e.room = ?1 AND e.account = n.account AND e.elsewhere = 1
+         WHERE n.room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?1) AND n.account <> ?2
+         ORDER BY c.alias IS NULL, c.alias, n.account",
     )
     .bind(room.as_bytes().as_slice())
     .bind(own.as_bytes().as_slice())
@@ -257,7 +267,7 @@ fn has_receipts(message: &Message) -> bool {
 /// Checks whether receipts are exchanged in a room.
 pub(crate) async fn are_exchanged(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
     let devices: i64 = sql::query_scalar("SELECT coalesce(sum(devices), 0) FROM members WHERE room = ?")
-        .bind(room.room.as_bytes().as_slice())
+        .bind(room.current.as_bytes().as_slice())
         .fetch_one(&mut *db)
         .await?;
     let small = usize::try_from(devices).is_ok_and(|devices| devices <= MAX_SLOT_LEAVES);

@@ -30,7 +30,7 @@ pub(crate) struct OwnSlot {
 /// Marks a slot for an update.
 pub(crate) async fn want(db: &mut SqliteConnection, room: &RoomId, kind: SlotKind) -> Result<(), VaultError> {
     sql::query(
-        "INSERT INTO own_slots (room, kind, tag, wanted) VALUES (?, ?, ?, 1)
+        "INSERT INTO own_slots (room, kind, tag, wanted) VALUES (coalesce((SELECT current FROM rooms WHERE room = ?1), ?1), ?2, ?3, 1)
          ON CONFLICT (room, kind) DO UPDATE SET wanted = 1 WHERE wanted = 0",
     )
     .bind(room.as_bytes().as_slice())

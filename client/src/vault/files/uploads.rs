@@ -64,7 +64,8 @@ pub(crate) async fn request(
         "INSERT OR IGNORE INTO uploads (local, blob, due)
          SELECT m.local, f.blob, CASE WHEN m.outgoing = 1 THEN ?1 ELSE ?2 END
          FROM file_references f JOIN messages m ON m.local = f.local JOIN blobs b ON b.blob = f.blob
-         WHERE f.blob = ?3 AND (m.room = ?4 OR (m.room = m.peer AND EXISTS (SELECT 1 FROM rooms WHERE room = ?4 AND kind = 4)))
+         WHERE f.blob = ?3 AND (m.room IN (SELECT room FROM rooms WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?4))
+             OR (m.room = m.peer AND EXISTS (SELECT 1 FROM rooms WHERE room = ?4 AND kind = 4)))
          ORDER BY m.outgoing DESC LIMIT 1",
     )
     .bind(int(now.0))

@@ -369,8 +369,8 @@ pub(crate) async fn rename(
             .await?;
     let Some(before) = before else { return Ok(()) };
     for rename in [
-        "UPDATE marks SET id = ? WHERE own = 1 AND id = ?",
-        "UPDATE messages SET revised_by = ? WHERE revised_by = ?",
+        "UPDATE messages SET revised_by = ?1 WHERE revised_by = ?2 AND id IN (SELECT about FROM messages WHERE id = ?2)",
+        "UPDATE marks SET id = ?1 WHERE own = 1 AND id = ?2",
     ] {
         let renamed = sql::query(rename).bind(sealed_as.as_bytes().as_slice()).bind(&before);
         renamed.execute(&mut *db).await?;

@@ -132,6 +132,7 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         mentions: Vec::new(),
         names: BTreeMap::new(),
         matched_file: None,
+        notice: details.notice,
     })
 }
 
@@ -233,6 +234,57 @@ pub(crate) async fn was_opened(db: &mut SqliteConnection, body_hash: &[u8; 32]) 
         .await?)
 }
 
+/// Returns the id of a message, if it has one.
+pub(crate) async fn id_of(db: &mut SqliteConnection, local: u64) -> Result<Option<MessageId>, VaultError> {
+    optional_id(
+        &sql::query("SELECT id FROM messages WHERE local = ?").bind(int(local)).fetch_one(db).await?,
+        "id",
+        MessageId::from_slice,
+    )
+}
+
+/// Checks whether a message of an account has arrived, in any room.
+pub(crate) async fn has_id(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+    id: &MessageId,
+) -> Result<bool, VaultError> {
+    Ok(sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE id = ? AND +account = ? AND +rank = ?)",
+    )
+    .bind(id.as_bytes().as_slice())
+    .bind(account.as_bytes().as_slice())
+    .bind(int(LIVE))
+    .fetch_one(db)
+    .await?)
+}
+
+/// Gives a message the id under which its author has sent it again. Returns `false` if it is not here.
+pub(crate) async fn replace_id(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+    earlier: &MessageId,
+    id: &MessageId,
+) -> Result<bool, VaultError> {
+    if !has_id(&mut *db, account, earlier).await? {
+        return Ok(false);
+    }
+    for statement in [
+        "UPDATE OR IGNORE messages SET id = ?2 WHERE id = ?1 AND +account = ?3",
+        "UPDATE OR IGNORE marks SET id = ?2 WHERE id = ?1 AND account = ?3",
+        // An author can name the id of somebody else's message as an earlier one.
+        "UPDATE marks SET target = ?2 WHERE target = ?1 AND NOT EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND account <> ?3)",
+    ] {
+        sql::query(statement)
+            .bind(earlier.as_bytes().as_slice())
+            .bind(id.as_bytes().as_slice())
+            .bind(account.as_bytes().as_slice())
+            .execute(&mut *db)
+            .await?;
+    }
+    Ok(true)
+}
+
 /// Data that is stored when an outgoing message is encrypted.
 pub(crate) struct EncryptedForm<'a> {
     /// Local number.
@@ -323,7 +375,8 @@ pub(crate) async fn by_number(
     room: &RoomId,
     submitted: Number,
 ) -> Result<Option<u64>, VaultError> {
-    let row = sql::query("SELECT local FROM messages WHERE number = ? AND room = ? AND outgoing = 1")
+    let row = sql::query("SELECT local FROM messages WHERE number = ?1 AND room IN (?2, (SELECT chat FROM rooms WHERE room = ?2)) AND outgoing = 1
+         ORDER BY local DESC")
         .bind(int(submitted.0))
         .bind(room.as_bytes().as_slice())
         .fetch_optional(db)

@@ -9,6 +9,7 @@ use posthouse_spec::{AccountId, Alias, Signed};
 
 use crate::error::VaultError;
 use crate::model::message::{Mention, Message};
+use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::shown_name::{Names, ShownName};
 use crate::text::mention::mentions_in;
@@ -39,6 +40,14 @@ pub(super) async fn fill(db: &mut SqliteConnection, messages: &mut [Message]) ->
         if let Some(text) = message.news.as_ref().and_then(|news| worded(news, &known, &own.account)) {
             message.text = Some(text);
         }
+        if let Some(notice) = &message.notice
+            && let Some(name) = notice
+                .account()
+                .filter(|account| *account != own.account)
+                .and_then(|account| known.get(&account))
+        {
+            message.text = Some(notice.line(&name.to_string()));
+        }
     }
     Ok(())
 }
@@ -46,6 +55,7 @@ pub(super) async fn fill(db: &mut SqliteConnection, messages: &mut [Message]) ->
 /// Returns the accounts that a message names.
 fn named(message: &Message) -> Vec<AccountId> {
     let mut accounts = message.news.as_ref().map(RoomEvent::accounts).unwrap_or_default();
+    accounts.extend(message.notice.as_ref().and_then(ChatNotice::account));
     accounts.extend(message.answers.as_ref().and_then(|quote| quote.message.as_ref()?.account));
     accounts.extend(message.reactions.iter().map(|reaction| reaction.account));
     accounts.extend(message.mentions.iter().map(|mention| mention.account));
@@ -85,7 +95,7 @@ async fn mentions(
         "SELECT c.account, c.alias FROM json_each(?1) t CROSS JOIN contacts c ON c.alias = t.value
          UNION SELECT c.account, c.alias FROM json_each(?1) t
              CROSS JOIN contacts c ON c.alias > t.value || '@' AND c.alias < t.value || 'A'
-         WHERE c.account = ?2 OR EXISTS (SELECT 1 FROM members m WHERE m.room = ?3 AND m.account = c.account)",
+         WHERE c.account = ?2 OR EXISTS (SELECT 1 FROM members m WHERE m.room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?3) AND m.account = c.account)",
     )
     .bind(json_list(&typed)?)
     .bind(message.peer_account.as_ref().map(|peer| peer.as_bytes().as_slice()))

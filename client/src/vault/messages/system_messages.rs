@@ -7,8 +7,10 @@ use posthouse_spec::{AccountId, MessageId, Millis, RoomId};
 use super::order::EventTime;
 use super::{order, undecrypted};
 use crate::error::VaultError;
+use crate::model::body::Details;
+use crate::model::moving::ChatNotice;
 use crate::model::room::{MessageKind, RoomEvent};
-use crate::vault::db::columns::{int, number};
+use crate::vault::db::columns::{int, json_column, number};
 use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Reads the event of a system message from a row.
@@ -34,7 +36,9 @@ pub(crate) struct SystemMessage<'a> {
     /// Whether the own account caused it.
     pub(crate) own: bool,
     /// The event.
-    pub(crate) news: &'a RoomEvent,
+    pub(crate) news: Option<&'a RoomEvent>,
+    /// The notice, if it is no event.
+    pub(crate) notice: Option<ChatNotice>,
     /// Text that describes it.
     pub(crate) text: &'a str,
     pub(crate) time: EventTime,
@@ -48,10 +52,11 @@ pub(crate) async fn insert(
     line: &SystemMessage<'_>,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let news = written(Some(line.news))?;
+    let news = written(line.news)?;
     let row = sql::query(
-        "INSERT INTO messages (room, peer, account, outgoing, sent, received, text, state, kind, news)
-         VALUES (?1, iif(?1 = ?2, ?2, (SELECT peer FROM rooms WHERE room = ?1)), ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9) RETURNING local",
+        "INSERT INTO messages (room, peer, account, outgoing, sent, received, text, state, kind, news, details)
+         VALUES (coalesce((SELECT chat FROM rooms WHERE room = ?1), ?1), iif(?1 = ?2, ?2, (SELECT peer FROM rooms WHERE room = ?1)),
+             ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) RETURNING local",
     )
     .bind(line.room.as_bytes().as_slice())
     .bind(line.by.map(|by| by.as_bytes().as_slice()))
@@ -61,7 +66,7 @@ pub(crate) async fn insert(
     .bind(line.text)
     .bind(if line.own { "accepted" } else { "received" })
     .bind(MessageKind::Room.name())
-    .bind(news)
+    .bind(news).bind(json_column(&Details { notice: line.notice.clone(), ..Details::default() })?)
     .fetch_one(&mut *db)
     .await?;
     let local = number(&row, "local")?;

@@ -8,6 +8,7 @@ use posthouse_spec::{AccountId, Alias, ChainSeq, Millis};
 
 use super::revocations;
 use crate::error::VaultError;
+use crate::model::room_change::Who;
 use crate::vault::db::columns::{cbor, id, int, number, optional_name};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
@@ -61,7 +62,7 @@ pub(crate) async fn by_alias(
     alias: &Alias,
 ) -> Result<Option<Contact>, VaultError> {
     sql::query("SELECT c.*, coalesce(b.blocked, 0) AS blocked FROM contacts c LEFT JOIN blocks b ON b.account = c.account
-         WHERE c.alias = ?",
+         WHERE c.alias = ?1 OR c.account = (SELECT account FROM former_aliases WHERE alias = ?1)",
     )
         .bind(alias.to_string())
         .fetch_optional(db)
@@ -78,7 +79,7 @@ pub(crate) async fn named(
 ) -> Result<Option<(AccountId, Relationship)>, VaultError> {
     let row = sql::query(
         "SELECT c.account, c.consent, coalesce(b.blocked, 0) AS blocked
-         FROM contacts c LEFT JOIN blocks b ON b.account = c.account WHERE c.alias = ?",
+         FROM contacts c LEFT JOIN blocks b ON b.account = c.account WHERE c.alias = ?1 OR c.account = (SELECT account FROM former_aliases WHERE alias = ?1)",
     )
     .bind(alias.to_string())
     .fetch_optional(db)
@@ -118,7 +119,7 @@ pub(crate) async fn alias_and_standing(
     Ok((optional_name(&row, "alias")?, standing(&row)?))
 }
 
-/// Stores a verified account. A stored chain is never replaced by a shorter one. The consent is
+/// Stores a verified account. Only [`set_chain`] replaces a stored chain. The consent is
 /// kept; for a new account it is taken from the account's other devices. The alias must not be
 /// pinned to another account.
 pub(crate) async fn learn(
@@ -130,8 +131,7 @@ pub(crate) async fn learn(
     sql::query(
         "INSERT INTO contacts (account, alias, chain, bound, added, consent) VALUES (?1, ?2, ?3, ?4, ?5,
              coalesce((SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0))
-         ON CONFLICT (account) DO UPDATE SET alias = excluded.alias, bound = excluded.bound,
-             chain = CASE WHEN length(excluded.chain) >= length(chain) THEN excluded.chain ELSE chain END",
+         ON CONFLICT (account) DO UPDATE SET alias = excluded.alias, bound = excluded.bound",
     )
     .bind(known.account.id().as_bytes().as_slice())
     .bind(known.alias.to_string())
@@ -153,8 +153,7 @@ pub(crate) async fn learn_without_alias(
     sql::query(
         "INSERT INTO contacts (account, chain, bound, added, consent) VALUES (?1, ?2, ?3, ?4,
              coalesce((SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0))
-         ON CONFLICT (account) DO UPDATE SET
-             chain = CASE WHEN length(excluded.chain) >= length(chain) THEN excluded.chain ELSE chain END",
+         ON CONFLICT (account) DO NOTHING",
     )
     .bind(known.account.id().as_bytes().as_slice())
     .bind(chain_bytes(&known.account)?)
@@ -165,14 +164,38 @@ pub(crate) async fn learn_without_alias(
     Ok(())
 }
 
-/// Records the revocations that the stored chain of an account does not have yet.
+/// Records the revocations of an account that is new here.
 async fn notice_revocations(
     db: &mut SqliteConnection,
     account: &Account,
     now: Millis,
 ) -> Result<(), VaultError> {
-    let known = seq(&mut *db, &account.id()).await?.unwrap_or(ChainSeq(0));
-    revocations::notice(db, account, known, now).await
+    if seq(&mut *db, &account.id()).await?.is_some() {
+        return Ok(());
+    }
+    revocations::notice(db, account, ChainSeq(0), now).await
+}
+
+/// Replaces the chain of a known account.
+pub(crate) async fn set_chain(db: &mut SqliteConnection, account: &Account) -> Result<(), VaultError> {
+    let id = account.id();
+    sql::query("UPDATE contacts SET chain = ? WHERE account = ?")
+        .bind(chain_bytes(account)?)
+        .bind(id.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns the account of a person, if it is known.
+pub(crate) async fn account_of(
+    db: &mut SqliteConnection,
+    who: &Who,
+) -> Result<Option<AccountId>, VaultError> {
+    Ok(match who {
+        Who::Account(account) => Some(*account),
+        Who::Alias(alias) => named(db, alias).await?.map(|(account, _)| account),
+    })
 }
 
 /// Returns the position of the last known event in an account's chain, without validating the

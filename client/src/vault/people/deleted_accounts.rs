@@ -47,3 +47,11 @@ pub(crate) async fn find(
     })
     .transpose()
 }
+
+/// Ends a deletion by the relay that an account has left. Its groups then need an admin to readmit it.
+pub(crate) async fn lift_by_move(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
+    sql::query(
+        "INSERT INTO movers (room, account, was_deleted) SELECT room, account, 1 FROM members JOIN deletions USING (account)
+         WHERE account = ? ON CONFLICT DO UPDATE SET was_deleted = 1").bind(account.as_bytes().as_slice()).execute(&mut *db).await?;
+    lift(db, account).await
+}

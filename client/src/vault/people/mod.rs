@@ -1,8 +1,10 @@
 //! Tables of other accounts and their relays.
 
+pub(crate) mod account_news;
 pub(crate) mod comparisons;
 pub(crate) mod contacts;
 pub(crate) mod deleted_accounts;
+pub(crate) mod former_aliases;
 pub(crate) mod last_seen;
 pub(crate) mod person;
 pub(crate) mod profiles;

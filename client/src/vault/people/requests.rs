@@ -4,12 +4,12 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::room::RoomKind;
-use posthouse_spec::{AccountId, Alias, Millis, RoomId};
+use posthouse_spec::{AccountId, Alias, Domain, Millis, RoomId};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
 use crate::model::person::Request;
-use crate::vault::db::columns::{cbor, code, enum_by_name, id, int, name, number};
+use crate::vault::db::columns::{cbor, code, enum_by_name, id, int, name, number, optional_id};
 use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Answer to an invitation.
@@ -41,6 +41,8 @@ pub(crate) struct RequestRow {
     /// Alias that the inviter claims.
     pub(crate) alias: Alias,
     pub(crate) kind: RoomKind,
+    /// The room of a known group that this one claims to continue.
+    pub(crate) continues: Option<RoomId>,
     /// Time at which the relay accepted the invitation.
     pub(crate) received: Millis,
     pub(crate) answer: Answer,
@@ -77,6 +79,7 @@ fn read(row: &SqliteRow) -> Result<RequestRow, VaultError> {
         account: id(row, "account", AccountId::from_slice)?,
         alias: name(row, "alias")?,
         kind: code(row, "kind", RoomKind::from_code)?,
+        continues: optional_id(row, "continues", RoomId::from_slice)?,
         received: Millis(number(row, "received")?),
         answer: enum_by_name(row, "standing", Answer::from_name)?,
         verified: number(row, "verified")? == 1,
@@ -131,11 +134,13 @@ pub(crate) async fn welcome(
     row.map(|row| cbor(&row, "delivery")).transpose()
 }
 
-/// Returns all invitations that were not refused, oldest first.
+/// Returns all invitations that were not refused, oldest first, except those to successors.
 pub(crate) async fn open(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
-    let rows = sql::query("SELECT * FROM requests WHERE standing <> 'blocked' ORDER BY received, room")
-        .fetch_all(db)
-        .await?;
+    let rows = sql::query(
+        "SELECT * FROM requests WHERE standing <> 'blocked' AND continues IS NULL ORDER BY received, room",
+    )
+    .fetch_all(db)
+    .await?;
     rows.iter().map(read).collect()
 }
 
@@ -262,4 +267,52 @@ pub(crate) async fn block(db: &mut SqliteConnection, room: &RoomId) -> Result<()
         .execute(db)
         .await?;
     Ok(())
+}
+
+/// Returns the open invitations to successors, oldest first.
+pub(crate) async fn to_successors(db: &mut SqliteConnection) -> Result<Vec<RequestRow>, VaultError> {
+    let rows = sql::query(
+        "SELECT * FROM requests WHERE standing <> 'blocked' AND continues IS NOT NULL ORDER BY received",
+    );
+    rows.fetch_all(db).await?.iter().map(read).collect()
+}
+
+/// Stores which room an invitation continues, if any, and its answer.
+pub(crate) async fn set_continues(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    previous: Option<&RoomId>,
+    answer: Answer,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE requests SET continues = ?, standing = ? WHERE room = ?")
+        .bind(previous.map(|room| room.as_bytes().as_slice()))
+        .bind(answer.name())
+        .bind(room.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Records that the user is asked about a successor at this hub. Returns `false` if that is no news.
+pub(crate) async fn set_offered(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    hub: &Domain,
+) -> Result<bool, VaultError> {
+    let done = sql::query("UPDATE requests SET offered = ? WHERE room = ? AND offered IS NULL")
+        .bind(hub.as_str())
+        .bind(room.as_bytes().as_slice());
+    Ok(done.execute(db).await?.rows_affected() > 0)
+}
+
+/// Returns the invitations to successors in a room's group that wait for the user's answer, each with its hub.
+pub(crate) async fn offers(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Vec<(RequestRow, Domain)>, VaultError> {
+    let rows = sql::query(
+        "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues WHERE q.standing <> 'blocked' AND q.offered IS NOT NULL
+             AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
+             AND NOT EXISTS (SELECT 1 FROM records WHERE name = 'successor/' || lower(hex(q.room))) ORDER BY q.room").bind(room.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| Ok((read(row)?, name(row, "offered")?))).collect()
 }

@@ -1,10 +1,12 @@
 //! Table of revoked devices, with the time at which this vault learnt of each.
 
+use std::collections::BTreeSet;
+
 use posthouse_crypto::Account;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Millis};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::{int, number};
+use crate::vault::db::columns::{id, int, number};
 use crate::vault::db::sql::{self, SqliteConnection};
 
 /// What is known here about the revocation of a device.
@@ -29,7 +31,7 @@ pub(crate) async fn notice(
     Ok(())
 }
 
-/// Returns the revocation of a device, or `None` if the chain has not revoked it. If the chain came
+/// Returns the revocation of a device, or `None` if no chain has revoked it. If the chain came
 /// from a backup, another device or an earlier version, the time in its event counts.
 pub(crate) async fn find(
     db: &mut SqliteConnection,
@@ -37,14 +39,16 @@ pub(crate) async fn find(
     device: &DeviceId,
     now: Millis,
 ) -> Result<Option<Revocation>, VaultError> {
-    let Some(signed) = account.revocation_time(device) else { return Ok(None) };
-    // A stolen device can revoke itself, with a time in the future.
-    insert(&mut *db, &account.id(), device, signed.min(now)).await?;
+    if let Some(signed) = account.revocation_time(device) {
+        // A stolen device can revoke itself, with a time in the future.
+        insert(&mut *db, &account.id(), device, signed.min(now)).await?;
+    }
     let row = sql::query("SELECT noticed, misused FROM revocations WHERE account = ? AND device = ?")
         .bind(account.id().as_bytes().as_slice())
         .bind(device.as_bytes().as_slice())
-        .fetch_one(db)
+        .fetch_optional(db)
         .await?;
+    let Some(row) = row else { return Ok(None) };
     Ok(Some(Revocation { noticed: Millis(number(&row, "noticed")?), misused: number(&row, "misused")? == 1 }))
 }
 
@@ -75,4 +79,14 @@ async fn insert(
         .execute(db)
         .await?;
     Ok(())
+}
+
+/// Returns the devices of an account that any of its chains has revoked, also one that has lost since.
+pub(crate) async fn devices(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<BTreeSet<DeviceId>, VaultError> {
+    let rows =
+        sql::query("SELECT device FROM revocations WHERE account = ?").bind(account.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect()
 }

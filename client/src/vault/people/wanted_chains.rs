@@ -91,3 +91,23 @@ pub(crate) async fn remove(db: &mut SqliteConnection, wanted: &WantedChain) -> R
     .await?;
     Ok(done.rows_affected() > 0)
 }
+
+/// Requests from the relay `new` the chains of all known users of the relay `former`.
+pub(crate) async fn want_all_of(
+    db: &mut SqliteConnection,
+    former: &Domain,
+    new: &Domain,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR IGNORE INTO wanted_chains (account, home) SELECT account, ? FROM contacts WHERE substr(alias, instr(alias, '@') + 1) = ?").bind(new.as_str()).bind(former.as_str()).execute(db).await?;
+    Ok(())
+}
+
+/// Returns the relays from which an account's chain is requested.
+pub(crate) async fn relays(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Vec<Domain>, VaultError> {
+    let rows =
+        sql::query("SELECT home FROM wanted_chains WHERE account = ?").bind(account.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| name(row, "home")).collect()
+}

@@ -3,8 +3,8 @@
 use posthouse_spec::{AccountId, Millis, RoomId};
 
 use crate::error::VaultError;
-use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange};
-use crate::vault::db::columns::{enum_by_name, id, int, number, optional_id};
+use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
+use crate::vault::db::columns::{enum_by_name, id, int, json_column, number, optional_id};
 use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Maximum number of finished changes that are listed for each room.
@@ -14,6 +14,10 @@ const MAX_KEPT: u64 = 100;
 pub(crate) struct ChangeRow {
     pub(crate) id: u64,
     pub(crate) room: RoomId,
+    /// The id under which the room is shown.
+    pub(crate) chat: RoomId,
+    /// Whether it invites a member of the previous room to a successor.
+    pub(crate) carried: bool,
     pub(crate) change: RoomChange,
     /// Account that the change is about, once it is known.
     pub(crate) account: Option<AccountId>,
@@ -35,12 +39,18 @@ impl ChangeRow {
     pub(crate) fn shown(&self) -> ChangeStatus {
         ChangeStatus {
             id: self.id,
-            room: self.room,
+            room: self.chat,
             change: self.change.clone(),
             state: self.state,
             reason: self.reason.clone(),
         }
     }
+}
+
+macro_rules! select {
+    ($condition:literal) => {
+        concat!("SELECT *, coalesce((SELECT chat FROM rooms r WHERE r.room = c.room), room) AS chat FROM changes c WHERE ", $condition)
+    };
 }
 
 fn read(row: &SqliteRow) -> Result<ChangeRow, VaultError> {
@@ -49,6 +59,8 @@ fn read(row: &SqliteRow) -> Result<ChangeRow, VaultError> {
     Ok(ChangeRow {
         id: number(row, "id")?,
         room: id(row, "room", RoomId::from_slice)?,
+        chat: id(row, "chat", RoomId::from_slice)?,
+        carried: number(row, "carried")? == 1,
         change,
         account: optional_id(row, "account", AccountId::from_slice)?,
         state: enum_by_name(row, "state", ChangeState::from_name)?,
@@ -68,13 +80,11 @@ pub(crate) async fn insert(
     account: Option<&AccountId>,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let json = serde_json::to_string(change)
-        .map_err(|error| VaultError::Content(format!("a change of a room: {error}")))?;
     let row = sql::query(
         "INSERT INTO changes (room, change, account, state, created) VALUES (?, ?, ?, 'waiting', ?) RETURNING id",
     )
     .bind(room.as_bytes().as_slice())
-    .bind(json)
+    .bind(json_column(&Some(change))?)
     .bind(account.map(|account| account.as_bytes().as_slice()))
     .bind(int(now.0))
     .fetch_one(db)
@@ -83,7 +93,7 @@ pub(crate) async fn insert(
 }
 
 pub(crate) async fn by_id(db: &mut SqliteConnection, change: u64) -> Result<Option<ChangeRow>, VaultError> {
-    sql::query("SELECT * FROM changes WHERE id = ?")
+    sql::query(select!("id = ?"))
         .bind(int(change))
         .fetch_optional(db)
         .await?
@@ -93,10 +103,8 @@ pub(crate) async fn by_id(db: &mut SqliteConnection, change: u64) -> Result<Opti
 
 /// Returns all listed changes of a room, oldest first.
 pub(crate) async fn of_room(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sql::query("SELECT * FROM changes WHERE room = ? ORDER BY id")
-        .bind(room.as_bytes().as_slice())
-        .fetch_all(db)
-        .await?;
+    let rows =
+        sql::query(select!("room = ? ORDER BY id")).bind(room.as_bytes().as_slice()).fetch_all(db).await?;
     rows.iter().map(read).collect()
 }
 
@@ -106,7 +114,7 @@ pub(crate) async fn in_state(
     room: &RoomId,
     state: ChangeState,
 ) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sql::query("SELECT * FROM changes WHERE room = ? AND state = ? ORDER BY id")
+    let rows = sql::query(select!("room = ? AND state = ? ORDER BY id"))
         .bind(room.as_bytes().as_slice())
         .bind(state.name())
         .fetch_all(db)
@@ -214,7 +222,7 @@ pub(crate) async fn rooms(db: &mut SqliteConnection, now: Millis) -> Result<Vec<
              UNION SELECT room FROM commits UNION SELECT room FROM publications UNION SELECT room FROM leavings
              UNION SELECT room FROM renewals WHERE due <= ?)
          WHERE room NOT IN (SELECT room FROM foundings WHERE room IS NOT NULL)
-             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active'))",
+             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL)",
     )
     .bind(int(now.0))
     .fetch_all(db)
@@ -235,7 +243,7 @@ pub(crate) async fn next_due(
              UNION ALL SELECT due, room FROM renewals
              UNION ALL SELECT again AS due, room FROM commits
              UNION ALL SELECT awaited AS due, room FROM rooms WHERE EXISTS (SELECT 1 FROM intents))
-         WHERE due > ? AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') OR awaited IS NOT NULL)",
+         WHERE due > ? AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL OR awaited IS NOT NULL)",
     )
     .bind(int(behind.0))
     .fetch_one(db)
@@ -247,8 +255,72 @@ pub(crate) async fn next_due(
 pub(crate) async fn is_moving(db: &mut SqliteConnection) -> Result<bool, VaultError> {
     Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM changes WHERE state IN ('waiting', 'deciding') AND reason IS NULL
-             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active')))",
+             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL))",
     )
     .fetch_one(db)
     .await?)
+}
+
+/// Queues the invitation of a member of the previous room to a successor.
+pub(crate) async fn insert_carried(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+    now: Millis,
+) -> Result<(), VaultError> {
+    let id =
+        insert(&mut *db, room, &RoomChange::Devices { member: Who::Account(*account) }, Some(account), now)
+            .await?;
+    sql::query("UPDATE changes SET carried = 1 WHERE id = ?").bind(int(id)).execute(db).await?;
+    Ok(())
+}
+
+/// Withdraws such an invitation. Returns whether one was waiting.
+pub(crate) async fn remove_carried(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    let done =
+        sql::query("DELETE FROM changes WHERE room = ? AND account = ? AND carried AND state = 'waiting'")
+            .bind(room.as_bytes().as_slice())
+            .bind(account.as_bytes().as_slice());
+    Ok(done.execute(db).await?.rows_affected() > 0)
+}
+
+/// Makes such invitations of an account due. Returns their rooms.
+pub(crate) async fn hasten_carried(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sql::query(
+        "UPDATE changes SET due = 0 WHERE account = ? AND carried AND state = 'waiting' RETURNING room",
+    )
+    .bind(account.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
+/// Checks whether a change is waiting or being decided.
+pub(crate) async fn is_open(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    change: &RoomChange,
+) -> Result<bool, VaultError> {
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM changes WHERE room = ? AND change = ? AND state IN ('waiting', 'deciding'))").bind(room.as_bytes().as_slice()).bind(json_column(&Some(change))?).fetch_one(db).await?)
+}
+
+/// Moves the user's open changes to the room that replaces theirs; with `all`, also those that are done. Additions of people who
+/// were removed since stay behind.
+pub(crate) async fn move_to(
+    db: &mut SqliteConnection,
+    from: &RoomId,
+    to: &RoomId,
+    all: bool,
+) -> Result<(), VaultError> {
+    sql::query(
+        "UPDATE changes SET room = ?2, state = 'waiting', reason = NULL, due = 0, attempts = 0
+         WHERE room = ?1 AND change ->> 'want' <> 'devices' AND (state IN ('waiting', 'deciding') OR ?3 AND state = 'done'
+             AND NOT (change ->> 'want' = 'add' AND account NOT IN (SELECT account FROM members WHERE room = ?1)))").bind(from.as_bytes().as_slice()).bind(to.as_bytes().as_slice()).bind(all).execute(&mut *db).await?;
+    sql::query("DELETE FROM changes WHERE room = ?").bind(from.as_bytes().as_slice()).execute(db).await?;
+    Ok(())
 }

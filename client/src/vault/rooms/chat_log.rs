@@ -27,10 +27,10 @@ pub(crate) async fn after(
         "SELECT max(position) AS position, max(erased) AS erased,
              CASE WHEN typeof(conversation) = 'text' THEN conversation
                  WHEN conversation = ?1 THEN (SELECT alias FROM owner)
-                 WHEN EXISTS (SELECT 1 FROM rooms WHERE peer = conversation) OR EXISTS (SELECT 1 FROM messages WHERE peer = conversation)
+                 WHEN EXISTS (SELECT 1 FROM rooms WHERE peer = chat_log.conversation) OR EXISTS (SELECT 1 FROM messages WHERE peer = conversation)
                      OR EXISTS (SELECT 1 FROM records WHERE name IN ('draft/' || lower(hex(conversation)), 'pinned/' || lower(hex(conversation))))
                      OR max(erased) THEN (SELECT alias FROM contacts WHERE account = conversation) END AS alias,
-             (SELECT room FROM rooms WHERE (room = conversation OR peer = conversation) AND kind <> 4) AS room
+             (SELECT coalesce(chat, room) FROM rooms WHERE (room = chat_log.conversation OR peer = chat_log.conversation) AND kind <> 4) AS room
          FROM chat_log WHERE position > ?2 GROUP BY conversation",
     )
     .bind(own.as_bytes().as_slice())

@@ -39,11 +39,12 @@ END;
 CREATE TEMP TRIGGER IF NOT EXISTS chat_room_added AFTER INSERT ON rooms BEGIN
     INSERT INTO chat_log (conversation) VALUES (coalesce(new.peer, new.room));
 END;
-CREATE TEMP TRIGGER IF NOT EXISTS chat_room_changed AFTER UPDATE OF state ON rooms WHEN new.state <> old.state BEGIN
-    INSERT INTO chat_log (conversation) VALUES (coalesce(new.peer, new.room));
+CREATE TEMP TRIGGER IF NOT EXISTS chat_room_changed AFTER UPDATE OF state, current ON rooms
+WHEN new.state <> old.state OR new.current IS NOT old.current BEGIN
+    INSERT INTO chat_log (conversation) VALUES (coalesce(new.peer, new.chat, new.room));
 END;
 CREATE TEMP TRIGGER IF NOT EXISTS chat_applicant AFTER INSERT ON applicants BEGIN
-    INSERT INTO chat_log (conversation) VALUES (new.room);
+    INSERT INTO chat_log (conversation) SELECT coalesce(chat, room) FROM rooms WHERE room = new.room;
 END;
 CREATE TEMP TRIGGER IF NOT EXISTS chat_block_added AFTER INSERT ON blocks BEGIN
     INSERT INTO chat_log (conversation) VALUES (new.account);

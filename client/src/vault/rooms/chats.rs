@@ -47,7 +47,7 @@ macro_rules! select {
              (SELECT max(CAST(value ->> 'received' AS INTEGER), CAST(value ->> 'written' AS INTEGER), 0) FROM records
                  WHERE name = 'cleared/' || lower(hex(coalesce(rooms.peer, rooms.room)))) AS cleared,
              CASE WHEN rooms.peer IS NULL THEN (SELECT context FROM contexts x
-                 WHERE x.room = rooms.room AND x.epoch <= rooms.epoch ORDER BY x.epoch DESC LIMIT 1) END AS context,
+                 WHERE x.room = coalesce(rooms.current, rooms.room) AND x.epoch <= rooms.epoch ORDER BY x.epoch DESC LIMIT 1) END AS context,
              EXISTS (SELECT 1 FROM blocks b WHERE b.account = rooms.peer AND b.blocked = 1)
                  OR EXISTS (SELECT 1 FROM deletions d WHERE d.account = rooms.peer) AS unreachable,
              CASE WHEN rooms.peer IS NULL THEN FALSE
@@ -55,7 +55,7 @@ macro_rules! select {
                  WHEN EXISTS (SELECT 1 FROM last_seen l WHERE l.room = rooms.room AND +l.account = rooms.peer) THEN TRUE
                  ELSE EXISTS (SELECT 1 FROM messages m WHERE m.room = rooms.room AND +m.account = rooms.peer) END AS answered,
              (SELECT count(*) FROM messages m WHERE m.room = rooms.room AND m.unread = 1 AND m.mentioned = 1) AS mentions,
-             (SELECT count(*) FROM applicants a WHERE a.room = rooms.room AND a.state = 'asking') AS applicants,
+             (SELECT count(*) FROM applicants a WHERE a.room = coalesce(rooms.current, rooms.room) AND a.state = 'asking') AS applicants,
              (SELECT m.local FROM records r CROSS JOIN messages m ON m.id = unhex(r.value ->> '$')
                  WHERE r.name = 'draft-reply/' || lower(hex(coalesce(rooms.peer, rooms.room)))
                      AND m.kind = 'text' AND m.deleted IS NULL) AS draft_reply_to
@@ -72,7 +72,7 @@ macro_rules! standing_in {
     ($accounts:literal) => {
         concat!(
             "(SELECT account AS room, account AS peer, 1 AS kind, ?2 AS suite, 'active' AS state, 0 AS epoch, 0 AS first_epoch,
-                 0 AS manifest, NULL AS reason, NULL AS awaited, (SELECT substr(alias, instr(alias, '@') + 1) FROM owner) AS hub
+                 0 AS manifest, NULL AS reason, NULL AS awaited, NULL AS chat, NULL AS current, (SELECT substr(alias, instr(alias, '@') + 1) FROM owner) AS hub
              FROM (",
             $accounts,
             ") AS people WHERE NOT EXISTS (SELECT 1 FROM rooms r WHERE r.peer = people.account)) AS rooms"
@@ -82,14 +82,14 @@ macro_rules! standing_in {
 
 /// Returns all rooms except the device room, the newest first.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<ChatRow>, VaultError> {
-    let rows = sql::query(select!("rooms", "rooms.kind <> 4 ORDER BY rooms.created DESC"));
+    let rows = sql::query(select!("shown_rooms AS rooms", "rooms.kind <> 4 ORDER BY rooms.created DESC"));
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Returns the rooms of the conversation with this id, the newest first.
 pub(crate) async fn of(db: &mut SqliteConnection, conversation: &[u8]) -> Result<Vec<ChatRow>, VaultError> {
     let rows = sql::query(select!(
-        "rooms",
+        "shown_rooms AS rooms",
         "(rooms.peer = ?1 OR rooms.room = ?1) AND rooms.kind <> 4 ORDER BY rooms.created DESC"
     ));
     rows.bind(conversation).fetch_all(db).await?.iter().map(read).collect()

@@ -57,3 +57,11 @@ pub(crate) async fn at(
         .map(|row| cbor(&row, "context"))
         .transpose()
 }
+
+/// Returns the last known context of a room.
+pub(crate) async fn newest(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Option<RoomContext>, VaultError> {
+    at(db, room, Epoch(u64::MAX)).await
+}

@@ -15,12 +15,15 @@ pub(crate) enum Subject {
     Timer,
     /// Whether a message is pinned.
     Pin(MessageId),
+    /// Whether members who move need an admin.
+    Readmission,
 }
 
 impl Subject {
     fn name(&self) -> String {
         match self {
             Self::Timer => "timer".to_owned(),
+            Self::Readmission => "readmission".to_owned(),
             // The SQL queries for messages build the same text.
             Self::Pin(message) => format!("pin/{message}"),
         }

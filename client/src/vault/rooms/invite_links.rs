@@ -102,3 +102,12 @@ pub(crate) async fn revoke(db: &mut SqliteConnection, link: u64) -> Result<(), V
     .await?;
     Ok(())
 }
+
+/// Revokes the links to a room that has been replaced.
+pub(crate) async fn revoke_all(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+    sql::query("UPDATE invite_links SET revoked = 1 WHERE room = ?")
+        .bind(room.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}

@@ -69,17 +69,25 @@ pub(crate) async fn replace(
 
 /// Returns the members of a room, those with the highest roles first.
 pub(crate) async fn list(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<ListedMember>, VaultError> {
+    select(db, room, None).await
+}
+
+/// Returns the members of a room, and those who are awaited in the group `chat`. These have no devices and no role.
+pub(crate) async fn select(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    chat: Option<&RoomId>,
+) -> Result<Vec<ListedMember>, VaultError> {
     let rows = sql::query(
         "SELECT m.*, c.alias AS alias, w.reason AS why, l.account IS NOT NULL AS leaving,
              (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))) AS given_name,
              (SELECT nullif(name, '') FROM profiles WHERE account = m.account) AS chosen_name
-         FROM members m
+         FROM (SELECT * FROM members WHERE room = ?1
+             UNION ALL SELECT ?1, account, ?3, home, 0 FROM awaited_members WHERE chat = ?2 AND home IS NOT NULL) m
          LEFT JOIN contacts c ON c.account = m.account
          LEFT JOIN wanted_chains w ON w.account = m.account AND w.home = m.home
          LEFT JOIN leavings l ON l.room = m.room AND l.account = m.account
-         WHERE m.room = ? ORDER BY m.role DESC, c.alias IS NULL, c.alias, m.account",
-    )
-    .bind(room.as_bytes().as_slice())
+         ORDER BY m.role DESC, c.alias IS NULL, c.alias, m.account",).bind(room.as_bytes().as_slice()).bind(chat.map(|chat| chat.as_bytes().as_slice())).bind(int(Role::Member.code()))
     .fetch_all(db)
     .await?;
     rows.iter()
@@ -102,7 +110,8 @@ pub(crate) async fn relays_with(
     local: u64,
 ) -> Result<BTreeSet<Domain>, VaultError> {
     let rows = sql::query(
-        "SELECT home FROM members WHERE room = (SELECT room FROM messages WHERE local = ?) GROUP BY home",
+        "SELECT home FROM members WHERE room IN (SELECT room FROM rooms WHERE conversation =
+             (SELECT conversation FROM messages JOIN rooms USING (room) WHERE local = ?)) GROUP BY home",
     )
     .bind(int(local))
     .fetch_all(db)
@@ -110,18 +119,44 @@ pub(crate) async fn relays_with(
     rows.iter().map(|row| name(row, "home")).collect()
 }
 
-/// Returns the active rooms with an account.
+/// Returns the active current rooms with an account.
 pub(crate) async fn rooms_of(
     db: &mut SqliteConnection,
     account: &AccountId,
 ) -> Result<Vec<RoomId>, VaultError> {
     let rows = sql::query(
-        "SELECT m.room AS room FROM members m JOIN rooms r ON r.room = m.room AND r.state = 'active' WHERE m.account = ?",
+        "SELECT m.room AS room FROM members m JOIN rooms r ON r.room = m.room AND r.state = 'active' WHERE m.account = ? AND r.current IS NULL",
     )
     .bind(account.as_bytes().as_slice())
     .fetch_all(db)
     .await?;
     rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
+/// Returns one room of each chat with an account.
+pub(crate) async fn chats_with(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sql::query(
+        "SELECT room, max(created) FROM rooms WHERE kind <> 4 AND current IS NULL AND state IN ('active', 'broken')
+             AND (room IN (SELECT room FROM members WHERE account = ?1)
+                 OR chat IN (SELECT chat FROM awaited_members WHERE account = ?1 AND home IS NOT NULL))
+         GROUP BY conversation").bind(account.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
+/// Checks whether this device has invited a user of a relay to a room, and has had no sign of them there.
+pub(crate) async fn is_silent_at(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+    relay: &Domain,
+) -> Result<bool, VaultError> {
+    Ok(sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM members JOIN rooms USING (room) WHERE room = ?1 AND account = ?2 AND home = ?3 AND first_epoch = 0)
+             AND NOT EXISTS (SELECT 1 FROM messages WHERE account = ?2 AND room = ?1 AND id IS NOT NULL)
+             AND NOT EXISTS (SELECT 1 FROM receipts WHERE room = ?1 AND account = ?2)").bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).bind(relay.as_str()).fetch_one(db).await?)
 }
 
 /// Deletes a member.

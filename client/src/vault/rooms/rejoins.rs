@@ -29,7 +29,7 @@ pub(crate) async fn begin(
     due: Millis,
 ) -> Result<(), VaultError> {
     sql::query(
-        "INSERT INTO healing (room, lost, due) SELECT room, ?2, ?3 FROM rooms WHERE room = ?1 AND state = 'active'
+        "INSERT INTO healing (room, lost, due) SELECT room, ?2, ?3 FROM rooms WHERE room = ?1 AND state = 'active' AND current IS NULL
          ON CONFLICT (room) DO UPDATE SET lost = excluded.lost, due = excluded.due WHERE excluded.lost > lost",
     )
     .bind(room.as_bytes().as_slice())

@@ -14,6 +14,10 @@ use crate::vault::messages::retention::ConversationId;
 #[derive(Debug, Clone)]
 pub(crate) struct RoomRow {
     pub(crate) room: RoomId,
+    /// The first room of its group, or else itself. Messages, settings and the API use this id.
+    pub(crate) chat: RoomId,
+    /// The room in which its group writes, or else itself.
+    pub(crate) current: RoomId,
     pub(crate) kind: RoomKind,
     pub(crate) suite: Suite,
     pub(crate) state: RoomState,
@@ -31,6 +35,16 @@ pub(crate) struct RoomRow {
 }
 
 impl RoomRow {
+    /// Checks whether it is a group or an announcement room.
+    pub(crate) fn is_group(&self) -> bool {
+        matches!(self.kind, RoomKind::Group | RoomKind::Announcement)
+    }
+
+    /// Checks that no other room has replaced it.
+    pub(crate) fn is_current(&self) -> bool {
+        self.current == self.room
+    }
+
     /// Checks whether the room is active, or is being created.
     pub(crate) fn is_in_use(&self) -> bool {
         matches!(self.state, RoomState::Founding | RoomState::Active)
@@ -39,7 +53,7 @@ impl RoomRow {
     /// Returns the conversation to which the room belongs. All direct rooms with an account are one
     /// conversation.
     pub(crate) fn conversation(&self) -> ConversationId {
-        self.peer.map_or(ConversationId::Room(self.room), ConversationId::Peer)
+        self.peer.map_or(ConversationId::Room(self.chat), ConversationId::Peer)
     }
 
     /// Checks whether this device has left the room or was removed.
@@ -73,8 +87,11 @@ pub(crate) struct ListedRoom {
 }
 
 fn read(row: &SqliteRow) -> Result<RoomRow, VaultError> {
+    let room = id(row, "room", RoomId::from_slice)?;
     Ok(RoomRow {
-        room: id(row, "room", RoomId::from_slice)?,
+        room,
+        chat: optional_id(row, "chat", RoomId::from_slice)?.unwrap_or(room),
+        current: optional_id(row, "current", RoomId::from_slice)?.unwrap_or(room),
         kind: code(row, "kind", RoomKind::from_code)?,
         suite: code(row, "suite", Suite::from_code)?,
         state: enum_by_name(row, "state", RoomState::from_name)?,
@@ -117,6 +134,67 @@ pub(crate) async fn by_id(db: &mut SqliteConnection, room: &RoomId) -> Result<Op
         .await?
         .map(|row| read(&row))
         .transpose()
+}
+
+/// Returns the current room of the group to which a room belongs, or else the room itself.
+pub(crate) async fn current(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<RoomRow>, VaultError> {
+    let row = sql::query(
+        "SELECT * FROM rooms WHERE room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?)",
+    )
+    .bind(room.as_bytes().as_slice());
+    row.fetch_optional(db).await?.as_ref().map(read).transpose()
+}
+
+/// Returns the id of that room.
+pub(crate) async fn current_id(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomId, VaultError> {
+    Ok(by_id(db, room).await?.map_or(*room, |row| row.current))
+}
+
+/// Returns the [id under which a room is shown](RoomRow::chat).
+pub(crate) async fn chat_id(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomId, VaultError> {
+    Ok(by_id(db, room).await?.map_or(*room, |row| row.chat))
+}
+
+/// Returns the time at which a room was created or joined here.
+pub(crate) async fn created(db: &mut SqliteConnection, room: &RoomId) -> Result<Millis, VaultError> {
+    Ok(Millis(number(
+        &sql::query("SELECT created FROM rooms WHERE room = ?")
+            .bind(room.as_bytes().as_slice())
+            .fetch_one(db)
+            .await?,
+        "created",
+    )?))
+}
+
+pub(crate) async fn are_one_conversation(
+    db: &mut SqliteConnection,
+    a: &RoomId,
+    b: &RoomId,
+) -> Result<bool, VaultError> {
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ? AND b.room = ?)").bind(a.as_bytes().as_slice()).bind(b.as_bytes().as_slice()).fetch_one(db).await?)
+}
+
+/// Returns the active current rooms with a member at a relay.
+pub(crate) async fn with_relay(
+    db: &mut SqliteConnection,
+    relay: &Domain,
+) -> Result<Vec<RoomRow>, VaultError> {
+    let rows = sql::query(
+        "SELECT * FROM rooms WHERE state = 'active' AND current IS NULL AND room IN (SELECT room FROM members WHERE home = ?)",
+    );
+    rows.bind(relay.as_str()).fetch_all(db).await?.iter().map(read).collect()
+}
+
+/// Returns one room of each chat that goes on: of each group the current one, and one with each contact.
+pub(crate) async fn open_chats(db: &mut SqliteConnection) -> Result<Vec<RoomRow>, VaultError> {
+    let rows = sql::query(
+        "SELECT *, max(created) FROM rooms WHERE kind <> 4 AND current IS NULL AND iif(peer IS NULL,
+             state IN ('founding', 'active') OR awaited IS NOT NULL OR room IN (SELECT room FROM healing),
+             state <> 'founding' AND peer IN (SELECT account FROM contacts WHERE consent = 1
+                 EXCEPT SELECT account FROM blocks WHERE blocked = 1 EXCEPT SELECT account FROM deletions))
+         GROUP BY conversation",
+    );
+    rows.fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Returns the direct room for messages to an account. If there are several, it is the one in which
@@ -170,8 +248,19 @@ pub(crate) async fn expects_device_room(db: &mut SqliteConnection, now: Millis) 
 
 /// Checks whether a member still has to add this device to a room.
 pub(crate) async fn is_awaited(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    let awaited = "SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ? AND state = 'broken' AND awaited > 0)";
+    let awaited =
+        "SELECT EXISTS (SELECT 1 FROM shown_rooms WHERE room = ? AND state = 'broken' AND awaited > 0)";
     Ok(sql::query_scalar(awaited).bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+}
+
+/// Lets a room wait until a member adds this device.
+pub(crate) async fn set_awaited(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    now: Millis,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE rooms SET state = 'broken', awaited = ?, reason = 'waiting for a member to let this device in' WHERE room = ?").bind(int(now.0)).bind(room.as_bytes().as_slice()).execute(db).await?;
+    Ok(())
 }
 
 /// Checks whether this device is new, and members still have to add it to rooms.
@@ -290,7 +379,8 @@ macro_rules! listed_columns {
              CASE WHEN coalesce((SELECT last_seen FROM privacy p WHERE p.conversation = rooms.peer),
                      (SELECT last_seen FROM privacy p WHERE p.conversation = x''), 1)
                  THEN (SELECT max(at) FROM last_seen l WHERE l.account = rooms.peer) END AS last_seen,
-             (SELECT count(*) FROM members n WHERE n.room = rooms.room) AS members,
+             (SELECT count(*) FROM members n WHERE n.room = coalesce(rooms.current, rooms.room))
+                 + (SELECT count(home) FROM awaited_members w WHERE w.chat = rooms.room) AS members,
              (SELECT count(*) FROM messages m WHERE m.room = rooms.room AND m.unread = 1) AS unread,
              coalesce((SELECT local FROM messages m WHERE m.room = rooms.room AND m.kind NOT IN ('control', 'mark')
                  ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT 1), 0) AS last"
@@ -304,7 +394,7 @@ macro_rules! listed {
         concat!(
             "SELECT ",
             listed_columns!(),
-            " FROM rooms LEFT JOIN contacts ON contacts.account = rooms.peer WHERE rooms.kind <> 4 AND ",
+            " FROM shown_rooms AS rooms LEFT JOIN contacts ON contacts.account = rooms.peer WHERE rooms.kind <> 4 AND ",
             $condition,
             " ORDER BY (SELECT m.sent FROM messages m WHERE m.local = last) DESC, rooms.created DESC"
         )
@@ -321,8 +411,10 @@ pub(crate) async fn listed(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Option<ListedRoom>, VaultError> {
-    let row =
-        sql::query(listed!("rooms.room = ?")).bind(room.as_bytes().as_slice()).fetch_optional(db).await?;
+    let row = sql::query(listed!("rooms.room = (SELECT coalesce(chat, room) FROM rooms WHERE room = ?)"))
+        .bind(room.as_bytes().as_slice())
+        .fetch_optional(db)
+        .await?;
     row.as_ref().map(read_listed).transpose()
 }
 

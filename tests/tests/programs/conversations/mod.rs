@@ -13,6 +13,7 @@ mod group_outages;
 mod groups;
 mod invite_links;
 mod messages;
+mod moving;
 mod notes;
 mod receipts;
 mod recovery;

@@ -97,7 +97,7 @@ async fn the_question_stands_above_its_answer_for_everybody() -> Result<()> {
 }
 
 /// Copies the files of a relay's store, as an operator would.
-fn copy_store(from: &Path, to: &Path) -> Result<()> {
+pub(super) fn copy_store(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(to)? {
         let entry = entry?;
@@ -114,7 +114,7 @@ fn copy_store(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-async fn stopped_for<T>(relay: &RelayProcess, work: impl FnOnce() -> Result<T>) -> Result<T> {
+pub(super) async fn stopped_for<T>(relay: &RelayProcess, work: impl FnOnce() -> Result<T>) -> Result<T> {
     relay.terminate().await?;
     let done = work()?;
     relay.start().await?;

@@ -1,0 +1,115 @@
+//! Changes an open vault over to the account's new relay.
+
+use posthouse_crypto::Account;
+use posthouse_spec::account::AliasBinding;
+use posthouse_spec::manifest::Manifest;
+use posthouse_spec::room::{LeaveClaim, Role};
+use posthouse_spec::{Millis, Signed};
+
+use crate::clock;
+use crate::connection::Relay;
+use crate::context::Context;
+use crate::error::{ClientError, VaultError};
+use crate::model::room_summary::RoomState;
+use crate::vault::Tx;
+use crate::vault::account::enrolments::NewDeviceKeys;
+use crate::vault::account::owner::Owner;
+use crate::vault::account::{enrolments, own_move, owner};
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::db::tables;
+use crate::vault::people::account_news::AccountNews;
+use crate::vault::people::{account_news, contacts, former_aliases, relays, wanted_chains};
+use crate::vault::rooms::reentries::Reentry;
+use crate::vault::rooms::{contexts, members, reentries, room, successors};
+
+/// Time that a device which follows leaves to the one that has moved for renewing the direct chats, milliseconds: an hour.
+const LEADER_FIRST_MS: u64 = 60 * 60 * 1_000;
+
+/// The relay at which the account is registered now.
+pub(super) struct NewHome {
+    pub(super) relay: Relay,
+    pub(super) manifest: Signed<Manifest>,
+    pub(super) binding: Signed<AliasBinding>,
+    pub(super) account: Account,
+    /// The keys of a new device, if the vault had no usable one.
+    pub(super) keys: Option<NewDeviceKeys>,
+    /// Whether this device has made the move.
+    pub(super) leads: bool,
+}
+
+pub(super) async fn stored_owner(db: &mut SqliteConnection) -> Result<Owner, VaultError> {
+    owner::load(db).await?.ok_or_else(|| VaultError::Content("the vault has no account".to_owned()))
+}
+
+/// Stops a running sync, changes the vault in one transaction, and replaces the context.
+pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), ClientError> {
+    let _moving = context.moving.lock().await;
+    context.signals.moved.notify_one();
+    let _no_sync = context.connected.lock().await;
+    if context.is_replaced() {
+        return Ok(());
+    }
+    let unfit = |fault| VaultError::Content(format!("the binding of the alias: {fault}"));
+    let claim = home.binding.peek().map_err(unfit)?.claim;
+    let (from, to) = (context.owner.alias.clone(), claim.peek().map_err(unfit)?.alias);
+    let (account, now) = (home.account.id(), clock::now());
+    let mut tx = context.vault.begin().await?;
+    own_move::restore_rosters(tx.db()?).await?;
+    let entries = plan_reentries(&mut tx, &context.owner, &home).await?;
+    let db = tx.db()?;
+    former_aliases::put(&mut *db, &account, &from, &to).await?;
+    tables::reset_for_move(&mut *db, home.keys.is_none(), now).await?;
+    successors::link(&mut *db).await?;
+    if let Some(keys) = &home.keys {
+        owner::enrol(&mut *db, keys, &home.account, now).await?;
+        enrolments::end(&mut *db).await?;
+    }
+    relays::pin(&mut *db, &to.domain, &home.manifest, now).await?;
+    owner::set_chain(&mut *db, &home.account).await?;
+    owner::bind_again(&mut *db, &claim, &home.binding).await?;
+    owner::set_relay_url(&mut *db, home.relay.url().as_str()).await?;
+    own_move::finish(&mut *db, &to).await?;
+    contacts::tell_blocks_again(&mut *db).await?;
+    for entry in &entries {
+        reentries::put(&mut *db, entry).await?;
+    }
+    // If the former relay is dead, nothing else leads to those who have gone the same way.
+    wanted_chains::want_all_of(&mut *db, &from.domain, &to.domain).await?;
+    let stale = (home.leads && home.account.devices().len() > 1).then(|| from.domain.clone());
+    account_news::push(&mut *db, &AccountNews { account, notice: None, stale }).await?;
+    let owner = stored_owner(db).await?;
+    tx.commit().await?;
+    context.replace(home.relay, owner);
+    Ok(())
+}
+
+/// Returns how this device gets back into each chat. Claims are signed now, while it still has the state of the rooms.
+async fn plan_reentries(tx: &mut Tx<'_>, owner: &Owner, home: &NewHome) -> Result<Vec<Reentry>, ClientError> {
+    let (earlier, new) = (reentries::all(tx.db()?).await?, home.account.home());
+    let homes = former_aliases::homes(tx.db()?, &owner.account.now()).await?;
+    let mut entries = Vec::new();
+    for room in room::open_chats(tx.db()?).await? {
+        if !room.is_group() {
+            let due = if home.leads { Millis(0) } else { clock::now().after(LEADER_FIRST_MS) };
+            entries.push(Reentry { due, ..Reentry::direct(room.room) });
+            continue;
+        }
+        // Nobody may have used the claim of the previous move yet.
+        let unused =
+            earlier.iter().find(|entry| entry.room == room.room).and_then(|entry| entry.claim.clone());
+        let claim =
+            tx.room(&room.room).ok().and_then(|(state, _)| state.leave_claim(&owner.device).ok()).or(unused);
+        let claim = claim.filter(|_| home.keys.is_none()).and_then(|claim| claim.peek().ok());
+        let claim = claim.map(|claim| owner.device.sign(&LeaveClaim { home: Some(new.clone()), ..claim }));
+        let is_owner = contexts::newest(tx.db()?, &room.room)
+            .await?
+            .is_some_and(|context| context.role(&home.account.id()) == Role::Owner);
+        // Nobody can replace the leaves of an owner without a claim, or in a room without other members.
+        let is_stuck = claim.is_none() || members::list(tx.db()?, &room.room).await?.len() < 2;
+        let founds = is_owner
+            && (home.leads || room.state == RoomState::Founding)
+            && (is_stuck || room.hub != *new && homes.contains(&room.hub));
+        entries.push(Reentry { room: room.room, claim, founds, attempts: 0, due: Millis(0) });
+    }
+    Ok(entries)
+}

@@ -1,0 +1,191 @@
+//! Moves of accounts and groups. The field names are stable: they appear in JSON output and in the vault.
+
+use posthouse_spec::{AccountId, Alias, Domain, RoomId};
+use serde::{Deserialize, Serialize};
+
+use crate::model::person::PeerRef;
+
+/// What a move of the account takes along.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct MovePlan {
+    /// Whether the current relay answers.
+    pub relay_answers: bool,
+    /// Number of chats with one person.
+    pub chats: u64,
+    /// Number of groups.
+    pub groups: u64,
+    /// Number of devices.
+    pub devices: u64,
+    /// Number of this device's invite links. They end.
+    pub links: u64,
+}
+
+/// A chat that has not followed a move of the account yet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitingChat {
+    /// The room.
+    pub room: RoomId,
+    /// Name of a group. It waits for a member to come online.
+    pub name: Option<String>,
+    /// The other person of a direct chat. It waits for their relay.
+    pub peer: Option<Alias>,
+}
+
+/// A member's offer to continue a group at their relay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SuccessorOffer {
+    /// The member, who would become an owner.
+    pub by: PeerRef,
+    /// The new hub.
+    pub hub: Domain,
+}
+
+/// What moves have left to decide in a group.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RoomMoves {
+    /// Offers to continue the group elsewhere.
+    pub offers: Vec<SuccessorOffer>,
+    /// People who were removed, and whom a move of the group has brought back. Nothing is sent until an admin removes them,
+    /// or the user agrees.
+    pub returned: Vec<PeerRef>,
+    /// Members who have moved, and wait for an admin to add their new address.
+    pub movers: Vec<PeerRef>,
+    /// Whether members who have moved need an admin.
+    pub admin_readmits: bool,
+}
+
+/// A line in a chat about a move, a loss or a relay's conduct.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "notice", rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ChatNotice {
+    /// An account has a new address.
+    AccountMoved {
+        /// The former address.
+        from: Alias,
+        /// The new address.
+        to: Alias,
+    },
+    /// The group continues at another hub.
+    GroupMoved {
+        /// The member who moved it.
+        account: AccountId,
+        /// The new hub.
+        hub: Domain,
+    },
+    /// A member offers to continue the group at another hub.
+    MoveOffered {
+        /// The member.
+        account: AccountId,
+        /// The new hub.
+        hub: Domain,
+    },
+    /// A move of the group has brought a removed person back.
+    RemovedIsBack {
+        /// The person.
+        account: AccountId,
+    },
+    /// A member has moved, and waits for an admin.
+    NeedsAdmin {
+        /// The member.
+        account: AccountId,
+    },
+    /// The rule for members who have moved was changed.
+    Readmission {
+        /// The admin who changed it.
+        account: AccountId,
+        /// Whether they need an admin now.
+        by_admin: bool,
+    },
+    /// Messages were lost on their way. The line disappears when they have come.
+    Missing {
+        /// Their author.
+        account: AccountId,
+        /// Their number.
+        count: u64,
+    },
+    /// A relay did not show a change of an account's devices.
+    Withheld {
+        /// The account.
+        account: AccountId,
+        /// Its relay.
+        relay: Domain,
+    },
+    /// There are two versions of an account's list of devices.
+    Forked {
+        /// The account.
+        account: AccountId,
+        /// Whether the recovery code has decided between them.
+        decided: bool,
+    },
+    /// A relay has given one address to two accounts.
+    AddressTwice {
+        /// The address.
+        alias: Alias,
+    },
+    /// A notice of a newer version.
+    #[serde(other)]
+    Unknown,
+}
+
+impl ChatNotice {
+    /// Returns the account that the notice names.
+    #[must_use]
+    pub fn account(&self) -> Option<AccountId> {
+        match self {
+            Self::GroupMoved { account, .. }
+            | Self::MoveOffered { account, .. }
+            | Self::RemovedIsBack { account }
+            | Self::NeedsAdmin { account }
+            | Self::Readmission { account, .. }
+            | Self::Missing { account, .. }
+            | Self::Withheld { account, .. }
+            | Self::Forked { account, .. } => Some(*account),
+            Self::AccountMoved { .. } | Self::AddressTwice { .. } | Self::Unknown => None,
+        }
+    }
+
+    /// Formats the notice as a sentence. `who` is the name of its [account](Self::account), or `you`.
+    #[must_use]
+    pub fn line(&self, who: &str) -> String {
+        let devices = if who == "you" { "your devices".to_owned() } else { format!("the devices of {who}") };
+        match self {
+            Self::AccountMoved { from, to } => format!("{from} is now {to}"),
+            Self::GroupMoved { hub, .. } => format!("{who} moved this group to {hub}"),
+            Self::MoveOffered { hub, .. } => {
+                format!("{who} wants to continue this group at {hub}, and would become an owner")
+            }
+            Self::RemovedIsBack { .. } => format!(
+                "{who} was removed, and came back when the group moved; nothing is sent until an admin removes them, or you agree"
+            ),
+            Self::NeedsAdmin { .. } => {
+                format!("{who} has moved, and waits for an admin to add the new address")
+            }
+            Self::Readmission { by_admin: true, .. } => {
+                format!("{who} decided that members who move need an admin to come back")
+            }
+            Self::Readmission { .. } => format!("{who} decided that members who move stay in the group"),
+            Self::Missing { count: 1, .. } => format!("1 message from {who} is missing; it was requested"),
+            Self::Missing { count, .. } => {
+                format!("{count} messages from {who} are missing; they were requested")
+            }
+            Self::Withheld { relay, .. } => format!("{relay} withholds a change of {devices}"),
+            Self::Forked { decided: true, .. } => {
+                format!(
+                    "there were two lists of {devices}; the one that was confirmed with the 24 words counts"
+                )
+            }
+            Self::Forked { .. } => format!(
+                "there are two lists of {devices}, so a device may be stolen; none is added until one is revoked with the 24 words"
+            ),
+            Self::AddressTwice { alias } => {
+                format!("{} has given {alias} to two accounts; compare the safety numbers", alias.domain)
+            }
+            Self::Unknown => "a notice that this version does not show".to_owned(),
+        }
+    }
+}

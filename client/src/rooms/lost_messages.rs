@@ -1,0 +1,197 @@
+//! Repairs losses that [`counts`](super::counts) reveal: sends markers, requests gaps, and answers such requests.
+//!
+//! Nothing here runs on a timer. A gap is requested when it is noticed, and again after each event that can cost messages.
+
+use std::collections::BTreeMap;
+
+use posthouse_spec::cbor::{Cbor as _, List, Octets};
+use posthouse_spec::content::{Again, Gap, MimiContent, Resent, Unread};
+use posthouse_spec::limits::MAX_UNREAD;
+use posthouse_spec::slot::SlotKind;
+use posthouse_spec::{BodyHash, Domain, RoomId};
+
+use super::client_tx::ClientTx;
+use super::{closed, counts, room_events, undecrypted};
+use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
+use crate::model::room_summary::RoomState;
+use crate::vault::account::records;
+use crate::vault::delivery::{missing, sent_ciphertexts, sent_counts, slot_state};
+use crate::vault::messages::unattributed::Unattributed;
+use crate::vault::people::contacts;
+use crate::vault::people::contacts::Relationship;
+use crate::vault::rooms::reentries::Reentry;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{members, reentries, room};
+
+/// Size at which an answer is full, bytes. A longer message gets an answer of its own.
+const ANSWER_BYTES: usize = 48 * 1024;
+
+/// Compares counts with the others in a room, because messages may have been lost in both directions.
+pub(crate) async fn compare(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    sent_counts::want_marker(tx.vault.db()?, room, false).await?;
+    missing::ask_again(tx.vault.db()?, room, None).await?;
+    tx.work = true;
+    Ok(())
+}
+
+/// Handles the news that a relay was restored from an older copy.
+pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Result<(), ClientError> {
+    for room in room::with_relay(tx.vault.db()?, relay).await? {
+        match room.peer {
+            // The invitation may be among what was lost.
+            Some(peer) if members::is_silent_at(tx.vault.db()?, &room.room, &peer, relay).await? => {
+                replace_direct(tx, &room).await?;
+            }
+            _ => compare(tx, &room.room).await?,
+        }
+    }
+    if *relay == tx.owner.alias.domain {
+        records::mark_all_unsynced(tx.vault.db()?).await?;
+    }
+    Ok(())
+}
+
+/// Continues a direct chat in a new room, because the other person may not have this one.
+pub(crate) async fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    if room.state == RoomState::Active {
+        closed::retire_direct(tx, &room.room).await?;
+        reentries::put(tx.vault.db()?, &Reentry::direct(room.room)).await?;
+    }
+    Ok(())
+}
+
+/// Queues the wanted markers, and the requests that are due.
+pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    for (room, always) in sent_counts::wanted_markers(tx.vault.db()?).await? {
+        sent_counts::remove_marker(tx.vault.db()?, &room).await?;
+        let newest = sent_counts::newest_of_conversation(tx.vault.db()?, &room, tx.now).await?;
+        if always || !newest.is_empty() {
+            tx.tell(&room, &Unread { newest: List::new(newest).ok(), ..Unread::default() }).await?;
+        }
+    }
+    let mut requests: BTreeMap<RoomId, Vec<Gap>> = BTreeMap::new();
+    for (row, due) in missing::unasked(tx.vault.db()?).await? {
+        if due > tx.now {
+            continue;
+        }
+        let notice = ChatNotice::Missing { account: row.account, count: row.gap.last - row.gap.first + 1 };
+        let line =
+            if row.needs_line { Some(room_events::put_notice(tx, &row.via, notice).await?) } else { None };
+        missing::set_asked(tx.vault.db()?, &row.gap, line).await?;
+        requests.entry(row.via).or_default().push(row.gap);
+    }
+    for (room, gaps) in requests {
+        for gaps in gaps.chunks(MAX_UNREAD) {
+            tx.tell(&room, &Unread { gaps: List::new(gaps.to_vec()).ok(), ..Unread::default() }).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Answers a request for gaps in this device's messages.
+pub(super) async fn answer(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    request: &Unattributed,
+    gaps: &[Gap],
+) -> Result<(), ClientError> {
+    let (own, device) = (tx.owner.device.device_id(), request.device);
+    if gaps.iter().all(|gap| gap.device != own)
+        || room.peer.is_some()
+            && contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1
+                == Relationship::Blocked
+    {
+        return Ok(());
+    }
+    let Some(key) = undecrypted::key_of(tx, request).await? else { return Ok(()) };
+    let mut left = undecrypted::answers_left(tx, &device).await?;
+    for mut rest in gaps.iter().cloned() {
+        if rest.device != own
+            || rest.last >= counts::MAX_COUNT
+            || !room::are_one_conversation(tx.vault.db()?, &room.room, &rest.room).await?
+        {
+            continue;
+        }
+        while left > 0 && rest.first <= rest.last {
+            let (gap, resent) =
+                first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, &device, tx.now).await?);
+            (rest.first, left) = (gap.last + 1, left - 1);
+            let body = BodyHash::new(rand::random());
+            let sealed =
+                resent.and_then(|resent| undecrypted::seal(&key, &room.room, &body, &resent.to_cbor()));
+            let again = MimiContent::again(rand::random(), &Again { device, body, sealed, gap: Some(gap) });
+            let local = tx.queue_control(&room.room, &again.to_cbor()).await?;
+            sent_ciphertexts::set_resent(tx.vault.db()?, &device, &body, local, tx.now).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the beginning of a gap that one answer covers, and its messages.
+fn first_answer(gap: &Gap, found: Vec<(u64, Vec<u8>)>) -> (Gap, Option<Resent>) {
+    let mut last = found.get(MAX_UNREAD - 1).map_or(gap.last, |(count, _)| *count);
+    let (mut contents, mut bytes) = (Vec::new(), 0);
+    for (count, content) in found {
+        bytes += content.len();
+        if bytes > ANSWER_BYTES && !contents.is_empty() {
+            last = count - 1;
+            break;
+        }
+        contents.extend(Octets::new(content).ok());
+    }
+    let contents = List::new(contents).ok().filter(|contents| !contents.is_empty());
+    (Gap { last, ..gap.clone() }, contents.map(|contents| Resent { contents }))
+}
+
+/// Closes the gap that an answer covers. Returns the messages in it that were missing.
+pub(super) async fn take_answer(
+    tx: &mut ClientTx<'_>,
+    answer: &Unattributed,
+    again: &Again,
+) -> Result<Vec<Unattributed>, ClientError> {
+    let is_valid =
+        |gap: &&Gap| gap.device == answer.device && gap.first <= gap.last && gap.last < counts::MAX_COUNT;
+    let Some(gap) = again.gap.as_ref().filter(is_valid) else { return Ok(Vec::new()) };
+    let bound = Again::bound(&answer.room, &again.body);
+    let opened =
+        again.sealed.as_ref().and_then(|sealed| posthouse_crypto::open(&tx.owner.seal, &bound, sealed).ok());
+    let resent = opened.and_then(|opened| Resent::from_cbor(&opened).ok());
+    let mut late = Vec::new();
+    for content in resent.map_or_else(Vec::new, |resent| resent.contents.into_vec()) {
+        let decoded = MimiContent::from_cbor(&content).ok();
+        let decoded = decoded.filter(|decoded| decoded.as_again().is_none() && decoded.as_unread().is_none());
+        if let Some(count) = decoded.and_then(|decoded| decoded.extras().ok()?.count)
+            && missing::has(tx.vault.db()?, &gap.room, &gap.device, count.number).await?
+        {
+            // It has the epoch of the answer, so that nobody uses a right that they have lost.
+            late.push(Unattributed { room: gap.room, content: content.to_vec(), ..answer.clone() });
+        }
+    }
+    missing::close(tx.vault.db()?, gap).await?;
+    slot_state::want(tx.vault.db()?, &answer.room, SlotKind::Receipts).await?;
+    Ok(late)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_answer_covers_the_gap_as_far_as_its_messages_fit() {
+        let gap = Gap {
+            device: posthouse_spec::DeviceId::new([1; 32]),
+            room: RoomId::new([2; 32]),
+            first: 1,
+            last: 500,
+        };
+        let covered = |found| {
+            let (gap, resent) = first_answer(&gap, found);
+            (gap.last, resent.map(|resent| resent.contents.len()))
+        };
+        assert_eq!(covered(Vec::new()), (500, None));
+        assert_eq!(covered(vec![(3, vec![0; 10])]), (500, Some(1)));
+        assert_eq!(covered(vec![(3, vec![0; ANSWER_BYTES + 1]), (7, vec![0; 10])]), (6, Some(1)));
+        assert_eq!(covered((11..75).map(|count| (count, vec![0; 10])).collect()), (74, Some(64)));
+    }
+}

@@ -1,0 +1,110 @@
+//! Lets rooms follow what has become known about an account: a move, or a chain that replaces another. Also sends and takes the
+//! cards that tell of a move.
+
+use posthouse_crypto::{Account, seal_card, verify};
+use posthouse_spec::account::EventBody;
+use posthouse_spec::card::{Card, Moved};
+use posthouse_spec::room::LeaveClaim;
+use posthouse_spec::{Domain, PublicKey, Signed};
+
+use super::client_tx::ClientTx;
+use super::devices::Urgency;
+use super::{device_checks, devices, room_events};
+use crate::error::{ClientError, VaultError};
+use crate::model::moving::ChatNotice;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::people::account_news::AccountNews;
+use crate::vault::people::{account_news, wanted_chains};
+use crate::vault::rooms::movers::Mover;
+use crate::vault::rooms::{cards, foreign_devices, members, movers, reentries};
+
+/// Applies the stored news about accounts to their rooms.
+pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    for AccountNews { account, notice, stale } in account_news::take_all(tx.vault.db()?).await? {
+        if let Some(notice) = notice {
+            if !matches!(notice, ChatNotice::AccountMoved { .. }) {
+                let who = room_events::name(tx, &account).await?;
+                tx.notice("account-warning", notice.line(&who), None);
+            }
+            for room in members::chats_with(tx.vault.db()?, &account).await? {
+                room_events::put_notice(tx, &room, notice.clone()).await?;
+            }
+        }
+        if let Some(relay) = stale
+            && let Some(chain) = devices::account_of(tx, &account).await?
+            && let Some(card) = moved_card(&chain)
+        {
+            queue_card(tx.vault.db()?, &chain, &relay, &card).await?;
+        }
+        foreign_devices::clear_doubts(tx.vault.db()?, &account).await?;
+        device_checks::follow(tx, &account).await?;
+        devices::follow(tx, &account, Urgency::Soon).await?;
+        reentries::hasten(tx.vault.db()?, &account).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Returns the card that tells of an account's last move.
+pub(crate) fn moved_card(account: &Account) -> Option<Card> {
+    let (at, _) = account.homes().pop().filter(|(at, _)| at.0 > 0)?;
+    let event = account.chain().get(usize::try_from(at.0).ok()?)?.clone();
+    Some(Card::Moved(Moved { account: account.id(), event }))
+}
+
+/// Queues a card for each device of an account, at this relay.
+pub(crate) async fn queue_card(
+    db: &mut SqliteConnection,
+    to: &Account,
+    relay: &Domain,
+    card: &Card,
+) -> Result<(), VaultError> {
+    for keys in to.devices() {
+        // A device with an invalid key must not keep the card from the others.
+        if let Ok(sealed) = seal_card(&keys.seal, card) {
+            cards::push(&mut *db, &to.id(), relay, &sealed).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Processes a `moved` card. Without the signature, a stranger could find out whom this account knows.
+pub(super) async fn take_moved(tx: &mut ClientTx<'_>, moved: &Moved) -> Result<(), ClientError> {
+    let Some(chain) = devices::account_of(tx, &moved.account).await? else { return Ok(()) };
+    let Ok(event) = verify(&moved.event, &chain.recovery()) else { return Ok(()) };
+    if let EventBody::SetHome(set) = &event.body
+        && !chain.chain().contains(&moved.event)
+    {
+        wanted_chains::want(tx.vault.db()?, &moved.account, &set.home).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Processes a `readmit` card. The claim is used only if the account's chain names its `home`.
+pub(super) async fn take_readmit(
+    tx: &mut ClientTx<'_>,
+    signed: Signed<LeaveClaim>,
+) -> Result<(), ClientError> {
+    let Ok(LeaveClaim { room, account, home: Some(home), .. }) = signed.peek() else { return Ok(()) };
+    let covers = tx
+        .vault
+        .room(&room)
+        .is_ok_and(|(state, _)| state.check_leave(&signed).is_ok_and(|leaves| !leaves.is_empty()));
+    let is_theirs = match devices::account_of(tx, &account).await? {
+        Some(chain) => {
+            chain.devices().iter().any(|keys| verify(&signed, &PublicKey::from(keys.device)).is_ok())
+        }
+        None => covers,
+    };
+    if !is_theirs {
+        return Ok(());
+    }
+    if covers {
+        let mover = Mover { claim: Some(signed), ..movers::find(tx.vault.db()?, &room, &account).await? };
+        movers::put(tx.vault.db()?, &room, &account, &mover).await?;
+    }
+    wanted_chains::want(tx.vault.db()?, &account, &home).await?;
+    tx.work = true;
+    Ok(())
+}

@@ -1,0 +1,161 @@
+//! Keeps the members of a group across its rooms: who is still awaited in a successor, and who must stay out.
+//!
+//! The founder of a successor may not know of a removal. So each device remembers those that it has seen. If it finds such a person
+//! in the current room, it removes them, or else sends nothing.
+
+use posthouse_spec::AccountId;
+use posthouse_spec::cbor::List;
+use posthouse_spec::content::Unread;
+use posthouse_spec::room::{Role, RoomContext, RoomKind};
+
+use super::client_tx::ClientTx;
+use super::room_events;
+use crate::error::{ClientError, VaultError};
+use crate::model::moving::ChatNotice;
+use crate::model::room::RoomEvent;
+use crate::model::room_change::{RoomChange, Who};
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::delivery::sent_counts;
+use crate::vault::messages::order::EventTime;
+use crate::vault::people::contacts;
+use crate::vault::rooms::absent_members::{AwaitedMember, Removal};
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{absent_members, changes, contexts, members, movers, successors};
+
+/// Checks whether `by` may remove an account. Everybody may leave.
+pub(crate) fn may_remove(context: &RoomContext, by: &AccountId, account: &AccountId) -> bool {
+    let role = context.role(by);
+    by == account || (context.kind != RoomKind::Direct && role >= Role::Admin && role > context.role(account))
+}
+
+/// Remembers that an account is out of the group of `room`, and withdraws its invitation to a successor.
+pub(crate) async fn note(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+    by: &AccountId,
+) -> Result<(), ClientError> {
+    absent_members::put_removal(tx.vault.db()?, &room.chat, account, by).await?;
+    end_audience(tx, room, account).await?;
+    movers::remove(tx.vault.db()?, &room.current, account).await?;
+    if changes::remove_carried(tx.vault.db()?, &room.current, account).await? {
+        absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
+        announce_awaited(tx, room).await?;
+    }
+    Ok(())
+}
+
+async fn end_audience(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<(), ClientError> {
+    if let Some(contact) = contacts::by_account(tx.vault.db()?, account).await? {
+        for keys in contact.account.devices() {
+            sent_counts::remove_audience(tx.vault.db()?, &room.room, &keys.device).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Handles the accounts that a commit of `by` has added to a group, and those that it has removed.
+pub(super) async fn after_commit(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    came: &[AccountId],
+    gone: &[(AccountId, AccountId)],
+) -> Result<(), ClientError> {
+    let context = contexts::newest(tx.vault.db()?, &room.current).await?;
+    for (account, by) in gone {
+        if room.is_current() || context.as_ref().is_some_and(|context| may_remove(context, by, account)) {
+            note(tx, room, account, by).await?;
+        }
+    }
+    if room.is_current() {
+        let is_founder =
+            successors::find(tx.vault.db()?, &room.room).await?.is_some_and(|found| found.founder == *by);
+        for account in came {
+            let was_awaited = absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
+            if !(was_awaited && is_founder) {
+                // Somebody has decided to add them.
+                absent_members::lift_removal(tx.vault.db()?, &room.chat, account).await?;
+            }
+        }
+    }
+    enforce(tx, room).await
+}
+
+/// Looks for removed people in the current room of a group that has moved.
+pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let (own, chat, current) = (tx.owner.account.id(), &room.chat, &room.current);
+    if chat == current && room.is_current() {
+        return Ok(());
+    }
+    let Some(context) = contexts::newest(tx.vault.db()?, current).await? else { return Ok(()) };
+    for Removal { account, by, is_back } in absent_members::removals(tx.vault.db()?, chat).await? {
+        if members::find(tx.vault.db()?, current, &account).await?.is_none() {
+            if is_back {
+                absent_members::set_back(tx.vault.db()?, chat, &account, None).await?;
+            }
+            continue;
+        }
+        if account == own || !may_remove(&context, &by, &account) {
+            absent_members::lift_removal(tx.vault.db()?, chat, &account).await?;
+            continue;
+        }
+        // Who has left is asked before joining, and is no reason to stay silent.
+        absent_members::set_back(tx.vault.db()?, chat, &account, (by != account).then_some(current)).await?;
+        if may_remove(&context, &own, &account) {
+            let removal = RoomChange::Remove { member: Who::Account(account) };
+            if !changes::is_open(tx.vault.db()?, current, &removal).await? {
+                changes::insert(tx.vault.db()?, current, &removal, Some(&account), tx.now).await?;
+                tx.work = true;
+            }
+        } else if !is_back && by != account {
+            room_events::put_notice(tx, current, ChatNotice::RemovedIsBack { account }).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Checks whether an account belongs to the group of `room`: it is in the current room or awaited there, and was not removed.
+pub(crate) async fn belongs(
+    db: &mut SqliteConnection,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    Ok(absent_members::find_awaited(&mut *db, &room.chat, account).await?.is_some()
+        || members::find(&mut *db, &room.current, account).await?.is_some()
+            && !absent_members::is_removed(db, &room.chat, account).await?)
+}
+
+/// Tells the members of a successor whom this device, its founder, is still going to invite.
+pub(super) async fn announce_awaited(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let awaited = absent_members::awaited(tx.vault.db()?, &room.chat).await?;
+    let awaited = List::new(awaited.iter().map(|awaited| awaited.account).collect()).ok();
+    tx.tell(&room.current, &Unread { awaited, ..Unread::default() }).await
+}
+
+/// Stops awaiting those whom the founder is not going to invite.
+pub(super) async fn take_awaited(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: AccountId,
+    invited: &[AccountId],
+) -> Result<(), ClientError> {
+    if !room.is_current()
+        || successors::find(tx.vault.db()?, &room.room).await?.is_none_or(|found| found.founder != by)
+    {
+        return Ok(());
+    }
+    let mut accounts = Vec::new();
+    for AwaitedMember { account, home, .. } in absent_members::awaited(tx.vault.db()?, &room.chat).await? {
+        if !invited.contains(&account) {
+            absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?;
+            end_audience(tx, room, &account).await?;
+            accounts.extend(home.map(|_| account));
+        }
+    }
+    if accounts.is_empty() {
+        return Ok(());
+    }
+    let left_out = RoomEvent::Removed { by: Some(by), accounts };
+    room_events::put(tx, &room.room, Some(by), &left_out, EventTime::Decided(None)).await
+}

@@ -1,0 +1,183 @@
+//! Continues a group in a new room at another hub (spec/moving.md).
+
+use posthouse_crypto::room::Observer;
+use posthouse_spec::cbor::{Cbor as _, List};
+use posthouse_spec::content::{Extras, MimiContent};
+use posthouse_spec::limits::RETENTION_MS;
+use posthouse_spec::room::{RelayRef, Role, RoomContext};
+use posthouse_spec::{AccountId, RoomId};
+
+use super::client_tx::ClientTx;
+use super::devices::Urgency;
+use super::own_commit::failed;
+use super::{after_commit, create, decisions, devices, lost_messages, removals, room_events};
+use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
+use crate::model::room_change::{ChangeState, RoomChange};
+use crate::model::room_summary::RoomState;
+use crate::vault::delivery::sent_counts;
+use crate::vault::people::requests::{Answer, RequestRow};
+use crate::vault::people::{contacts, deleted_accounts, requests};
+use crate::vault::rooms::absent_members::AwaitedMember;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::successors::Succession;
+use crate::vault::rooms::{
+    absent_members, changes, contexts, invite_links, members, reentries, room, successors,
+};
+
+/// Time for which a hub must have been silent before an admin's successor is followed without a question, milliseconds.
+pub(crate) const HUB_SILENCE_MS: u64 = 72 * 60 * 60 * 1_000;
+
+/// Founds a successor of a group's current room at the own relay, and queues the invitations.
+pub(crate) async fn found(tx: &mut ClientTx<'_>, previous: &RoomRow) -> Result<(), ClientError> {
+    let (own, hub) = (tx.owner.account.id(), tx.owner.alias.domain.clone());
+    let doing = "move the group";
+    let context = contexts::newest(tx.vault.db()?, &previous.room).await?;
+    let context = context.ok_or_else(|| {
+        failed(doing, &"this device does not know its members: ask another member to move it")
+    })?;
+    let role = context.role(&own);
+    let others = |accounts: &[AccountId]| {
+        accounts.iter().copied().filter(|account| *account != own).collect::<Vec<_>>()
+    };
+    let owners =
+        List::new([others(&context.owners), vec![own]].concat()).map_err(|fault| failed(doing, &fault))?;
+    let admins = List::new(others(&context.admins)).map_err(|fault| failed(doing, &fault))?;
+    let context = RoomContext { owners, admins, ..context };
+    let at_hub =
+        move |hub: RelayRef| RoomContext { ordering: RoomContext::direct(hub).ordering, ..context.clone() };
+    let id = create::create_local(tx, previous.kind, previous.suite, at_hub).await?;
+    if previous.state == RoomState::Active {
+        let text = format!(
+            "This group continues in a new group of the same name, at {hub}. Update Posthouse to see both as one."
+        );
+        let text = MimiContent::text(rand::random(), &text).map_err(|fault| failed(doing, &fault))?;
+        let text = text.with_extras(&Extras { fallback: Some(true), ..Extras::default() });
+        tx.queue_control(&previous.room, &text.to_cbor()).await?;
+    }
+    let succession = Succession { previous: previous.room, hub, founder: own, role, abandoned: false };
+    successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
+    relink(tx, &previous.room).await?;
+    for AwaitedMember { account, home, .. } in absent_members::awaited(tx.vault.db()?, &previous.chat).await?
+    {
+        if home.is_some() && deleted_accounts::find(tx.vault.db()?, &account).await?.is_none() {
+            changes::insert_carried(tx.vault.db()?, &id, &account, tx.now).await?;
+        } else {
+            absent_members::stop_awaiting(tx.vault.db()?, &previous.chat, &account).await?;
+        }
+    }
+    devices::reconcile(tx, &id, &own, Urgency::Now).await
+}
+
+/// Determines the current room of a group again, after a successor was joined or its record has changed.
+pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    let before = room::current(tx.vault.db()?, room).await?;
+    successors::link(tx.vault.db()?).await?;
+    tx.work = true;
+    match (before, room::current(tx.vault.db()?, room).await?) {
+        (Some(before), Some(now)) if before.room != now.room => switch(tx, &before, &now).await,
+        _ => Ok(()),
+    }
+}
+
+/// Takes along what waits in the room that was current, and shows what differs in the new one.
+async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
+    let own = tx.owner.account.id();
+    let succession = successors::find(tx.vault.db()?, &to.room).await?;
+    let is_withdrawn = successors::find(tx.vault.db()?, &from.room).await?.is_some_and(|left| left.abandoned);
+    let has_lost = succession.as_ref().is_none_or(|succession| succession.previous != from.room);
+    for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
+        removals::note(tx, to, &leaving.account, &leaving.account).await?;
+    }
+    changes::move_to(tx.vault.db()?, &from.room, &to.room, has_lost && !is_withdrawn).await?;
+    let context = contexts::newest(tx.vault.db()?, &to.room).await?;
+    for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
+        if let RoomChange::Remove { member } | RoomChange::Ban { member } = &change.change
+            && let Some(account) = contacts::account_of(tx.vault.db()?, member).await?
+            && context.as_ref().is_some_and(|context| removals::may_remove(context, &own, &account))
+        {
+            removals::note(tx, to, &account, &own).await?;
+        }
+    }
+    if !is_withdrawn {
+        absent_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
+    }
+    sent_counts::add_audience(tx.vault.db()?, &to.room).await?;
+    invite_links::revoke_all(tx.vault.db()?, &from.room).await?;
+    reentries::remove(tx.vault.db()?, &to.room).await?;
+    let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
+    room_events::put_notice(tx, &to.room, ChatNotice::GroupMoved { account: by, hub: to.hub.clone() })
+        .await?;
+    after_commit::report_differences(tx, from, to, by).await?;
+    removals::enforce(tx, to).await?;
+    lost_messages::compare(tx, &to.room).await?;
+    decisions::emit_room_changed(tx, to).await
+}
+
+/// What to do with an invitation that claims to continue a group.
+pub(crate) enum Verdict {
+    /// Join it as a successor.
+    Follow(Succession),
+    /// Follow if the hub of the previous room has long been silent. Otherwise ask.
+    IfSilent(Succession),
+    /// Ask the user.
+    Ask(Succession),
+    /// The invitation to the previous room is still open.
+    Later,
+    /// It is an invitation like any other.
+    Unrelated,
+}
+
+/// Judges a verified invitation to a successor of `previous`, by this device's newest state of the group.
+pub(crate) async fn judge(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    previous: &RoomId,
+) -> Result<Verdict, ClientError> {
+    let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await? else {
+        return Ok(Verdict::Unrelated);
+    };
+    let Some(current) = room::current(tx.vault.db()?, previous).await? else {
+        let is_open = requests::by_room(tx.vault.db()?, previous)
+            .await?
+            .is_some_and(|open| open.answer != Answer::Blocked);
+        return Ok(if is_open { Verdict::Later } else { Verdict::Unrelated });
+    };
+    let (Ok(room), Ok(claim)) = (Observer::from_group_info(&welcome.group_info), welcome.claim.peek()) else {
+        return Ok(Verdict::Unrelated);
+    };
+    // A relay could put a member's claim and leaf into a room of its own.
+    let is_signed = room
+        .signer(&welcome.group_info)
+        .is_some_and(|by| by.account == request.account && by.device == claim.device);
+    if !is_signed || current.is_over() || !current.is_group() || room.context().kind != current.kind {
+        return Ok(Verdict::Unrelated);
+    }
+    let (hub, founder) = (room.context().ordering.leader.domain.clone(), request.account);
+    if let Some(known) =
+        successors::find(tx.vault.db()?, &request.room).await?.filter(|known| known.hub == hub)
+    {
+        return Ok(Verdict::Follow(known));
+    }
+    let role = contexts::newest(tx.vault.db()?, previous)
+        .await?
+        .map_or(Role::Member, |context| context.role(&founder));
+    let succession = Succession { previous: *previous, hub, founder, role, abandoned: false };
+    if founder == tx.owner.account.id() {
+        return Ok(Verdict::Follow(succession));
+    }
+    let Some(context) = contexts::newest(tx.vault.db()?, &current.room).await? else {
+        return Ok(Verdict::Ask(succession));
+    };
+    if !removals::belongs(tx.vault.db()?, &current, &founder).await? {
+        return Ok(Verdict::Unrelated);
+    }
+    // A rival of the current room comes from a partition. Long after that, a dead hub is no reason any more.
+    let is_timely = current.room == *previous
+        || tx.now < room::created(tx.vault.db()?, &current.room).await?.after(RETENTION_MS);
+    Ok(match context.role(&founder) {
+        Role::Owner => Verdict::Follow(succession),
+        Role::Admin if is_timely => Verdict::IfSilent(succession),
+        Role::Admin | Role::Member => Verdict::Ask(succession),
+    })
+}

@@ -1,0 +1,140 @@
+//! Brings this device back into its chats: after a move, or after a relay has lost a direct room.
+
+use futures::{StreamExt as _, stream};
+use posthouse_spec::card::Card;
+use posthouse_spec::client::Refusal;
+use posthouse_spec::{AccountId, Millis};
+
+use super::emitter::Emitter;
+use crate::clock;
+use crate::context::Context;
+use crate::error::ClientError;
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::direct_room::DirectRoomOutcome;
+use crate::rooms::{direct_room, moved_accounts, successor};
+use crate::vault::delivery::sent_counts;
+use crate::vault::people::contacts::Relationship;
+use crate::vault::people::{contacts, deleted_accounts, former_aliases};
+use crate::vault::rooms::reentries::Reentry;
+use crate::vault::rooms::{members, reentries, room};
+
+/// Number of chats that are processed concurrently.
+const AT_ONCE: usize = 8;
+/// First delay before another attempt, milliseconds. It doubles with each one.
+const FIRST_WAIT_MS: u64 = 15_000;
+/// Maximum delay, milliseconds: a day.
+const LONGEST_WAIT_MS: u64 = 24 * 60 * 60 * 1_000;
+/// Maximum number of attempts: about three months.
+const MAX_ATTEMPTS: u64 = 100;
+/// Number of members who are asked in one attempt.
+const ASKED_AT_ONCE: usize = 4;
+
+/// Makes the attempts that are due. Returns the time of the next one.
+pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<Option<Millis>, ClientError> {
+    let now = clock::now();
+    let mut entries = reentries::all(context.vault.read().await?.db()?).await?;
+    // A later time was set by a wrong clock.
+    entries.retain(|entry| entry.due <= now || entry.due > now.after(LONGEST_WAIT_MS));
+    let attempts = entries.into_iter().map(|entry| attempt(context, emitter, entry));
+    let mut attempts = stream::iter(attempts).buffer_unordered(AT_ONCE);
+    while let Some(attempted) = attempts.next().await {
+        attempted?;
+    }
+    Ok(reentries::all(context.vault.read().await?.db()?).await?.iter().map(|entry| entry.due).min())
+}
+
+async fn attempt(context: &Context, emitter: &Emitter, mut entry: Reentry) -> Result<(), ClientError> {
+    let Some(room) = room::by_id(context.vault.read().await?.db()?, &entry.room).await? else {
+        return Ok(());
+    };
+    let tried = match &room.peer {
+        Some(peer) => renew_direct(context, emitter, peer).await,
+        None => enter_group(context, emitter, &entry).await,
+    };
+    let mut wait = (FIRST_WAIT_MS << entry.attempts.min(16)).min(LONGEST_WAIT_MS);
+    let is_done = match tried {
+        Err(error @ ClientError::Vault(_)) => return Err(error),
+        Err(ClientError::Refused { reason: Refusal::RateLimited, .. }) => {
+            wait = FIRST_WAIT_MS;
+            false
+        }
+        tried => {
+            entry.attempts += 1;
+            tried
+                .inspect_err(
+                    |error| tracing::info!(room = %entry.room, %error, "cannot enter a chat again yet"),
+                )
+                .unwrap_or(false)
+        }
+    };
+    let mut tx = context.vault.begin().await?;
+    if is_done || entry.attempts >= MAX_ATTEMPTS {
+        reentries::remove(tx.db()?, &entry.room).await?;
+    } else {
+        reentries::put(tx.db()?, &Reentry { due: clock::now().after(wait), ..entry }).await?;
+    }
+    Ok(tx.commit().await?)
+}
+
+/// Founds a new room with a contact. Returns whether nothing is left to do.
+async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) -> Result<bool, ClientError> {
+    let mut reader = context.vault.read().await?;
+    let (Some(alias), Relationship::Contact) = contacts::alias_and_standing(reader.db()?, peer).await? else {
+        return Ok(true);
+    };
+    if deleted_accounts::find(reader.db()?, peer).await?.is_some() {
+        return Ok(true);
+    }
+    let has_room = room::direct(reader.db()?, peer).await?.is_some();
+    drop(reader);
+    if !has_room
+        && let DirectRoomOutcome::Ready(events) = Box::pin(direct_room::provide(context, &alias)).await?
+    {
+        emitter.emit_all(events).await;
+    }
+    let mut tx = context.vault.begin().await?;
+    let room = room::direct(tx.db()?, peer).await?;
+    if let Some(room) = &room {
+        // The other person answers in the room in which this account wrote last.
+        sent_counts::want_marker(tx.db()?, &room.room, true).await?;
+    }
+    tx.commit().await?;
+    Ok(room.is_some())
+}
+
+/// Founds a successor of a group, or asks some members to replace this account's leaves. Returns whether nothing is left to do.
+async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> Result<bool, ClientError> {
+    let mut tx = ClientTx::begin(context).await?;
+    let room = room::by_id(tx.vault.db()?, &entry.room)
+        .await?
+        .filter(|room| room.is_current() && room.state == RoomState::Broken);
+    match &room {
+        Some(room) if entry.founds => successor::found(&mut tx, room).await?,
+        Some(_) => ask_members(&mut tx, entry).await?,
+        None => {}
+    }
+    emitter.emit_all(tx.commit().await?.0).await;
+    context.signals.want_work();
+    Ok(room.is_none() || entry.founds)
+}
+
+/// Sends cards to the next few members. Owners and admins are first, and those at a relay that this account has left are last.
+async fn ask_members(tx: &mut ClientTx<'_>, entry: &Reentry) -> Result<(), ClientError> {
+    let own = tx.owner.account.now();
+    let readmit = entry.claim.clone().map(Card::Readmit).filter(|card| card.to_plaintext().is_ok());
+    let Some(card) = readmit.or_else(|| moved_accounts::moved_card(&own)) else { return Ok(()) };
+    let mut left = former_aliases::homes(tx.vault.db()?, &own).await?;
+    left.remove(own.home());
+    let mut others = members::list(tx.vault.db()?, &entry.room).await?;
+    others.retain(|member| member.row.account != own.id());
+    others.sort_by_key(|member| member.alias.as_ref().is_none_or(|alias| left.contains(&alias.domain)));
+    let skipped = usize::try_from(entry.attempts).unwrap_or(0) * ASKED_AT_ONCE;
+    for member in others.iter().cycle().skip(skipped).take(ASKED_AT_ONCE.min(others.len())) {
+        if let Some(contact) = contacts::by_account(tx.vault.db()?, &member.row.account).await? {
+            moved_accounts::queue_card(tx.vault.db()?, &contact.account, contact.account.home(), &card)
+                .await?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,89 @@
+//! What the vault stores before, and changes during, a move of its own account.
+
+use posthouse_crypto::Account;
+use posthouse_spec::Alias;
+use posthouse_spec::account::Chain;
+use posthouse_spec::cbor::Cbor as _;
+
+use crate::error::VaultError;
+use crate::vault::account::owner;
+use crate::vault::db::columns::cbor;
+use crate::vault::db::sql::{self, SqliteConnection};
+
+/// The reason for storing an own chain with another home.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MoveStage {
+    /// This device registers it there. A repetition must not sign a second move.
+    Signed,
+    /// Another device has moved the account, and this one has to follow.
+    ToFollow,
+}
+
+pub(crate) async fn put(
+    db: &mut SqliteConnection,
+    stage: MoveStage,
+    account: &Account,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR REPLACE INTO own_move VALUES (?, ?)")
+        .bind(stage == MoveStage::ToFollow)
+        .bind(owner::chain_of(account)?.to_cbor())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+pub(crate) async fn find(db: &mut SqliteConnection, stage: MoveStage) -> Result<Option<Account>, VaultError> {
+    let row = sql::query("SELECT chain FROM own_move WHERE follows = ?").bind(stage == MoveStage::ToFollow);
+    let Some(row) = row.fetch_optional(db).await? else { return Ok(None) };
+    let account = Account::validate(&cbor::<Chain>(&row, "chain")?);
+    account.map(Some).map_err(|fault| VaultError::Content(format!("the chain of a move: {fault}")))
+}
+
+/// Copies the members and contexts of the groups into the table that a backup contains.
+pub(crate) async fn keep_rosters(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    sql::query("DELETE FROM rosters WHERE room IN (SELECT room FROM contexts)").execute(&mut *db).await?;
+    sql::query(
+        "INSERT INTO rosters SELECT x.room, max(x.epoch), x.context,
+             (SELECT json_group_array(json_array(hex(account), role, home, devices)) FROM members m WHERE m.room = x.room)
+         FROM contexts x JOIN rooms r USING (room) WHERE r.kind NOT IN (1, 4) AND r.current IS NULL GROUP BY x.room",
+    ).execute(db).await?;
+    Ok(())
+}
+
+/// Takes the members and contexts of the groups from that table, where the vault has no newer ones.
+pub(crate) async fn restore_rosters(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    sql::query(
+        "INSERT OR IGNORE INTO members SELECT room, unhex(value ->> 0), value ->> 1, value ->> 2, value ->> 3
+         FROM rosters, json_each(rosters.members) WHERE room NOT IN (SELECT room FROM contexts)",
+    )
+    .execute(&mut *db)
+    .await?;
+    sql::query("INSERT INTO contexts SELECT room, epoch, context FROM rosters WHERE room NOT IN (SELECT room FROM contexts)")
+        .execute(db).await?;
+    Ok(())
+}
+
+/// Gives the vault its new alias, and ends what only the former relay knew.
+pub(crate) async fn finish(db: &mut SqliteConnection, alias: &Alias) -> Result<(), VaultError> {
+    sql::query(
+        "UPDATE owner SET alias = ?, incarnation = ?, last_number = 0, cursor = 0, restored = NULL, revoked = NULL,
+             rolled_back = NULL, deleted = NULL",
+    ).bind(alias.to_string()).bind(rand::random::<[u8; 16]>().as_slice()).execute(&mut *db).await?;
+    for statement in [
+        "DELETE FROM own_move",
+        "UPDATE messages SET number = NULL WHERE number IS NOT NULL",
+        "UPDATE slot_state SET seen = 0",
+        "UPDATE invite_links SET revoked = 1",
+        "UPDATE large_pictures SET due = 0 WHERE due IS NOT NULL",
+        "UPDATE records SET told = 0",
+        "DELETE FROM changes WHERE change ->> 'want' = 'devices' AND NOT carried",
+        "UPDATE changes SET state = 'waiting' WHERE state = 'deciding'",
+        // New rooms replace these.
+        "UPDATE rooms SET awaited = NULL, reason = 'the chat continues at the new relay' WHERE kind IN (1, 4) AND awaited IS NOT NULL",
+        "DELETE FROM intents WHERE alias = '' AND local IN (SELECT m.local FROM messages m JOIN rooms r USING (room)
+             WHERE m.state = 'queued' AND m.kind = 'control' AND r.awaited IS NULL)",
+    ] {
+        sql::query(statement).execute(&mut *db).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,190 @@
+//! Tables of the newest count of each other device, and of the counts below it that have not arrived.
+
+use posthouse_spec::content::Gap;
+use posthouse_spec::limits::RETENTION_MS;
+use posthouse_spec::{AccountId, DeviceId, Epoch, Millis, RoomId};
+
+use crate::error::VaultError;
+use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+
+/// Maximum number of open gaps of one device.
+const MAX_GAPS: u64 = 256;
+/// Time for which a request for an undecryptable message goes first, milliseconds. Its answer fills the gap, too.
+pub(crate) const UNDECRYPTED_FIRST_MS: u64 = 30_000;
+
+/// Counts that have not arrived.
+pub(crate) struct MissingRow {
+    pub(crate) gap: Gap,
+    /// Their author.
+    pub(crate) account: AccountId,
+    /// Room in which the gap was noticed.
+    pub(crate) via: RoomId,
+    /// Whether the user is still to be told. Not set if the messages may be from before this device joined.
+    pub(crate) needs_line: bool,
+}
+
+/// Raises the newest count of a device. Returns the previous one.
+pub(crate) async fn raise(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: &DeviceId,
+    count: u64,
+) -> Result<Option<u64>, VaultError> {
+    let before: Option<i64> =
+        sql::query_scalar("SELECT newest FROM heard_counts WHERE room = ? AND device = ?")
+            .bind(room.as_bytes().as_slice())
+            .bind(device.as_bytes().as_slice())
+            .fetch_optional(&mut *db)
+            .await?;
+    sql::query(
+        "INSERT INTO heard_counts VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET newest = max(newest, ?3)",
+    )
+    .bind(room.as_bytes().as_slice())
+    .bind(device.as_bytes().as_slice())
+    .bind(int(count))
+    .execute(db)
+    .await?;
+    Ok(before.map(i64::unsigned_abs))
+}
+
+/// Returns the first epoch of a room whose messages are for this device: 0 if it knows the conversation from another room.
+pub(crate) async fn first_epoch(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    own: &DeviceId,
+) -> Result<Epoch, VaultError> {
+    let since: Option<i64> = sql::query_scalar(
+        "SELECT min(iif(room = ?1, since, 0)) FROM rooms CROSS JOIN stays USING (room)
+         WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?1) AND device = ?2",
+    )
+    .bind(room.as_bytes().as_slice())
+    .bind(own.as_bytes().as_slice())
+    .fetch_one(db)
+    .await?;
+    Ok(Epoch(since.map_or(0, i64::unsigned_abs)))
+}
+
+/// Forgets the counts of a room that this device enters again after it was removed.
+pub(crate) async fn forget(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+    for statement in [
+        "DELETE FROM heard_counts WHERE room = ?",
+        "DELETE FROM missing WHERE via = ?",
+        "DELETE FROM stays WHERE room = ?",
+        "DELETE FROM audience WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?)",
+    ] {
+        sql::query(statement).bind(room.as_bytes().as_slice()).execute(&mut *db).await?;
+    }
+    Ok(())
+}
+
+/// Stores a gap, and deletes those that nobody can fill any more.
+pub(crate) async fn put(db: &mut SqliteConnection, row: &MissingRow, now: Millis) -> Result<(), VaultError> {
+    sql::query("DELETE FROM missing WHERE noticed < ?")
+        .bind(int(now.0.saturating_sub(RETENTION_MS)))
+        .execute(&mut *db)
+        .await?;
+    sql::query(
+        "INSERT OR IGNORE INTO missing (room, device, first, last, account, via, certain, noticed)
+         SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 WHERE (SELECT count(*) FROM missing WHERE device = ?2) < ?9",
+    )
+    .bind(row.gap.room.as_bytes().as_slice())
+    .bind(row.gap.device.as_bytes().as_slice())
+    .bind(int(row.gap.first))
+    .bind(int(row.gap.last))
+    .bind(row.account.as_bytes().as_slice())
+    .bind(row.via.as_bytes().as_slice())
+    .bind(row.needs_line)
+    .bind(int(now.0))
+    .bind(int(MAX_GAPS))
+    .execute(db)
+    .await?;
+    Ok(())
+}
+
+/// Checks whether a count is missing.
+pub(crate) async fn has(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: &DeviceId,
+    count: u64,
+) -> Result<bool, VaultError> {
+    Ok(sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM missing WHERE room = ? AND device = ? AND ? BETWEEN first AND last)",
+    )
+    .bind(room.as_bytes().as_slice())
+    .bind(device.as_bytes().as_slice())
+    .bind(int(count))
+    .fetch_one(db)
+    .await?)
+}
+
+/// Takes counts out of the gaps. A line goes with the last count that it stands for.
+pub(crate) async fn close(db: &mut SqliteConnection, gap: &Gap) -> Result<(), VaultError> {
+    for statement in [
+        "INSERT INTO missing SELECT room, device, ?4 + 1, last, account, via, certain, noticed, asked, line FROM missing
+         WHERE room = ?1 AND device = ?2 AND first <= ?4 AND last > ?4",
+        "UPDATE missing SET last = ?3 - 1 WHERE room = ?1 AND device = ?2 AND first < ?3 AND last >= ?3 AND ?3 <= ?4",
+        "DELETE FROM messages WHERE local IN (SELECT line FROM missing WHERE room = ?1 AND device = ?2
+             GROUP BY line HAVING min(first BETWEEN ?3 AND ?4))",
+        "DELETE FROM missing WHERE room = ?1 AND device = ?2 AND first BETWEEN ?3 AND ?4",
+    ] {
+        sql::query(statement).bind(gap.room.as_bytes().as_slice()).bind(gap.device.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last)).execute(&mut *db).await?;
+    }
+    Ok(())
+}
+
+/// Lets the gaps of a conversation be requested again in `room`: those of one device, or all.
+pub(crate) async fn ask_again(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: Option<&DeviceId>,
+) -> Result<(), VaultError> {
+    sql::query(
+        "UPDATE missing SET asked = 0, via = ?1 WHERE device = coalesce(?2, device)
+             AND via IN (SELECT room FROM rooms WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?1))",
+    ).bind(room.as_bytes().as_slice()).bind(device.map(|device| device.as_bytes().as_slice())).execute(db).await?;
+    Ok(())
+}
+
+/// Returns the gaps that were not requested, by room, each with the earliest time for that.
+pub(crate) async fn unasked(db: &mut SqliteConnection) -> Result<Vec<(MissingRow, Millis)>, VaultError> {
+    let rows = sql::query(
+        "SELECT m.*, m.certain AND m.line IS NULL AS needs_line,
+             iif(EXISTS (SELECT 1 FROM gaps g WHERE g.room = m.room AND g.filled = 0), m.noticed + ?, 0) AS due
+         FROM missing m CROSS JOIN rooms r ON r.room = m.via WHERE m.asked = 0 AND r.state = 'active' ORDER BY m.via, m.noticed, m.first",
+    ).bind(int(UNDECRYPTED_FIRST_MS));
+    let read = |row: &SqliteRow| {
+        let gap = Gap {
+            device: id(row, "device", DeviceId::from_slice)?,
+            room: id(row, "room", RoomId::from_slice)?,
+            first: number(row, "first")?,
+            last: number(row, "last")?,
+        };
+        let (account, via) =
+            (id(row, "account", AccountId::from_slice)?, id(row, "via", RoomId::from_slice)?);
+        Ok((
+            MissingRow { gap, account, via, needs_line: number(row, "needs_line")? == 1 },
+            Millis(number(row, "due")?),
+        ))
+    };
+    rows.fetch_all(db).await?.iter().map(read).collect()
+}
+
+/// Records that a gap was requested, and the line that shows it, if that is new.
+pub(crate) async fn set_asked(
+    db: &mut SqliteConnection,
+    gap: &Gap,
+    line: Option<u64>,
+) -> Result<(), VaultError> {
+    sql::query(
+        "UPDATE missing SET asked = 1, line = coalesce(line, ?) WHERE room = ? AND device = ? AND first = ?",
+    )
+    .bind(line.map(int))
+    .bind(gap.room.as_bytes().as_slice())
+    .bind(gap.device.as_bytes().as_slice())
+    .bind(int(gap.first))
+    .execute(db)
+    .await?;
+    Ok(())
+}

@@ -1,0 +1,76 @@
+//! Table of members who have moved to another relay, and whose leaves still name the former one.
+
+use posthouse_spec::cbor::Cbor as _;
+use posthouse_spec::room::LeaveClaim;
+use posthouse_spec::{AccountId, Domain, RoomId, Signed};
+
+use crate::error::VaultError;
+use crate::vault::db::columns::{id, number, optional_id, optional_name};
+use crate::vault::db::sql::{self, SqliteConnection};
+
+#[derive(Default)]
+pub(crate) struct Mover {
+    /// The claim with which any member can replace their leaves.
+    pub(crate) claim: Option<Signed<LeaveClaim>>,
+    /// Whether their former relay had deleted the account.
+    pub(crate) was_deleted: bool,
+    /// Whether they wait for an admin.
+    pub(crate) held: bool,
+    /// The home to which the user has agreed, as an admin.
+    pub(crate) approved: Option<Domain>,
+}
+
+pub(crate) async fn find(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<Mover, VaultError> {
+    let row = sql::query("SELECT * FROM movers WHERE room = ? AND account = ?")
+        .bind(room.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice());
+    let Some(row) = row.fetch_optional(db).await? else { return Ok(Mover::default()) };
+    Ok(Mover {
+        claim: optional_id(&row, "claim", |bytes| Signed::from_cbor(bytes).ok())?,
+        was_deleted: number(&row, "was_deleted")? == 1,
+        held: number(&row, "held")? == 1,
+        approved: optional_name(&row, "approved")?,
+    })
+}
+
+pub(crate) async fn put(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+    mover: &Mover,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR REPLACE INTO movers VALUES (?, ?, ?, ?, ?, ?)")
+        .bind(room.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .bind(mover.claim.as_ref().map(Signed::to_cbor))
+        .bind(mover.was_deleted)
+        .bind(mover.held)
+        .bind(mover.approved.as_ref().map(Domain::as_str))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns those who wait for an admin.
+pub(crate) async fn held(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<AccountId>, VaultError> {
+    let rows =
+        sql::query("SELECT account FROM movers WHERE room = ? AND held = 1").bind(room.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| id(row, "account", AccountId::from_slice)).collect()
+}
+
+pub(crate) async fn remove(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<(), VaultError> {
+    sql::query("DELETE FROM movers WHERE room = ? AND account = ?")
+        .bind(room.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}

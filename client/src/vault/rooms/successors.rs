@@ -1,0 +1,167 @@
+//! Which rooms are one group, and which of them is its current room.
+//!
+//! Each successor that the account follows has a [record](crate::vault::account::records). So all its devices and backups
+//! agree, and earlier versions pass the knowledge on. The columns `chat` and `current` of the rooms are derived from them.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use posthouse_spec::room::Role;
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
+use serde::{Deserialize, Serialize};
+
+use crate::error::VaultError;
+use crate::model::serde_names;
+use crate::vault::account::records;
+use crate::vault::account::records::Record;
+use crate::vault::db::columns::json_column;
+use crate::vault::db::sql::{self, SqliteConnection};
+
+/// Beginning of the names of these records.
+pub(crate) const PREFIX: &str = "successor/";
+
+/// What is known about a successor.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Succession {
+    /// The room that it continues.
+    pub(crate) previous: RoomId,
+    /// Another relay could give the same id to another room.
+    pub(crate) hub: Domain,
+    pub(crate) founder: AccountId,
+    /// Role of the founder in the previous room.
+    #[serde(serialize_with = "serde_names::as_text", deserialize_with = "serde_names::role")]
+    pub(crate) role: Role,
+    /// Whether the user has gone back to the previous room.
+    #[serde(default)]
+    pub(crate) abandoned: bool,
+}
+
+/// Returns the room and the value of a record about a successor.
+pub(crate) fn read(record: &Record) -> Option<(RoomId, Succession)> {
+    Some((
+        record.name.strip_prefix(PREFIX)?.parse().ok()?,
+        serde_json::from_str(record.value.as_ref()?).ok()?,
+    ))
+}
+
+pub(crate) async fn find(db: &mut SqliteConnection, room: &RoomId) -> Result<Option<Succession>, VaultError> {
+    Ok(records::find(db, &format!("{PREFIX}{room}")).await?.and_then(|record| Some(read(&record)?.1)))
+}
+
+/// Stores that the account follows a successor. Without a time it is a guess, which the record of another device replaces.
+pub(crate) async fn put(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    succession: &Succession,
+    now: Option<Millis>,
+) -> Result<(), VaultError> {
+    let (name, value) = (format!("{PREFIX}{room}"), json_column(&Some(succession))?);
+    match now {
+        Some(now) => records::set(db, &name, value, now).await,
+        None => records::merge(db, &Record { name, time: Millis(0), value }).await.map(drop),
+    }
+}
+
+/// Derives `chat` and `current` of all rooms from the records.
+pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    let mut all = BTreeMap::new();
+    for record in records::beginning_with(&mut *db, PREFIX).await? {
+        let Some((room, succession)) = read(&record) else { continue };
+        let fits: bool = sql::query_scalar(
+            "SELECT EXISTS (SELECT 1 FROM rooms s, rooms p
+                 WHERE s.room = ? AND s.hub = ? AND p.room = ? AND s.kind = p.kind AND s.kind NOT IN (1, 4))",
+        )
+        .bind(room.as_bytes().as_slice())
+        .bind(succession.hub.as_str())
+        .bind(succession.previous.as_bytes().as_slice())
+        .fetch_one(&mut *db)
+        .await?;
+        if fits {
+            all.insert(room, succession);
+        }
+    }
+    sql::query("UPDATE rooms SET current = NULL WHERE current NOT IN (SELECT room FROM rooms)")
+        .execute(&mut *db)
+        .await?;
+    let rooms: BTreeSet<RoomId> =
+        all.iter().flat_map(|(room, succession)| [*room, succession.previous]).collect();
+    for room in rooms {
+        let Some(first) = first_room(&all, room) else { continue };
+        let current = current_room(&all, first);
+        let changed = sql::query(
+            "UPDATE rooms SET chat = nullif(?2, ?1), current = nullif(?3, ?1)
+             WHERE room = ?1 AND (coalesce(chat, ?1) <> ?2 OR coalesce(current, ?1) <> ?3)",
+        )
+        .bind(room.as_bytes().as_slice())
+        .bind(first.as_bytes().as_slice())
+        .bind(current.as_bytes().as_slice())
+        .execute(&mut *db)
+        .await?;
+        if changed.rows_affected() > 0 && room != first {
+            // A recovered device can be in a successor before it learns of the previous room.
+            sql::query("UPDATE OR IGNORE messages SET room = ? WHERE room = ? AND kind <> 'control'")
+                .bind(first.as_bytes().as_slice())
+                .bind(room.as_bytes().as_slice())
+                .execute(&mut *db)
+                .await?;
+        }
+    }
+    // Nobody adds a device to a former room.
+    sql::query("UPDATE rooms SET awaited = NULL WHERE current IS NOT NULL AND awaited IS NOT NULL")
+        .execute(&mut *db)
+        .await?;
+    sql::query("DELETE FROM healing WHERE room IN (SELECT room FROM rooms WHERE current IS NOT NULL)")
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns the first room of a group, or `None` if the records form a cycle.
+fn first_room(all: &BTreeMap<RoomId, Succession>, room: RoomId) -> Option<RoomId> {
+    let earlier = std::iter::successors(Some(room), |room| Some(all.get(room)?.previous));
+    earlier.take(all.len() + 1).find(|room| !all.contains_key(room))
+}
+
+/// Returns the current room of a group. Of two successors of a room, that of the higher role wins, and then the lower id.
+fn current_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
+    let best = |previous: &RoomId| {
+        let next =
+            all.iter().filter(|(_, succession)| succession.previous == *previous && !succession.abandoned);
+        next.min_by_key(|(room, succession)| (Reverse(succession.role), **room)).map(|(room, _)| *room)
+    };
+    std::iter::successors(Some(first), best).last().unwrap_or(first)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn tree(links: &[(u8, u8, Role)]) -> BTreeMap<RoomId, Succession> {
+        let (hub, founder): (Domain, _) = ("a.example".parse().unwrap(), AccountId::new([0; 32]));
+        let link = |&(previous, next, role): &(u8, u8, Role)| {
+            (
+                room(next),
+                Succession { previous: room(previous), hub: hub.clone(), founder, role, abandoned: false },
+            )
+        };
+        links.iter().map(link).collect()
+    }
+
+    fn room(number: u8) -> RoomId {
+        RoomId::new([number; 32])
+    }
+
+    #[test]
+    fn the_higher_role_wins_and_then_the_lower_id() {
+        let admins = [(0, 2, Role::Admin), (0, 1, Role::Admin), (2, 3, Role::Owner)];
+        assert_eq!(current_room(&tree(&admins), room(0)), room(1));
+        let owner = [&admins[..], &[(0, 9, Role::Owner), (9, 8, Role::Member)]].concat();
+        assert_eq!(current_room(&tree(&owner), room(0)), room(8));
+        assert_eq!(first_room(&tree(&owner), room(3)), Some(room(0)));
+    }
+
+    #[test]
+    fn a_cycle_has_no_first_room() {
+        assert_eq!(first_room(&tree(&[(1, 2, Role::Owner), (2, 1, Role::Owner)]), room(1)), None);
+    }
+}
