@@ -6,6 +6,7 @@ use posthouse_client::Profile;
 use posthouse_platform::system::{Signal, Signals};
 use posthouse_service::command::Request;
 use posthouse_service::command::account::AccountCommand;
+use posthouse_service::command::contact::ContactCommand;
 use posthouse_service::command::conversation::ConversationCommand;
 use posthouse_service::command::device::DeviceCommand;
 use posthouse_service::command::history::HistoryCommand;
@@ -20,7 +21,7 @@ use crate::args::parse::CommandLine;
 use crate::args::{Cli, Command, generated, names};
 use crate::local::account_deletion::{self, Deletion};
 use crate::local::send::{self, TypedText};
-use crate::local::{backups, devices, export, listen, open, register};
+use crate::local::{backups, devices, export, listen, moving, open, register};
 use crate::options::GlobalOptions;
 use crate::output::{Output, layout, question};
 use crate::vault::{Vault, run_one};
@@ -139,6 +140,12 @@ async fn dispatch(
         Request::Account(AccountCommand::Delete { yes, end_groups, vault, .. }) => {
             let deletion = Deletion { yes, end_groups, vault };
             account_deletion::run(deletion, global, profile, output).await
+        }
+        Request::Account(command @ AccountCommand::Move { .. }) => {
+            Box::pin(moving::run(command, global, profile, output)).await
+        }
+        Request::Contact(ContactCommand::Export { ref file, .. }) => {
+            moving::export_record(request.clone(), file, global, profile, output).await
         }
         Request::Backup(command) => backups::run(command, global, profile, output).await,
         request => run_one(request, global, profile, output).await,

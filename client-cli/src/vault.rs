@@ -6,6 +6,7 @@ use posthouse_platform::keeper::ConnectionKeeper;
 use posthouse_service::command::{Request, TimedRequest};
 use posthouse_service::failure::Failure;
 use posthouse_service::output::channel::OutputItem;
+use posthouse_service::output::line::Line;
 use posthouse_service::platform::VaultChannels;
 
 use crate::options::GlobalOptions;
@@ -48,6 +49,27 @@ impl Vault {
         mut show: impl FnMut(OutputItem, &mut Output) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
         self.0.run(request, async |item| question::present(item, output, &mut show).await).await
+    }
+
+    /// Runs a command, prints its warnings, and returns its last other line.
+    ///
+    /// # Errors
+    /// As for [`Self::run`].
+    pub(crate) async fn result(
+        &mut self,
+        request: TimedRequest,
+        output: &mut Output,
+    ) -> Result<Option<Line>, Failure> {
+        let mut last = None;
+        let keep = |item, output: &mut Output| match item {
+            OutputItem::Line(line) if !matches!(line, Line::Warning { .. }) => {
+                last = Some(line);
+                Ok(())
+            }
+            item => output.item(item),
+        };
+        self.run(request, output, keep).await?;
+        Ok(last)
     }
 
     /// Closes the vault.

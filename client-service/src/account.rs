@@ -20,10 +20,13 @@ use tokio_util::sync::CancellationToken;
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::enrolment::{Enrolment, LinkOffer, Linking, NewAccount};
+use crate::command::Request;
+use crate::enrolment::{AccountCopy, Enrolment, LinkOffer, Linking, NewAccount};
 use crate::failure::{Exit, Failure};
-use crate::open_vault::{Events, OpenVault};
+use crate::open_vault::{Events, OpenVault, last_line};
+use crate::output::line::Line;
 use crate::platform::Platform;
+use crate::vault::LocalVault;
 
 /// Codes with which a vault says that it has no account.
 const WITHOUT_ACCOUNT: [&str; 3] = ["no-vault", "not-registered", "not-enrolled"];
@@ -364,6 +367,46 @@ impl Account {
         joined.client.close().await?;
         self.open(unlock).await?;
         Ok(joined.restored)
+    }
+
+    /// Makes a vault from a copy of the account. It stays closed until the account is recovered or moved.
+    pub(crate) async fn restore(
+        &self,
+        alias: &Alias,
+        words: &str,
+        copy: AccountCopy<'_>,
+        passphrase: Passphrase,
+    ) -> Result<Option<Report>, Failure> {
+        let unlock = self.unlock_with(passphrase);
+        let _pending = self.begin(Attempt::Join(alias.clone()), &unlock).await?;
+        Ok(self.enrolment(alias, None, &self.device_name()).restore(unlock, words, copy).await?)
+    }
+
+    /// Runs a command that moves the account. A vault that its relay refuses does not stay open, so a closed one is used
+    /// without a live sync, and opened after the move.
+    pub(crate) async fn run_move(
+        &self,
+        request: Request,
+        passphrase: Passphrase,
+    ) -> Result<Option<Line>, Failure> {
+        if let Ok(vault) = self.vault() {
+            return vault.run(request).await;
+        }
+        let _pending = self.0.pending.lock().await;
+        let earlier = self.0.opened_with.lock().clone();
+        let unlock = earlier.unwrap_or_else(|| self.unlock_with(passphrase));
+        let client = Box::pin(Client::open(&self.0.profile, unlock.clone())).await?;
+        let line = last_line(&LocalVault::on_demand(client.clone()), request).await;
+        client.close().await?;
+        if matches!(line, Ok(Some(Line::Moved(_)))) {
+            self.open(unlock).await?;
+        }
+        line
+    }
+
+    /// Returns the default name of a new device.
+    pub(crate) fn device_name(&self) -> String {
+        self.0.platform.device_name()
     }
 
     /// Makes way for an attempt to get into an account, and keeps other steps out until the result is dropped.

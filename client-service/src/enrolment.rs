@@ -52,6 +52,33 @@ impl Enrolment<'_> {
         Box::pin(link).await.map(Linking)
     }
 
+    /// Makes a vault from a copy of the account, without any relay. It can then be recovered or moved.
+    ///
+    /// # Errors
+    /// The words are wrong, the copy is damaged, or the vault fails.
+    pub async fn restore(
+        self,
+        unlock: Unlock,
+        words: &str,
+        copy: AccountCopy<'_>,
+    ) -> Result<Option<Report>, ClientError> {
+        let restored = match copy {
+            AccountCopy::Backup(file) => {
+                Box::pin(Client::restore_backup(self.profile, unlock, file, words)).await.map(Some)
+            }
+            AccountCopy::Record(record) => {
+                Box::pin(Client::restore_account(self.profile, unlock, self.alias, record, words))
+                    .await
+                    .map(|()| None)
+            }
+        };
+        match restored {
+            // An interrupted attempt has restored it.
+            Err(ClientError::History(HistoryError::HasVault)) => Ok(None),
+            restored => restored,
+        }
+    }
+
     /// Recovers the account with its 24 words, after restoring the history from `backup`.
     ///
     /// # Errors
@@ -63,19 +90,24 @@ impl Enrolment<'_> {
         backup: Option<&Path>,
         old: OldDevices,
     ) -> Result<Joined, ClientError> {
-        let mut restored = None;
-        if let Some(file) = backup {
-            match Box::pin(Client::restore_backup(self.profile, unlock.clone(), file, words)).await {
-                // An interrupted attempt has restored it.
-                Err(ClientError::History(HistoryError::HasVault)) => {}
-                report => restored = Some(report?),
-            }
-        }
+        let restored = match backup {
+            Some(file) => self.restore(unlock.clone(), words, AccountCopy::Backup(file)).await?,
+            None => None,
+        };
         let how =
             Recovery { alias: self.alias, relay_url: self.relay_url, words, name: self.device_name, old };
         let recovered = Box::pin(Client::recover(self.profile, unlock, how)).await?;
         Ok(Joined { client: recovered.client, revoked: recovered.revoked, restored })
     }
+}
+
+/// A copy of an account's list of devices, which the 24 words alone do not yield.
+#[derive(Debug, Clone, Copy)]
+pub enum AccountCopy<'a> {
+    /// A backup, which also has the history.
+    Backup(&'a Path),
+    /// The result of a contact's `contact export`.
+    Record(&'a [u8]),
 }
 
 /// An account whose 24 words the person has not noted yet.

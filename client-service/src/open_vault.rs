@@ -14,7 +14,7 @@ use crate::failure::{Exit, Failure};
 use crate::output::channel::{OutputItem, OutputSender};
 use crate::output::line::Line;
 use crate::platform::{Platform, VaultChannels};
-use crate::vault::VaultConnection;
+use crate::vault::{CommandRunner, VaultConnection};
 
 /// Maximum number of events that wait for a slow client.
 const PENDING_EVENTS: usize = 1024;
@@ -100,21 +100,10 @@ impl OpenVault {
         if is_open { Ok(vault) } else { Err(vault.ended().await.unwrap_or_else(interrupted)) }
     }
 
-    /// Runs a command, and returns its last line that is neither a warning nor progress.
+    /// Runs a command, and returns its [`last_line`].
     pub(crate) async fn run(&self, request: Request) -> Result<Option<Line>, Failure> {
         let connection = self.connection.borrow().clone().ok_or_else(interrupted)?;
-        let (output, mut items) = OutputSender::channel();
-        let running = connection.start(TimedRequest::new(request, DEFAULT_TIMEOUT), output);
-        let mut last = None;
-        while let Some(item) = items.recv().await {
-            match item {
-                OutputItem::Line(Line::Warning { .. } | Line::Transfer(_)) => {}
-                OutputItem::Line(line) => last = Some(line),
-                _ => {}
-            }
-        }
-        running.await.map_err(|_| interrupted())??;
-        Ok(last)
+        last_line(&*connection, request).await
     }
 
     /// Waits until the vault is closed. Returns why, unless `end` was the reason.
@@ -123,6 +112,25 @@ impl OpenVault {
         let ended = ended.wait_for(Option::is_some).await.ok().and_then(|result| result.clone());
         ended.and_then(Result::err)
     }
+}
+
+/// Runs a command, and returns its last line that is neither a warning nor progress.
+pub(crate) async fn last_line(
+    connection: &dyn CommandRunner,
+    request: Request,
+) -> Result<Option<Line>, Failure> {
+    let (output, mut items) = OutputSender::channel();
+    let running = connection.start(TimedRequest::new(request, DEFAULT_TIMEOUT), output);
+    let mut last = None;
+    while let Some(item) = items.recv().await {
+        match item {
+            OutputItem::Line(Line::Warning { .. } | Line::Transfer(_)) => {}
+            OutputItem::Line(line) => last = Some(line),
+            _ => {}
+        }
+    }
+    running.await.map_err(|_| interrupted())??;
+    Ok(last)
 }
 
 /// Returns the failure of a command whose vault was closed while it ran.

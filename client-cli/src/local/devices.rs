@@ -3,13 +3,14 @@
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
-use clap::{Args, ValueEnum};
-use posthouse_client::{ClientError, DeviceFault, OldDevices, Profile, Unlock, address};
+use clap::Args;
+use posthouse_client::{ClientError, DeviceFault, OldDevices, Profile, Unlock, address, new_address};
 use posthouse_platform::hostname;
 use posthouse_service::command::Request;
+use posthouse_service::command::account::AccountCommand;
 use posthouse_service::command::device::DeviceCommand;
-use posthouse_service::command::values::RecoveryWords;
-use posthouse_service::enrolment::{Enrolment, LinkOffer, Linking};
+use posthouse_service::command::values::{OtherDevices, RecoveryWords};
+use posthouse_service::enrolment::{AccountCopy, Enrolment, LinkOffer, Linking};
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::channel::{OutputItem, OutputSender};
 use posthouse_service::output::line::Line;
@@ -18,7 +19,7 @@ use posthouse_spec::Alias;
 use tokio_util::sync::CancellationToken;
 
 use super::backups::damage_warning;
-use super::input;
+use super::{input, moving};
 use crate::options::GlobalOptions;
 use crate::output::{Output, text};
 use crate::unlock;
@@ -45,7 +46,7 @@ pub(crate) struct LinkArgs {
 /// `recover`
 #[derive(Debug, Args)]
 #[command(
-    after_help = "Examples:\n  posthouse recover alice@a.example\n  posthouse recover alice@a.example --others revoke --backup alice.backup\n\n\
+    after_help = "Examples:\n  posthouse recover alice@a.example\n  posthouse recover alice@a.example --others revoke --backup alice.backup\n  posthouse recover alice@a.example --backup alice.backup --move-to alice@c.example\n\n\
 Asks for the 24 words, at the terminal or on standard input. A profile that was restored from a backup keeps its history."
 )]
 pub(crate) struct RecoverArgs {
@@ -56,23 +57,29 @@ pub(crate) struct RecoverArgs {
     #[arg(long, value_enum, value_name = "WHAT")]
     others: Option<OtherDevices>,
     /// First restores the history from a backup.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", group = "copy")]
     backup: Option<PathBuf>,
-    /// The relay's URL [default: https:// and the alias's domain].
+    /// In place of a backup, the file that a contact has made with `contact export`.
+    #[arg(long, value_name = "FILE", group = "copy", requires = "move_to")]
+    record: Option<PathBuf>,
+    /// Moves the account to this alias at another relay. The old relay is not needed.
+    #[arg(long, value_name = "NEW", requires = "copy")]
+    move_to: Option<String>,
+    /// An invite token or the link of an invitation, where the new relay asks for one.
+    #[arg(long, value_name = "INVITATION", allow_hyphen_values = true, requires = "move_to")]
+    invite: Option<String>,
+    /// Your e-mail address or phone number, where the new relay sends a code first.
+    #[arg(long, value_name = "ADDRESS", requires = "move_to")]
+    send_code_to: Option<String>,
+    /// The code that has arrived there.
+    #[arg(long, value_name = "CODE", conflicts_with = "send_code_to", requires = "move_to")]
+    code: Option<String>,
+    /// The relay's URL; with --move-to, that of the new relay [default: https:// and the alias's domain].
     #[arg(long, value_name = "URL")]
     relay: Option<String>,
     /// The name of this device [default: the machine's name].
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     name: Option<String>,
-}
-
-/// What to do with the other devices of a recovered account.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(crate) enum OtherDevices {
-    /// They stay in the account.
-    Keep,
-    /// They are lost or stolen: all of them are revoked.
-    Revoke,
 }
 
 /// Links this machine to an account that has another device.
@@ -155,16 +162,14 @@ pub(crate) async fn recover(
     profile: &Profile,
     output: &mut Output,
 ) -> Result<(), Failure> {
+    let record = args.record.as_deref().map(moving::read_record).transpose()?;
+    let copy = args.backup.as_deref().map(AccountCopy::Backup).or(record.as_deref().map(AccountCopy::Record));
+    if let (Some(new), Some(copy)) = (&args.move_to, copy) {
+        return Box::pin(recover_elsewhere(args, new, copy, global, profile, output)).await;
+    }
     let known = unlock::check_free(global, profile, Some(&args.alias)).await?;
     let words = input::words().await?;
-    let others = match args.others {
-        Some(others) => others,
-        None if std::io::stdin().is_terminal() => {
-            let question = "Are the account's other devices lost or stolen? They are revoked then. [y/N] ";
-            if input::confirm(question).await? { OtherDevices::Revoke } else { OtherDevices::Keep }
-        }
-        None => OtherDevices::Keep,
-    };
+    let others = other_devices(args).await?;
     let name = args.name.clone().unwrap_or_else(hostname);
     let enrolment =
         Enrolment { profile, alias: &args.alias, relay_url: args.relay.as_deref(), device_name: &name };
@@ -179,6 +184,51 @@ pub(crate) async fn recover(
     }
     output.line(&Line::Recovered(joined.line().await?))?;
     Ok(joined.client.close().await?)
+}
+
+/// Restores an account without its relay, and moves it.
+async fn recover_elsewhere(
+    args: &RecoverArgs,
+    new: &str,
+    copy: AccountCopy<'_>,
+    global: &GlobalOptions,
+    profile: &Profile,
+    output: &mut Output,
+) -> Result<(), Failure> {
+    let new = new_address(new, args.invite.as_deref())?;
+    let words = input::words().await?;
+    let revoke = other_devices(args).await? == OtherDevices::Revoke;
+    let name = args.name.clone().unwrap_or_else(hostname);
+    let enrolment = Enrolment { profile, alias: &args.alias, relay_url: None, device_name: &name };
+    let attempt = async |unlock: Unlock| Ok((enrolment.restore(unlock.clone(), &words, copy).await?, unlock));
+    let (restored, known) = unlock::with_vault(global, profile, None, attempt).await?;
+    if let Some(warning) = restored.as_ref().and_then(damage_warning) {
+        output.line(&warning)?;
+    }
+    let command = AccountCommand::Move {
+        alias: new.to_string(),
+        relay: args.relay.clone(),
+        invite: args.invite.clone(),
+        others: None,
+        revoke,
+        send_code_to: args.send_code_to.clone(),
+        code: args.code.clone(),
+        signing_in: false,
+        name: Some(name),
+        words: RecoveryWords(words.to_string()),
+    };
+    let mut vault = Vault::open_with(profile, global, &mut Some(known), unlock::ask).await?;
+    let done = moving::until_moved(&mut vault, command, global, output).await;
+    done.and(vault.close().await)
+}
+
+async fn other_devices(args: &RecoverArgs) -> Result<OtherDevices, Failure> {
+    let question = "Are the account's other devices lost or stolen? They are revoked then. [y/N] ";
+    Ok(match args.others {
+        Some(others) => others,
+        None if std::io::stdin().is_terminal() && input::confirm(question).await? => OtherDevices::Revoke,
+        None => OtherDevices::Keep,
+    })
 }
 
 /// Runs `device link`: asks whether both devices show the same number.

@@ -7,6 +7,7 @@ pub(crate) mod export;
 mod harmless;
 mod input;
 pub(crate) mod listen;
+pub(crate) mod moving;
 pub(crate) mod open;
 pub(crate) mod register;
 pub(crate) mod send;

@@ -118,31 +118,15 @@ async fn prove(args: &RegisterArgs, person: &NewPerson) -> Result<(), Failure> {
         return sign_in(person).await;
     }
     let invite = args.invite.as_ref().map(|text| text.as_str());
-    let is_asking = std::io::stdin().is_terminal();
     let address = match &args.send_code_to {
         Some(address) => address.clone(),
-        None if is_asking => {
-            let what = match rules.channels.as_slice() {
-                [only] if only == "email" => "e-mail address",
-                [only] if only == "phone" => "phone number, with + and the country code",
-                _ => "e-mail address or phone number",
-            };
-            input::answer(&format!("The relay sends you a code first.\nYour {what}: ")).await?
-        }
-        None => {
-            let why = "the relay sends you a code first: add --send-code-to with your e-mail address or phone number";
-            return Err(Failure::new(Exit::Refused, PROOF_REQUIRED, why));
-        }
+        None => ask_address(&rules.channels).await?,
     };
     person.send_code(&address, invite).await?;
-    if !is_asking {
-        let why = format!("a code is on its way to {address}: run the command again with --code CODE");
-        return Err(Failure::new(Exit::Refused, PROOF_REQUIRED, why));
-    }
     loop {
-        let code = input::answer(&format!("The code that arrives at {address}: ")).await?;
+        let code = ask_code(&address).await?;
         match person.enter_code(&code).await.map_err(Failure::from) {
-            Err(failure) if failure.code == WRONG_CODE && !failure.message.contains("another one") => {
+            Err(failure) if may_retype(&failure) => {
                 tell(&failure.message);
             }
             other => return other,
@@ -153,18 +137,51 @@ async fn prove(args: &RegisterArgs, person: &NewPerson) -> Result<(), Failure> {
 /// Waits until the person has signed in at their organisation.
 async fn sign_in(person: &NewPerson) -> Result<(), Failure> {
     let begun = person.sign_in().await?;
-    tell(&format!(
-        "The relay is for people of an organisation. Sign in there with any browser:\n\n    {}\n\nEnter the code {} there.",
-        posthouse_client::legible_line(&begun.url),
-        posthouse_client::legible_line(&begun.code)
-    ));
+    show_sign_in(&begun.url, &begun.code);
     while !person.has_signed_in().await? {
         tokio::time::sleep(Duration::from_millis(begun.interval_ms)).await;
     }
     Ok(())
 }
 
-fn tell(text: &str) {
+/// Asks where the relay is to send its code.
+pub(super) async fn ask_address(channels: &[String]) -> Result<String, Failure> {
+    if !std::io::stdin().is_terminal() {
+        let why =
+            "the relay sends you a code first: add --send-code-to with your e-mail address or phone number";
+        return Err(Failure::new(Exit::Refused, PROOF_REQUIRED, why));
+    }
+    let what = match channels {
+        [only] if only == "email" => "e-mail address",
+        [only] if only == "phone" => "phone number, with + and the country code",
+        _ => "e-mail address or phone number",
+    };
+    input::answer(&format!("The relay sends you a code first.\nYour {what}: ")).await
+}
+
+/// Asks for the code that the relay has sent.
+pub(super) async fn ask_code(address: &str) -> Result<String, Failure> {
+    if !std::io::stdin().is_terminal() {
+        let why = format!("a code is on its way to {address}: run the command again with --code CODE");
+        return Err(Failure::new(Exit::Refused, PROOF_REQUIRED, why));
+    }
+    input::answer(&format!("The code that arrives at {address}: ")).await
+}
+
+/// Returns whether a code was wrong, and the relay allows another try.
+pub(super) fn may_retype(failure: &Failure) -> bool {
+    failure.code == WRONG_CODE && !failure.message.contains("another one")
+}
+
+pub(super) fn show_sign_in(url: &str, code: &str) {
+    tell(&format!(
+        "The relay is for people of an organisation. Sign in there with any browser:\n\n    {}\n\nEnter the code {} there.",
+        posthouse_client::legible_line(url),
+        posthouse_client::legible_line(code)
+    ));
+}
+
+pub(super) fn tell(text: &str) {
     // If standard error is closed, nobody can read it.
     let _ = writeln!(std::io::stderr(), "{text}");
 }

@@ -1,14 +1,16 @@
-//! `account delete`: the account leaves its rooms, and its relay deletes it. Each step can be interrupted and repeated.
+//! Commands on the account: `account move`, `account follow`, `account delete`. Each step can be interrupted and repeated.
 
 use std::time::Duration;
 
 use clap::Subcommand;
-use posthouse_client::{ChangeState, ClientError, DeviceFault};
+use posthouse_client::{ChangeState, ClientError, DeviceFault, Move, OldDevices, address, new_address};
 use posthouse_runtime::time::{Instant, sleep};
+use posthouse_spec::Alias;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::values::RecoveryWords;
+use super::moving::{self, ProofAnswer};
+use super::values::{OtherDevices, RecoveryWords};
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
 use crate::output::line::{AccountDeleted, Line};
@@ -16,8 +18,7 @@ use crate::session::room_changes::{Watch, send_pending, wait_for_decisions};
 use crate::session::vault_session::{RequestOptions, VaultSession};
 
 /// End of the help of `account`.
-pub(super) const EXAMPLES: &str =
-    "Examples:\n  posthouse account delete\n  posthouse account delete --yes < words.txt";
+pub(super) const EXAMPLES: &str = "Examples:\n  posthouse account move alice@c.example\n  posthouse account delete\n  posthouse account delete --yes < words.txt";
 
 /// Maximum number of attempts to remove all members of a group: others may add members in between.
 const MAX_ROUNDS: usize = 4;
@@ -28,6 +29,65 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 #[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "command")]
 pub enum AccountCommand {
+    /// Returns what a move of the account takes along.
+    #[command(skip)]
+    #[serde(rename = "account-plan-move")]
+    #[schema(title = "move-plan")]
+    PlanMove,
+    /// Moves the account to another relay, with its chats, groups and devices. Needs the 24 words, but not the old relay.
+    #[command(
+        after_help = "Examples:\n  posthouse account move alice@c.example\n  posthouse account move alice@c.example --invite TOKEN --yes < words.txt\n\n\
+If the command is interrupted, run it again. Some relays first send a code, or let you sign in, as for `register`."
+    )]
+    #[serde(rename = "account-move")]
+    #[schema(title = "moved | move-proof")]
+    Move {
+        /// The new alias, such as alice@c.example. With the link of an invitation, the name is enough.
+        #[arg(value_name = "NEW")]
+        alias: String,
+        /// The new relay's URL [default: https:// and the alias's domain].
+        #[arg(long, value_name = "URL")]
+        relay: Option<String>,
+        /// An invite token or the link of an invitation, where the relay asks for one.
+        #[arg(long, value_name = "INVITATION", allow_hyphen_values = true)]
+        invite: Option<String>,
+        /// What to do with the account's other devices [default: keep].
+        #[arg(long, value_enum, value_name = "WHAT")]
+        #[serde(skip)]
+        others: Option<OtherDevices>,
+        /// Revokes all other devices, because they are lost or stolen.
+        #[arg(skip)]
+        #[serde(default)]
+        revoke: bool,
+        /// Your e-mail address or phone number, where the relay sends a code first.
+        #[arg(long, value_name = "ADDRESS")]
+        send_code_to: Option<String>,
+        /// The code that has arrived there.
+        #[arg(long, value_name = "CODE", conflicts_with = "send_code_to")]
+        code: Option<String>,
+        /// Continues a sign-in that has begun.
+        #[arg(skip)]
+        #[serde(default)]
+        signing_in: bool,
+        /// The name of this device, if it is not in the account yet.
+        #[arg(skip)]
+        name: Option<String>,
+        /// The 24 words of the recovery code.
+        #[arg(skip = RecoveryWords(String::new()))]
+        words: RecoveryWords,
+    },
+    /// Follows a move that another device has made while this one was off. Needs no words.
+    #[command(after_help = "Examples:\n  posthouse account follow alice@c.example")]
+    #[serde(rename = "account-follow")]
+    #[schema(title = "moved")]
+    Follow {
+        /// The new alias of the account.
+        #[arg(value_name = "NEW", value_parser = address)]
+        alias: Alias,
+        /// The new relay's URL [default: https:// and the alias's domain].
+        #[arg(long, value_name = "URL")]
+        relay: Option<String>,
+    },
     /// Deletes the account for good, at its relay and for all others. Lists what will be deleted, asks, and needs the 24 words.
     #[command(
         after_help = "Examples:\n  posthouse account delete\n  posthouse account delete --yes --vault < words.txt\n\n\
@@ -61,30 +121,71 @@ impl AccountCommand {
         options: RequestOptions,
         output: &OutputSender,
     ) -> Result<(), Failure> {
-        let Self::Delete { end_groups, words, yes: _, vault: _ } = self;
         let client = session.client();
-        let deleted = match client.deleted().await? {
-            Some(at) => at,
-            None => {
-                let words =
-                    words.ok_or_else(|| Failure::from(ClientError::from(DeviceFault::WordsToDelete)))?;
-                match client.prepare_deletion(&words.0).await? {
-                    Some(at) => at,
-                    None => {
-                        let known = client.whoami().await?;
-                        // A device that is not in the account cannot change its rooms.
-                        if known.revoked.is_none() && known.restored.is_none() {
-                            leave_rooms(session, end_groups, options, output).await?;
-                        }
-                        client.delete_account(&words.0).await?
+        match self {
+            Self::PlanMove => {
+                let (alias, plan) = (client.whoami().await?.alias, client.plan_move().await?);
+                output.line(Line::MovePlan { alias, plan }).await
+            }
+            Self::Move {
+                alias,
+                relay,
+                invite,
+                revoke,
+                send_code_to,
+                code,
+                signing_in,
+                name,
+                words,
+                others: _,
+            } => {
+                let (relay_url, invite) = (relay.as_deref(), invite.as_deref());
+                let others = if revoke { OldDevices::Revoke } else { OldDevices::Keep };
+                let to =
+                    Move { alias: &new_address(&alias, invite)?, relay_url, invite, words: &words.0, others };
+                let answer = ProofAnswer { send_code_to, code, signing_in };
+                moving::run(session, to, answer, name.as_deref(), options, output).await
+            }
+            Self::Follow { alias, relay } => {
+                Box::pin(client.follow_account(&alias, relay.as_deref())).await?;
+                moving::finish(session, options, output).await
+            }
+            Self::Delete { end_groups, words, .. } => {
+                delete(session, end_groups, words, options, output).await
+            }
+        }
+    }
+}
+
+/// Leaves the account's rooms, and lets its relay delete it.
+async fn delete(
+    session: &VaultSession,
+    end_groups: bool,
+    words: Option<RecoveryWords>,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let client = session.client();
+    let deleted = match client.deleted().await? {
+        Some(at) => at,
+        None => {
+            let words = words.ok_or_else(|| Failure::from(ClientError::from(DeviceFault::WordsToDelete)))?;
+            match client.prepare_deletion(&words.0).await? {
+                Some(at) => at,
+                None => {
+                    let known = client.whoami().await?;
+                    // A device that is not in the account cannot change its rooms.
+                    if known.revoked.is_none() && known.restored.is_none() {
+                        leave_rooms(session, end_groups, options, output).await?;
                     }
+                    client.delete_account(&words.0).await?
                 }
             }
-        };
-        let known = client.whoami().await?;
-        let line = AccountDeleted { alias: known.alias, account: known.account, deleted, vault: None };
-        output.line(Line::AccountDeleted(line)).await
-    }
+        }
+    };
+    let known = client.whoami().await?;
+    let line = AccountDeleted { alias: known.alias, account: known.account, deleted, vault: None };
+    output.line(Line::AccountDeleted(line)).await
 }
 
 /// Leaves all groups, and waits until the relay has received that.

@@ -66,6 +66,19 @@ pub enum ContactCommand {
         #[arg(allow_hyphen_values = true)]
         note: String,
     },
+    /// Exports the signed list of somebody's devices. With it and their 24 words they can move without a device or a relay.
+    #[command(after_help = "Examples:\n  posthouse contact export alice@a.example alice.record\n\n\
+The file contains no secret. Its owner runs `posthouse recover OLD --record FILE --move-to NEW`.")]
+    #[serde(rename = "contact-export")]
+    #[schema(title = "contact-record")]
+    Export {
+        /// The person.
+        #[arg(value_parser = address)]
+        alias: Alias,
+        /// The file to create.
+        #[serde(skip)]
+        file: PathBuf,
+    },
     /// Removes a contact with name and notes. When they invite you again, they have to ask.
     #[command(
         after_help = "Examples:\n  posthouse contact remove bob@b.example\n\nThe conversation stays, and they can still write there: `block` ends that."
@@ -134,6 +147,10 @@ impl ContactCommand {
                     output.line(Line::Person(Box::new(person))).await?;
                 }
                 return Ok(());
+            }
+            Self::Export { alias, file: _ } => {
+                let record = Base64(client.export_account(&alias).await?);
+                return output.line(Line::ContactRecord { alias, record }).await;
             }
             Self::Name { alias, name } => {
                 resolve::check_name(&name)?;

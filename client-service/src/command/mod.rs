@@ -20,6 +20,7 @@ mod files;
 pub mod history;
 pub mod invite_link;
 pub mod message;
+mod moving;
 pub mod person;
 mod picture;
 mod receipts;
@@ -93,7 +94,7 @@ pub enum Request {
     /// Sets how a push service wakes this device when something waits for it.
     #[command(subcommand, arg_required_else_help = true, after_help = wake::EXAMPLES)]
     Wake(WakeCommand),
-    /// Deletes the account.
+    /// Moves the account to another relay, or deletes it.
     #[command(subcommand, arg_required_else_help = true, after_help = account::EXAMPLES)]
     Account(AccountCommand),
     /// Writes, checks and restores encrypted backups.

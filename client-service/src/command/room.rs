@@ -2,19 +2,19 @@
 
 use std::path::PathBuf;
 
-use clap::{ArgGroup, Subcommand};
+use clap::{ArgAction, ArgGroup, Subcommand};
 use posthouse_client::{
     ChangeState, ChangeStatus, Client, ClientError, NewRoom, PeerRef, PictureChange, ProfileChange,
     RoomChange, ShownName, Who, address,
 };
 use posthouse_spec::client::http::Base64;
 use posthouse_spec::room::{Role, RoomKind};
-use posthouse_spec::{Alias, RoomId};
+use posthouse_spec::{Alias, Domain, RoomId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::invite_link::InviteLinkCommand;
-use super::values::{Person, RoleName, SuiteName, read_picture};
+use super::values::{Person, RoleName, SuiteName, read_picture, readmitter};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, NamedPerson, RoomCreated, RoomDetails, RoomProfileLine};
@@ -249,6 +249,46 @@ pub enum GroupCommand {
         #[schema(value_type = Person)]
         member: Who,
     },
+    /// Continues a group at your relay, as the same chat. Its former hub is not needed.
+    #[command(after_help = "Examples:\n  posthouse room move Garden\n\n\
+Members follow an owner without a question, and an admin if the hub has been silent for 72 hours. Otherwise each is asked.")]
+    #[serde(rename = "room-move")]
+    #[schema(title = "room-hub")]
+    Move {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+    },
+    /// Accepts an offer to continue a group at another relay. Without an offer, agrees that removed people are back.
+    #[command(
+        after_help = "Examples:\n  posthouse room follow Garden\n  posthouse room follow Garden --hub b.example\n  posthouse room follow Garden --decline"
+    )]
+    #[serde(rename = "room-follow")]
+    #[schema(title = "room-hub")]
+    Follow {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// The relay of the offer, if there are several.
+        #[arg(long, value_name = "DOMAIN")]
+        hub: Option<String>,
+        /// Declines all offers.
+        #[arg(long, conflicts_with = "hub")]
+        #[serde(default)]
+        decline: bool,
+    },
+    /// Sets who lets a member back in who has moved to another relay.
+    #[command(
+        after_help = "Examples:\n  posthouse room readmit Garden admin\n  posthouse room readmit Garden anyone\n\n\
+With `anyone`, any member's device does it by itself. With `admin`, an admin runs `room add` with the new address."
+    )]
+    #[serde(rename = "room-readmit")]
+    #[schema(title = "room-hub")]
+    Readmit {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// Whether it takes an admin.
+        #[arg(value_name = "anyone|admin", value_parser = readmitter, action = ArgAction::Set)]
+        admin: bool,
+    },
 }
 
 impl RoomCommand {
@@ -290,6 +330,18 @@ impl GroupCommand {
                 return show(session, &room, options.offline(offline), output).await;
             }
             Self::Leave { room } => return leave(session, &room, options, output).await,
+            Self::Move { room } => return decide_move(session, &room, Decision::Move, options, output).await,
+            Self::Follow { room, hub, decline } => {
+                let hub = hub
+                    .map(|hub| hub.to_ascii_lowercase().parse::<Domain>())
+                    .transpose()
+                    .map_err(ClientError::from)?;
+                let decision = if decline { Decision::Decline } else { Decision::Follow(hub) };
+                return decide_move(session, &room, decision, options, output).await;
+            }
+            Self::Readmit { room, admin } => {
+                return decide_move(session, &room, Decision::AdminReadmits(admin), options, output).await;
+            }
             Self::Rename { room, name } => {
                 let change = ProfileChange { name: Some(name), ..ProfileChange::default() };
                 return set_profile(session, &room, change, options, output).await;
@@ -395,6 +447,7 @@ async fn show(
         banned: with_names(client, banned).await?,
         applicants: with_names(client, applicants).await?,
         people: client.members(&id).await?,
+        moves: client.room_moves(&id).await?,
         changes,
         room,
     };
@@ -430,6 +483,42 @@ async fn leave(
     }
     let queued = send_or_queue(session, &room, options, output).await?;
     output.line(Line::RoomLeft { room, queued }).await
+}
+
+/// A decision about a move of a group or of its members.
+enum Decision {
+    Move,
+    Follow(Option<Domain>),
+    Decline,
+    AdminReadmits(bool),
+}
+
+async fn decide_move(
+    session: &VaultSession,
+    room: &str,
+    decision: Decision,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    // A move copies the members and roles that this device knows, and an offer may still wait at the relay.
+    session.refresh(options, output).await?;
+    let found = resolve::room(session, room, options.offline(true), output).await?;
+    let (client, room) = (session.client(), found.room);
+    match decision {
+        Decision::Move => {
+            let (name, own) = (resolve::label(&found), client.whoami().await?.domain);
+            options
+                .confirm(output, format!("Move {name} from {} to {own}? Its invite links end.", found.hub))
+                .await?;
+            Box::pin(client.move_room(&room)).await?;
+        }
+        Decision::Follow(hub) => Box::pin(client.follow_room(&room, hub.as_ref())).await?,
+        Decision::Decline => client.decline_room_move(&room).await?,
+        Decision::AdminReadmits(admin) => client.set_admin_readmits(&room, admin).await?,
+    }
+    let queued = send_or_queue(session, &room, options, output).await?;
+    let (hub, moves) = (client.room(&room).await?.hub, client.room_moves(&room).await?);
+    output.line(Line::RoomHub { room, hub, moves, queued }).await
 }
 
 async fn set_profile(

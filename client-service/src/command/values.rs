@@ -87,6 +87,15 @@ pub enum Forever {
     Off,
 }
 
+/// What to do with the other devices of an account that is recovered or moved.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum OtherDevices {
+    /// They stay in the account.
+    Keep,
+    /// They are lost or stolen: all of them are revoked.
+    Revoke,
+}
+
 /// Format of an export.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -162,6 +171,15 @@ pub(super) fn switch(text: &str) -> Result<bool, String> {
         "on" => Ok(true),
         "off" => Ok(false),
         _ => Err("write on or off".to_owned()),
+    }
+}
+
+/// Parses who lets a member back in after a move. Returns true for `admin`.
+pub(super) fn readmitter(text: &str) -> Result<bool, String> {
+    match text {
+        "admin" => Ok(true),
+        "anyone" => Ok(false),
+        _ => Err("write anyone or admin".to_owned()),
     }
 }
 

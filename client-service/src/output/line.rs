@@ -5,12 +5,12 @@
 
 use posthouse_client::{
     AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, HistoryProgress, Join, LinkPreview, Message,
-    MessageReceipts, MessageState, MessageUpdate, Notice, PeerRef, Person, PersonProfile, Presence, Privacy,
-    ReceiptUpdate, Report, Request, RevokedDevice, RoomLink, RoomMember, RoomProfile, RoomRules, RoomSummary,
-    SafetyNumber, ShownName, Transfer, TypingUpdate, Whoami,
+    MessageReceipts, MessageState, MessageUpdate, MovePlan, Notice, PeerRef, Person, PersonProfile, Presence,
+    Privacy, ReceiptUpdate, Report, Request, RevokedDevice, RoomLink, RoomMember, RoomMoves, RoomProfile,
+    RoomRules, RoomSummary, SafetyNumber, ShownName, Transfer, TypingUpdate, WaitingChat, Whoami,
 };
 use posthouse_spec::client::http::{Base64, QuietTime, WakeHop};
-use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, Millis, RoomId};
+use posthouse_spec::{AccountId, Alias, DeviceId, Domain, MessageId, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
 use crate::view::{Chat, MessageView};
@@ -45,6 +45,28 @@ pub enum Line {
     DeviceRevoked(RevokedDevice),
     /// The account was deleted. Printed by `account delete`.
     AccountDeleted(AccountDeleted),
+    /// What a move of the account takes along. Returned by the method `account_plan_move`.
+    MovePlan {
+        /// The current alias.
+        alias: Alias,
+        /// The figures.
+        #[serde(flatten)]
+        plan: MovePlan,
+    },
+    /// The account has not moved yet, because the new relay wants a proof. Returned by the method `account_move`.
+    MoveProof {
+        /// The next step.
+        proof: MoveProof,
+    },
+    /// The account is at its new relay. Printed by `account move`, `account follow` and `recover --move-to`.
+    Moved(Moved),
+    /// The signed list of a person's devices. Printed by `contact export`.
+    ContactRecord {
+        /// The person.
+        alias: Alias,
+        /// The content of the file.
+        record: Base64,
+    },
     /// The outcome of sending: one for each message, in order. Printed by `send`, `reply`, `react`, `edit`, `delete`,
     /// `forward`, `retry`, `pin`, `poll`, `vote` and `disappear`.
     Sent(SentLine),
@@ -143,6 +165,18 @@ pub enum Line {
     RoomDetails(Box<RoomDetails>),
     /// Name, description and picture of a room. Printed by `room rename`, `room describe` and `room picture`.
     RoomProfile(RoomProfileLine),
+    /// The hub of a group, and what moves have left to decide. Printed by `room move`, `room follow` and `room readmit`.
+    RoomHub {
+        /// The room.
+        room: RoomId,
+        /// The relay that orders its changes.
+        hub: Domain,
+        /// The open questions.
+        moves: RoomMoves,
+        /// Whether the change is only stored on this device so far.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        queued: bool,
+    },
     /// This account has left a room. Printed by `room leave`.
     RoomLeft {
         /// The room.
@@ -370,6 +404,42 @@ pub struct Enrolled {
     pub revoked: Vec<DeviceId>,
 }
 
+/// An account at its new relay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Moved {
+    /// The new alias.
+    pub alias: Alias,
+    /// The chats that have not followed yet. They do so by themselves.
+    pub waiting: Vec<WaitingChat>,
+}
+
+/// What a relay wants before it takes an account. Repeat the move with the answer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "kebab-case")]
+pub enum MoveProof {
+    /// It sends a one-time code. Answer with `send_code_to`.
+    Address {
+        /// How it can send the code: `email`, `phone`.
+        channels: Vec<String>,
+    },
+    /// It has sent the code. Answer with `code`.
+    Code {
+        /// Where the code was sent.
+        address: String,
+    },
+    /// The person signs in at the relay's organisation. Answer with `signing_in`.
+    SignIn {
+        /// The page to open.
+        url: String,
+        /// The code to enter there.
+        code: String,
+        /// Time between two answers, milliseconds.
+        interval_ms: u64,
+    },
+    /// The person has not signed in yet. Answer with `signing_in` again.
+    Waiting,
+}
+
 /// An account that was deleted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountDeleted {
@@ -424,6 +494,9 @@ pub struct RoomDetails {
     /// The people who wait for this device to let them in, in the order in which they asked.
     #[serde(default)]
     pub applicants: Vec<NamedPerson>,
+    /// What moves of the group or of its members have left to decide.
+    #[serde(default)]
+    pub moves: RoomMoves,
 }
 
 /// A person with the name to show.

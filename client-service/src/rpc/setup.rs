@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use posthouse_client::{OldDevices, new_address};
 use posthouse_spec::Alias;
-use posthouse_spec::client::http::{CodeResponse, RegistrationRules, SignInResponse, SignInStatus};
+use posthouse_spec::client::http::{Base64, CodeResponse, RegistrationRules, SignInResponse, SignInStatus};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -15,11 +15,13 @@ use zeroize::Zeroizing;
 use super::typed::{Empty, TypedMethod};
 use crate::account::{Account, AccountStatus};
 use crate::command::Request;
+use crate::command::account::AccountCommand;
 use crate::command::person::PersonCommand;
-use crate::enrolment::LinkOffer;
+use crate::command::values::RecoveryWords;
+use crate::enrolment::{AccountCopy, LinkOffer};
 use crate::failure::Failure;
 use crate::open_vault::interrupted;
-use crate::output::line::Line;
+use crate::output::line::{Line, MoveProof, Moved};
 
 /// A method `setup.*`, with the schemas from which `rpc.methods` describes it.
 pub struct SetupMethod {
@@ -85,6 +87,12 @@ static METHODS: LazyLock<Vec<SetupMethod>> = LazyLock::new(|| {
         ),
         step("setup.link_cancel", link_cancel, "Gives up a linking in progress."),
         step("setup.recover", recover, "Recovers an account with its 24 words, and opens its vault."),
+        step(
+            "setup.move",
+            move_account,
+            "Calls `account_move`, also on a vault that is closed because it was restored, revoked or deleted, and opens it.",
+        ),
+        step("setup.follow", follow, "Calls `account_follow`, also on a closed vault, and opens it."),
         step("setup.unlock", unlock, "Opens the vault."),
         step(
             "setup.lock",
@@ -249,6 +257,11 @@ pub struct RecoverParams {
     /// A backup, from which the history is restored first.
     #[schema(value_type = Option<String>)]
     pub backup: Option<PathBuf>,
+    /// Asks no relay, and only makes the vault from `backup` or `record`. Then call `setup.move`.
+    #[serde(default)]
+    to_move: bool,
+    /// With `to_move`: the result of a contact's `contact_export`, in place of a backup.
+    record: Option<Base64>,
     /// Revokes all other devices, because they are lost or stolen.
     #[serde(default)]
     revoke: bool,
@@ -276,11 +289,88 @@ pub async fn recover(account: Account, params: RecoverParams) -> Result<Recovery
     let (alias, relay) = (alias(&params.alias, None)?, filled(params.relay.as_ref()));
     let old = if params.revoke { OldDevices::Revoke } else { OldDevices::Keep };
     let backup = params.backup.as_deref();
-    let restored = account.recover(&alias, relay, &params.words, backup, old, params.passphrase).await?;
+    let restored = if params.to_move {
+        let record = params.record.as_ref().map(|record| AccountCopy::Record(&record.0));
+        let copy = backup.map(AccountCopy::Backup).or(record);
+        let copy = copy.ok_or_else(|| Failure::usage("usage", "`to_move` needs `backup` or `record`"))?;
+        account.restore(&alias, &params.words, copy, params.passphrase).await?
+    } else {
+        account.recover(&alias, relay, &params.words, backup, old, params.passphrase).await?
+    };
     Ok(RecoveryLosses {
         missing_files: restored.as_ref().map_or(0, |report| report.files.missing),
         damaged: restored.is_some_and(|report| report.damage.is_some()),
     })
+}
+
+#[derive(Deserialize, ToSchema)]
+struct MoveParams {
+    /// The new alias. With the link of an invitation, the name is enough.
+    alias: String,
+    /// The 24 words of the recovery code.
+    words: RecoveryWords,
+    /// The new relay's URL, if it is not https:// and the domain of the alias.
+    relay: Option<String>,
+    /// An invite token or the link of an invitation, where the relay asks for one.
+    invite: Option<String>,
+    /// Revokes all other devices, because they are lost or stolen.
+    #[serde(default)]
+    revoke: bool,
+    /// An e-mail address or phone number, where the relay sends a code first.
+    send_code_to: Option<String>,
+    /// The code that has arrived there.
+    code: Option<String>,
+    /// Continues a sign-in that has begun.
+    #[serde(default)]
+    signing_in: bool,
+    /// The passphrase of the vault. Without it, the key file or the keyring is used.
+    #[schema(value_type = Option<String>)]
+    passphrase: Option<Zeroizing<String>>,
+}
+
+/// How far a move has come.
+#[derive(Serialize, ToSchema)]
+struct MoveOutcome {
+    /// The account at its new relay, unless that wants a proof.
+    #[schema(value_type = Option<Object>)]
+    moved: Option<Moved>,
+    /// What the new relay wants first.
+    #[schema(value_type = Option<Object>)]
+    proof: Option<MoveProof>,
+}
+
+async fn move_account(account: Account, params: MoveParams) -> Result<MoveOutcome, Failure> {
+    let MoveParams { alias, words, relay, invite, revoke, send_code_to, code, signing_in, passphrase } =
+        params;
+    let [relay, invite] = [relay, invite].map(|text| filled(text.as_ref()).map(str::to_owned));
+    let name = Some(account.device_name());
+    let command = AccountCommand::Move {
+        alias,
+        relay,
+        invite,
+        others: None,
+        revoke,
+        send_code_to,
+        code,
+        signing_in,
+        name,
+        words,
+    };
+    outcome(account.run_move(Request::Account(command), passphrase).await?)
+}
+
+async fn follow(account: Account, params: LinkParams) -> Result<MoveOutcome, Failure> {
+    let relay = filled(params.relay.as_ref()).map(str::to_owned);
+    let command = AccountCommand::Follow { alias: alias(&params.alias, None)?, relay };
+    outcome(account.run_move(Request::Account(command), params.passphrase).await?)
+}
+
+fn outcome(line: Option<Line>) -> Result<MoveOutcome, Failure> {
+    match line {
+        Some(Line::Moved(moved)) => Ok(MoveOutcome { moved: Some(moved), proof: None }),
+        Some(Line::MoveProof { proof }) => Ok(MoveOutcome { moved: None, proof: Some(proof) }),
+        _ => Err(interrupted()),
+    }
 }
 
 async fn unlock(account: Account, params: UnlockParams) -> Result<Empty, Failure> {

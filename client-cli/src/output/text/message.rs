@@ -8,7 +8,7 @@ use posthouse_client::{
 use posthouse_service::view::Poll;
 use posthouse_spec::{AccountId, Alias};
 
-use super::{files, presence};
+use super::{files, moving, presence};
 use crate::output::style::{Style, clean, day, hanging, indented, now, time};
 
 /// Indentation of a line that belongs to the one above it.
@@ -24,6 +24,7 @@ pub(super) fn whole(message: &Message, style: Style) -> String {
     if message.kind == MessageKind::Room {
         let news = format!("  * {}", clean(message.text.as_deref().unwrap_or_default()));
         line.push_str(&style.dim(&news));
+        line.push_str(&moving::answer(message));
         return line;
     }
     // Writing to a string cannot fail.

@@ -9,6 +9,7 @@ pub(crate) mod files;
 mod history;
 mod invite_link;
 pub(crate) mod message;
+pub(crate) mod moving;
 mod people;
 pub(crate) mod presence;
 pub(crate) mod room;
@@ -65,6 +66,17 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         Line::Device(device) => devices::device(device, style),
         Line::DeviceRevoked(device) => devices::revoked(device, style),
         Line::AccountDeleted(gone) => devices::deleted(gone, style),
+        Line::Moved(moved) => moving::moved(moved, style),
+        // `account move` turns these into questions.
+        Line::MovePlan { .. } | Line::MoveProof { .. } => String::new(),
+        Line::ContactRecord { alias, .. } => {
+            format!(
+                "Written. Give the file to its owner, for `posthouse recover {alias} --record FILE --move-to NEW`."
+            )
+        }
+        Line::RoomHub { room, hub, moves, queued } => {
+            queued_if(*queued, moving::hub(room, hub, moves, style), style)
+        }
         Line::Sent(sent) => self::sent(sent, style),
         Line::Message(message) => message::whole(message, style),
         Line::Marked(marked) => message::marked(marked, style),

@@ -7,6 +7,7 @@ use posthouse_service::output::line::{RoomCreated, RoomDetails, RoomProfileLine}
 use posthouse_spec::room::{Role, RoomKind};
 use unicode_width::UnicodeWidthStr as _;
 
+use super::moving;
 use crate::output::style::{Style, clean, indented, moment, now};
 
 /// Returns the name of a person.
@@ -93,6 +94,7 @@ pub(crate) fn details(details: &RoomDetails, style: Style) -> String {
     lines.extend(
         details.applicants.iter().map(|applicant| format!("  {:8}{}", "asks", name(&applicant.peer))),
     );
+    lines.extend(moving::questions(&details.room.room, &details.moves, style));
     lines.extend(details.changes.iter().map(|change| format!("  {}", super::room::change(change, style))));
     lines.join("\n")
 }

@@ -1,0 +1,91 @@
+//! Moves of accounts and groups as text.
+
+use posthouse_client::{ChatNotice, Message, MovePlan, PeerRef, RoomMoves};
+use posthouse_service::command::values::OtherDevices;
+use posthouse_service::output::line::Moved;
+use posthouse_spec::{Alias, Domain, RoomId};
+
+use crate::output::style::{Style, clean};
+
+/// Returns the question before a move of the account.
+pub(crate) fn question(old: &Alias, new: &Alias, plan: &MovePlan, others: Option<OtherDevices>) -> String {
+    let revokes = others == Some(OtherDevices::Revoke);
+    let (chats, groups) = (counted(plan.chats, "chat"), counted(plan.groups, "group"));
+    let devices = counted(if revokes { 1 } else { plan.devices }, "device");
+    let sentences = [
+        (!plan.relay_answers).then(|| format!("{} does not answer.", old.domain)),
+        Some(format!("{chats}, {groups} and {devices} go along.")),
+        revokes.then(|| "All other devices are revoked.".to_owned()),
+        (plan.links > 0).then(|| format!("{} will end.", counted(plan.links, "invite link"))),
+    ];
+    let sentences: Vec<String> = sentences.into_iter().flatten().collect();
+    format!("{}\nMove {old} to {new}? [y/N] ", sentences.join(" "))
+}
+
+pub(super) fn moved(moved: &Moved, style: Style) -> String {
+    let mut lines =
+        vec![format!("You are {}. Your safety numbers are the same.", style.bold(&moved.alias.to_string()))];
+    lines.extend(moved.waiting.iter().map(|chat| match &chat.peer {
+        Some(peer) => format!("  {peer} waits for {}", peer.domain),
+        None => {
+            let name = chat.name.as_deref().map_or_else(|| short(&chat.room), clean);
+            format!("  {name} waits for a member to let you back in")
+        }
+    }));
+    lines.join("\n")
+}
+
+pub(super) fn hub(room: &RoomId, hub: &Domain, moves: &RoomMoves, style: Style) -> String {
+    let mut lines = vec![format!("The group is at {}.", style.bold(hub.as_str()))];
+    if !moves.admin_readmits {
+        lines.push(style.dim("  members who move stay in it"));
+    }
+    lines.extend(questions(room, moves, style));
+    lines.join("\n")
+}
+
+/// Returns a line for everything that moves have left to decide, with the command that decides it.
+pub(super) fn questions(room: &RoomId, moves: &RoomMoves, style: Style) -> Vec<String> {
+    let line = |notice: ChatNotice, peer: &PeerRef| {
+        let who = peer.alias.as_ref().map_or_else(|| peer.account.to_string(), ToString::to_string);
+        format!("  {}{}", style.yellow(&notice.line(&who)), command(&notice, room, &who))
+    };
+    let rule = moves.admin_readmits.then(|| style.dim("  members who move need an admin to come back"));
+    let offers = moves
+        .offers
+        .iter()
+        .map(|it| line(ChatNotice::MoveOffered { account: it.by.account, hub: it.hub.clone() }, &it.by));
+    let returned =
+        moves.returned.iter().map(|it| line(ChatNotice::RemovedIsBack { account: it.account }, it));
+    let movers = moves.movers.iter().map(|it| line(ChatNotice::NeedsAdmin { account: it.account }, it));
+    rule.into_iter().chain(offers).chain(returned).chain(movers).collect()
+}
+
+/// Returns what follows a line of a chat that is a question, and nothing for any other.
+pub(super) fn answer(message: &Message) -> String {
+    let asked = message.notice.as_ref().zip(message.room.as_ref());
+    asked.map(|(notice, room)| command(notice, room, "ADDRESS")).unwrap_or_default()
+}
+
+fn command(notice: &ChatNotice, room: &RoomId, who: &str) -> String {
+    let room = short(room);
+    match notice {
+        ChatNotice::MoveOffered { hub, .. } => {
+            format!(
+                ": `posthouse room follow {room} --hub {hub}` or `posthouse room follow {room} --decline`"
+            )
+        }
+        ChatNotice::RemovedIsBack { .. } => format!(": `posthouse room follow {room}` agrees"),
+        ChatNotice::NeedsAdmin { .. } => format!(": `posthouse room add {room} {who}`"),
+        _ => String::new(),
+    }
+}
+
+/// Returns the shortest id that commands take. Others choose the name of a room, so it is not safe to paste into a shell.
+fn short(room: &RoomId) -> String {
+    format!("{:.8}", room.to_string())
+}
+
+fn counted(number: u64, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
