@@ -71,6 +71,6 @@ impl GlobalOptions {
     /// Returns a request with the timeout of the command line.
     pub(crate) fn timed(&self, request: Request) -> TimedRequest {
         let asks = !self.json && !self.yes && is_typed() && stdin().is_terminal() && stderr().is_terminal();
-        TimedRequest { request, timeout_ms: self.timeout * 1000, asks, unquoted: self.unquoted.clone() }
+        TimedRequest { asks, unquoted: self.unquoted.clone(), ..TimedRequest::new(request, self.timeout()) }
     }
 }

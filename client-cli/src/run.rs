@@ -11,6 +11,7 @@ use posthouse_service::command::conversation::ConversationCommand;
 use posthouse_service::command::device::DeviceCommand;
 use posthouse_service::command::history::HistoryCommand;
 use posthouse_service::command::message::MessageCommand;
+use posthouse_service::command::person::PersonCommand;
 use posthouse_service::command::values::PictureChoice;
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::channel::OutputItem;
@@ -146,6 +147,9 @@ async fn dispatch(
         }
         Request::Contact(ContactCommand::Export { ref file, .. }) => {
             moving::export_record(request.clone(), file, global, profile, output).await
+        }
+        Request::Person(PersonCommand::Whoami { link: true }) => {
+            run_one(Request::Person(PersonCommand::ContactLink), global, profile, output).await
         }
         Request::Backup(command) => backups::run(command, global, profile, output).await,
         request => run_one(request, global, profile, output).await,

@@ -207,7 +207,8 @@ mod tests {
         for reply in [refusal, r#"{"line":{"type":"of-the-future"}}"#] {
             let (ours, mut theirs) = tokio::io::duplex(1024);
             theirs.write_all(format!("{reply}\n").as_bytes()).await.unwrap();
-            let request = TimedRequest::new(Request::Person(PersonCommand::Whoami), Duration::ZERO);
+            let request =
+                TimedRequest::new(Request::Person(PersonCommand::Whoami { link: false }), Duration::ZERO);
             let (output, _items) = OutputSender::channel();
             let failure = forward(&mut BufReader::new(ours), &request, &output).await.unwrap_err();
             assert!(failure.message.ends_with("restart it"), "{failure}");

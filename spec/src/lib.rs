@@ -25,6 +25,7 @@ pub mod blob;
 pub mod card;
 pub mod cbor;
 pub mod client;
+pub mod contact_link;
 pub mod content;
 pub mod envelope;
 pub mod ids;

@@ -1,4 +1,4 @@
-//! People whom the command line names by the name that this account uses for them.
+//! People whom the command line names by the name that this account uses for them, or by a contact link.
 
 use posthouse_client::{Person, Profile};
 use posthouse_service::command::Request;
@@ -9,6 +9,7 @@ use posthouse_service::output::channel::OutputItem;
 use posthouse_service::output::line::Line;
 use posthouse_service::session::resolve;
 use posthouse_spec::Alias;
+use posthouse_spec::contact_link::ContactLink;
 
 use crate::args::Cli;
 use crate::args::parse::CommandLine;
@@ -24,6 +25,10 @@ pub(crate) async fn resolve(mut typed: CommandLine) -> Result<Cli, Failure> {
     if typed.names().next().is_none() {
         return Ok(typed.cli);
     }
+    let links = typed.names().filter(|name| ContactLink::is_meant(name));
+    let pins: Vec<_> = links
+        .map(|link| Request::Contact(ContactCommand::Pin { link: link.to_owned(), off: false }))
+        .collect();
     let global = &mut typed.cli.global;
     let profile = Profile::locate(global.home.as_deref(), global.profile())?;
     let mut known = unlock::given(global);
@@ -32,7 +37,7 @@ pub(crate) async fn resolve(mut typed: CommandLine) -> Result<Cli, Failure> {
     let requests =
         [Request::Contact(ContactCommand::List), Request::Person(PersonCommand::Requests { offline: true })];
     let mut listed = Ok(());
-    for request in requests {
+    for request in pins.into_iter().chain(requests) {
         let collect = |item, _: &mut Output| {
             match item {
                 OutputItem::Line(Line::Person(person)) => people.push(*person),
@@ -49,6 +54,10 @@ pub(crate) async fn resolve(mut typed: CommandLine) -> Result<Cli, Failure> {
     global.unlock = known;
     let mut aliases = Vec::new();
     for name in typed.names() {
+        if ContactLink::is_meant(name) {
+            aliases.push(resolve::contact_link(name)?.alias.to_string());
+            continue;
+        }
         let mut called = resolve::called(&people, name);
         if called.is_empty() {
             let asks = asking.iter().filter(|alias| resolve::is_called(alias.name.as_str(), name));

@@ -10,6 +10,7 @@ use clap::parser::ValueSource;
 use clap::{CommandFactory as _, Parser as _};
 use posthouse_service::command::Request;
 use posthouse_service::command::message::MessageCommand;
+use posthouse_spec::contact_link::ContactLink;
 
 use super::{Cli, Command, topics};
 use crate::output::layout;
@@ -183,7 +184,7 @@ fn takes_text(words: &[OsString]) -> Option<bool> {
     Some(is_text && !matches!(last.get_action(), clap::ArgAction::Append))
 }
 
-/// Returns the name that stands in place of an alias, and where. Only an account that exists has names for people.
+/// Returns the name or the contact link that stands in place of an alias, and where. Only an account that exists has names for people.
 fn name(words: &[OsString], error: &clap::Error) -> Option<(usize, String)> {
     let context = |kind| match error.get(kind) {
         Some(ContextValue::String(text)) => Some(text.as_str()),
@@ -192,7 +193,7 @@ fn name(words: &[OsString], error: &clap::Error) -> Option<(usize, String)> {
     let name = context(ContextKind::InvalidValue)?;
     let is_alias = context(ContextKind::InvalidArg)?.contains("ALIAS");
     let is_new = words.iter().any(|word| word == "register" || word == "link" || word == "recover");
-    if !is_alias || is_new || name.contains('@') || name.is_empty() {
+    if !is_alias || is_new || (name.contains('@') && !ContactLink::is_meant(name)) || name.is_empty() {
         return None;
     }
     Some((place(words, ErrorKind::ValueValidation), name.to_owned()))

@@ -255,7 +255,7 @@ impl State {
             tasks: Vec::new(),
             news: None,
         };
-        state.run(Purpose::Identity, Request::Person(PersonCommand::Whoami));
+        state.run(Purpose::Identity, Request::Person(PersonCommand::Whoami { link: false }));
         state.reload_list();
         state
     }

@@ -335,7 +335,7 @@ async fn run(
     let open = connection.wait_for(Option::is_some).await.map(|open| open.clone());
     let connection = open.ok().flatten().ok_or_else(ended)?;
     let (output, mut items) = OutputSender::channel();
-    let command = connection.start(TimedRequest { request, timeout_ms, asks: false, unquoted: None }, output);
+    let command = connection.start(TimedRequest::new(request, Duration::from_millis(timeout_ms)), output);
     while let Some(item) = items.recv().await {
         match item {
             // The live sync reports progress, and requests of the screen ask nothing.

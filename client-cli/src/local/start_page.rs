@@ -59,7 +59,7 @@ async fn news(global: &GlobalOptions, profile: &Profile) -> Result<String, Failu
     let mut sentences = Vec::new();
     let (mut unread, mut asking) = (Vec::new(), Vec::new());
     let requests = [
-        Request::Person(PersonCommand::Whoami),
+        Request::Person(PersonCommand::Whoami { link: false }),
         Request::History(HistoryCommand::Rooms { skip: 0, offline: true }),
         Request::Person(PersonCommand::Requests { offline: true }),
     ];

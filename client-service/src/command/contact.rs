@@ -66,6 +66,19 @@ pub enum ContactCommand {
         #[arg(allow_hyphen_values = true)]
         note: String,
     },
+    /// Pins the account that a contact link names. So does every command in which a link stands for an alias.
+    #[command(after_help = "Examples:\n  posthouse contact pin posthouse:contact/bob@b.example/ACCOUNT\n\n\
+`posthouse whoami --link` shows your own link.")]
+    #[serde(rename = "contact-pin")]
+    #[schema(title = "nothing")]
+    Pin {
+        /// The link.
+        link: String,
+        /// Forgets the link, because it was wrong.
+        #[arg(long)]
+        #[serde(default)]
+        off: bool,
+    },
     /// Exports the signed list of somebody's devices. With it and their 24 words they can move without a device or a relay.
     #[command(after_help = "Examples:\n  posthouse contact export alice@a.example alice.record\n\n\
 The file contains no secret. Its owner runs `posthouse recover OLD --record FILE --move-to NEW`.")]
@@ -147,6 +160,12 @@ impl ContactCommand {
                     output.line(Line::Person(Box::new(person))).await?;
                 }
                 return Ok(());
+            }
+            Self::Pin { link, off: false } => {
+                return Ok(client.pin_contact(&resolve::contact_link(&link)?).await?);
+            }
+            Self::Pin { link, off: true } => {
+                return Ok(client.forget_contact_link(&resolve::contact_link(&link)?.alias).await?);
             }
             Self::Export { alias, file: _ } => {
                 let record = Base64(client.export_account(&alias).await?);

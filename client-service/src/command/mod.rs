@@ -7,6 +7,7 @@
 //!   list, or `nothing`. `type | other` admits further types.
 
 pub mod account;
+mod audit;
 pub mod backup;
 pub mod broadcast_list;
 mod chats;
@@ -116,6 +117,9 @@ pub struct TimedRequest {
     /// An argument, and the text without quotation marks after it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unquoted: Option<(String, String)>,
+    /// Contact links that stood for aliases of the command. Their accounts are pinned first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub contact_links: Vec<String>,
 }
 
 /// Result of a running command.
@@ -164,6 +168,8 @@ impl Request {
             Self::History(HistoryCommand::Search { .. }) => "No message contains that.",
             Self::Person(PersonCommand::Requests { .. }) => "Nobody asks to talk.",
             Self::Person(PersonCommand::Presence { .. } | PersonCommand::Reject { .. }) => "Nobody.",
+            Self::Contact(ContactCommand::Pin { off: false, .. }) => "The account is pinned.",
+            Self::Contact(ContactCommand::Pin { .. }) => "The link is forgotten.",
             Self::Contact(ContactCommand::List) => "No contacts yet.",
             Self::List(ListCommand::Show { .. }) => {
                 "No broadcast lists yet. See `posthouse list create --help`"
@@ -196,7 +202,7 @@ impl TimedRequest {
     /// Creates the request of a program: nobody is asked for a confirmation.
     pub fn new(request: Request, timeout: Duration) -> Self {
         let timeout_ms = u64::try_from(timeout.as_millis()).unwrap_or(u64::MAX);
-        Self { request, timeout_ms, asks: false, unquoted: None }
+        Self { request, timeout_ms, asks: false, unquoted: None, contact_links: Vec::new() }
     }
 
     /// Runs the command on an open vault.
@@ -211,6 +217,9 @@ impl TimedRequest {
         }
         if let Some((before, text)) = &self.unquoted {
             resolve::check_unquoted(session, before, text).await?;
+        }
+        for link in &self.contact_links {
+            session.client().pin_contact(&resolve::contact_link(link)?).await?;
         }
         let options = RequestOptions { asks: self.asks, ..RequestOptions::online(self.timeout_ms) };
         // Boxed, because the largest of these would otherwise be on the stack of every caller.

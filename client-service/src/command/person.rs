@@ -1,11 +1,13 @@
-//! Commands about people: `whoami`, `requests`, `accept`, `block`, `reject`, `report`, `verify`, `presence`.
+//! Commands about people: `whoami`, `audit`, `requests`, `accept`, `block`, `reject`, `report`, `verify`, `presence`.
 
 use clap::Subcommand;
 use posthouse_client::{ClientError, PeerRef, address};
 use posthouse_spec::Alias;
+use posthouse_spec::contact_link::ContactLink;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::audit;
 use super::values::message_number;
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
@@ -17,9 +19,28 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 #[serde(tag = "command", rename_all = "kebab-case")]
 pub enum PersonCommand {
     /// Shows the alias, account and device of this profile.
-    #[command(after_help = "Examples:\n  posthouse whoami\n  posthouse --profile work --json whoami")]
+    #[command(
+        after_help = "Examples:\n  posthouse whoami\n  posthouse whoami --link\n  posthouse --profile work --json whoami"
+    )]
     #[schema(title = "identity")]
-    Whoami,
+    Whoami {
+        /// Shows your contact link. Whoever uses it in place of your alias cannot be led to another account.
+        #[arg(long)]
+        #[serde(skip)]
+        link: bool,
+    },
+    /// Returns your contact link. Whoever uses it in place of your alias cannot be led to another account.
+    #[command(skip)]
+    #[schema(title = "contact-link")]
+    ContactLink,
+    /// Shows which relays learn what about you, and open warnings. It reads only the vault.
+    #[command(after_help = "Examples:\n  posthouse audit\n  posthouse audit Garden")]
+    #[schema(title = "audit")]
+    Audit {
+        /// One conversation: a person, or a room (name, id, or the beginning of the id) [default: all].
+        #[arg(value_name = "ALIAS|ROOM")]
+        with: Option<String>,
+    },
     /// Lists who asks to talk. What they wrote is shown after you accept them.
     #[command(after_help = "Examples:\n  posthouse requests")]
     #[schema(title = "requests: [request]")]
@@ -125,7 +146,13 @@ impl PersonCommand {
             output.line(Line::Contact(ContactLine { state, peer })).await
         };
         match self {
-            Self::Whoami => output.line(Line::Identity(client.whoami().await?)).await,
+            Self::ContactLink => {
+                let own = client.whoami().await?;
+                let link = ContactLink { alias: own.alias, account: own.account }.to_string();
+                output.line(Line::ContactLink { link }).await
+            }
+            Self::Audit { with } => audit::run(session, with.as_deref(), options.offline(true), output).await,
+            Self::Whoami { link: _ } => output.line(Line::Identity(client.whoami().await?)).await,
             Self::Requests { offline } => {
                 session.refresh(options.offline(offline), output).await?;
                 for request in client.requests().await? {

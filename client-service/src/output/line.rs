@@ -13,7 +13,7 @@ use posthouse_spec::client::http::{Base64, QuietTime, WakeHop};
 use posthouse_spec::{AccountId, Alias, DeviceId, Domain, MessageId, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
-use crate::view::{Chat, MessageView};
+use crate::view::{Audit, Chat, MessageView};
 
 /// A line of output.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -209,6 +209,13 @@ pub enum Line {
     },
     /// The account and the device of this vault. Printed by `whoami`.
     Identity(Whoami),
+    /// The contact link of this account. Printed by `whoami --link`.
+    ContactLink {
+        /// `posthouse:contact/ALIAS/ACCOUNT`.
+        link: String,
+    },
+    /// Which relays learn what about this account. Printed by `audit`.
+    Audit(Audit),
     /// The number that two people compare to verify their keys. Printed by `verify`.
     SafetyNumber(SafetyNumber),
     /// A request to talk, or an invitation to a group, from a person who is not a contact. Printed by `requests` and

@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use posthouse_spec::contact_link::ContactLink;
 use serde_json::{Map, Value};
 
 use super::frame::Fault;
-use super::method::{DEFAULT_LIMIT, MAX_LIMIT, Method};
+use super::method::{DEFAULT_LIMIT, Kind, MAX_LIMIT, Method};
 use crate::command::{MAX_TIMEOUT, TimedRequest};
 
 /// A request, and the maximum length of its result.
@@ -41,20 +42,40 @@ pub(crate) fn parameters(method: &Method, params: Option<Value>) -> Result<Map<S
 /// A parameter is unknown, missing or invalid.
 pub(crate) fn method_call(
     method: &Method,
-    params: Option<Value>,
+    mut params: Option<Value>,
     timeout: Duration,
 ) -> Result<MethodCall, Fault> {
+    let contact_links = params.as_mut().map(|params| take_links(method, params)).unwrap_or_default();
     let mut given = parameters(method, params)?;
     let limit = check_limits(method, &mut given)?;
     let timeout = u64::try_from(timeout.as_millis()).unwrap_or(u64::MAX);
     given.entry("timeout_ms").or_insert_with(|| timeout.into());
     given.insert("command".to_owned(), method.name.replace('_', "-").into());
     match serde_json::from_value(Value::Object(given)) {
-        Ok(request) => Ok(MethodCall { request, limit }),
+        Ok(request) => Ok(MethodCall { request: TimedRequest { contact_links, ..request }, limit }),
         Err(error) => {
             Err(Fault::bad_params(format!("the parameters of `{}` do not fit: {error}", method.name)))
         }
     }
+}
+
+/// Replaces the contact links that stand for people by their aliases, and returns the links.
+fn take_links(method: &Method, params: &mut Value) -> Vec<String> {
+    let mut links = Vec::new();
+    for param in &method.params {
+        let values = match (param.kind, params.get_mut(&param.name)) {
+            (Kind::Alias | Kind::Person, Some(value)) => std::slice::from_mut(value),
+            (Kind::Aliases | Kind::Persons, Some(Value::Array(values))) => values.as_mut_slice(),
+            _ => continue,
+        };
+        for value in values {
+            if let Some(link) = value.as_str().and_then(|text| text.parse::<ContactLink>().ok()) {
+                *value = link.alias.to_string().into();
+                links.push(link.to_string());
+            }
+        }
+    }
+    links
 }
 
 /// Checks `timeout_ms` and `limit`, and inserts the default limit.
@@ -83,7 +104,7 @@ fn check_limits(method: &Method, given: &mut Map<String, Value>) -> Result<usize
 mod tests {
     use serde_json::json;
 
-    use super::super::method::{Kind, all, find};
+    use super::super::method::{all, find};
     use super::*;
     use crate::command::Request;
     use crate::command::history::HistoryCommand;

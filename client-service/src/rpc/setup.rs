@@ -200,7 +200,8 @@ async fn words_noted(account: Account, _: Empty) -> Result<Empty, Failure> {
 }
 
 async fn show_words_again(account: Account, _: Empty) -> Result<Empty, Failure> {
-    let Some(Line::Identity(who)) = account.vault()?.run(Request::Person(PersonCommand::Whoami)).await?
+    let Some(Line::Identity(who)) =
+        account.vault()?.run(Request::Person(PersonCommand::Whoami { link: false })).await?
     else {
         return Err(interrupted());
     };

@@ -28,7 +28,7 @@ impl CommandRunner for TestVault {
         RunningCommand::new(tokio::spawn(async move {
             let _output = output;
             match request.request {
-                Request::Person(PersonCommand::Whoami) => Ok(()),
+                Request::Person(PersonCommand::Whoami { link: false }) => Ok(()),
                 Request::History(HistoryCommand::Rooms { .. }) => {
                     held.send(()).await.unwrap();
                     std::future::pending().await

@@ -7,6 +7,7 @@
 use posthouse_client::{
     ClientError, ContactStatus, Conversation, Person, RoomFault, RoomState, RoomSummary, address, folded_name,
 };
+use posthouse_spec::contact_link::ContactLink;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Alias, RoomId};
 
@@ -46,10 +47,16 @@ pub(crate) fn check_name(name: &str) -> Result<(), Failure> {
 }
 
 /// Returns the typed address, if it is one, and the own one for `me`. An invalid one fails here, before the relay is asked.
+/// A contact link pins its account.
 ///
 /// # Errors
 /// The text has an `@`, is not an address, and is not the name of a room.
 pub(crate) async fn person(session: &VaultSession, named: &str) -> Result<Option<Alias>, Failure> {
+    if ContactLink::is_meant(named) {
+        let link = contact_link(named)?;
+        session.client().pin_contact(&link).await?;
+        return Ok(Some(link.alias));
+    }
     if is_called(ME, named) {
         return own_alias(session, named).await.map(Some);
     }
@@ -60,6 +67,15 @@ pub(crate) async fn person(session: &VaultSession, named: &str) -> Result<Option
         }
         Err(_) => Ok(None),
     }
+}
+
+/// Parses a contact link.
+///
+/// # Errors
+/// The text is not a whole link.
+pub fn contact_link(typed: &str) -> Result<ContactLink, Failure> {
+    let message = "this is not a whole contact link: copy all of posthouse:contact/ALIAS/ACCOUNT";
+    typed.parse().map_err(|_| Failure::usage("bad-contact-link", message))
 }
 
 /// Returns the own alias, unless a chat is called `me` too: anybody can give a group that name, and must not get the notes.

@@ -1,8 +1,9 @@
-//! What a list of chats and a timeline show. It is decided here, so that every client shows the same.
+//! What a list of chats, a timeline and an audit show. It is decided here, so that every client shows the same.
 //!
-//! Both views are pure functions of what the vault returns. They contain no text for people: a client words them in its
+//! The views are pure functions of what the vault returns. They contain no text for people: a client words them in its
 //! own language.
 
+mod audit;
 mod chat;
 mod formatting;
 mod link_preview;
@@ -12,6 +13,7 @@ mod serde_names;
 #[cfg(test)]
 mod tests;
 
+pub use audit::{Audit, AuditWarning, AuditedRelay, RelayRole, SeenChat};
 pub use chat::{Chat, GroupRole};
 pub use formatting::{Block, BlockKind, Span, SpanMention};
 pub(crate) use link_preview::previewed_link;

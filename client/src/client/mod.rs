@@ -10,6 +10,7 @@ mod backup;
 mod broadcast_lists;
 mod chats;
 mod consent;
+mod contact_links;
 mod contacts;
 mod conversation_settings;
 mod devices;

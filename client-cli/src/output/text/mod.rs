@@ -2,6 +2,7 @@
 //!
 //! Text of other people is printed without control characters, which could manipulate the terminal.
 
+mod audit;
 mod broadcast_list;
 mod chat;
 mod devices;
@@ -134,6 +135,8 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             }
             text
         }
+        Line::ContactLink { link } => link.clone(),
+        Line::Audit(audit) => audit::audit(audit, style),
         Line::SafetyNumber(safety) => people::safety_number(safety, style),
         Line::Request(request) => self::request(request, style),
         Line::Contact(contact) => {

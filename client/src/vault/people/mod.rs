@@ -1,6 +1,7 @@
 //! Tables of other accounts and their relays.
 
 pub(crate) mod comparisons;
+pub(crate) mod contact_links;
 pub(crate) mod contacts;
 pub(crate) mod deleted_accounts;
 pub(crate) mod last_seen;

@@ -1,0 +1,64 @@
+//! An audit as text. What a role learns and can do follows the threat model in SECURITY.md.
+
+use posthouse_service::view::{Audit, AuditedRelay, RelayRole};
+
+use crate::output::style::{Style, clean};
+
+/// Maximum number of names in one list. The JSON output has all.
+const MAX_NAMES: usize = 12;
+
+/// What each role learns and can do.
+const ROLES: [(RelayRole, &str); 3] = [
+    (
+        RelayRole::Home,
+        "Your relay learns your address, devices and network addresses; who is in your chats, with which role; when you write, and \
+         when you send and open files, with their padded sizes; whom you look up and block. It can withhold or delay messages and \
+         changes of devices, keep a new chat from post-quantum encryption, and lie about a person at the first contact.",
+    ),
+    (
+        RelayRole::Other,
+        "Another relay learns who is in the chats that it sees, with which role; when messages come from which relay, and their \
+         padded sizes; which of its users open which file; who looks up or invites its users. It can withhold messages from its \
+         users, and lie about them at the first contact.",
+    ),
+    (
+        RelayRole::Hub,
+        "The hub of a chat can also refuse or delay changes of its members. `room move` takes a group away from it.",
+    ),
+];
+
+const LIMITS: &str = "No relay can read or forge messages, or read files, profiles and the names of groups. A contact link or the \
+    safety number exposes a lie about a person. Not listed: former relays, relays that only carry traffic, and a push service.";
+
+pub(super) fn audit(audit: &Audit, style: Style) -> String {
+    let mut parts: Vec<String> = audit.relays.iter().map(|it| relay(it, style)).collect();
+    let played = ROLES.iter().filter(|(role, _)| audit.relays.iter().any(|relay| relay.roles.contains(role)));
+    parts.extend(played.map(|(_, text)| (*text).to_owned()));
+    parts.push(LIMITS.to_owned());
+    let lies = audit
+        .contradicted
+        .iter()
+        .map(|domain| format!("your relay names other keys for {domain} than {domain} itself does"));
+    let warnings = audit.notices.iter().map(|warning| clean(&warning.text)).chain(lies);
+    let warnings: Vec<String> = warnings.map(|text| format!("{} {text}", style.red("Warning:"))).collect();
+    parts.push(if warnings.is_empty() { "No warnings.".to_owned() } else { warnings.join("\n") });
+    parts.join("\n\n")
+}
+
+fn relay(relay: &AuditedRelay, style: Style) -> String {
+    let role = if relay.roles.contains(&RelayRole::Home) { "your relay" } else { "another relay" };
+    let lines = [
+        Some(format!("{}  {role}", style.bold(relay.domain.as_str()))),
+        list("chats", relay.chats.iter().map(|chat| &chat.name)),
+        list("hub of", relay.chats.iter().filter(|chat| chat.is_hub).map(|chat| &chat.name)),
+        list("people", relay.people.iter()),
+    ];
+    lines.into_iter().flatten().collect::<Vec<_>>().join("\n")
+}
+
+fn list<'a>(label: &str, mut names: impl Iterator<Item = &'a String>) -> Option<String> {
+    let mut shown: Vec<String> = names.by_ref().take(MAX_NAMES).map(|name| clean(name)).collect();
+    let more = names.count();
+    shown.extend((more > 0).then(|| format!("and {more} more")));
+    (!shown.is_empty()).then(|| format!("  {label:8}{}", shown.join(", ")))
+}
