@@ -5,8 +5,10 @@ use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::line::Line;
 use posthouse_service::view::{Chat, MessageView, chat_key};
 use posthouse_spec::Millis;
+use posthouse_spec::contact_link::ContactLink;
 
 use super::chats::{new_address, title};
+use super::commands;
 use super::editor::Editor;
 use super::messages::Load;
 use super::state::{About, Group, Mode, OpenChat, Page, State};
@@ -64,6 +66,10 @@ impl State {
                 }
                 self.reload_all();
             }
+            Purpose::Pin { command, chat, arguments } => match done {
+                Ok(()) => self.resume(command, &chat, &arguments, now),
+                Err(failure) => self.say(clean(&failure.message), now),
+            },
             Purpose::Told(told) => {
                 self.say(done.map_or_else(|failure| failure.message, |()| told), now);
                 self.reload_all();
@@ -98,6 +104,7 @@ impl State {
         }
         let open = self.listed().cloned();
         self.list.chats = lines.into_iter().filter_map(chat).collect();
+        let open = open.filter(|open| !self.follow_new_key(open));
         // The service does not list a chat before its first message.
         if let Some(open) = open.filter(|open| self.list.find(&open.with).is_none()) {
             self.list.chats.insert(0, open);
@@ -131,7 +138,11 @@ impl State {
     fn show_changed_chats(&mut self, asked: &[Conversation], chats: Vec<Chat>) {
         let open_rooms = |state: &Self| Some(state.listed()?.rooms.len());
         let before = open_rooms(self);
+        let open = self.listed().cloned();
         self.list.update(asked, chats);
+        if let Some(open) = open {
+            self.follow_new_key(&open);
+        }
         let open = self.chat().map(|chat| chat.with.clone());
         self.list.chats.retain(|chat| chat.listed || Some(&chat.with) == open.as_ref());
         // Events of a new room came before it was known to belong to the open chat.
@@ -139,6 +150,18 @@ impl State {
             self.reload_messages();
         }
         self.open_joined();
+    }
+
+    /// Keeps the chat with a person open when their address changes. Returns whether it has.
+    fn follow_new_key(&mut self, before: &Chat) -> bool {
+        let is_same = |chat: &&Chat| {
+            chat.with != before.with && chat.rooms.iter().any(|room| before.rooms.contains(room))
+        };
+        let with = self.list.chats.iter().find(is_same).map(|chat| chat.with.clone());
+        let (Some(with), Some(open)) = (with, self.chat_mut()) else { return false };
+        open.with = with;
+        self.reload_messages();
+        true
     }
 
     /// Opens the group that was accepted, unless the user has begun something else.
@@ -195,6 +218,9 @@ impl State {
     /// Opens the chat that was named on the command line, or shows which ones it may be.
     fn open_wanted(&mut self, now: Millis) {
         let Some(wanted) = self.wanted.take() else { return };
+        if let Some(open) = commands::find("open").filter(|_| ContactLink::is_meant(&wanted)) {
+            return self.resume(open, "", &wanted, now);
+        }
         let found: Vec<Conversation> = match new_address(&wanted) {
             Some(alias) => vec![Conversation::With(alias)],
             None => {

@@ -93,6 +93,9 @@ pub(crate) static COMMANDS: &[Command] = &[
     run("demote", "room demote CHAT", "make an admin a member").takes("WHO", People(Members)).asks("Make {people} an ordinary member of {chat}?"),
     run("rename", "room rename CHAT --", "rename this group").takes("NAME", Text).says(""),
     run("topic", "room describe CHAT --", "describe this group").takes("TEXT", Text).says("the description is changed"),
+    run("move", "room move CHAT", "move this group to your relay").asks("Move {chat} to your relay? Its invite links end."),
+    run("follow", "room follow CHAT", "agree to a move of this group").takes("[--decline]", Words),
+    run("readmit", "room readmit CHAT", "who lets movers back in").takes("anyone|admin", Words),
     run("leave", "room leave CHAT", "leave this group").asks("Leave {chat}? Only a member can let you in again.").says("you have left the group"),
     run("mute", "mute CHAT", "ring only for mentions").takes("[8h|1w]", Words).says("muted: /unmute ends that"),
     run("unmute", "mute CHAT off", "ring again").says("not muted any more"),
@@ -104,6 +107,7 @@ pub(crate) static COMMANDS: &[Command] = &[
     run("clear", "clear CHAT", "delete this chat's messages").takes("[--remove]", Words).asks("Delete all messages of {chat} on your devices? The others keep theirs.").says("the chat is cleared"),
     run("name", "contact name --", "give a person your own name").takes("WHO NAME", PersonAndText).says("the name is stored"),
     run("block", "block", "block a person").takes("WHO", People(Contacts)).asks("Block {people}? What they write from now on is lost."),
+    run("audit", "audit CHAT", "show which relays learn what"),
     local("quit", Effect::Quit, "leave the program"),
 ];
 

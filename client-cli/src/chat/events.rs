@@ -55,7 +55,12 @@ impl State {
                 let requests = PersonCommand::Requests { offline: true };
                 self.run(Purpose::Requests, Request::Person(requests));
             }
-            Line::Notice(notice) => self.say(clean(&notice.detail), now),
+            Line::Notice(notice) => {
+                if notice.code == "account-moved" {
+                    self.run(Purpose::Identity, Request::Person(PersonCommand::Whoami { link: false }));
+                }
+                self.say(clean(&notice.detail), now);
+            }
             Line::Warning { .. } => self.warn(&line, now),
             Line::ChatsChanged { chats, erased } => self.chats_changed(&chats, &erased),
             Line::Applicant(applicant) => {

@@ -1,13 +1,17 @@
 //! Runs the commands that begin with a slash, and shows what they answer.
 
 use posthouse_client::{ChangeState, ChangeStatus, Conversation, Join, JoinState, RoomChange};
+use posthouse_service::command::Request;
+use posthouse_service::command::contact::ContactCommand;
 use posthouse_service::failure::Failure;
 use posthouse_service::output::line::Line;
+use posthouse_service::session::resolve;
 use posthouse_service::view::chat_key;
 use posthouse_spec::Millis;
+use posthouse_spec::contact_link::ContactLink;
 
 use super::chats::{new_address, title};
-use super::commands::{Command, Effect};
+use super::commands::{Arguments, Command, Effect};
 use super::editor::Editor;
 use super::question::{Deed, Question};
 use super::state::{Mode, Open, Page, State};
@@ -32,6 +36,18 @@ impl State {
         if command.needs_chat() && self.chat().is_none() {
             return Err("open a chat first".to_owned());
         }
+        let takes_people = matches!(
+            command.arguments,
+            Arguments::People(_) | Arguments::NameAndPeople | Arguments::PersonAndText
+        );
+        if let Some(link) = typed.split_whitespace().find(|word| takes_people && ContactLink::is_meant(word))
+        {
+            let alias = resolve::contact_link(link).map_err(|failure| failure.message)?.alias;
+            let (chat, arguments) = (self.open_key(), typed.replacen(link, &alias.to_string(), 1));
+            let pin = ContactCommand::Pin { link: link.to_owned(), off: false };
+            self.run(Purpose::Pin { command, chat, arguments }, Request::Contact(pin));
+            return Ok(());
+        }
         let arguments = command.divide(typed, |word, circle| self.person(word, circle))?;
         match command.effect {
             Effect::Help => self.show_page(Page::Help),
@@ -47,7 +63,7 @@ impl State {
                 self.open_chat(Conversation::With(alias));
             }
             Effect::Run(line) => {
-                let chat = self.chat().map(|chat| chat_key(&chat.with)).unwrap_or_default();
+                let chat = self.open_key();
                 let request = command.request(line, &chat, &arguments)?;
                 let typed = format!("/{} {typed}", command.name).trim_end().to_owned();
                 let yes = format!("Yes: {typed}");
@@ -59,6 +75,19 @@ impl State {
             }
         }
         Ok(())
+    }
+
+    /// Goes on with a command whose contact link is pinned. It must not act on another chat than it was typed in.
+    pub(super) fn resume(&mut self, command: &'static Command, chat: &str, arguments: &str, now: Millis) {
+        if self.open_key() != chat {
+            self.say(format!("/{} was not run: another chat is open", command.name), now);
+        } else if let Err(fault) = self.command(command, arguments, now) {
+            self.say(fault, now);
+        }
+    }
+
+    fn open_key(&self) -> String {
+        self.chat().map(|chat| chat_key(&chat.with)).unwrap_or_default()
     }
 
     fn ask_before(&mut self, question: &str, arguments: &[String], yes: String, task: Task) {
@@ -92,6 +121,12 @@ impl State {
             if !done.is_empty() {
                 self.say(done, now);
             }
+        } else if let Some(audit @ Line::Audit(_)) = lines.last() {
+            self.show_page(Page::Text {
+                title: "Who learns what".to_owned(),
+                text: text::plain(audit),
+                copy: None,
+            });
         } else if let Some(Line::RoomLink(newest)) = links.last() {
             let text = links.iter().map(|line| text::plain(line)).collect::<Vec<_>>().join("\n\n");
             let (title, copy) =
@@ -106,6 +141,7 @@ impl State {
                         said.push("the group is made: /invite and /link bring people in".to_owned());
                     }
                     Line::Change(change) => said.extend(change_news(change)),
+                    Line::RoomHub { hub, .. } => said.push(format!("done; the group is at {hub}")),
                     Line::Join(join) => said.push(join_news(join)),
                     Line::Warning { .. } | Line::Sent(_) => {}
                     line => said.push(clean(&text::plain(line))),

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
 use posthouse_client::{Conversation, Profile, Treatment};
 use posthouse_platform::system::{downloads, open_with_default};
@@ -69,6 +70,8 @@ pub(crate) enum Purpose {
     Told(String),
     /// Runs a command as it was typed in the chat with this key.
     Command { command: &'static Command, chat: String, typed: String },
+    /// Pins the account of a contact link. Then the command runs with `arguments`, in which the alias has replaced the link.
+    Pin { command: &'static Command, chat: String, arguments: String },
     /// Says whether a link was opened.
     Link,
     /// Shows the members of a group.
@@ -119,6 +122,7 @@ impl Purpose {
                 | Self::Action
                 | Self::Told(_)
                 | Self::Command { .. }
+                | Self::Pin { .. }
                 | Self::Quiet
                 | Self::Read(_)
                 | Self::Draft(_)

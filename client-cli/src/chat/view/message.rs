@@ -1,6 +1,6 @@
 //! One message, as rows.
 
-use posthouse_client::{Direction, Moment, legible_line};
+use posthouse_client::{ChatNotice, Direction, Moment, legible_line};
 use posthouse_service::view::{MessageContent, MessageView, Poll, Progress};
 use posthouse_spec::{AccountId, Millis};
 use ratatui::layout::Size;
@@ -72,7 +72,13 @@ fn event(message: &MessageView, own: Option<AccountId>) -> String {
         if Some(*account) == own { "you".to_owned() } else { name(message, Some(account), None) }
     };
     let words = message.news.as_ref().map(|news| news.line(&name));
-    clean(words.as_deref().or(message.text.as_deref()).unwrap_or_default())
+    let answer = match &message.notice {
+        Some(ChatNotice::MoveOffered { hub, .. }) => format!(": /follow --hub {hub} or /follow --decline"),
+        Some(ChatNotice::RemovedIsBack { .. }) => ": /follow agrees".to_owned(),
+        Some(ChatNotice::NeedsAdmin { .. }) => ": /invite ADDRESS".to_owned(),
+        _ => String::new(),
+    };
+    clean(words.as_deref().or(message.text.as_deref()).unwrap_or_default()) + &answer
 }
 
 fn goes_on(before: &MessageView, message: &MessageView) -> bool {
