@@ -149,7 +149,7 @@ function storeUnsent() {
 }
 
 supportThumbs();
-root.addEventListener('click', openExternalLink);
+document.body.addEventListener('click', openExternalLink);
 document.addEventListener('keydown', (event) => shell?.onKey(event));
 for (const type of ['focus', 'blur']) addEventListener(type, () => reportView({focused: document.hasFocus()}));
 // A new address of the program differs only in its fragment, for which the browser loads nothing.

@@ -159,6 +159,11 @@ async fn a_recovery_says_how_many_files_the_backup_lacks() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn accounts_and_groups_move_to_another_relay() -> Result<()> {
+    run("moving.mjs").await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn accounts_are_set_up_and_share_a_window() -> Result<()> {
     run("accounts.mjs").await
 }
@@ -238,6 +243,7 @@ mod web {
         everyday: "everyday.mjs" in "phone";
         measure: "measure.mjs" in "phone";
         media: "media.mjs" in "phone";
+        moving: "moving.mjs" in "phone";
         names: "names.mjs" in "phone";
         previews: "previews.mjs" in "phone";
         recovery: "recovery.mjs" in "phone";

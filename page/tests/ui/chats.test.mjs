@@ -269,3 +269,14 @@ test('a wake-up leads to the chat with the newest unread message that is not mut
   assert.equal(newestUnread(all).key, CAROL);
   assert.equal(newestUnread(all.slice(2)), undefined);
 });
+
+test('the open chat with a person who has moved is listed once, under the new address', async () => {
+  const {service, store} = await setUp(chat(BOB));
+  const changes = [];
+  store.keyChanged.subscribe((change) => changes.push(change));
+  store.openKey = BOB;
+  service.chats[0].key = 'bob@c.example';
+  await store.load();
+  assert.deepEqual(keys(store.all), ['bob@c.example']);
+  assert.deepEqual(changes, [{from: BOB, to: 'bob@c.example'}]);
+});

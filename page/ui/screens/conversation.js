@@ -24,6 +24,7 @@ import {iconButton, plainButton} from '../widgets/controls.js';
 import {nameElement} from '../widgets/name.js';
 import {attempt} from '../widgets/toast.js';
 import {applicantBar} from './details/applicants.js';
+import {followQuestions} from './details/moves.js';
 
 /**
  * @typedef {object} Host
@@ -102,9 +103,11 @@ export class Conversation {
     const dropHint = h('div.drop', {'aria-hidden': 'true'}, t('drop'));
     this.element.append(header, this.#pinned.element, this.#warning, this.#list.element, this.#awaiting);
     this.element.append(this.#selectionBar.element, this.#readOnly, this.#composer.element, dropHint);
-    this.#warning.after(applicantBar(chat, host));
+    const questions = h('div');
+    this.#warning.after(applicantBar(chat, host), questions);
     acceptDrops(this.element, (transfer) => this.#composer.receive(transfer));
     this.#subscriptions = [
+      ...followQuestions(chat, questions),
       chats.changed.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
       on('message', (message) => this.#announce(message)),

@@ -10,7 +10,7 @@ import {isTouch} from '../lib/touch.js';
 import {chats, isOnline, me} from '../state/account.js';
 import {codeText, errorText} from '../state/error-text.js';
 import {plainName} from '../state/names.js';
-import {addressProblem, findPeople} from '../state/people.js';
+import {findPeople, linkedAlias, personProblem} from '../state/people.js';
 import {buttonRow, choice, field, form, searchField, submitButton} from '../widgets/controls.js';
 import {openDialog, promptDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
@@ -41,30 +41,41 @@ export function openNewChat(host) {
     step('group', t('group.new'), () => openNewGroup(host, {announcement: false})),
     step('bell', t('group.new.announcement'), () => openNewGroup(host, {announcement: true})),
     step('forward', t('lists'), () => attempt(openBroadcastLists)),
-    choice(() => scanInviteLink(dialog, host), h('span.choice-icon', {}, icon('scan')), t('scan')),
+    choice(scan, h('span.choice-icon', {}, icon('scan')), t('scan')),
   ]);
 
   function render() {
     const text = input.value.trim();
-    const rows = text.startsWith('posthouse:')
-      ? [step('link', t('join.link'), () => joinByLink(text, host))]
-      : findPeople(known, text, me.domain).map((person) => personChoice(person, () => start(person)));
+    const isContact = text.startsWith('posthouse:contact/');
+    const rows =
+      text.startsWith('posthouse:') && !isContact
+        ? [step('link', t('join.link'), () => joinByLink(text, host))]
+        : findPeople(known, text, me.domain).map((person) => personChoice(person, () => start(person)));
     fill(results, rows);
     others.hidden = text !== '';
-    say(rows.length === 0 ? t('chat.find.none') : '');
+    say(rows.length === 0 ? t(isContact ? 'contact-link.bad' : 'chat.find.none') : '');
   }
 
   /** @param {Candidate} person */
-  async function start({alias, isNew}) {
-    if (isNew && isOnline()) {
+  async function start(person) {
+    if (person.isNew) {
       const typed = input.value;
       say(t('address.checking'));
-      const problem = await addressProblem(call, alias);
+      const problem = await personProblem(call, person, {isOnline: isOnline()});
       if (!dialog.open || input.value !== typed) return;
       if (problem) return say(problem, {isError: true});
     }
     dialog.close();
-    host.openChat(alias);
+    host.openChat(person.alias);
+  }
+
+  /** The dialog stays open if the user would rather type the link. */
+  async function scan() {
+    const link = await scanCode((text) => text.startsWith('posthouse:join/') || Boolean(linkedAlias(text)));
+    if (linkedAlias(link)) return start(findPeople(known, link)[0]);
+    if (!link) return;
+    dialog.close();
+    await host.join(link);
   }
 
   /** @param {string} text */
@@ -77,6 +88,14 @@ export function openNewChat(host) {
   render();
   const dialog = openDialog(t('chat.new'), input, status, others, results);
   dialog.classList.add('new-chat');
+  moveFocusByArrows(dialog, input);
+}
+
+/**
+ * @param {HTMLDialogElement} dialog
+ * @param {HTMLElement} input
+ */
+function moveFocusByArrows(dialog, input) {
   dialog.addEventListener('keydown', (event) => {
     if (!arrowStep(event)) return;
     event.preventDefault();
@@ -84,17 +103,6 @@ export function openNewChat(host) {
     const next = stops[stops.findIndex((stop) => stop === focused()) + arrowStep(event)];
     if (next instanceof HTMLElement) next.focus();
   });
-}
-
-/**
- * @param {HTMLDialogElement} opener Stays open if the user would rather type the link.
- * @param {Host} host
- */
-async function scanInviteLink(opener, host) {
-  const link = await scanCode((text) => text.startsWith('posthouse:join/'));
-  if (!link) return;
-  opener.close();
-  await host.join(link);
 }
 
 /**

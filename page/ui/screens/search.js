@@ -15,7 +15,7 @@ import {chats, isOnline, me} from '../state/account.js';
 import {eventText} from '../state/event-text.js';
 import {excerpt, isSearchable} from '../state/excerpt.js';
 import {nameText, plainName, senderOf} from '../state/names.js';
-import {addressProblem, findPeople} from '../state/people.js';
+import {findPeople, personProblem} from '../state/people.js';
 import {avatar} from '../widgets/avatar.js';
 import {SEARCH_KEYBOARD, plainButton} from '../widgets/controls.js';
 import {openDialog} from '../widgets/dialog.js';
@@ -27,7 +27,7 @@ const MAX_MESSAGES = 50;
 /** Time after the last key until the search begins, milliseconds. */
 const DELAY = 120;
 
-/** @typedef {{key: string, local?: number, isNew?: boolean, content: Child}} Result */
+/** @typedef {{key: string, local?: number, isNew?: boolean, link?: string, content: Child}} Result */
 
 /**
  * @param {{openChat: (key: string, local?: number) => void}} host
@@ -76,9 +76,9 @@ export function openSearch(host, scope) {
   }
 
   /** @param {Result} result */
-  function option({key, local, isNew, content}) {
+  function option({key, local, isNew, link, content}) {
     const open = async () => {
-      status.textContent = isNew && isOnline() ? await addressProblem(call, key) : '';
+      status.textContent = isNew ? await personProblem(call, {alias: key, isNew, link}, {isOnline: isOnline()}) : '';
       if (status.textContent || !dialog.open) return;
       dialog.close();
       host.openChat(key, local);
@@ -131,14 +131,15 @@ function group(title, options) {
 function findChats(query) {
   if (!query) return [];
   const self = {alias: me.alias, shown: plainName(t('self'))};
-  const listed = chats.search(query).map(({key, alias, shown}) => ({key, alias, shown, isNew: false}));
-  const others = findPeople([...chats.people, self], query).filter(({alias}) => !chats.find(alias));
+  const listed = chats.search(query).map(({key, alias, shown}) => ({key, alias, shown, isNew: false, link: undefined}));
+  const others = findPeople([...chats.people, self], query).filter(({alias, link}) => link || !chats.find(alias));
   const found = [...listed, ...others.map((person) => ({...person, key: person.alias}))];
   return found
     .slice(0, MAX_CHATS)
-    .map(({key, alias, shown: {name}, isNew}) => ({
+    .map(({key, alias, shown: {name}, isNew, link}) => ({
       key,
       isNew,
+      link,
       content: [
         avatar(key, name, 'small'),
         isNew ? t('search.write', {name}) : h('bdi', {}, name),

@@ -3,14 +3,15 @@
 /** @import {Request} from '#api' */
 /** @import {Chat} from '../state/chats.js' */
 
-import {reportView} from '../api/connection.js';
+import {call, reportView} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, fill, h} from '../lib/dom.js';
 import {Layer} from '../lib/layers.js';
 import {Signal} from '../lib/signal.js';
 import {isTouch} from '../lib/touch.js';
-import {chats, isOnline, onlineChanged} from '../state/account.js';
+import {chats, drafts} from '../state/account.js';
 import {requestKey} from '../state/chat-rows.js';
+import {linkedAlias} from '../state/people.js';
 import {SoundBar} from '../timeline/sound-bar.js';
 import {button, iconButton, plainButton} from '../widgets/controls.js';
 import {confirmDialog} from '../widgets/dialog.js';
@@ -18,6 +19,7 @@ import {icon} from '../widgets/icons.js';
 import {attempt} from '../widgets/toast.js';
 import {ChatList} from './chat-list.js';
 import {Conversation} from './conversation.js';
+import {offlineNote} from './offline.js';
 import {ownAddress, ownButton} from './own-button.js';
 import {requestScreen} from './request.js';
 import {openSearch} from './search.js';
@@ -51,6 +53,11 @@ export class Shell {
     this.#soundBar = new SoundBar(root, settings.voice_speed, (chat, local) => this.openChat(chat, local));
     fill(root, this.#sidebar(), this.#main, this.#panel);
     this.closeChat();
+    chats.keyChanged.subscribe(({from, to}) => {
+      drafts.share(from, to);
+      if (chats.openKey === from) this.openChat(to);
+      drafts.save(to);
+    });
   }
 
   /**
@@ -84,11 +91,16 @@ export class Shell {
   }
 
   /**
-   * Opens the chat or the invite link that the program was started with.
+   * Opens the chat or the link that the program was started with.
    * @param {string} target
    */
   async openTarget(target) {
-    await (target.startsWith('posthouse:join/') ? this.join(target) : this.openChat(target));
+    const alias = linkedAlias(target);
+    if (!alias) return target.startsWith('posthouse:join/') ? this.join(target) : this.openChat(target);
+    // Any web page can start the program with a link.
+    const question = {title: t('write.to', {name: alias}), text: t('contact-link.question'), action: t('next')};
+    if (await confirmDialog(question))
+      await attempt(() => call('contact_pin', {link: target}).then(() => this.openChat(alias)));
   }
 
   closeChat() {
@@ -192,8 +204,6 @@ export class Shell {
   }
 
   #sidebar() {
-    const offline = h('p.offline', {role: 'status', hidden: isOnline()}, t('offline'));
-    onlineChanged.subscribe(() => (offline.hidden = isOnline()));
     const searchLabel = [icon('search'), h('span', {}, t('search')), h('kbd', {}, t('search.keys'))];
     const header = h('header.chats-head', {}, [
       ownButton(this),
@@ -204,7 +214,7 @@ export class Shell {
     return h('nav.chats', {'aria-label': t('chats')}, [
       header,
       this.banners,
-      offline,
+      offlineNote(),
       this.#list.filters,
       this.#list.element,
     ]);

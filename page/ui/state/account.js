@@ -39,14 +39,16 @@ export async function followAccount() {
   on('marked', ({message}) => chats.invalidate(message.room));
   on('notice', ({code}) => code === 'events-missed' && chats.invalidate());
   for (const type of WIDE_CHANGES) on(type, () => chats.invalidate());
-  const [{alias, account, domain, warnings}] = await Promise.all([
-    call('whoami'),
-    chats.load(),
-    loadOwnName(),
-    drafts.load(),
-  ]);
+  on('notice', ({code}) => code === 'account-moved' && loadAddress().catch(() => undefined));
+  await Promise.all([loadAddress(), chats.load(), loadOwnName(), drafts.load()]);
+}
+
+/** Reads the user's address, which a move changes. */
+export async function loadAddress() {
+  const {alias, account, domain, warnings} = await call('whoami');
   Object.assign(me, {alias, account, domain, hasUnseenWords: warnings.some(({code}) => code === 'words-unseen')});
   chats.ownAccount = account;
+  meChanged.emit();
 }
 
 /** Reads the user's name again. No event reports a change of it. */

@@ -67,6 +67,11 @@ export class ChatStore {
   requests = [];
   ownAccount = '';
   changed = new Signal();
+  /**
+   * Fires when the person of a chat has a new address.
+   * @type {Signal<{from: string, to: string}>}
+   */
+  keyChanged = new Signal();
   /** @type {Map<string, Chat>} */
   #byKey = new Map();
   /**
@@ -365,9 +370,15 @@ export class ChatStore {
       const chat = {draft_reply_to: undefined, role: undefined, ...view, shown, title: nameText(shown)};
       merged.set(view.key, Object.assign(this.find(view.key) ?? {}, chat));
     }
+    const keyOfRoom = new Map(views.flatMap(({key, rooms}) => rooms.map((room) => [room, key])));
+    const changes = this.all
+      .map(({key, rooms}) => ({from: key, to: keyOfRoom.get(rooms[0]) ?? key}))
+      .filter(({from, to}) => from !== to && !views.some(({key}) => key === from));
+    for (const {from} of changes) merged.delete(from);
     this.#byKey = merged;
     this.all = [...merged.values()].sort(byOrder);
     this.#watchMutes();
+    for (const change of changes) this.keyChanged.emit(change);
     this.changed.emit();
   }
 

@@ -47,7 +47,11 @@ export class DraftStore {
       if (upload.chat) this.#entry(upload.chat).draft.files.adopt(upload);
     }
     // The service does not list a new chat that has nothing but files. A group may be gone.
-    const fetch = async (/** @type {string} */ key) => (await this.#chats.fetch(key)) ?? this.discard(key);
+    const fetch = async (/** @type {string} */ key) => {
+      const chat = await this.#chats.fetch(key);
+      if (chat) this.share(key, chat.key);
+      else this.discard(key);
+    };
     await Promise.allSettled([...this.#entries.keys()].map(fetch));
   }
 
@@ -94,6 +98,16 @@ export class DraftStore {
   rewrite(key) {
     this.#entry(key).stored = {text: '', replyTo: undefined};
     this.save(key);
+  }
+
+  /**
+   * Lets a draft go on under the new key of its chat.
+   * @param {string} from
+   * @param {string} to
+   */
+  share(from, to) {
+    const entry = this.#entries.get(from);
+    if (entry && !this.#entries.has(to)) this.#entries.set(to, entry);
   }
 
   /**

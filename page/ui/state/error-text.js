@@ -15,6 +15,7 @@ const INTERNAL = `
 /** @type {Partial<Record<Key, string[]>>} */
 const CODES_OF_TEXT = {
   'address.bad': ['bad-name'],
+  'contact-link.bad': ['bad-contact-link'],
   'draft.gone': ['upload-gone'],
   'error.account-changed': ['account-changed'],
   'error.account-deleted': ['account-deleted'],
@@ -112,7 +113,8 @@ const CODES_OF_TEXT = {
   'error.too-many': ['list-full', 'too-many-links', 'too-many-lists'],
   'error.too-many-accounts': ['too-many-accounts'],
   'error.too-many-files': ['too-many-files'],
-  'error.untrusted': ['untrusted-account', 'untrusted-relay'],
+  'error.untrusted-account': ['untrusted-account'],
+  'error.untrusted': ['untrusted-relay'],
   'error.upload': ['file-changed', 'file-missing', 'file-unreadable', 'upload-failed'],
   'error.used': ['already-registered', 'other-registration', 'vault-exists'],
   'error.vault-busy': ['vault-busy'],

@@ -1,6 +1,6 @@
 /** Events in a room, in the user's language. */
 
-/** @import {MessageView} from '#api' */
+/** @import {ChatNotice, MessageView, ShownName} from '#api' */
 
 import {locale, t} from '../i18n/texts.js';
 import {nameText} from './names.js';
@@ -15,7 +15,8 @@ const UNITS = Object.entries({week: 604_800, day: 86_400, hour: 3600, minute: 60
  * @param {MessageView} message
  * @param {People} people
  */
-export function eventText({news, names = {}, text}, {ownAccount}) {
+export function eventText({news, notice, names = {}, text}, {ownAccount}) {
+  if (notice) return noticeText(notice, 'account' in notice ? names[notice.account] : null, ownAccount) ?? text ?? '';
   if (!news) return text ?? '';
   /** @type {(account: string | null) => '.you' | ''} */
   const youIf = (account) => (account === ownAccount ? '.you' : '');
@@ -56,6 +57,40 @@ export function eventText({news, names = {}, text}, {ownAccount}) {
       return t('event.deleted', {who: name(news.account)});
     default:
       return text ?? '';
+  }
+}
+
+/**
+ * Describes a move, a loss or a relay's conduct. Returns `undefined` for a notice that this page does not know.
+ * @param {ChatNotice} notice
+ * @param {ShownName | null | undefined} shown The name of its account.
+ * @param {string} ownAccount
+ */
+export function noticeText(notice, shown, ownAccount) {
+  const you = 'account' in notice && notice.account === ownAccount ? '.you' : '';
+  const who = shown ? nameText(shown) : t('people.unknown');
+  switch (notice.notice) {
+    case 'account-moved':
+      return t('notice.account-moved', {from: notice.from, to: notice.to});
+    case 'group-moved':
+      return t(`notice.group-moved${you}`, {who, hub: notice.hub});
+    case 'move-offered':
+      return t('notice.move-offered', {who, hub: notice.hub});
+    case 'removed-is-back':
+    case 'needs-admin':
+      return t(`notice.${notice.notice}`, {who});
+    case 'readmission':
+      return t(`notice.readmit.${notice.by_admin ? 'admin' : 'anyone'}${you}`, {who});
+    case 'missing':
+      return t(`notice.missing${you}`, {who, n: notice.count});
+    case 'withheld':
+      return t(`notice.withheld${you}`, {who, relay: notice.relay});
+    case 'forked':
+      return t(`notice.forked${notice.decided ? '.decided' : ''}${you}`, {who});
+    case 'address-twice':
+      return t('notice.address-twice', {alias: notice.alias});
+    default:
+      return undefined;
   }
 }
 

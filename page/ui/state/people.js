@@ -12,12 +12,25 @@ const MAX_RESULTS = 40;
 /** Time for which the check of an address waits for the relays, milliseconds. */
 const LOOKUP_TIMEOUT = 5000;
 /** Codes that rule an address out. After any other error a message to it can wait. */
-const WRONG_ADDRESS = ['account-deleted', 'bad-name', 'bad-parameters', 'unknown-account', 'unknown-relay'];
+const WRONG_ADDRESS = [
+  'account-deleted',
+  'bad-name',
+  'bad-parameters',
+  'unknown-account',
+  'unknown-relay',
+  'untrusted-account',
+];
 
 /**
- * `isNew` is true for an address that the user has typed, and does not know yet.
- * @typedef {{alias: string, shown: ShownName, isNew?: boolean}} Candidate
+ * `isNew` is true for an address that the user has typed, and does not know yet. `link` is a contact link.
+ * @typedef {{alias: string, shown: ShownName, isNew?: boolean, link?: string}} Candidate
  */
+
+/**
+ * Returns the address in a contact link, or `undefined` for any other text.
+ * @param {string} text
+ */
+export const linkedAlias = (text) => /^posthouse:contact\/([^\s/@]+@[^\s/@]+)\/[0-9a-f]{64}$/.exec(text.trim())?.[1];
 
 /**
  * Returns the people whose name or address contains a text. A whole address comes first, known or not.
@@ -27,16 +40,29 @@ const WRONG_ADDRESS = ['account-deleted', 'bad-name', 'bad-parameters', 'unknown
  * @returns {Candidate[]}
  */
 export function findPeople(known, text, domain) {
+  const linked = linkedAlias(text);
+  if (linked) return [{alias: linked, shown: plainName(linked), isNew: true, link: text.trim()}];
   const query = text.trim().toLocaleLowerCase();
   const found = known.filter(({alias, shown}) => `${alias} ${shown.name}`.toLocaleLowerCase().includes(query));
   const others = found.filter(({alias}) => alias !== query).slice(0, MAX_RESULTS);
   if (domain && others.length === 0 && /^[a-z0-9][\w.-]*$/.test(query)) return findPeople(known, `${query}@${domain}`);
-  if (!isAddress(query)) return others;
+  if (!isAddress(query) || query.includes('posthouse:')) return others;
   const exact = found.find(({alias}) => alias === query);
   const typed = {alias: query, shown: plainName(query), isNew: true};
   // The beginning of a known address looks like a whole one.
   const isUnfinished = others.some(({alias}) => alias.startsWith(query));
   return !exact && isUnfinished ? [...others, typed] : [exact ?? typed, ...others];
+}
+
+/**
+ * Pins the account of a contact link, and checks a new address. Returns why no chat can begin, or an empty text.
+ * @param {typeof import('../api/connection.js').call} call
+ * @param {{alias: string, isNew?: boolean, link?: string}} person
+ * @param {{isOnline: boolean}} now
+ */
+export async function personProblem(call, {alias, isNew, link}, {isOnline}) {
+  const refusal = link ? await call('contact_pin', {link}).then(() => '', errorText) : '';
+  return refusal || (isNew && isOnline ? addressProblem(call, alias) : '');
 }
 
 /**

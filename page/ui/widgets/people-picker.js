@@ -37,10 +37,10 @@ export class PeoplePicker {
     this.#render();
   }
 
-  /** The chosen people. An address that is still in the field counts too. */
+  /** The addresses or contact links of the chosen people. An address that is still in the field counts too. */
   get aliases() {
     const typed = isAddress(this.#input.value.trim()) ? this.#matches().slice(0, 1) : [];
-    return [...this.#chosen.keys(), ...typed.map(({alias}) => alias)];
+    return [...this.#chosen.values(), ...typed].map(({alias, link}) => link ?? alias);
   }
 
   focus() {

@@ -17,6 +17,7 @@ import {applicantRow, readApplicants} from './applicants.js';
 import {fileSections} from './files.js';
 import {openInviteLinks} from './invite-links.js';
 import {bannedSection, memberSection, openAddMembers} from './members.js';
+import {hubSection} from './moves.js';
 import {openRules} from './rules.js';
 import {dangerSection, quickActions, settingsSection, titled} from './sections.js';
 
@@ -82,6 +83,7 @@ export async function groupDetails(chat, panel) {
     memberSection(group, panel),
     bannedSection(group, details.banned),
     await settingsSection(chat, {maySetTimer: mayChange, actions, state: [rules, own, description]}),
+    isMember && hubSection(group, details),
     dangerSection(chat, panel, isMember ? [leaving] : []),
   ];
 }

@@ -97,7 +97,7 @@ function memberRow(group, member, panel) {
   const row = plainButton('choice member', open, {'disabled': member.own, 'aria-haspopup': 'menu'}, [
     avatar(member.alias ?? member.account, shown.name, 'small'),
     nameElement(shown),
-    h('small', {}, member.role !== 'member' && t(`role.${member.role}`)),
+    h('small', {}, member.devices === 0 ? t('hub.invited') : member.role !== 'member' && t(`role.${member.role}`)),
   ]);
   return row;
 }

@@ -5,7 +5,7 @@
 
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
-import {addressFault} from '../../state/first-run.js';
+import {addressFault, wordsFault} from '../../state/first-run.js';
 import {field} from '../../widgets/controls.js';
 
 /**
@@ -92,6 +92,10 @@ export function addressField(label, {value, hint, domain} = {}) {
   const codes = ['alias-taken', 'bad-name', 'other-relay', 'unknown-account', 'unknown-relay'];
   return checkedField(label, input, {hint, codes, fault: (text) => addressFault(text, domain)}, frame);
 }
+
+/** Returns the field for the 24 words. */
+export const wordsField = () =>
+  checkedField(t('words'), h('textarea', {rows: 3, ...VERBATIM}), {fault: wordsFault, codes: ['wrong-words']});
 
 /**
  * Returns the field for the relay's URL. It is collapsed, because few people need it.

@@ -19,7 +19,7 @@ import {UNFINISHED, showUnlock} from './unlock.js';
 import {showWelcome} from './welcome.js';
 import {showWords} from './words.js';
 
-/** Codes for a vault that no passphrase opens. This computer needs a new account, or must join its account again. */
+/** Codes for a vault that no passphrase opens. This computer needs a new account, or must join or move its own. */
 const REFUSED = ['device-revoked', 'account-deleted'];
 
 /** @implements {Flow} */
@@ -31,6 +31,7 @@ export class FirstRun {
   passphrase = '';
   /** @type {string[]} */
   #profiles = [];
+  #mayMove = false;
   #layer = new Layer(() => this.#goBack());
   #root;
   #onFinished;
@@ -54,6 +55,7 @@ export class FirstRun {
     const reason = why && ![...UNFINISHED, 'passphrase-needed'].includes(code) ? codeText(code, why.message) : '';
     this.relayUrl = relay ?? '';
     this.address = account?.address ?? '';
+    this.#mayMove = phase === 'locked' && [...REFUSED, 'not-enrolled'].includes(code);
     if (phase === 'words') return showWords(this);
     if (phase === 'locked' && why && [...UNFINISHED, ...REFUSED].includes(code)) return this.showWelcome(reason);
     // After an attempt that has failed there is a vault, but nothing to unlock.
@@ -105,6 +107,6 @@ export class FirstRun {
    * @param {string} [invitationError]
    */
   showWelcome(error, invitationError) {
-    showWelcome(this, {profiles: this.#profiles, error, invitationError});
+    showWelcome(this, {profiles: this.#profiles, mayMove: this.#mayMove, error, invitationError});
   }
 }

@@ -6,10 +6,11 @@ import {call} from '../../api/connection.js';
 import {upload} from '../../api/files.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
-import {recoveryWords, wordsFault} from '../../state/first-run.js';
+import {recoveryWords} from '../../state/first-run.js';
 import {button, buttonRow, checkboxField} from '../../widgets/controls.js';
 import {openDialog} from '../../widgets/dialog.js';
-import {VERBATIM, addressField, checkedField, relayField, textField} from './fields.js';
+import {addressField, relayField, textField, wordsField} from './fields.js';
+import {showMove} from './move.js';
 import {showForm} from './steps.js';
 
 /**
@@ -18,26 +19,36 @@ import {showForm} from './steps.js';
  */
 export function showRecover(flow, backToLocked) {
   const address = addressField(t('address'), {value: flow.address});
-  const area = h('textarea', {rows: 3, ...VERBATIM});
-  const words = checkedField(t('words'), area, {fault: wordsFault, codes: ['wrong-words']});
+  const words = wordsField();
+  const moves = h('input', {type: 'checkbox'});
+  const fault = (/** @type {string} */ file) => (moves.checked && !file ? 'recover.move.backup' : undefined);
   const backupCodes = ['backup-damaged', 'backup-newer', 'no-backup', 'upload', 'upload-failed'];
-  const backup = textField(t('recover.backup.optional'), {type: 'file', dir: null}, {codes: backupCodes});
+  const backup = textField(t('recover.backup.optional'), {type: 'file', dir: null}, {codes: backupCodes, fault});
   const revoke = h('input', {type: 'checkbox'});
   const relay = relayField(flow.relayUrl);
   const action = async () => {
     const file = backup.input.files?.[0];
+    const recovery = {words: recoveryWords(words.input.value).join(' '), revoke: revoke.checked};
     const losses = await call('desktop.recover', {
       alias: address.input.value,
       relay: relay.input.value,
-      words: recoveryWords(area.value).join(' '),
-      revoke: revoke.checked,
+      ...recovery,
+      to_move: moves.checked,
       passphrase: flow.passphrase,
       backup: file && (await upload(file, file.name)),
     });
-    flow.finish();
+    if (moves.checked) showMove(flow, {recovery});
+    else flow.finish();
     if (losses.missing_files > 0 || losses.damaged) showLosses(losses);
   };
-  const fields = [address, words, backup, {element: checkboxField(t('recover.revoke'), revoke)}, relay];
+  const fields = [
+    address,
+    words,
+    backup,
+    {element: checkboxField(t('recover.revoke'), revoke)},
+    {element: checkboxField(t('recover.move'), moves)},
+    relay,
+  ];
   const about = t(backToLocked ? 'recover.forgot' : 'recover.about');
   showForm(flow, {title: t('recover'), about, fields, label: t('recover'), action, back: backToLocked});
 }

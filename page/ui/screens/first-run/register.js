@@ -5,13 +5,11 @@
 import {codeOf} from '../../api/call-error.js';
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
-import {h} from '../../lib/dom.js';
-import {sleep} from '../../lib/timing.js';
 import {errorText} from '../../state/error-text.js';
 import {invitedDomain} from '../../state/first-run.js';
-import {buttonRow} from '../../widgets/controls.js';
-import {addressField, emptyFault, relayField, textField} from './fields.js';
-import {backButton, showForm} from './steps.js';
+import {addressField, relayField, textField} from './fields.js';
+import {askForAddress, signIn} from './proof.js';
+import {showForm} from './steps.js';
 import {showWords} from './words.js';
 
 /** @typedef {{alias: string, relay: string, invite: string, passphrase: string}} Registration */
@@ -45,8 +43,7 @@ export function showRegister(flow) {
         return flow.showWelcome('', invite ? errorText(error) : t('invite.needed'));
       }
       if (code !== 'proof-required') throw error;
-      const rules = await call('setup.rules', {passphrase});
-      await (rules.registration === 'sign-in' ? signIn : askForAddress)(flow, registration);
+      await prove(flow, registration);
     }
   };
   const fields = domain ? [address, name] : [address, name, relay];
@@ -66,64 +63,20 @@ async function register(flow, registration) {
  * @param {Flow} flow
  * @param {Registration} registration
  */
-function askForAddress(flow, registration) {
-  const rules = {hint: t('proof.address.about'), fault: emptyFault, codes: ['policy']};
-  const address = textField(t('proof.address'), {autocomplete: 'email', inputmode: 'email'}, rules);
-  const action = async () => {
-    const {invite, passphrase} = registration;
-    await call('setup.send_code', {address: address.input.value, invite, passphrase});
-    askForCode(flow, registration, address.input.value);
-  };
-  showForm(flow, {
-    title: t('proof'),
-    fields: [address],
-    label: t('proof.send'),
-    action,
-    back: () => showRegister(flow),
-  });
-}
-
-/**
- * @param {Flow} flow
- * @param {Registration} registration
- * @param {string} address Where the code was sent.
- */
-function askForCode(flow, registration, address) {
-  const rules = {hint: t('proof.code.about', {address}), fault: emptyFault, codes: ['wrong-code']};
-  const code = textField(t('proof.code'), {inputmode: 'numeric', autocomplete: 'one-time-code'}, rules);
-  const action = async () => {
-    await call('setup.enter_code', {code: code.input.value, passphrase: registration.passphrase});
-    await register(flow, registration);
-  };
-  const back = () => askForAddress(flow, registration);
-  showForm(flow, {title: t('proof'), fields: [code], label: t('next'), action, back});
-}
-
-/**
- * Shows where the user signs in, and polls until they have or leave this step.
- * @param {Flow} flow
- * @param {Registration} registration
- */
-async function signIn(flow, registration) {
-  const {passphrase} = registration;
-  const {url, code, interval_ms} = await call('setup.sign_in', {passphrase});
-  const href = /^https?:/.test(url) ? url : '';
-  const link = h('a.button.main', {href, target: '_blank', rel: 'noreferrer'}, t('sign-in.open'));
-  flow.showStep(t('sign-in'), [
-    h('p', {}, t('sign-in.about')),
-    h('p.code', {dir: 'ltr'}, code),
-    buttonRow(
-      backButton(() => showRegister(flow)),
-      link,
-    ),
-  ]);
-  try {
-    do {
-      await sleep(interval_ms);
-      if (!link.isConnected) return;
-    } while (!(await call('setup.signed_in', {passphrase})).signed_in);
-    await register(flow, registration);
-  } catch (error) {
-    if (link.isConnected) flow.showWelcome(errorText(error));
+async function prove(flow, registration) {
+  const {invite, passphrase} = registration;
+  const back = () => showRegister(flow);
+  if ((await call('setup.rules', {passphrase})).registration !== 'sign-in') {
+    return askForAddress(flow, {
+      send: (address) => call('setup.send_code', {address, invite, passphrase}),
+      enter: (code) => call('setup.enter_code', {code, passphrase}).then(() => register(flow, registration)),
+      back,
+    });
   }
+  const poll = async () => {
+    const {signed_in} = await call('setup.signed_in', {passphrase});
+    if (signed_in) await register(flow, registration);
+    return signed_in;
+  };
+  await signIn(flow, await call('setup.sign_in', {passphrase}), {poll, back});
 }

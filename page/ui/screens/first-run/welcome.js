@@ -15,16 +15,18 @@ import {scanCode} from '../../widgets/scanner.js';
 import {attempt} from '../../widgets/toast.js';
 import {checkFields, checkedField, textInput} from './fields.js';
 import {showLink} from './link.js';
+import {showFollow, showMove} from './move.js';
 import {showRecover} from './recover.js';
 import {showRegister} from './register.js';
 import {backButton} from './steps.js';
 
 /**
  * @param {Flow} flow
- * @param {{profiles: string[], error?: string, invitationError?: string}} state
- *   `profiles` are on this computer, but not in the window.
+ * @param {{profiles: string[], mayMove: boolean, error?: string, invitationError?: string}} state
+ *   `profiles` are on this computer, but not in the window. `mayMove` says that the vault has an account that its
+ *   relay refuses.
  */
-export function showWelcome(flow, {profiles, error, invitationError = ''}) {
+export function showWelcome(flow, {profiles, mayMove, error, invitationError = ''}) {
   const input = textInput({value: flow.invitation, inputmode: 'url', placeholder: 'https://…/join#…'});
   const invitation = checkedField(t('invite.paste'), input, {fault: invitationFault});
   const register = (/** @type {string} */ text) => {
@@ -50,6 +52,11 @@ export function showWelcome(flow, {profiles, error, invitationError = ''}) {
   flow.showStep(t(isAdded ? 'accounts.add' : 'welcome'), [
     !isAdded && h('p', {}, t('welcome.about')),
     error && h('p.error', {role: 'alert'}, error),
+    mayMove &&
+      h('div.ways', {}, [
+        way('forward', t('move'), t('move.short'), () => showMove(flow)),
+        way('device', t('move.follow'), t('move.follow.short'), () => showFollow(flow)),
+      ]),
     // With linking, the 24 words never pass through a page that a site serves.
     isWeb && h('div.ways', {}, link),
     invited,

@@ -18,6 +18,7 @@ import {accountsPage} from './accounts.js';
 import {backupPage} from './backup.js';
 import {devicesPage} from './devices.js';
 import {aboutPage, appearancePage, keysPage, notificationsPage} from './program.js';
+import {relayPage} from './relay.js';
 
 /** @type {{title: Key, icon: IconName, render: () => Child | Promise<Child>}[]} */
 const PAGES = [
@@ -29,6 +30,7 @@ const PAGES = [
   {title: 'appearance', icon: 'eye', render: appearancePage},
   {title: 'keys', icon: 'keyboard', render: keysPage},
   {title: 'backup', icon: 'download', render: backupPage},
+  {title: 'relay.own', icon: 'forward', render: relayPage},
   {title: 'about.title', icon: 'info', render: aboutPage},
 ];
 

@@ -1,0 +1,151 @@
+/** People meet by a contact link. Their relay dies, and they and their group go on at another one. */
+
+import assert from 'node:assert/strict';
+import {join} from 'node:path';
+import {Person} from './form.mjs';
+import {ask, checkProblems, does, keyOf, play, review, run, setup, step, until} from './stage.mjs';
+
+const TWO_DAYS = 2 * 86_400_000;
+
+const press = ({page}, name) => page.getByRole('button', {name, exact: true}).click();
+
+/** Fills in the rest of the form of a move, and waits for its end. */
+async function moveTo(person, relay, screen) {
+  const {page, name} = person;
+  await page.getByLabel('Your new address').fill(`${name}@b.localhost`);
+  await review(page, screen);
+  await page.getByText('More', {exact: true}).click();
+  await page.getByLabel('Address of the relay').fill(relay);
+  await press(person, 'Move');
+  await page
+    .getByRole('button', {name: new RegExp(`Your account: .?${name}@b`), includeHidden: true})
+    .waitFor({timeout: 60_000});
+}
+
+await play(async (cast) => {
+  const [alice, carol, dave] = ['alice', 'carol', 'dave'].map((name) => cast(new Person(name, 'a.localhost')));
+  const bob = cast(new Person('bob', 'b.localhost'));
+  await Promise.all([alice, bob, carol, dave].map((person) => person.enrol()));
+  await alice.befriend(bob);
+  await bob.befriend(carol);
+  await does('alice', 'room', 'create', 'Garden', bob.alias);
+  await does('bob', 'room', 'show', 'Garden');
+  const backup = join(setup.folder, 'carol.backup');
+  await does('carol', 'backup', 'create', backup);
+  await Promise.all([alice.enter(), bob.enter()]);
+
+  await step('a contact link leads only to its account', async () => {
+    await alice.page.getByRole('button', {name: 'Your account'}).click();
+    await alice.page.getByRole('menuitem', {name: 'Your contact link'}).click();
+    assert.match(await alice.page.locator('.link-text').textContent(), /^posthouse:contact\/alice@a/);
+    await review(alice.page, 'contact link');
+    await alice.dismiss();
+    const {link} = (await does('carol', 'whoami', '--link')).at(-1);
+    await alice.write(link.replace(/\w+$/, '0'.repeat(64)));
+    await alice.page.getByText('not those of its contact link').waitFor();
+    await alice.dismiss();
+    // In a search field, the first Escape only clears the text.
+    if (await alice.page.getByRole('dialog').isVisible()) await alice.dismiss();
+    await alice.write(link);
+    await alice.say('Found you');
+  });
+
+  await step('a member moves the group, and its owner is asked', async () => {
+    await alice.choose('Garden');
+    await bob.choose('Garden');
+    await bob.openDetails();
+    await press(bob, 'Who learns what');
+    await bob.page.getByText('Hub of 1 chat').click();
+    await review(bob.page, 'audit');
+    await bob.dismiss();
+    await press(bob, 'Move group to my relay');
+    await review(bob.page, 'move group');
+    await press(bob, 'Move');
+    await alice.page.getByRole('button', {name: 'Stay here'}).waitFor();
+    await review(alice.page, 'offer');
+    await press(alice, 'Follow');
+    await alice.sees('moved this group to');
+    await bob.page.getByText(/go through .?b\.localhost/).waitFor();
+    await bob.page.getByLabel('Members who move need an admin').check();
+    await alice.sees('need an admin to come back');
+    await review(bob.page, 'hub');
+    await bob.uncoverChat();
+  });
+
+  await step('a revoked device moves its account', async () => {
+    await dave.enter();
+    const recover = ['recover', dave.alias, '--relay', dave.relay, '--others', 'revoke'];
+    await run('dave-2', [...keyOf('dave-2'), ...recover], dave.words.join(' '));
+    const way = dave.page.getByRole('button', {name: 'Move to another relay'});
+    await way.waitFor();
+    await review(dave.page, 'refused');
+    await way.click();
+    await dave.page.getByLabel('24 words').fill(dave.words.join(' '));
+    await moveTo(dave, bob.relay, 'move refused');
+  });
+
+  await step('after a day without the relay, the account moves', async () => {
+    await bob.choose(alice.alias);
+    await bob.page.getByLabel('Write a message').fill('Where are you?');
+    await alice.settings('Relay');
+    await review(alice.page, 'relay');
+    await press(alice, 'My account has moved');
+    await review(alice.page, 'follow');
+    await ask('stop a.localhost');
+    await alice.page.locator('.offline:not([hidden])').waitFor({state: 'attached'});
+    await alice.page.reload();
+    await alice.page.locator('html[data-ready=open]').waitFor();
+    await alice.toList();
+    const offer = alice.page.getByRole('button', {name: 'Move to another relay'});
+    assert.ok(await offer.isHidden());
+    await until(async () => {
+      await alice.page.evaluate(
+        async (value) => {
+          const {call} = (await import('/bundle.js')).load('/api/connection.js');
+          await call('local_value', {name: 'window.offline-since', value});
+        },
+        String(Date.now() - TWO_DAYS),
+      );
+      return offer.isVisible();
+    });
+    await review(alice.page, 'long offline');
+    await offer.click();
+    await alice.page.getByText('does not answer').waitFor();
+    await alice.page.getByLabel('24 words').fill(alice.words.join(' '));
+    await moveTo(alice, bob.relay, 'move');
+    await alice.page.getByText('waits for a member').waitFor();
+    await review(alice.page, 'moved');
+    await press(alice, 'Next');
+
+    await bob.page.locator('.head .name', {hasText: 'alice@b.localhost'}).waitFor();
+    assert.equal(await bob.page.getByLabel('Write a message').inputValue(), 'Where are you?');
+    await bob.say('There you are');
+    await alice.choose(bob.alias);
+    await alice.sees('There you are');
+    assert.ok(await alice.page.locator('.chat-warning').isHidden());
+    await bob.choose('Garden');
+    await bob.page.getByRole('button', {name: 'Let in'}).waitFor();
+    await review(bob.page, 'mover');
+    await press(bob, 'Let in');
+    await alice.choose('Garden');
+    await alice.say('Back again');
+    await bob.sees('Back again');
+  });
+
+  await step('a backup and the words are enough', async () => {
+    const {page} = await carol.start({args: keyOf('laptop')}, 'laptop');
+    await page.getByRole('button', {name: 'Recover my account'}).click();
+    await page.getByLabel('Address', {exact: true}).fill(carol.alias);
+    await page.getByLabel('24 words').fill(carol.words.join(' '));
+    await page.getByLabel('My relay is gone').check();
+    await press(carol, 'Recover my account');
+    await page.getByText('you need a backup').waitFor();
+    await page.getByLabel('Backup').setInputFiles(backup);
+    await press(carol, 'Recover my account');
+    await moveTo(carol, bob.relay, 'move from backup');
+    await press(carol, 'Next');
+    await carol.choose(bob.alias);
+    await carol.sees('Hello from carol');
+  });
+  checkProblems(alice, bob, carol);
+});

@@ -1,0 +1,132 @@
+/** Moves of a group and of its members: the questions in its chat, and the section of its details. */
+
+/** @import {PeerRef, RoomMoves} from '#api' */
+/** @import {Params} from '../../api/connection.js' */
+/** @import {Child} from '../../lib/dom.js' */
+/** @import {Chat} from '../../state/chats.js' */
+/** @import {Group} from './members.js' */
+/** @import {Section} from './sections.js' */
+
+import {call, on} from '../../api/connection.js';
+import {t} from '../../i18n/texts.js';
+import {fill, h} from '../../lib/dom.js';
+import {chats, me} from '../../state/account.js';
+import {isOver} from '../../state/chats.js';
+import {nameText} from '../../state/names.js';
+import {hasRole, mayGovern} from '../../state/roles.js';
+import {button, choice} from '../../widgets/controls.js';
+import {confirmDialog} from '../../widgets/dialog.js';
+import {icon} from '../../widgets/icons.js';
+import {attempt, toast} from '../../widgets/toast.js';
+import {switchRow} from '../settings/controls.js';
+import {HUB_TIMEOUT, followChange} from './changes.js';
+
+/**
+ * Fills an element with the open questions of a group. Returns the functions that stop following them.
+ * @param {Chat} chat
+ * @param {HTMLElement} element
+ */
+export function followQuestions(chat, element) {
+  if (chat.kind === 'direct') return [];
+  const room = chat.key;
+  let shown = '';
+
+  async function update() {
+    const details = isOver(chat) ? undefined : await call('room_show', {room, offline: true}).catch(() => undefined);
+    const state = JSON.stringify([details?.moves, chat.role]);
+    if (state !== shown) fill(element, details?.moves && questions(chat, details.moves, update));
+    shown = state;
+  }
+
+  void update();
+  return [
+    on('message', (message) => message.chat === room && message.content === 'event' && update()),
+    on('room-changed', (event) => event.room === room && update()),
+    // Another program may answer.
+    chats.changed.subscribe(() => element.hasChildNodes() && update()),
+  ];
+}
+
+/**
+ * @param {Group} group
+ * @param {{hub: string, moves: RoomMoves}} details
+ * @returns {Section}
+ */
+export function hubSection({room, rules, own}, {hub, moves: {admin_readmits, movers}}) {
+  const save = (/** @type {boolean} */ admin) => call('room_readmit', {room, admin, timeout_ms: HUB_TIMEOUT});
+  const audit = async () => (await import('../settings/audit.js')).openAudit(room);
+  const render = () =>
+    h('section.hub', {}, [
+      h('h3', {}, t('audit.hub')),
+      h('p.quiet', {}, t('hub.about', {hub})),
+      hub !== me.domain && choice(() => attempt(() => moveGroup(room, own)), icon('forward'), t('hub.move')),
+      choice(() => attempt(audit), icon('eye'), t('audit')),
+      mayGovern(own, rules)
+        ? switchRow(t('hub.readmit'), admin_readmits, save)
+        : admin_readmits && h('p.quiet', {}, t('hub.readmit')),
+      movers.map((mover) => h('div.person-row', {}, moverQuestion(room, mover, own))),
+    ]);
+  return {key: 'hub', state: [hub, me.domain, admin_readmits, movers, rules, own], render};
+}
+
+/**
+ * @param {string} room
+ * @param {Group['own']} own
+ */
+async function moveGroup(room, own) {
+  const details = own !== 'owner' && h('p', {}, t(`hub.move.${own}`));
+  const text = t('hub.move.about', {hub: me.domain});
+  if (!(await confirmDialog({title: t('hub.move'), text, details, action: t('move.now'), isFinal: true}))) return;
+  const {queued} = await call('room_move', {room, timeout_ms: HUB_TIMEOUT});
+  if (queued) toast(t('group.change.waits'));
+  chats.invalidate(room);
+}
+
+/**
+ * @param {Chat} chat
+ * @param {RoomMoves} moves
+ * @param {() => unknown} onAnswered
+ */
+function questions({key: room, role = 'member'}, {offers, returned, movers}, onAnswered) {
+  const answer = async (/** @type {Partial<Params<'room_follow'>>} */ choice) => {
+    await attempt(() => call('room_follow', {room, ...choice, timeout_ms: HUB_TIMEOUT}));
+    chats.invalidate(room);
+    onAnswered();
+  };
+  const rows = offers.map(({by, hub}) =>
+    question(t('notice.move-offered', {who: name(by), hub}), [
+      button(t('hub.decline'), () => answer({decline: true})),
+      button(t('hub.follow'), () => answer({hub}), 'main'),
+    ]),
+  );
+  // While there is an offer, the same call would accept that.
+  if (offers.length === 0 && returned.length > 0) {
+    rows.push(
+      question(
+        t('hub.returned', {who: returned.map(name).join(', ')}),
+        button(t('hub.agree'), () => answer({})),
+      ),
+    );
+  }
+  if (movers.length > 0 && hasRole(role, 'admin')) rows.push(moverQuestion(room, movers[0], role));
+  return rows.map((row) => h('div.applicant-bar', {role: 'status'}, row));
+}
+
+/**
+ * @param {string} room
+ * @param {PeerRef} mover
+ * @param {Group['own']} own
+ */
+function moverQuestion(room, mover, own) {
+  const {alias} = mover;
+  const admit = () => alias && followChange(room, call('room_add', {room, members: [alias], timeout_ms: HUB_TIMEOUT}));
+  // The admin decides about the new address, so no name stands in for it.
+  const text = t('notice.needs-admin', {who: alias ?? name(mover)});
+  return question(text, alias && hasRole(own, 'admin') && button(t('admit'), admit, 'main'));
+}
+
+/** @type {(text: string, answers: Child) => HTMLElement[]} */
+const question = (text, answers) => [h('p', {}, text), h('div.row-buttons', {}, answers)];
+
+/** @param {PeerRef} person */
+const name = (person) => nameText(chats.nameOf(person));
