@@ -59,6 +59,7 @@ impl Checked {
 async fn every_method_returns_what_its_schema_declares() -> Result<()> {
     let mut network = Network::new()?;
     network.start("a.localhost").await?;
+    network.start("b.localhost").await?;
     let user = CliUser::new(&network, ALICE)?;
     let registered = user.ok(&["register", user.alias(), "--relay", user.relay_url()]).await?;
     let words = registered.iter().find_map(|line| line["recovery_code"].as_str()).context("no words")?;
@@ -77,6 +78,7 @@ async fn every_method_returns_what_its_schema_declares() -> Result<()> {
     Box::pin(wake_ups(&mut alice)).await?;
     let phone = CliUser::with_home(&network, user.alias(), "phone")?;
     Box::pin(devices(&mut alice, &phone, words)).await?;
+    Box::pin(moves(&mut alice, &mut carol, &network, words)).await?;
     alice.call("account_delete", json!({ "words": words, "end_groups": true })).await?;
 
     let called: BTreeSet<&String> =
@@ -196,6 +198,25 @@ async fn groups(alice: &mut Checked, carol: &mut Checked, dave: &mut Checked) ->
     alice.call("history", json!({ "with": room })).await?;
     alice.call("room_leave", json!({ "room": room })).await?;
     alice.call("clear", json!({ "with": room, "remove": true })).await.map(drop)
+}
+
+async fn moves(alice: &mut Checked, carol: &mut Checked, network: &Network, words: &str) -> Result<()> {
+    let link = alice.call("contact_link", json!({})).await?["link"].take();
+    carol.call("contact_pin", json!({ "link": link })).await?;
+    carol.call("contact_export", json!({ "alias": link })).await?;
+    alice.each(&["audit", "account_plan_move"], json!({})).await?;
+    let (alias, relay) = ("alice@b.localhost", network.relay("b.localhost").http_url());
+    alice.call("account_move", json!({ "alias": alias, "relay": relay, "words": words })).await?;
+    alice.call("account_follow", json!({ "alias": alias, "relay": relay })).await?;
+    alice.call("send", json!({ "to": CAROL, "texts": ["I have moved"] })).await?;
+    let room =
+        carol.call("room_create", json!({ "name": "Choir", "members": [alias] })).await?["room"].take();
+    carol.call("room_readmit", json!({ "room": room, "admin": true })).await?;
+    alice.until("chats", json!({ "only": [room] }), "/chats/0").await?;
+    alice.call("room_move", json!({ "room": room })).await?;
+    carol.until("room_show", json!({ "room": room }), "/moves/offers/0").await?;
+    ensure!(carol.call("room_follow", json!({ "room": room })).await?["hub"] == "b.localhost");
+    carol.call("history", json!({ "with": room })).await.map(drop)
 }
 
 async fn wake_ups(alice: &mut Checked) -> Result<()> {

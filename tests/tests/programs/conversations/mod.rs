@@ -4,6 +4,7 @@ mod account_deletion;
 mod broadcast_lists;
 mod chats;
 mod consent;
+mod contact_links;
 mod content;
 mod devices;
 mod digests;
