@@ -14,6 +14,7 @@ mod group_outages;
 mod groups;
 mod invite_links;
 mod messages;
+mod move_commands;
 mod notes;
 mod receipts;
 mod recovery;
