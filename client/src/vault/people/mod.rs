@@ -2,6 +2,7 @@
 
 pub(crate) mod account_news;
 pub(crate) mod comparisons;
+pub(crate) mod contact_links;
 pub(crate) mod contacts;
 pub(crate) mod deleted_accounts;
 pub(crate) mod former_aliases;
