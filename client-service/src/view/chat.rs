@@ -13,6 +13,9 @@ use serde::{Deserialize, Serialize};
 use super::message::{MessageAction, MessageView};
 use super::serde_names::{self, chat_key};
 
+/// The reason that the SDK gives for a direct room that another one replaces, as after a move.
+const REPLACED: &str = "the chat continues in a new room";
+
 /// A group, all direct rooms with one person, or the notes to self.
 // A field with a default is absent if an earlier version has the vault open.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -217,7 +220,13 @@ impl Chat {
 }
 
 impl Entry {
-    fn of_room(listed: ChatRoom, person: Option<&Person>) -> Self {
+    fn of_room(mut listed: ChatRoom, person: Option<&Person>) -> Self {
+        // Nothing is wrong with the chat, even if the new room does not exist yet.
+        if listed.summary.kind == RoomKind::Direct
+            && listed.summary.reason.take_if(|reason| reason == REPLACED).is_some()
+        {
+            (listed.summary.state, listed.summary.members) = (RoomState::Active, 2);
+        }
         let (may_write, disabled) = (may_write(&listed), disabled(&listed));
         let room = listed.summary;
         let account = room.peer.as_ref().map(|peer| peer.account);
