@@ -1,13 +1,14 @@
 //! Proofs that a relay can demand before a registration: a one-time code, or a sign-in.
 
-use posthouse_spec::AccountId;
 use posthouse_spec::client::http::{
     CodeEntered, CodeEntry, CodeRequest, CodeResponse, RegistrationRules, SignInResponse, SignInStatus,
 };
+use posthouse_spec::{AccountId, Alias};
 use reqwest::Method;
 
 use super::{Client, invitation};
 use crate::connection::{Relay, RelayUrl};
+use crate::enrol::move_account;
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::profile::{Profile, Unlock};
@@ -23,6 +24,22 @@ pub struct NewPerson {
 }
 
 impl Client {
+    /// Returns the registration of this account at the relay to which it is to [move](Client::move_account).
+    ///
+    /// # Errors
+    /// The URL or the invitation is invalid, or the vault cannot be read.
+    pub async fn new_person_at(
+        &self,
+        alias: &Alias,
+        relay_url: Option<&str>,
+        invite: Option<&str>,
+    ) -> Result<NewPerson, ClientError> {
+        let link = super::invitation(alias, invite)?;
+        let url = relay_url.or(link.as_ref().map(|link| link.relay_url.as_str()));
+        let relay = move_account::relay_of(&self.0, &alias.domain, url).await?;
+        Ok(NewPerson { relay, owner: Owner { alias: alias.clone(), ..begun(&self.0.vault).await? } })
+    }
+
     /// Returns the registration that was begun in a profile.
     ///
     /// # Errors

@@ -13,6 +13,7 @@ use crate::vault::account::{own_move, owner, records};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::{account_news, contacts, deleted_accounts, revocations};
+use crate::vault::rooms::own_key_packages;
 
 /// Stores another account's chain if it is better than the known one. Returns how it ranks.
 pub(crate) async fn store(
@@ -49,6 +50,10 @@ pub(crate) async fn store_own(
     }
     note(&mut *db, &known, found, rank).await?;
     if rank.takes_other() {
+        if rank == Preference::OtherWins {
+            // The relay deletes the key packages that name the branch which has lost.
+            own_key_packages::forget_last_resorts(db).await?;
+        }
         owner::set_chain(db, found).await?;
         // Updated before the commit: if the commit fails, the chain is fetched again, and it is valid in any case.
         owner.account.replace(found.clone());

@@ -15,7 +15,7 @@ use posthouse_crypto::{Verified, follow, lineage, precedes};
 use posthouse_runtime::time::timeout;
 use posthouse_spec::backoff::exponential;
 use posthouse_spec::manifest::Manifest;
-use posthouse_spec::{AccountId, Domain, ManifestSeq, Millis};
+use posthouse_spec::{AccountId, Domain, Millis};
 
 use super::manifest_chain::fetch_link;
 use super::verification;
@@ -226,12 +226,11 @@ pub(crate) async fn check_same_relay(
     if published.root == told.root {
         return Ok(Ok(()));
     }
-    if published.seq.0.abs_diff(told.seq.0) > MAX_LINKS {
-        return Ok(Err("too many manifests lie between the two".to_owned()));
-    }
+    // Positions jump after a restore, so the steps are counted.
+    let mut steps = 0..MAX_LINKS;
     let mut at = published.clone();
-    while at.seq > told.seq {
-        let before = match site.link(ManifestSeq(at.seq.0 - 1)).await {
+    while at.seq > told.seq && steps.next().is_some() {
+        let before = match site.link(at.previous_seq()).await {
             Ok(link) => precedes(domain, &at, &link).map_err(|fault| fault.to_string()),
             Err(why) => Err(why),
         };
@@ -240,7 +239,7 @@ pub(crate) async fn check_same_relay(
             Err(why) => return Ok(Err(why)),
         }
     }
-    while at.seq < told.seq {
+    while at.seq < told.seq && steps.next().is_some() {
         if follow(domain, Some(at.signed()), told.signed()).is_ok() {
             return Ok(Ok(()));
         }

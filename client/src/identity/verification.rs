@@ -22,7 +22,7 @@ use crate::vault::account::owner::Owner;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::contacts::Contact;
-use crate::vault::people::{account_news, contacts, former_aliases, relays};
+use crate::vault::people::{account_news, contact_links, contacts, former_aliases, relays};
 
 /// Maximum number of moves that one look-up follows.
 const MAX_MOVES: usize = 8;
@@ -110,9 +110,17 @@ pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAcc
         answer.manifest.read().map_err(|fault| untrusted(format!("their relay's manifest: {fault}")))?;
     let manifest = follow_relay(context, &alias.domain, &manifest).await?;
     let record: AccountRecord = answer.record.read().map_err(|fault| untrusted(fault.to_string()))?;
-    let (id, home) = match read_record(context, &record, Some(alias), &manifest, &untrusted).await? {
+    let found = read_record(context, &record, Some(alias), &manifest, &untrusted).await?;
+    let id = match &found {
+        Whereabouts::Here(known) => known.account.id(),
+        Whereabouts::Left(id, _) => *id,
+    };
+    if contact_links::contradicts(context.vault.read().await?.db()?, alias, &id).await? {
+        return Err(untrusted(contact_links::OTHER_ACCOUNT.to_owned()));
+    }
+    let home = match found {
         Whereabouts::Here(known) => return Ok(*known),
-        Whereabouts::Left(id, home) => (id, home),
+        Whereabouts::Left(_, home) => home,
     };
     let known = find_account(context, &id, &home).await?.known;
     let mut tx = context.vault.begin().await?;
@@ -272,6 +280,9 @@ pub(crate) async fn update_contact(
         && pinned.account.id() != known.account.id()
     {
         contacts::put_newcomer(db, known, now).await?;
+        return Err(ClientError::AccountChanged(known.alias.clone()));
+    }
+    if contact_links::contradicts(db, &known.alias, &known.account.id()).await? {
         return Err(ClientError::AccountChanged(known.alias.clone()));
     }
     let before = contacts::by_account(&mut *db, &known.account.id()).await?;

@@ -131,7 +131,10 @@ async fn ask_members(tx: &mut ClientTx<'_>, entry: &Reentry) -> Result<(), Clien
     others.sort_by_key(|member| member.alias.as_ref().is_none_or(|alias| left.contains(&alias.domain)));
     let skipped = usize::try_from(entry.attempts).unwrap_or(0) * ASKED_AT_ONCE;
     for member in others.iter().cycle().skip(skipped).take(ASKED_AT_ONCE.min(others.len())) {
-        if let Some(contact) = contacts::by_account(tx.vault.db()?, &member.row.account).await? {
+        if let Some(contact) = contacts::by_account(tx.vault.db()?, &member.row.account).await?
+// The new relay would withhold their invitation.
+&& contact.standing != Relationship::Blocked
+        {
             moved_accounts::queue_card(tx.vault.db()?, &contact.account, contact.account.home(), &card)
                 .await?;
         }

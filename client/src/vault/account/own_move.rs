@@ -79,7 +79,7 @@ pub(crate) async fn finish(db: &mut SqliteConnection, alias: &Alias) -> Result<(
         "DELETE FROM changes WHERE change ->> 'want' = 'devices' AND NOT carried",
         "UPDATE changes SET state = 'waiting' WHERE state = 'deciding'",
         // New rooms replace these.
-        "UPDATE rooms SET awaited = NULL, reason = 'the chat continues at the new relay' WHERE kind IN (1, 4) AND awaited IS NOT NULL",
+        "UPDATE rooms SET awaited = NULL, reason = 'the chat continues in a new room' WHERE kind IN (1, 4) AND awaited IS NOT NULL",
         "DELETE FROM intents WHERE alias = '' AND local IN (SELECT m.local FROM messages m JOIN rooms r USING (room)
              WHERE m.state = 'queued' AND m.kind = 'control' AND r.awaited IS NULL)",
     ] {

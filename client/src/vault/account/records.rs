@@ -23,6 +23,7 @@
 //! | `profile` | profile that this account publishes |
 //! | `large-picture` | reference to the large version of its picture |
 //! | `successor/ROOM` | [which room](crate::vault::rooms::successors::Succession) this one continues |
+//! | `linked/ALIAS` | account that a contact link names for an alias |
 //! | `refused/ROOM` | `true`: the user refused the invitation |
 //! | `verified/ACCOUNT` | `true`: the safety numbers were compared and are equal |
 //!

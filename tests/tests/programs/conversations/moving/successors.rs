@@ -2,6 +2,8 @@
 
 use anyhow::{Result, ensure};
 use posthouse_tests::CliUser;
+use sqlx::sqlite::SqliteConnectOptions;
+use sqlx::{ConnectOptions as _, Connection as _};
 
 use super::cast::{A, B, C, Cast, await_hub, group, member, notices};
 use crate::conversations::fixture::change_room;
@@ -117,4 +119,51 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
         ensure!(garden.texts(removed).await?.iter().all(|read| read != text && read != "together"));
     }
     Ok(())
+}
+
+#[tokio::test]
+async fn an_admin_is_followed_after_72_silent_hours() -> Result<()> {
+    let cast = Cast::start(&[C]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let carol = cast.friend_of(alice, "carol@c.localhost").await?;
+    let garden = group(alice, "Garden", &[bob, &carol]).await?;
+    change_room(alice, &["promote", "Garden", bob.alias()]).await?;
+    garden.say(alice, "before").await?;
+    for person in [bob, &carol] {
+        garden.expect(person, &["before"]).await?;
+    }
+    network.relay(A).kill().await?;
+    let silent_for = async |hours: i64| {
+        let mut store =
+            SqliteConnectOptions::new().filename(network.relay(C).data().join("relay.db")).connect().await?;
+        sqlx::query("INSERT OR REPLACE INTO silences VALUES (?, (unixepoch() - ? * 3600) * 1000)")
+            .bind(A)
+            .bind(hours)
+            .execute(&mut store)
+            .await?;
+        store.close().await
+    };
+
+    silent_for(71).await?;
+    let _online = bob.listen().await?;
+    bob.ok(&["room", "move", "Garden"]).await?;
+    garden.say(bob, "after").await?;
+    garden
+        .until(&carol, "the question", |shown| shown["moves"]["offers"][0]["hub"] == B && shown["hub"] == A)
+        .await?;
+    silent_for(73).await?;
+    garden.expect_all(&carol, &["before", "after"]).await?;
+    let shown = garden.show(&carol).await?;
+    ensure!(
+        member(&shown, bob.alias())["role"] == "owner" && member(&shown, alice.alias())["role"] == "owner",
+        "{shown}"
+    );
+
+    // The hub returns. Its user is asked, and as an owner answers with a successor that wins.
+    network.relay(A).start().await?;
+    garden.until(alice, "the question", |shown| shown["moves"]["offers"][0]["hub"] == B).await?;
+    alice.ok(&["room", "move", "Garden"]).await?;
+    garden.expect_all(alice, &["before", "after"]).await?;
+    garden.await_role(bob, bob.alias(), "admin").await?;
+    await_hub(&garden, &carol, A).await
 }
