@@ -34,7 +34,7 @@ impl Client {
         relay_url: Option<&str>,
         invite: Option<&str>,
     ) -> Result<NewPerson, ClientError> {
-        let link = super::invitation(alias, invite)?;
+        let link = invitation(alias, invite)?;
         let url = relay_url.or(link.as_ref().map(|link| link.relay_url.as_str()));
         let relay = move_account::relay_of(&self.0, &alias.domain, url).await?;
         Ok(NewPerson { relay, owner: Owner { alias: alias.clone(), ..begun(&self.0.vault).await? } })
