@@ -336,7 +336,7 @@ pub(crate) async fn join_now(
             return Err(ClientError::Room { doing: format!("join the room of {}", request.alias), why });
         }
     };
-    join(&mut tx, request, &welcome, &inviter, &hub, &decision).await?;
+    Box::pin(join(&mut tx, request, &welcome, &inviter, &hub, &decision)).await?;
     let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
     context.signals.want_work();
