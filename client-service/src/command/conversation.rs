@@ -273,7 +273,9 @@ impl ConversationCommand {
                 let to = Recipient::find(session, &to, options, output).await?;
                 send_and_report(session, to, &[OutgoingAction::Send(&poll)], options, output).await
             }
-            Self::Disappear { with, after } => disappear(session, with, after, options, output).await,
+            Self::Disappear { with, after } => {
+                Box::pin(disappear(session, with, after, options, output)).await
+            }
             Self::Draft { with, text, reply_to } => draft(session, with, text, reply_to, local, output).await,
             Self::LocalValue { name, value } => {
                 if let Some(value) = value {
