@@ -248,7 +248,7 @@ await play(async (cast) => {
   await step('use: a worker that dies after an upload leaves no second copy', () => killedUpload(alice));
   await step('use: the app starts and takes a message without its site and its relay', () => offline(alice, bob));
   await step('use: the safety number fits the screen', async () => {
-    await button(alice.page, 'Details').tap();
+    await alice.openDetails();
     await button(alice.page, 'Safety number').tap();
     await alice.page.locator('.safety-number').waitFor();
     await review(alice.page, 'safety number');
