@@ -3,11 +3,14 @@
 //! users.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use futures::{StreamExt as _, stream};
 use posthouse_crypto::{Account, KnownAccount};
+use posthouse_runtime::time::timeout;
+use posthouse_spec::client::Refusal;
 use posthouse_spec::room::{Role, Suite};
-use posthouse_spec::{AccountId, Alias, Millis};
+use posthouse_spec::{AccountId, Alias, Domain, Millis};
 
 use super::client_tx::ClientTx;
 use super::desync::Progress;
@@ -31,6 +34,9 @@ use crate::vault::rooms::{absent_members, changes, contexts, key_package_claims,
 const MIN_DELAY_MS: u64 = 60 * 1_000;
 /// The same for an invitation to a successor, for which a person is waiting.
 const MIN_CARRIED_DELAY_MS: u64 = 5_000;
+/// Time that a member's relay has for an answer in the first minute of a successor. The former hub is often dead, and the other
+/// members should not wait for it.
+const FIRST_ANSWER: Duration = Duration::from_secs(3);
 /// Maximum delay of such a change, milliseconds.
 const MAX_DELAY_MS: u64 = LONGEST_CHANGE_MS;
 /// Time that a returning member has for bringing a new device, milliseconds: a day. Then the revoked
@@ -48,6 +54,9 @@ pub(crate) struct PreparedChanges {
     /// meanwhile is not among them: committed without key packages, it would leave out new devices.
     pub(crate) ready: BTreeSet<u64>,
 }
+
+/// Relays that have not answered in this pass.
+type SilentRelays = parking_lot::Mutex<BTreeSet<Domain>>;
 
 /// Result of preparing a change.
 enum Prepared {
@@ -73,8 +82,9 @@ pub(crate) async fn resolve(
 ) -> Result<PreparedChanges, ClientError> {
     let wanted =
         changes::in_state(context.vault.read().await?.db()?, &room.room, ChangeState::Waiting).await?;
+    let silent = &SilentRelays::default();
     let asked = wanted.into_iter().map(|change| async move {
-        let found = prepare(context, room, &change).await;
+        let found = prepare(context, room, &change, silent).await;
         (change, found)
     });
     // Collect all answers first: a future that holds the vault must not wait while the result of
@@ -133,11 +143,16 @@ async fn set_reason(
     Ok(())
 }
 
-async fn prepare(context: &Context, room: &RoomRow, change: &ChangeRow) -> Result<Prepared, ClientError> {
+async fn prepare(
+    context: &Context,
+    room: &RoomRow,
+    change: &ChangeRow,
+    silent: &SilentRelays,
+) -> Result<Prepared, ClientError> {
     let found = match &change.change {
         RoomChange::Add { alias } => prepare_add(context, room, change, alias).await,
         RoomChange::Policy { .. } => Ok(Prepared::Ready),
-        RoomChange::Devices { .. } if change.carried => prepare_carried(context, room, change).await,
+        RoomChange::Devices { .. } if change.carried => prepare_carried(context, room, change, silent).await,
         RoomChange::Devices { .. } => prepare_devices(context, room, change).await,
         other => match other.about() {
             Some(Who::Alias(alias)) if change.account.is_none() => {
@@ -289,6 +304,7 @@ async fn prepare_carried(
     context: &Context,
     room: &RoomRow,
     change: &ChangeRow,
+    silent: &SilentRelays,
 ) -> Result<Prepared, ClientError> {
     let Some(id) = change.account.filter(|_| change.due <= clock::now()) else {
         return Ok(Prepared::TooEarly);
@@ -316,9 +332,28 @@ async fn prepare_carried(
         return Ok(Prepared::Postponed("they have moved, and wait for an admin".to_owned()));
     }
     let home = account.as_ref().map_or(&home, |account| account.home());
+    let postponed = Prepared::Postponed(format!("waiting for {home}"));
+    if silent.lock().contains(home) {
+        return Ok(postponed);
+    }
+    let patience = if clock::now() < change.created.after(MIN_DELAY_MS) {
+        FIRST_ANSWER
+    } else {
+        Duration::from_millis(MIN_DELAY_MS)
+    };
     let claimed = async {
         // No change of their devices is announced while they are in no room with this device.
-        let account = verification::refresh_member(context, &id, home).await?;
+        let account = match timeout(patience, verification::refresh_member(context, &id, home)).await {
+            Err(_)
+            | Ok(Err(ClientError::Refused {
+                reason: Refusal::RelayUnreachable | Refusal::UnknownRelay,
+                ..
+            })) => {
+                silent.lock().insert(home.clone());
+                return Ok(Vec::new());
+            }
+            Ok(found) => found?,
+        };
         if account.home() != home {
             return Ok(Vec::new());
         }
@@ -334,7 +369,7 @@ async fn prepare_carried(
         Err(error @ ClientError::Vault(_)) => Err(error),
         _ => {
             key_packages::forget(context, Some(&room.room), &id).await?;
-            Ok(Prepared::Postponed(format!("waiting for {home}")))
+            Ok(postponed)
         }
     }
 }

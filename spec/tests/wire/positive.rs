@@ -375,7 +375,7 @@ fn contents_of_messages(set: &mut VectorSet) {
     set.one("link-preview", "the preview of a link", &link_preview());
     let previewed = Extras { preview: Some(link_preview()), ..Extras::default() };
     set.put("extras/preview", "extras", "a text with the preview of a link", previewed.to_cbor());
-    moving(&mut set);
+    moving(set);
     set.one("timer", "the timer for disappearing messages", &Timer { version: 2, seconds: Some(86_400) });
     let pin = Pin { version: 1, message: MessageId::new(fill(0x01)), pinned: true };
     set.one("pin", "a pinned message", &pin);

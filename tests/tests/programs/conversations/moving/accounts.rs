@@ -305,7 +305,7 @@ async fn a_group_can_require_an_admin_and_a_removal_stays() -> Result<()> {
     network.relay(A).kill().await?;
     bob.ok(&["room", "readmit", "Staff", "admin"]).await?;
     change_room(bob, &["remove", "Board", alice.alias()]).await?;
-    let _online = (bob.listen().await?, carol.listen().await?);
+    let _online = (alice.listen().await?, bob.listen().await?, carol.listen().await?);
     cast.move_to(alice, D).await?;
     for person in [bob, &carol] {
         staff.until(person, "the mover", |shown| shown["moves"]["movers"][0]["alias"] == MOVED).await?;

@@ -53,7 +53,9 @@ async fn the_owners_branch_replaces_a_thiefs() -> Result<()> {
     let garden = group(bob, "Garden", &[alice]).await?;
     cast.copy(A, "common").await?;
     let thief = cast.link(&phone, "thief").await?;
-    garden.until(bob, "the thief", |shown| member(shown, alice.alias())["devices"] == 3).await?;
+    garden.await_state(&thief, "active").await?;
+    garden.say(&thief, "it is me").await?;
+    garden.expect(bob, &["it is me"]).await?;
     cast.copy(A, "stolen").await?;
 
     cast.restore(A, "common").await?;

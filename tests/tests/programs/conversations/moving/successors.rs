@@ -96,11 +96,13 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
     for (here, away, admin, other, text) in [(B, C, bob, dave, "at B"), (C, B, carol, erin, "at C")] {
         network.relay(away).terminate().await?;
         network.relay(here).start().await?;
+        let online = admin.listen().await?;
         admin.ok(&["room", "move", "Garden"]).await?;
         follow(other).await?;
         await_hub(&garden, other, here).await?;
         change_room(admin, &["remove", "Garden", other.alias()]).await?;
         garden.say(admin, text).await?;
+        online.terminate().await?;
     }
     network.relay(B).start().await?;
     let _online = (bob.listen().await?, carol.listen().await?, dave.listen().await?, erin.listen().await?);
