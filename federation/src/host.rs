@@ -130,6 +130,12 @@ pub trait Outbox: Send + Sync {
     /// necessary after one of the two relays was restored from a backup. Does nothing if
     /// `incarnation` is no longer current.
     async fn begin_new_incarnation(&self, lane: &LaneId, incarnation: Incarnation) -> Result<(), HostError>;
+
+    /// Reports that the destination has lost items that it had acknowledged. Called before the new
+    /// incarnation begins, which hides the loss.
+    async fn forgotten(&self, _lane: &LaneId) -> Result<(), HostError> {
+        Ok(())
+    }
 }
 
 /// Result of a received envelope.

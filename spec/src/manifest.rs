@@ -85,6 +85,12 @@ impl Manifest {
         self.after.filter(|after| *after < self.seq).unwrap_or(ManifestSeq(self.seq.0.saturating_sub(1)))
     }
 
+    /// Checks whether the manifest has this position, or skips it.
+    #[must_use]
+    pub fn stands_for(&self, seq: ManifestSeq) -> bool {
+        self.previous_seq() < seq && seq <= self.seq
+    }
+
     /// Checks whether `key` belongs to a node of this relay at `now`.
     #[must_use]
     pub fn lists_node(&self, key: &PublicKey, now: Millis) -> bool {

@@ -67,7 +67,7 @@ async fn stored_manifest(
     seq: ManifestSeq,
 ) -> Result<Option<Verified<Manifest>>, ClientError> {
     let Some(link) = relays::link_from(db, domain, seq).await? else { return Ok(None) };
-    Ok(Some(verified(domain, &link)?).filter(|link| link.seq == seq))
+    Ok(Some(verified(domain, &link)?).filter(|link| link.stands_for(seq)))
 }
 
 /// Parses a manifest from the vault.
@@ -89,15 +89,16 @@ pub(crate) async fn follow_relay(
         Ok(taken) => return Ok(taken),
         Err((pinned, ManifestFault::Root)) => {
             let claimed = manifest.peek().map_err(|fault| untrusted(domain, &fault))?;
-            let missing = pinned.0 + 1..claimed.seq.0;
-            if missing.is_empty() || missing.end - missing.start > MAX_FETCHED_LINKS {
-                return Err(untrusted(domain, &ManifestFault::Root));
-            }
-            for seq in missing {
-                let link = fetch_link(context, domain, ManifestSeq(seq)).await?;
-                pin_if_valid(context, domain, &link)
+            let mut seq = pinned.next();
+            for _ in 0..MAX_FETCHED_LINKS {
+                if seq > claimed.previous_seq() {
+                    break;
+                }
+                let link = fetch_link(context, domain, seq).await?;
+                let link = pin_if_valid(context, domain, &link)
                     .await?
                     .map_err(|(_, fault)| untrusted(domain, &fault))?;
+                seq = link.seq.max(seq).next();
             }
         }
         Err((_, fault)) => return Err(untrusted(domain, &fault)),
@@ -143,17 +144,17 @@ pub(crate) async fn ensure_manifest(
     }
     let from = relays::link_from(context.vault.read().await?.db()?, domain, seq).await?;
     let mut later = from.map(|link| verified(domain, &link)).transpose()?.unwrap_or_else(|| newest.clone());
-    if later.seq.0.saturating_sub(seq.0) > MAX_FETCHED_LINKS {
-        return Err(untrusted(domain, &"it has changed its keys too often since then"));
-    }
-    while later.seq > seq {
-        let link = fetch_link(context, domain, ManifestSeq(later.seq.0 - 1)).await?;
+    for _ in 0..=MAX_FETCHED_LINKS {
+        if later.stands_for(seq) {
+            return Ok(());
+        }
+        let link = fetch_link(context, domain, later.previous_seq()).await?;
         later = precedes(domain, &later, &link).map_err(|fault| untrusted(domain, &fault))?;
         let mut tx = context.vault.begin().await?;
         relays::keep(tx.db()?, domain, &link).await?;
         tx.commit().await?;
     }
-    Ok(())
+    Err(untrusted(domain, &"it has changed its keys too often since then"))
 }
 
 /// Fetches one link of a relay's chain from this account's relay.

@@ -47,6 +47,14 @@ impl Federation {
         self.lanes.wake(lane);
     }
 
+    /// Connects to another relay, unless there is a session. The hello reveals a restore.
+    ///
+    /// # Errors
+    /// The relay is unknown, unreachable or not permitted.
+    pub async fn contact(&self, domain: &Domain) -> Result<(), PeerError> {
+        self.requests.connector.session(domain).await.map(drop)
+    }
+
     /// Requests an account chain or key packages from another relay.
     ///
     /// # Errors

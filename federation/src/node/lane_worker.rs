@@ -123,7 +123,12 @@ impl LaneWorker {
         }
         let mut work = Work { worker: self, lane, control, peer, watch, progress: false };
         let end = work.carry(&session, state).await;
-        work.ended(end, state.incarnation).await
+        let ended = work.ended(end, state.incarnation).await;
+        if diverged && matches!(ended, Ended::Failed { .. } | Ended::Later(_)) {
+            // The session may last, so no further hello would raise the suspicion again.
+            self.scheduler.lock().diverged.insert(lane.clone());
+        }
+        ended
     }
 }
 
@@ -184,13 +189,18 @@ impl Work<'_> {
                  even if the other relay has them already; devices ignore duplicates"),
             Restored::There => tracing::warn!(%peer, %class, %fault,
                 "the other relay was restored from a copy, or has forgotten the lane: the lane starts again \
-                 with the waiting items. Items that the relay had acknowledged and lost are gone, and their \
-                 senders are no longer known here"),
+                 with the waiting items. Devices are asked to send the messages again that it has lost"),
         }
         metrics::counter!("posthouse_lane_restores_total", "restored" => whose.name()).increment(1);
         let found = self.worker.local.now();
         self.peer.record_restored(RestoredLane { class, whose, found });
-        match self.worker.outbox.begin_new_incarnation(self.lane, incarnation).await {
+        let begun = async {
+            if whose == Restored::There {
+                self.worker.outbox.forgotten(self.lane).await?;
+            }
+            self.worker.outbox.begin_new_incarnation(self.lane, incarnation).await
+        };
+        match begun.await {
             Ok(()) => Ended::NewIncarnation,
             Err(error) => {
                 tracing::error!(

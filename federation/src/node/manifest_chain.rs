@@ -51,12 +51,17 @@ impl Directory {
         }
         // Starts with the pinned position: if the chain contains another manifest there, it is a
         // different chain.
-        for seq in (from.0..newest.seq.0).take(MAX_LINKS as usize).map(ManifestSeq) {
+        let mut seq = from;
+        for _ in 0..MAX_LINKS {
             let link = self.link(domain, seq).await.map_err(AdoptError::Links)?;
             match self.adopt_directly(domain, &link).await {
                 // Another task has pinned it meanwhile.
                 Ok(_) | Err(AdoptError::Fault(ManifestFault::RolledBack { .. })) => {}
                 Err(not) => return Err(not),
+            }
+            seq = link.peek().map_or(seq, |link| link.seq.max(seq)).next();
+            if seq >= newest.seq {
+                break;
             }
         }
         Ok(())
@@ -87,10 +92,10 @@ impl Directory {
         let kept = kept.map(|kept| follow(domain, None, &kept)).transpose();
         let mut at = kept.map_err(|fault| unknown(domain, &fault))?.unwrap_or(newest);
         for _ in 0..MAX_LINKS {
-            if at.seq <= seq {
+            if at.stands_for(seq) {
                 return Ok(at);
             }
-            let link = self.link(domain, ManifestSeq(at.seq.0 - 1)).await?;
+            let link = self.link(domain, at.previous_seq()).await?;
             at = precedes(domain, &at, &link).map_err(|fault| unknown(domain, &fault))?;
             self.host.keep_link(domain, &link).await.map_err(|e| own_store_failed(domain, &e))?;
         }

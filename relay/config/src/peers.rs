@@ -13,6 +13,8 @@ use super::raw::PeersConfig;
 
 /// Maximum interval between two rounds of digests, seconds: a day.
 const MAX_DIGEST_SECONDS: u64 = 24 * 60 * 60;
+/// Maximum interval between two contacts with a relay that shares a room, seconds: one day.
+const MAX_CHECK_SECONDS: u64 = 24 * 60 * 60;
 
 /// The other relays.
 #[derive(Debug, Clone)]
@@ -31,6 +33,8 @@ pub struct PeerSettings {
     pub gossip: bool,
     /// How often digests are.
     pub digest_interval: Duration,
+    /// Interval between two contacts with each relay that shares a room.
+    pub check_interval: Duration,
 }
 
 impl PeerSettings {
@@ -97,6 +101,13 @@ impl PeersConfig {
                 None
             }
         };
+        if !(1..=MAX_CHECK_SECONDS).contains(&self.check_seconds) {
+            form.wrong(
+                "peers.check_seconds",
+                format!("{} is not between 1 and {MAX_CHECK_SECONDS}", self.check_seconds),
+                "60 is the default",
+            );
+        }
         if !(1..=MAX_DIGEST_SECONDS).contains(&self.digest_seconds) {
             form.wrong(
                 "peers.digest_seconds",
@@ -112,6 +123,7 @@ impl PeersConfig {
             private_addresses: self.private_addresses,
             gossip: self.gossip,
             digest_interval: Duration::from_secs(self.digest_seconds),
+            check_interval: Duration::from_secs(self.check_seconds),
         })
     }
 }

@@ -113,6 +113,8 @@ pub struct PeersConfig {
     pub gossip: bool,
     /// Seconds between two rounds of digests.
     pub digest_seconds: u64,
+    /// Seconds between two contacts with each relay that shares a room.
+    pub check_seconds: u64,
 }
 
 /// Limits that an operator may change.
@@ -208,6 +210,7 @@ impl Default for PeersConfig {
             private_addresses: false,
             gossip: true,
             digest_seconds: 60,
+            check_seconds: 3600,
         }
     }
 }

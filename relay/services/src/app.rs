@@ -21,8 +21,8 @@ use crate::sessions::SessionContext;
 use crate::wake::Wakes;
 
 const MIB: usize = 1024 * 1024;
-/// Maximum number of bytes that one address may be sending in requests without a session.
-const OPEN_BODIES_OF_ONE: usize = MIB;
+/// Maximum number of bytes that one address may be sending in requests without a session. The largest chain fits.
+const OPEN_BODIES_OF_ONE: usize = 3 * MIB / 2;
 /// Maximum number of bytes that all addresses together may be sending in such requests.
 const OPEN_BODIES_OF_ALL: usize = 32 * MIB;
 /// Maximum bytes of the JSON bodies of one account in memory: two of the largest. Its unread answers have the same limit.

@@ -26,6 +26,7 @@ pub mod gateway;
 pub mod http;
 pub mod hub;
 pub mod metrics;
+pub mod neighbours;
 pub mod network;
 pub mod printable;
 pub mod registration;

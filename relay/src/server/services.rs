@@ -145,6 +145,7 @@ impl Services {
         };
         let own = manifest::current(&settings.data, &keys, &announcement, clock())?;
         key_files::save(&self.store).await?;
+        self.store.announce_own_restore(clock()).await?;
         self.network.announce(own.clone());
         let ordering = OrderingKey::new(keys.ordering.copy());
         let rooms = RoomService::new(
@@ -213,6 +214,7 @@ impl Services {
             node,
         });
         tasks::spawn(&self.tasks, &self.stop, &app, settings.retention_ms);
+        tasks::check_neighbours(&self.tasks, &self.stop, &app, settings.peers.check_interval);
         let state = ControlState {
             administration: Administration {
                 store: self.store.clone(),

@@ -14,6 +14,7 @@ use posthouse_relay_services::federation::digests::DigestExchange;
 use posthouse_relay_services::metrics::{
     DISK_FREE, DISK_SIZE, EXPIRED, LANE_OLDEST, LAST_BACKUP, gauge_value,
 };
+use posthouse_relay_services::neighbours;
 use posthouse_relay_store::{ExpiredCounts, Store, expire_former_copy};
 use posthouse_spec::Millis;
 use tokio::time::{MissedTickBehavior, interval};
@@ -30,6 +31,8 @@ const SWEEP: Duration = Duration::from_secs(60 * 60);
 const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 /// Number of accounts whose activity is stored in one transaction.
 const ACTIVITY_PART: usize = 200;
+/// Longest interval between two searches for losses of which devices were not told yet.
+const LOSSES: Duration = Duration::from_secs(60);
 /// Interval between two updates of gauges and histograms.
 const GAUGES: Duration = Duration::from_secs(10);
 
@@ -112,6 +115,33 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
             }
             if let Ok(Some(made)) = last_backup(&store).await {
                 metrics::gauge!(LAST_BACKUP).set(gauge_value(made.0 / 1000));
+            }
+        }
+    }));
+}
+
+/// Starts the regular contact with other relays, and the notices about what restores have lost.
+pub(super) fn check_neighbours(tasks: &TaskTracker, stop: &CancellationToken, app: &App, period: Duration) {
+    let (store, network, clock) = (app.store.clone(), app.network.clone(), Arc::clone(&app.clock));
+    tasks.spawn(every(period, stop.clone(), move || {
+        let (store, network, clock) = (store.clone(), network.clone(), Arc::clone(&clock));
+        async move {
+            // A node that starts dials all of them anyway.
+            tokio::time::sleep(period / 10).await;
+            if let Err(error) = neighbours::contact_all(&store, &network, &clock).await {
+                tracing::warn!(%error, "cannot record which relays answer; retrying later");
+            }
+        }
+    }));
+    let (store, clock) = (app.store.clone(), Arc::clone(&app.clock));
+    tasks.spawn(every(period.min(LOSSES), stop.clone(), move || {
+        let (store, now) = (store.clone(), clock());
+        async move {
+            let before = Millis(now.0.saturating_sub(period.as_secs() * 1000));
+            if let Err(error) =
+                store.announce_restores(now).await.and(store.report_lost_rooms(now, before).await)
+            {
+                tracing::warn!(%error, "cannot tell devices of lost messages; retrying in a minute");
             }
         }
     }));

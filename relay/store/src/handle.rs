@@ -22,6 +22,7 @@ use super::engine::error::StoreError;
 use super::engine::fair_queue::FairQueue;
 use super::engine::lookup::Lookup;
 use super::engine::open;
+use super::engine::query::Query;
 use super::engine::query::Readers;
 use super::engine::readiness::Readiness;
 use super::engine::tx::{SharedQueues, Tx};
@@ -414,5 +415,17 @@ impl Store {
     fn send_later(&self, command: Command) -> BoxFuture<'static, ()> {
         let commands = self.inner.commands.clone();
         Box::pin(async move { drop(commands.send(command).await) })
+    }
+}
+
+impl Store {
+    /// Runs one statement that changes no queue table.
+    pub(crate) async fn change(&self, doing: &'static str, change: Query) -> Result<(), StoreError> {
+        self.write(move |tx| {
+            Box::pin(async move {
+                change.execute(tx.conn.tx().await?).await.map(drop).map_err(StoreError::sql(doing))
+            })
+        })
+        .await
     }
 }

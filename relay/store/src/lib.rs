@@ -95,6 +95,7 @@ pub use self::engine::writer::{BATCH_ITEMS, COMMIT_SECONDS};
 pub use self::handle::Store;
 pub use self::peers::canaries::{CanaryOutcome, CanaryPosition, Nonce};
 pub use self::peers::manifests::ManifestEvidence;
+pub use self::peers::restores::RESTORE_MARK;
 pub use self::peers::rules::{DomainRule, Ruling};
 pub use self::peers::traffic::{IncomingLaneStats, OutgoingLaneStats};
 pub use self::postgres::database::Postgres;

@@ -92,28 +92,19 @@ impl Store {
 
     /// Stores the time of a backup, unless a later one is known.
     pub async fn record_backup(&self, made: Millis) -> Result<(), StoreError> {
-        self.change_upkeep("record a backup", later_backup(made)).await
+        self.change("record a backup", later_backup(made)).await
     }
 
     /// Records that a damaged file was found.
     pub async fn record_damage(&self, now: Millis) -> Result<(), StoreError> {
         let change = Query::new("UPDATE upkeep SET last_damage = ?").bind(sql(now.0));
-        self.change_upkeep("record a damaged file", change).await
+        self.change("record a damaged file", change).await
     }
 
     /// Stores the claim to the place for files.
     pub async fn set_claim(&self, Claim { id, turn }: &Claim) -> Result<(), StoreError> {
         let change = Query::new("UPDATE upkeep SET claim = ?, turn = ?").bind(id).bind(sql(*turn));
-        self.change_upkeep("claim the place for files", change).await
-    }
-
-    async fn change_upkeep(&self, doing: &'static str, change: Query) -> Result<(), StoreError> {
-        self.write(move |tx| {
-            Box::pin(async move {
-                change.execute(tx.conn.tx().await?).await.map(drop).map_err(StoreError::sql(doing))
-            })
-        })
-        .await
+        self.change("claim the place for files", change).await
     }
 
     /// Returns the files that an account keeps beyond a time.

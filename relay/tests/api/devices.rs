@@ -12,18 +12,18 @@ use sqlx::{Connection as _, SqliteConnection};
 
 use crate::test_relay::{ApiResponse, NOW, TestAccount, TestRelay};
 
-async fn append(relay: &TestRelay, account: &Account, event: &Signed<Event>) -> ApiResponse {
+pub(crate) async fn append(relay: &TestRelay, account: &Account, event: &Signed<Event>) -> ApiResponse {
     let path = format!("/v1/accounts/{}/events", account.id());
     relay.post(&path, None, json!({ "event": Base64::of(event) })).await
 }
 
-fn grown(answer: ApiResponse) -> Account {
+pub(crate) fn grown(answer: ApiResponse) -> Account {
     let chain: Base64 = serde_json::from_value(answer.ok()["chain"].clone()).unwrap();
     Account::validate(&chain.read::<Chain>().unwrap()).unwrap()
 }
 
 /// Creates a second device of the same account.
-fn another(of: &TestAccount) -> (TestAccount, DeviceKeys) {
+pub(crate) fn another(of: &TestAccount) -> (TestAccount, DeviceKeys) {
     let rng = &mut rand::rng();
     let device = SigningKey::generate(rng);
     let keys = DeviceKeys { device: device.device_id(), seal: SealSecret::generate(rng).public() };
@@ -110,15 +110,6 @@ async fn a_chain_takes_no_ballast() {
     let heavy = padded(&event, &alice.device);
     assert!(alice.account.clone().extend(heavy.clone()).is_ok(), "the event itself must be valid");
     append(&relay, &alice.account, &heavy).await.assert_error(413, "too-large");
-
-    let mut eve = TestAccount::new("eve", &relay.domain());
-    while eve.account.chain().len() <= 128 {
-        let (other, keys) = another(&eve);
-        eve.account.append(add_device(&eve.account, &eve.device, keys, NOW)).unwrap();
-        let gone = revoke_device(&eve.account, &other.device, other.device.device_id(), None, NOW);
-        eve.account.append(gone).unwrap();
-    }
-    relay.post("/v1/accounts", None, eve.registration(None)).await.assert_error(413, "too-large");
     relay.close().await;
 }
 

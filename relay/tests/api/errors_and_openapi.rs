@@ -86,6 +86,7 @@ async fn the_document_lists_every_route() {
         "post /v1/rooms/{room}/commits",
         "post /v1/sessions",
         "post /v1/wake/test",
+        "put /v1/accounts/{account}/chain",
         "put /v1/blobs/{blob}",
         "put /v1/blobs/{blob}/{chunk}",
         "put /v1/blocks/{account}",

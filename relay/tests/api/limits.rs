@@ -146,14 +146,14 @@ async fn a_body_without_a_session_is_small_and_few_are_under_way() {
     for (path, bytes) in [
         ("/v1/challenges", 5 * 1024),
         ("/v1/sessions", 5 * 1024),
-        ("/v1/accounts", 65 * 1024),
+        ("/v1/accounts", 1400 * 1024),
         ("/v1/accounts/0000000000000000000000000000000000000000000000000000000000000000/events", 9 * 1024),
     ] {
         relay.post(path, None, json!({ "event": "A".repeat(bytes) })).await.assert_error(413, "too-large");
     }
     // Sends incomplete requests, more than one address may have at a time.
     let mut halves = Vec::new();
-    for _ in 0..16 {
+    for _ in 0..24 {
         let mut stream = connect(&relay, 2).await;
         let head = "POST /v1/accounts HTTP/1.1\r\nhost: a\r\ncontent-type: application/json\r\ncontent-length: 65536\r\n\r\n{";
         stream.write_all(head.as_bytes()).await.unwrap();

@@ -8,6 +8,7 @@ mod accounts;
 mod administration;
 mod alarms;
 mod certificates;
+mod chains;
 mod devices;
 mod errors_and_openapi;
 mod files;

@@ -104,19 +104,9 @@ pub enum ManifestError {
 /// # Errors
 /// The chain cannot be read or is invalid.
 pub fn newest(data: &Path, domain: &Domain) -> Result<Option<Verified<Manifest>>, ManifestError> {
-    let folder = data.join(MANIFESTS);
-    let entries = match std::fs::read_dir(&folder) {
-        Ok(entries) => entries,
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-        Err(error) => return Err(ManifestError::Io { doing: "reading", path: folder, error }),
-    };
-    let mut positions: Vec<u64> = entries
-        .filter_map(Result::ok)
-        .filter_map(|entry| entry.file_name().to_str()?.strip_suffix(".cose")?.parse().ok())
-        .collect();
-    positions.sort_unstable();
-    let Some(last) = positions.pop() else { return Ok(None) };
-    let path = file(data, ManifestSeq(last));
+    let unreadable = |error| ManifestError::Io { doing: "reading", path: data.join(MANIFESTS), error };
+    let Some(last) = positions(data).map_err(unreadable)?.pop_last() else { return Ok(None) };
+    let path = file(data, last);
     let bytes = std::fs::read(&path).map_err(|error| ManifestError::Io {
         doing: "reading",
         path: path.clone(),
@@ -161,10 +151,18 @@ pub fn current(
         return Ok(last.clone());
     }
     let next = compose(last.as_ref(), keys, announcement, now).map_err(ManifestError::TooLong)?;
-    let seq = next.seq;
-    let signed = keys.root.key.sign(&next);
-    let path = file(data, seq);
-    let checked = follow(&announcement.domain, last.as_ref().map(Verified::signed), &signed)
+    append(data, keys, last.as_ref(), &next)
+}
+
+fn append(
+    data: &Path,
+    keys: &Keys,
+    last: Option<&Verified<Manifest>>,
+    next: &Manifest,
+) -> Result<Verified<Manifest>, ManifestError> {
+    let signed = keys.root.key.sign(next);
+    let path = file(data, next.seq);
+    let checked = follow(&next.domain, last.map(Verified::signed), &signed)
         .map_err(|fault| ManifestError::Fault { path: path.clone(), fault })?;
     let write = |error| ManifestError::Io { doing: "writing", path: path.clone(), error };
     make_folder(&data.join(MANIFESTS)).map_err(write)?;
@@ -185,6 +183,34 @@ pub fn update_stopped(
 ) -> Result<Option<Verified<Manifest>>, ManifestError> {
     let Some(last) = newest(data, domain)? else { return Ok(None) };
     current(data, keys, &Announcement::of(&last), now).map(Some)
+}
+
+/// Appends a manifest that follows all which the relay may have published after `last`, and has lost
+/// in a restore. Its position is the number of seconds since 1970.
+///
+/// # Errors
+/// The manifest cannot be written, or the keys do not continue the chain.
+pub fn skip(
+    data: &Path,
+    keys: &Keys,
+    last: &Verified<Manifest>,
+    now: Millis,
+) -> Result<Verified<Manifest>, ManifestError> {
+    let next = compose(Some(last), keys, &Announcement::of(last), now).map_err(ManifestError::TooLong)?;
+    let seq = next.seq.next().max(ManifestSeq(now.0 / 1000));
+    append(data, keys, Some(last), &Manifest { seq, after: Some(last.seq), ..next })
+}
+
+/// Returns the positions of the manifests in a data folder.
+pub(crate) fn positions(data: &Path) -> io::Result<BTreeSet<ManifestSeq>> {
+    let entries = match std::fs::read_dir(data.join(MANIFESTS)) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(BTreeSet::new()),
+        entries => entries?.filter_map(Result::ok),
+    };
+    Ok(entries
+        .filter_map(|entry| entry.file_name().to_str()?.strip_suffix(".cose")?.parse().ok())
+        .map(ManifestSeq)
+        .collect())
 }
 
 /// Returns the path of the manifest at a position.

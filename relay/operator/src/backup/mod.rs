@@ -76,6 +76,9 @@ pub enum BackupError {
         /// What went wrong.
         error: std::io::Error,
     },
+    /// The manifest that follows the lost ones cannot be signed.
+    #[error(transparent)]
+    Keys(#[from] Box<crate::key_rotation::KeyringError>),
     /// The store cannot be read.
     #[error(transparent)]
     Store(#[from] posthouse_relay_store::StoreError),

@@ -23,6 +23,7 @@ use super::description::{BackupDescription, Losses, last_backup_in, record_backu
 use super::verify::{Verified, verify};
 use super::{BackupError, files};
 use crate::key_files;
+use crate::key_rotation::stopped;
 
 /// Beginning of the name of a folder with replaced files.
 pub(crate) const REPLACED: &str = "replaced-";
@@ -40,6 +41,9 @@ pub struct Restored {
     pub kept: Option<PathBuf>,
     /// Whether keys and manifests are among the replaced files.
     pub replaced_keys: bool,
+    /// Position of the manifest that was signed, unless the data folder had newer ones than the backup.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub manifest: Option<u64>,
     /// What was left out.
     #[serde(flatten)]
     pub losses: Losses,
@@ -80,8 +84,8 @@ pub async fn restore(
             replaced.extend(IDENTITY);
         }
         let kept = move_aside(data, &replaced, now)?;
-        put_back(&settings, &backup, &description, &mut losses)?;
-        Ok(Restored { description, kept, replaced_keys, losses })
+        let manifest = put_back(&settings, &backup, &description, &mut losses, now)?;
+        Ok(Restored { description, kept, replaced_keys, manifest, losses })
     });
     work.await.map_err(|error| BackupError::Damaged(error.to_string()))?
 }
@@ -136,12 +140,14 @@ fn move_aside(data: &Path, names: &[&str], now: Millis) -> Result<Option<PathBuf
     Ok(Some(folder))
 }
 
+/// Returns the position of the manifest that was signed.
 fn put_back(
     settings: &Settings,
     backup: &Path,
     description: &BackupDescription,
     losses: &mut Losses,
-) -> Result<(), BackupError> {
+    now: Millis,
+) -> Result<Option<u64>, BackupError> {
     let data = &settings.data;
     // The working copy of a node may be older than the backup.
     if data.join(POSTGRES_MARK).exists() {
@@ -167,9 +173,15 @@ fn put_back(
         losses.not_copied = put_back_media(backup, media, losses).map(|error| error.to_string());
     }
     settle_place(settings)?;
+    let has_newer = key_files::read(data)?
+        .keys()
+        .any(|file| file.starts_with(MANIFESTS) && !description.hashes.contains_key(file));
+    let manifest = if has_newer { None } else { stopped::skip_manifests(settings, now).map_err(Box::new)? };
+    stopped::mark_restored(data)?;
     // Last, because a relay starts as soon as it is there.
     fs::rename(&waiting, &store).and_then(|()| sync_folder(&store)).map_err(BackupError::file(&store))?;
-    Ok(remove_postgres_mark(data)?)
+    remove_postgres_mark(data)?;
+    Ok(manifest.map(|seq| seq.0))
 }
 
 /// Returns the first error.

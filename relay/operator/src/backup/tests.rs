@@ -57,6 +57,16 @@ impl Machine {
         key_files::read(&self.settings.data).unwrap()
     }
 
+    /// Checks whether this machine has the keys of another one, and has skipped manifests once.
+    fn continues(&self, other: &Self) -> bool {
+        let [new, old] = [self, other]
+            .map(|it| manifest::newest(&it.settings.data, &it.settings.domain).unwrap().unwrap());
+        posthouse_crypto::precedes(&new.domain, &new, old.signed()).is_ok()
+            && posthouse_crypto::key_hash(&new.root) == old.next_root
+            && (new.seq.0, new.ordering) == (NOW.0 / 1000, old.ordering)
+            && self.identity().len() == other.identity().len() + 1
+    }
+
     async fn open(&self) -> Store {
         Store::open(&self.settings.data, &self.settings.domain, "test", StoreCallbacks::none()).await.unwrap()
     }
@@ -94,7 +104,7 @@ async fn the_keys_of_a_new_installation_are_replaced_only_on_request() {
     assert!(new.identity() == fresh);
 
     let restored = new.restore(&backup, true).await.unwrap();
-    assert!(restored.replaced_keys && new.identity() == old.identity());
+    assert!(restored.replaced_keys && new.continues(&old));
     assert!(key_files::read(&restored.kept.unwrap()).unwrap() == fresh);
     assert_eq!(last_backup_in(&new.settings.data), Some(NOW));
 }
@@ -164,7 +174,7 @@ async fn an_interrupted_restore_can_be_repeated() {
     fs::create_dir_all(new.chunk().parent().unwrap()).unwrap();
     fs::write(new.chunk(), &CHUNK[..5]).unwrap();
     new.restore(&backup, false).await.unwrap();
-    assert!(new.identity() == old.identity() && !obstacle.exists());
+    assert!(new.continues(&old) && !obstacle.exists());
     assert_eq!(fs::read(new.chunk()).unwrap(), CHUNK);
 }
 
@@ -192,7 +202,7 @@ async fn a_backup_without_files_restores_all_else() {
     create(&old.settings, &backup, false, NOW).await.unwrap();
     assert!(!backup.join("media").exists());
     assert_eq!(new.restore(&backup, false).await.unwrap().description.media, None);
-    assert!(new.identity() == old.identity() && !new.chunk().exists());
+    assert!(new.continues(&old) && !new.chunk().exists());
     new.open().await.close().await;
 }
 
@@ -211,7 +221,7 @@ async fn dispensable_files_do_not_stop_a_restore() {
     let new = Machine::empty();
     let losses = new.restore(&backup, false).await.unwrap().losses;
     assert_eq!((losses.damaged, losses.missing), (vec!["acme/certificate.pem".to_owned(), chunk], 0));
-    assert!(new.identity() == old.identity() && !new.chunk().exists() && !new.path("acme").exists());
+    assert!(new.continues(&old) && !new.chunk().exists() && !new.path("acme").exists());
     new.open().await.close().await;
 
     fs::remove_dir_all(backup.join("media")).unwrap();

@@ -10,6 +10,7 @@ use posthouse_relay_config::storage::StorageConfig;
 use posthouse_relay_store::{FolderGuard, Store};
 use reqwest::Method;
 
+use super::keys::AFTER_SKIP;
 use super::options::{OutputOptions, take_domain};
 use super::peers::when::utc;
 use super::terminal::now;
@@ -100,6 +101,7 @@ fn restored_text(restored: &Restored, settings: &Settings) -> String {
         let what = if restored.replaced_keys { "data, with other keys," } else { "store" };
         lines.push(format!("the former {what} is in {}; delete it when the relay runs well", kept.display()));
     }
+    lines.extend(restored.manifest.map(|seq| format!("signed manifest {seq}; {AFTER_SKIP}")));
     lines.push(match settings.postgres {
         Some(_) => "next: move it to an empty database with `posthouse-relay migrate --to postgres`".into(),
         None => "next: start the relay".into(),

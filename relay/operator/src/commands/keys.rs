@@ -14,6 +14,10 @@ use crate::api::KeyRotation;
 use crate::control::ControlClient;
 use crate::key_rotation::{MailbagKeyReplacement, stopped};
 
+/// What the operator has to do after manifests were skipped.
+pub(super) const AFTER_SKIP: &str =
+    "the root key is new: make a new backup, and replace again any key that was stolen since the copy";
+
 #[derive(Debug, Subcommand)]
 pub(super) enum KeysCommand {
     /// List the keys: public keys, PeerIds and dates, but no secrets.
@@ -24,6 +28,12 @@ pub(super) enum KeysCommand {
     /// Replace a key. Other relays and clients learn the new one automatically.
     #[command(subcommand)]
     Rotate(RotateCommand),
+    /// Make others trust a data folder that was copied back by hand: sign a manifest that follows
+    /// all which the copy lacks. Run it before the relay starts. `backup restore` does this itself.
+    Skip {
+        #[command(flatten)]
+        common: OutputOptions,
+    },
 }
 
 #[derive(Debug, Subcommand)]
@@ -68,6 +78,10 @@ pub(super) struct NodeOptions {
 pub(super) async fn run(command: KeysCommand) -> anyhow::Result<ExitCode> {
     match command {
         KeysCommand::List { common } => list(&common).await,
+        KeysCommand::Skip { common } => {
+            let report = stopped::skip(&common.settings()?, now())?;
+            common.print(&report, |report| format!("{}\n{AFTER_SKIP}", table(report)))
+        }
         KeysCommand::Rotate(RotateCommand::Node { how }) => {
             rotate(&how.common, KeyRotation { which: KeyRole::Node, now: how.now }).await
         }

@@ -1,14 +1,18 @@
 //! Lists and replaces the keys of a stopped relay. A lock prevents the relay from starting at the
 //! same time.
 
+use std::path::Path;
+
 use posthouse_relay_config::Settings;
 use posthouse_relay_config::identity::keys::{KEYS_FILE, KeyReplacement, KeyRole, Keys, KeysReport, Overlap};
 use posthouse_relay_config::identity::manifest;
 use posthouse_relay_services::federation::mailbags::MailbagKeys;
-use posthouse_relay_store::{Store, StoreError};
-use posthouse_spec::Millis;
+use posthouse_relay_store::durable::{PRIVATE, replace};
+use posthouse_relay_store::{RESTORE_MARK, Store, StoreError};
+use posthouse_spec::{ManifestSeq, Millis};
 
 use super::{KeyringError, MailbagKeyReplacement, rotate_mailbag_key};
+use crate::key_files;
 
 /// Returns the report about the keys.
 ///
@@ -59,6 +63,40 @@ pub fn rotate_mailbag(settings: &Settings) -> Result<MailbagKeyReplacement, Keyr
         return Err(KeyringError::MailbagKeyUnpublished);
     }
     rotate_mailbag_key(&settings.data, &keys)
+}
+
+/// Prepares a data folder that was copied back by hand for its start, as `backup restore` does.
+///
+/// # Errors
+/// The relay is running, or its keys or manifests cannot be read or written.
+pub fn skip(settings: &Settings, now: Millis) -> Result<KeysReport, KeyringError> {
+    read(settings)?;
+    let _held = Store::hold(&settings.data)?;
+    mark_restored(&settings.data)?;
+    skip_manifests(settings, now)?;
+    list(settings, now)
+}
+
+/// Makes the next start tell the relay's devices of a restore.
+pub(crate) fn mark_restored(data: &Path) -> Result<(), StoreError> {
+    replace(&data.join(RESTORE_MARK), b"", PRIVATE).map_err(key_files::failed(data))
+}
+
+/// Signs a manifest that follows the lost ones, and returns its position. The caller holds the lock.
+///
+/// The announced root key signs it. Others accept that key whether or not the root key was replaced
+/// once after the copy.
+pub(crate) fn skip_manifests(settings: &Settings, now: Millis) -> Result<Option<ManifestSeq>, KeyringError> {
+    let data = &settings.data;
+    let (Some(last), Some(mut keys)) = (manifest::newest(data, &settings.domain)?, Keys::read(data)?) else {
+        return Ok(None);
+    };
+    // An interrupted attempt may have replaced it already.
+    if keys.root.public() == last.root {
+        keys.rotate_root(now, &mut rand::rng());
+        keys.replace(data)?;
+    }
+    Ok(Some(manifest::skip(data, &keys, &last, now)?.seq))
 }
 
 fn read(settings: &Settings) -> Result<Keys, KeyringError> {

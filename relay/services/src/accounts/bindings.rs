@@ -2,7 +2,7 @@
 //! of the relay's newest manifest only. Therefore the relay signs a stored binding again when it
 //! hands it out, if an earlier key signed it.
 
-use posthouse_crypto::{IdentityError, KnownAccount, Verified, VerifyError, verify_record};
+use posthouse_crypto::{IdentityError, Residence, Verified, VerifyError, locate};
 use posthouse_relay_store::{SHORT_CHAIN, blocking};
 use posthouse_spec::account::{AccountRecord, AliasBinding};
 use posthouse_spec::manifest::Manifest;
@@ -36,7 +36,7 @@ impl Accounts {
         home: &Domain,
         record: &AccountRecord,
         alias: &Alias,
-    ) -> ApiResult<Result<(KnownAccount, Verified<Manifest>), IdentityError>> {
+    ) -> ApiResult<Result<(Residence, Verified<Manifest>), IdentityError>> {
         let mut manifest = self.0.network.manifest(home).await?;
         let mut checked = self.verify_record(record, alias, &manifest.ordering).await?;
         if let Err(IdentityError::Binding(VerifyError::WrongSigner { .. })) = &checked {
@@ -53,13 +53,13 @@ impl Accounts {
         record: &AccountRecord,
         alias: &Alias,
         ordering: &PublicKey,
-    ) -> ApiResult<Result<KnownAccount, IdentityError>> {
+    ) -> ApiResult<Result<Residence, IdentityError>> {
         if record.chain.len() <= SHORT_CHAIN {
-            return Ok(verify_record(record, Some(alias), ordering));
+            return Ok(locate(record, Some(alias), ordering));
         }
         let _turn = self.0.long_chains.acquire().await;
         let (record, alias, ordering) = (record.clone(), alias.clone(), *ordering);
-        blocking::run(move || verify_record(&record, Some(&alias), &ordering))
+        blocking::run(move || locate(&record, Some(&alias), &ordering))
             .await
             .map_err(|error| ApiError::internal("checking an account's record", &error))
     }

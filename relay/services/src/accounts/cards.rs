@@ -18,6 +18,7 @@ impl Accounts {
     /// The card has the wrong length, the account is unknown, or too many items wait for it.
     pub async fn leave_card(&self, by: &AccountId, request: CardRequest) -> ApiResult<Millis> {
         self.limit_claims(by)?;
+        self.ensure_at_home(by).await?;
         let len = request.card.0.len();
         let sealed = Octets::new(request.card.0).ok().filter(|_| len == MAX_CARD).ok_or_else(|| {
             let why = format!(

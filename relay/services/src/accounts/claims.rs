@@ -24,6 +24,7 @@ impl Accounts {
     /// The claim is invalid, or the other relay refuses it.
     pub async fn claim(&self, who: MailboxKey, request: &ClaimRequest) -> ApiResult<ClaimedKeyPackages> {
         self.limit_claims(&who.account)?;
+        self.ensure_at_home(&who.account).await?;
         let signed: Signed<KeyClaim> =
             request.claim.read().map_err(|fault| ApiError::malformed("the key claim", fault))?;
         let account = self
@@ -78,6 +79,7 @@ impl Accounts {
             ClaimOutcome::Claimed(packages) => Ok(packages),
             ClaimOutcome::UnknownAccount => {
                 self.ensure_not_deleted(&claim.target, &"this account").await?;
+                self.ensure_at_home(&claim.target).await?;
                 let why = format!("no such account at {}; look up its alias again", self.domain());
                 Err(ApiError::new(Refusal::UnknownAccount, why))
             }

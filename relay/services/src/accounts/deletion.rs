@@ -36,6 +36,7 @@ impl Accounts {
         {
             return Ok(before.at);
         }
+        self.ensure_at_home(id).await?;
         let wish: Signed<AccountDeletion> =
             request.deletion.read().map_err(|fault| ApiError::malformed("the deletion", fault))?;
         wish.peek().map_err(|fault| ApiError::malformed("the deletion", fault))?;

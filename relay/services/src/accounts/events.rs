@@ -52,6 +52,7 @@ impl Accounts {
             if read.previous != Some(place.head) {
                 return Err(conflict());
             }
+            self.ensure_at_home(id).await?;
             self.check_event(id, &event, &read).await?;
             let appended = self.0.store.append_event(now, id, &event).await;
             match appended.map_err(store_failed("changing a chain"))? {
@@ -73,7 +74,7 @@ impl Accounts {
             return Err(ApiError::new(Refusal::TooLarge, why));
         }
         if matches!(read.body, EventBody::SetHome(_)) {
-            let why = "accounts cannot move to another relay yet; nothing was changed";
+            let why = "to move, register at the new relay, then offer the whole chain here";
             return Err(ApiError::new(Refusal::Policy, why));
         }
         let key = event.kid();

@@ -37,6 +37,7 @@ impl Accounts {
             .ok_or_else(|| {
                 ApiError::new(Refusal::UnknownAccount, "the session's account no longer exists")
             })?;
+        self.ensure_at_home(&who.account).await?;
         let now = self.now();
         // A full upload has more than a hundred signatures, which is too much work for an async
         // thread.

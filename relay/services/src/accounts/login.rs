@@ -9,7 +9,7 @@ use posthouse_spec::account::Login;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, LoginRequest};
 use posthouse_spec::limits::SESSION_LIFETIME_MS;
-use posthouse_spec::{AccountId, DeviceId, Millis, Signed};
+use posthouse_spec::{AccountId, DeviceId, Domain, Millis, Signed};
 use rand::Rng as _;
 use zeroize::Zeroizing;
 
@@ -29,6 +29,8 @@ pub struct NewSession {
     pub expires: Millis,
     /// Whether the operator has something to say to the device.
     pub notices: bool,
+    /// The new home of the account, if it has left this relay.
+    pub moved: Option<Domain>,
 }
 
 /// Returns the hash under which a session token is stored.
@@ -134,10 +136,17 @@ impl Accounts {
         if kept.map_err(store_failed("opening a session"))? == SessionOutcome::NotActive {
             // The device was revoked, or its account suspended, after the account was read.
             self.ensure_active(who).await?;
+            self.ensure_at_home(&who.account).await?;
             return Err(ApiError::new(Refusal::DeviceRevoked, DEVICE_REVOKED));
         }
         let notices = self.has_notices(&who).await?;
-        Ok(NewSession { notices, token: Zeroizing::new(URL_SAFE_NO_PAD.encode(secret.as_ref())), expires })
+        let moved = self.moved_to(&who.account).await?;
+        Ok(NewSession {
+            notices,
+            moved,
+            token: Zeroizing::new(URL_SAFE_NO_PAD.encode(secret.as_ref())),
+            expires,
+        })
     }
 
     /// Returns the session of a token.

@@ -1,6 +1,6 @@
 //! Look-up of accounts by alias or id, at this or another relay.
 
-use posthouse_crypto::Verified;
+use posthouse_crypto::{KnownAccount, Residence, Verified};
 use posthouse_spec::account::AccountRecord;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::manifest::Manifest;
@@ -62,7 +62,9 @@ impl Accounts {
         let alias = alias_of(&record).map_err(|fault| invalid_record(home, account, &fault))?;
         let checked = self.check_record(home, &record, &alias).await?;
         let (known, manifest) = checked.map_err(|fault| invalid_record(home, account, &fault))?;
-        if known.account.id() == *account && alias.domain == *home {
+        let (Residence::Home(KnownAccount { account: found, .. }) | Residence::Moved { account: found, .. }) =
+            known;
+        if found.id() == *account && alias.domain == *home {
             Ok(FoundAccount { record, manifest })
         } else {
             Err(invalid_record(home, account, &format!("it is about {alias}")))

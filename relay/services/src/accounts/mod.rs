@@ -6,6 +6,7 @@
 
 mod bindings;
 mod cards;
+mod chains;
 mod challenges;
 mod claims;
 mod deletion;

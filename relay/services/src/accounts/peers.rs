@@ -1,6 +1,7 @@
 //! Requests of other relays about local accounts.
 
 use async_trait::async_trait;
+use posthouse_crypto::Residence;
 use posthouse_spec::Domain;
 use posthouse_spec::account::ClaimedKeyPackages;
 use posthouse_spec::cbor::Text;
@@ -49,6 +50,9 @@ impl Accounts {
             ApiError::new(Refusal::InvalidSignature, format!("the claimant's record is invalid: {fault}"))
         })?;
         // A relay may claim only for its own users.
+        let Residence::Home(claimant) = claimant else {
+            return Err(ApiError::new(Refusal::InvalidSignature, format!("the claimant has left {from}")));
+        };
         if claimant.alias.domain != *from {
             return Err(ApiError::new(
                 Refusal::InvalidSignature,

@@ -1,21 +1,17 @@
 //! Registration of an account under an alias.
 
-use posthouse_crypto::{Account, sha256, verify_any};
+use posthouse_crypto::{Account, account_id, sha256, verify_any};
 use posthouse_relay_config::Registration;
-use posthouse_relay_store::{Entry, RegisterOutcome};
-use posthouse_spec::account::{AliasBinding, AliasClaim, Chain};
+use posthouse_relay_store::{Entry, RegisterOutcome, SHORT_CHAIN};
+use posthouse_spec::account::{AliasBinding, AliasClaim};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::RegisterRequest;
-use posthouse_spec::limits::MAX_APPENDED_EVENT;
-use posthouse_spec::{DeviceId, Signed};
+use posthouse_spec::{AccountId, DeviceId, Signed};
 
+use super::chains::read_chain;
 use super::service::{Accounts, limit_by_address, store_failed};
 use crate::client_address::AddressBlock;
 use crate::error::{ApiError, ApiResult};
-
-/// Maximum number of events in a chain at registration. Clients register with the first event only,
-/// or with all events if this relay has lost the account.
-const MAX_FIRST_EVENTS: usize = 128;
 
 impl Accounts {
     /// Registers an account. A repeated request gets the same answer.
@@ -29,10 +25,10 @@ impl Accounts {
     ) -> ApiResult<Signed<AliasBinding>> {
         let now = self.now();
         limit_by_address(&self.0.limits.registrations, "registrations", from, now)?;
-        let account = self.own_account(request)?;
+        let account = self.own_account(request).await?;
         let claim = self.alias_claim(request, &account)?;
         let name = claim.alias.name.clone();
-        let entry = self.entry(request.invite.as_deref(), &account, &name).await?;
+        let entry = self.entry(request.invite.as_deref(), &account.id()).await?;
         let binding =
             self.0.ordering.current().sign(&AliasBinding { claim: claim.signed().clone(), bound: now });
         let outcome = self
@@ -46,7 +42,12 @@ impl Accounts {
                 tracing::info!(account = ?account.id(), "an account was registered");
                 Ok(binding)
             }
-            RegisterOutcome::Same(binding) => self.current_binding(binding),
+            RegisterOutcome::Same(binding) => {
+                // The account may return from another relay, or this one may have lost events.
+                let best = self.keep_better(account).await?;
+                self.ensure_at_home(&best.id()).await?;
+                self.current_binding(binding)
+            }
             RegisterOutcome::AliasTaken => Err(ApiError::new(
                 Refusal::AliasTaken,
                 format!(
@@ -73,25 +74,27 @@ impl Accounts {
         }
     }
 
-    fn own_account(&self, request: &RegisterRequest) -> ApiResult<Account> {
-        let chain: Chain =
-            request.chain.read().map_err(|fault| ApiError::malformed("the account's chain", fault))?;
-        // Checked before any signature, because any client may send a registration.
-        if chain.len() > MAX_FIRST_EVENTS
-            || chain.iter().any(|event| event.as_bytes().len() > MAX_APPENDED_EVENT)
-        {
-            let why = format!(
-                "a registration may contain at most {MAX_FIRST_EVENTS} events of {MAX_APPENDED_EVENT} \
-                 bytes: add further devices afterwards"
-            );
-            return Err(ApiError::new(Refusal::TooLarge, why));
+    /// Refuses an account that will not be admitted, before its chain costs many signatures.
+    async fn check_admission(&self, token: Option<&str>, account: &AccountId) -> ApiResult<()> {
+        let (entry, store, now) = (self.entry(token, account).await?, &self.0.store, self.now());
+        let doing = "checking an admission";
+        if entry.admission && !store.is_admitted(now, account).await.map_err(store_failed(doing))? {
+            return Err(self.proof_required());
         }
-        for event in chain.iter() {
-            event.peek().map_err(|fault| ApiError::malformed("the account's chain", fault))?;
+        match entry.invite {
+            Some(token) if !store.is_invite_valid(now, token).await.map_err(store_failed(doing))? => {
+                Err(bad_invite())
+            }
+            _ => Ok(()),
         }
-        let account = Account::validate(&chain).map_err(|fault| {
-            ApiError::new(Refusal::InvalidSignature, format!("the account's chain is invalid: {fault}"))
-        })?;
+    }
+
+    async fn own_account(&self, request: &RegisterRequest) -> ApiResult<Account> {
+        let chain = read_chain(&request.chain)?;
+        if chain.len() > SHORT_CHAIN {
+            self.check_admission(request.invite.as_deref(), &account_id(&chain[0])).await?;
+        }
+        let account = self.verify_chain(chain).await?;
         if account.home() != self.domain() {
             return Err(ApiError::new(
                 Refusal::InvalidSignature,
@@ -135,18 +138,13 @@ impl Accounts {
     }
 
     /// Returns what the registration needs.
-    async fn entry(
-        &self,
-        token: Option<&str>,
-        account: &Account,
-        name: &posthouse_spec::AliasName,
-    ) -> ApiResult<Entry> {
+    async fn entry(&self, token: Option<&str>, account: &AccountId) -> ApiResult<Entry> {
         if self.0.registration == Registration::Open {
             return Ok(Entry::default());
         }
         // A registered account gets the earlier answer, even if registration was closed since.
-        let known = self.0.store.by_alias(name).await.map_err(store_failed("looking up an alias"))?;
-        if known == Some(account.id()) {
+        let known = self.0.store.account(account).await.map_err(store_failed("looking up an account"))?;
+        if known.is_some() {
             return Ok(Entry::default());
         }
         let invite = || token.map(|token| Some(sha256(token.trim().as_bytes()))).ok_or_else(bad_invite);

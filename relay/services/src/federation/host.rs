@@ -176,6 +176,14 @@ impl Outbox for RelayHost {
         Ok(lanes.into_iter().map(|(class, status)| (class, lane_state(status))).collect())
     }
 
+    async fn forgotten(&self, lane: &LaneId) -> Result<(), HostError> {
+        if lane.class != LaneClass::Messages {
+            return Ok(());
+        }
+        self.store.record_restore(&lane.peer).await.map_err(store_failed)?;
+        self.store.announce_restores((self.clock)()).await.map_err(store_failed)
+    }
+
     async fn begin_new_incarnation(&self, lane: &LaneId, incarnation: Incarnation) -> Result<(), HostError> {
         if lane.class == LaneClass::Slots {
             self.store.begin_slot_incarnation(&lane.peer, incarnation);

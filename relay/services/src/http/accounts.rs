@@ -7,14 +7,14 @@ use axum::Json;
 use axum::extract::State;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_spec::client::http::{
-    AccountResponse, Base64, BlockResponse, DeletionRequest, DeletionResponse, DeviceInfo, DevicesResponse,
-    EventRequest, EventResponse, RegisterRequest, RegisterResponse, WhoamiResponse,
+    AccountResponse, Base64, BlockResponse, ChainRequest, DeletionRequest, DeletionResponse, DeviceInfo,
+    DevicesResponse, EventRequest, EventResponse, RegisterRequest, RegisterResponse, WhoamiResponse,
 };
 use posthouse_spec::{AccountId, Alias, AliasName, Domain};
 use serde::Deserialize;
 
 use super::auth::Caller;
-use super::body::{AnonymousBody, MAX_EVENT_BODY, MAX_REGISTRATION_BODY, PathParam, QueryParams};
+use super::body::{AnonymousBody, MAX_CHAIN_BODY, MAX_DELETION_BODY, MAX_EVENT_BODY, PathParam, QueryParams};
 use super::client_address::RemoteAddress;
 use crate::accounts::{Accounts, FoundAccount};
 use crate::blobs::Blobs;
@@ -31,10 +31,28 @@ use crate::sessions::SessionContext;
 pub(super) async fn register(
     State(accounts): State<Accounts>,
     RemoteAddress(from): RemoteAddress,
-    AnonymousBody(request): AnonymousBody<RegisterRequest, MAX_REGISTRATION_BODY>,
+    AnonymousBody(request): AnonymousBody<RegisterRequest, MAX_CHAIN_BODY>,
 ) -> ApiResult<Json<RegisterResponse>> {
     let binding = accounts.register(&request, from.block()).await?;
     Ok(Json(RegisterResponse { binding: Base64::of(&binding) }))
+}
+
+/// Replaces an account's chain by a better one. If that names another home, the account has left.
+///
+/// The signatures in the chain authorise the request. A chain that is not better changes nothing.
+#[utoipa::path(
+    put, path = "/v1/accounts/{account}/chain", operation_id = "offerChain", request_body = ChainRequest,
+    params(("account" = AccountId, Path, description = "the account")),
+    responses((status = 200, description = "The chain that the relay has now.", body = EventResponse))
+)]
+pub(super) async fn offer_chain(
+    State(accounts): State<Accounts>,
+    RemoteAddress(from): RemoteAddress,
+    PathParam(account): PathParam<AccountId>,
+    AnonymousBody(request): AnonymousBody<ChainRequest, MAX_CHAIN_BODY>,
+) -> ApiResult<Json<EventResponse>> {
+    let chain = accounts.offer_chain(&account, &request, from.block()).await?;
+    Ok(Json(EventResponse { chain: Base64::of(&chain) }))
 }
 
 /// Returns the account and device of the session.
@@ -168,7 +186,7 @@ pub(super) async fn delete(
     State(accounts): State<Accounts>,
     RemoteAddress(from): RemoteAddress,
     PathParam(account): PathParam<AccountId>,
-    AnonymousBody(request): AnonymousBody<DeletionRequest, MAX_REGISTRATION_BODY>,
+    AnonymousBody(request): AnonymousBody<DeletionRequest, MAX_DELETION_BODY>,
 ) -> ApiResult<Json<DeletionResponse>> {
     let deleted = accounts.delete(&account, &request, from.block()).await?;
     Ok(Json(DeletionResponse { deleted }))

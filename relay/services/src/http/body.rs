@@ -14,7 +14,7 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use futures::StreamExt as _;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::limits::MAX_HTTP_BODY;
+use posthouse_spec::limits::{MAX_HTTP_BODY, MAX_OFFERED_CHAIN};
 use serde::de::DeserializeOwned;
 
 use super::usage::Usage;
@@ -30,10 +30,12 @@ const MIN_CHARGE: usize = 1024;
 pub(super) const MAX_LOGIN_BODY: usize = 4 * 1024;
 /// Maximum size of a body with an account event, bytes. The event is base64-encoded in it.
 pub(super) const MAX_EVENT_BODY: usize = 8 * 1024;
-/// Maximum size of the body of a registration, bytes. Its chain is short.
-pub(super) const MAX_REGISTRATION_BODY: usize = 64 * 1024;
+/// Maximum size of a body with a whole chain, bytes.
+pub(super) const MAX_CHAIN_BODY: usize = body_with(MAX_OFFERED_CHAIN);
+/// Maximum size of the body of a deletion, bytes.
+pub(super) const MAX_DELETION_BODY: usize = 64 * 1024;
 /// Time for the body of a request without a session to arrive, plus one second for each
-/// `SLOWEST_RATE` bytes of its maximum size.
+/// `SLOWEST_RATE` bytes of its size.
 const BODY_TIMEOUT: Duration = Duration::from_secs(20);
 /// The slowest supported connection, bytes per second.
 const SLOWEST_RATE: usize = 16 * 1024;
@@ -88,8 +90,9 @@ pub(super) async fn read_anonymous<T: DeserializeOwned>(
     max: usize,
 ) -> ApiResult<T> {
     let claim = Usage::of(request.extensions())?.claim(&intake.open_bodies);
-    claim.grow_to(expected_size(request.body(), max).max(MIN_CHARGE))?;
-    read_json(request, max, BODY_TIMEOUT + Duration::from_secs((max / SLOWEST_RATE) as u64), &claim).await
+    let size = expected_size(request.body(), max);
+    claim.grow_to(size.max(MIN_CHARGE))?;
+    read_json(request, max, BODY_TIMEOUT + Duration::from_secs((size / SLOWEST_RATE) as u64), &claim).await
 }
 
 /// Returns the expected size of a body in bytes: its `Content-Length`, but at most `max`.

@@ -33,7 +33,9 @@ pub(super) async fn manifest(State(network): State<Network>) -> ApiResult<Respon
     Ok((headers, own.signed().as_bytes().clone()).into_response())
 }
 
-/// Returns an earlier manifest of the relay's chain, a COSE_Sign1. It never changes.
+/// Returns an earlier manifest of the relay's chain, a COSE_Sign1.
+///
+/// For a position that was skipped after a restore, this is the manifest that skips it.
 #[utoipa::path(
     get, path = "/.well-known/posthouse/manifests/{seq}", operation_id = "manifest_link",
     params(("seq" = ManifestSeq, Path, description = "the manifest's position, from 1")),

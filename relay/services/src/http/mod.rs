@@ -81,6 +81,7 @@ fn endpoints() -> OpenApiRouter<App> {
         .routes(routes!(sessions::challenge))
         .routes(routes!(sessions::login))
         .routes(routes!(accounts::append))
+        .routes(routes!(accounts::offer_chain))
         .routes(routes!(accounts::find_name))
         .routes(routes!(accounts::delete))
         .routes(routes!(linking::send, linking::receive))

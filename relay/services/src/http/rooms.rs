@@ -14,9 +14,10 @@ use serde::Deserialize;
 use super::auth::Caller;
 use super::body::{JsonBody, PathParam, QueryParams, body_with};
 use crate::accounts::{Accounts, store_failed};
-use crate::app::{Clock, RequestIntake};
+use crate::app::{App, Clock, RequestIntake};
 use crate::error::{ApiError, ApiResult};
 use crate::hub::{RoomInfo, RoomRefused, RoomService};
+use crate::neighbours::silent_since;
 
 /// Maximum size of the body that creates a room, bytes.
 const MAX_CREATION_BODY: usize = body_with(MAX_HANDSHAKE);
@@ -39,6 +40,7 @@ pub(super) async fn create(
     JsonBody(request): JsonBody<RoomCreate, MAX_CREATION_BODY>,
 ) -> ApiResult<Json<RoomResponse>> {
     accounts.limit_new_rooms(&caller.account)?;
+    accounts.ensure_at_home(&caller.account).await?;
     let info = rooms.found(clock(), *caller, room, &request.group_info.0).await.map_err(refused)?;
     Ok(Json(room_response(info)))
 }
@@ -50,17 +52,20 @@ pub(super) async fn create(
     responses((status = 200, description = "The room.", body = RoomResponse))
 )]
 pub(super) async fn show(
-    State(rooms): State<RoomService>,
+    State(App { rooms, store, network, .. }): State<App>,
     caller: Caller,
     PathParam(room): PathParam<RoomId>,
 ) -> ApiResult<Json<RoomResponse>> {
     let info = rooms.room_for(*caller, room).await.map_err(store_failed("looking up a room"))?;
-    info.map(|info| Json(room_response(info))).ok_or_else(|| {
+    let info = info.ok_or_else(|| {
         ApiError::new(
             Refusal::UnknownRoom,
             "this device is not in such a room; check the id, or create the room",
         )
-    })
+    })?;
+    let hub_silent_since =
+        silent_since(&store, &network, &info.hub).await.map_err(store_failed("looking up a hub"))?;
+    Ok(Json(RoomResponse { hub_silent_since, ..room_response(info) }))
 }
 
 /// Submits a commit to the room's hub.
@@ -74,6 +79,7 @@ pub(super) async fn show(
     responses((status = 200, description = "The commit was decided.", body = CommitResponse))
 )]
 pub(super) async fn commit(
+    State(accounts): State<Accounts>,
     State(rooms): State<RoomService>,
     State(clock): State<Clock>,
     caller: Caller,
@@ -86,6 +92,7 @@ pub(super) async fn commit(
     if claim.room != room {
         return Err(ApiError::malformed("the commit upload", "it is for another room than the path"));
     }
+    accounts.ensure_at_home(&caller.account).await?;
     let decided = rooms.commit(clock(), *caller, upload).await.map_err(refused)?;
     Ok(Json(CommitResponse { decided: Base64::of(&decided) }))
 }

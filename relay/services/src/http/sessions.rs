@@ -37,6 +37,6 @@ pub(super) async fn login(
     AnonymousBody(request): AnonymousBody<LoginRequest, MAX_LOGIN_BODY>,
 ) -> ApiResult<Json<LoginResponse>> {
     let session = accounts.login(&request).await?;
-    let NewSession { token, expires, notices } = session;
-    Ok(Json(LoginResponse { token: token.to_string(), expires, notices, moved: None }))
+    let NewSession { token, expires, notices, moved } = session;
+    Ok(Json(LoginResponse { token: token.to_string(), expires, notices, moved }))
 }

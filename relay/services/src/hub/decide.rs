@@ -96,6 +96,7 @@ impl RoomService {
             Ok::<_, RoomError>((observer, validated, unproven))
         })
         .await??;
+        check_moves(&observer, &validated)?;
         let proofs = match validated.change.adds.is_empty() {
             true => None,
             false => {
@@ -200,6 +201,20 @@ impl RoomService {
         };
         Ok((advance, observer))
     }
+}
+
+/// Refuses a change of the hub, and the removal of an account that has only asked to move. Like
+/// [`check_newcomer_roles`], these are no rules of the policy.
+fn check_moves(before: &Observer, commit: &ValidatedCommit) -> Result<(), RoomRefused> {
+    if commit.change.context.as_ref().is_some_and(|new| new.ordering != before.context().ordering) {
+        let why = "a room keeps its hub; continue it in a new room at the other relay";
+        return refuse(Refusal::Policy, format!("{}: {why}", PolicyRule::Ordering));
+    }
+    if commit.drops_mover {
+        let why = "a leave claim names a new home; add the account with that home in the same commit";
+        return refuse(Refusal::Policy, format!("{}: {why}", PolicyRule::MayNotRemove));
+    }
+    Ok(())
 }
 
 /// Refuses an account that would enter the room with the role of an earlier membership, unless an

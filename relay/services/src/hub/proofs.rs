@@ -106,7 +106,12 @@ impl RoomService {
     }
 
     async fn are_active(self, id: AccountId, home: Domain, devices: Vec<DeviceId>) -> Result<(), ProofFault> {
-        let account = self.account(&id, &home).await?;
+        let shown = self.account(&id, &home).await?;
+        // If the account is or was here, a former home cannot bring an older chain back.
+        let account = match (shown, self.inner.store.account(&id).await?) {
+            (Some(shown), Some(stored)) if shown.prefer(&stored).takes_other() => Some(stored),
+            (shown, _) => shown,
+        };
         if let Some(account) = &account
             && *account.home() != home
         {

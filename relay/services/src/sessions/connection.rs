@@ -94,13 +94,21 @@ async fn run_loops(shared: &SharedState, sink: &mut Sink, stream: &mut Stream) -
     }
 }
 
-/// Returns why a device has no mailbox: it was revoked, or its account was deleted.
+/// Returns why a device has lost its mailbox: it was revoked, or its account was deleted or has moved.
 async fn without_mailbox(context: &SessionContext, who: &MailboxKey) -> Disconnect {
-    match context.store.deletion(&who.account).await {
-        Ok(Some(_)) => Disconnect::deleted(),
-        Ok(None) => Disconnect::revoked(),
-        Err(error) => Disconnect::store_failed("looking up an account", &error),
-    }
+    // Boxed, because the size of this future would count for each connection.
+    let reason = Box::pin(async {
+        if context.store.deletion(&who.account).await?.is_some() {
+            return Ok(Disconnect::deleted());
+        }
+        Ok(match context.store.account(&who.account).await? {
+            Some(account) if account.is_active(&who.device) => {
+                Disconnect::Refused(Refusal::Unauthenticated, "the account has moved; log in again".into())
+            }
+            _ => Disconnect::revoked(),
+        })
+    });
+    reason.await.unwrap_or_else(|error: StoreError| Disconnect::store_failed("looking up an account", &error))
 }
 
 async fn handshake(

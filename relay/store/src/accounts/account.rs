@@ -18,6 +18,7 @@ use crate::engine::error::StoreError;
 use crate::engine::query::Query;
 use crate::engine::recent_queue::QueueEntry;
 use crate::engine::record::empty_mailboxes;
+use crate::engine::rows::Batch;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
 use crate::types::{AppendOutcome, RegisterOutcome};
@@ -256,9 +257,7 @@ impl Tx {
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql("store an account"))?;
-        for (event, seq) in account.chain().iter().zip(0..) {
-            self.write_event(&id, seq, event).await?;
-        }
+        self.write_events(account, account.chain()).await?;
         Query::new("INSERT INTO aliases (name, account, binding) VALUES (?,?,?)")
             .bind(name.as_str())
             .bind(id.as_bytes().as_slice())
@@ -292,7 +291,7 @@ impl Tx {
         Ok(AppendOutcome::Appended)
     }
 
-    /// Appends the last events of a chain, if the stored head is `expected`. Returns `false` if the
+    /// Replaces the end of a chain by `events`, if the stored head is `expected`. Returns `false` if the
     /// head is another one or the account is deleted.
     pub(crate) async fn extend_chain(
         &mut self,
@@ -315,37 +314,41 @@ impl Tx {
         if moved.rows_affected() == 0 {
             return Ok(false);
         }
-        for (event, before_last) in events.iter().rev().zip(0..) {
-            self.write_event(&id, account.seq().0 - before_last, event).await?;
-        }
+        Query::new("DELETE FROM events WHERE account = ? AND seq >= ?")
+            .bind(id.as_bytes().as_slice())
+            .bind(sql((account.chain().len() - events.len()) as u64))
+            .execute(self.conn.tx().await?)
+            .await
+            .map_err(StoreError::sql("delete a losing branch"))?;
+        self.write_events(account, events).await?;
         Ok(true)
     }
 
-    async fn write_event(
-        &mut self,
-        account: &AccountId,
-        seq: u64,
-        event: &Signed<Event>,
-    ) -> Result<(), StoreError> {
-        Query::new("INSERT INTO events (account, seq, event) VALUES (?,?,?)")
-            .bind(account.as_bytes().as_slice())
-            .bind(sql(seq))
-            .bind(&event.as_bytes()[..])
-            .execute(self.conn.tx().await?)
+    /// Stores the last events of a chain.
+    async fn write_events(&mut self, account: &Account, events: &[Signed<Event>]) -> Result<(), StoreError> {
+        const INSERT: Batch = Batch {
+            head: "INSERT INTO events (account, seq, event) VALUES",
+            row: "(?,?,?)",
+            tail: "",
+            doing: "store an account's events",
+        };
+        let rows: Vec<_> = events.iter().zip((account.chain().len() - events.len()) as u64..).collect();
+        INSERT
+            .run(self.conn.tx().await?, &rows, |query, (event, seq)| {
+                query.bind(account.id().as_bytes().as_slice()).bind(sql(*seq)).bind(&event.as_bytes()[..])
+            })
             .await
-            .map_err(StoreError::sql("store an account's event"))?;
-        Ok(())
     }
 
-    /// Creates mailboxes for new devices, and closes those of revoked devices.
-    async fn sync_devices(&mut self, account: &Account) -> Result<(), StoreError> {
+    /// Opens the mailboxes of the active devices, and closes those of all others.
+    pub(crate) async fn sync_devices(&mut self, account: &Account) -> Result<(), StoreError> {
         let id = account.id();
         // The cached state of the devices is read again below.
         self.flush().await?;
         for keys in account.devices() {
             Query::new(
                 "INSERT INTO devices (account, device, active, announced) VALUES (?,?,1,?) \
-                 ON CONFLICT DO NOTHING",
+                 ON CONFLICT (account, device) DO UPDATE SET active = 1, announced = 0 WHERE devices.active = 0",
             )
             .bind(id.as_bytes().as_slice())
             .bind(keys.device.as_bytes().as_slice())

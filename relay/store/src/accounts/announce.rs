@@ -57,9 +57,20 @@ impl Tx {
         account: &AccountId,
         except: Option<DeviceId>,
     ) -> Result<(), StoreError> {
+        let seq = self.last_chain_seq(account).await?;
+        self.announce_position(now, account, seq, except).await
+    }
+
+    /// Like [`Tx::announce_account`], with the position that the announcement names.
+    pub(crate) async fn announce_position(
+        &mut self,
+        now: Millis,
+        account: &AccountId,
+        seq: ChainSeq,
+        except: Option<DeviceId>,
+    ) -> Result<(), StoreError> {
         self.flush().await?;
         let own = self.own.clone();
-        let seq = self.last_chain_seq(account).await?;
         let mut known = self.devices_sharing_rooms(account, &own).await?;
         let rows = Query::new("SELECT device FROM devices WHERE account = ? AND active = 1")
             .bind(account.as_bytes().as_slice())

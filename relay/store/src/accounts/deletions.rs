@@ -32,6 +32,7 @@ macro_rules! devices_of_account {
 pub(crate) const ROWS_OF_ACCOUNT: &[(&str, &str)] = &[
     ("sessions", "account = ?1"),
     ("suspensions", "account = ?1"),
+    ("moves", "account = ?1"),
     ("media_quotas", "account = ?1"),
     ("activity", "account = ?1"),
     ("codes", "account = ?1"),
@@ -165,20 +166,30 @@ impl Store {
 }
 
 impl Tx {
-    /// Checks whether nobody receives the messages of a direct chat, because the local account on
-    /// the other side of `from` was deleted.
-    pub(crate) async fn is_recipient_deleted(
+    /// Returns the reason if nobody receives the messages of a direct chat: the local account on
+    /// the other side of `from` was deleted, or has left long ago.
+    pub(crate) async fn why_nobody_reads(
         &mut self,
         room: RoomId,
         from: Option<&AccountId>,
-    ) -> Result<bool, StoreError> {
+    ) -> Result<Option<&'static str>, StoreError> {
         let own = self.own.clone();
         let entry = self.room(room).await?.filter(|entry| entry.context.kind == RoomKind::Direct);
-        let Some(roster) = entry.map(|entry| entry.roster.clone()) else { return Ok(false) };
+        let Some(roster) = entry.map(|entry| entry.roster.clone()) else { return Ok(None) };
         let mut there = roster.mailboxes(&own);
         there.retain(|who| Some(&who.account) != from);
         let accounts: Vec<AccountId> = there.iter().map(|who| who.account).collect();
-        Ok(self.existing(there).await?.is_empty() && self.are_deleted(&accounts).await?)
+        let Some(account) = accounts.first() else { return Ok(None) };
+        if !self.existing(there).await?.is_empty() {
+            return Ok(None);
+        }
+        if self.are_deleted(&accounts).await? {
+            return Ok(Some("the account was deleted, so nobody reads messages to it"));
+        }
+        Ok(self
+            .has_moved(account)
+            .await?
+            .then_some("the account has moved to another relay; look it up again"))
     }
 
     /// Checks whether all of these accounts were deleted. Returns `false` for an empty list.
@@ -248,7 +259,7 @@ impl Tx {
         Ok(DeletedAccount { at: now, wish })
     }
 
-    async fn run_with_id(
+    pub(crate) async fn run_with_id(
         &mut self,
         text: String,
         id: &[u8; 32],

@@ -16,7 +16,8 @@ use crate::engine::tx::Tx;
 const DEVICES: Batch = Batch {
     head: "SELECT d.id, s.incarnation, s.accepted, s.acked, s.next, s.given, s.greeted, s.taken, \
            (SELECT coalesce(sum(length(i.body)), 0) FROM mailbox m JOIN items i ON i.id = m.item \
-           WHERE m.device = d.id), d.account, d.device FROM (VALUES",
+           WHERE m.device = d.id), d.account, d.device, \
+           (SELECT count(*) FROM moves v WHERE v.account = d.account) FROM (VALUES",
     row: "(?,?)",
     tail: ") AS wanted CROSS JOIN devices d LEFT JOIN device_state s ON s.device = d.id \
            WHERE d.account = wanted.column1 AND d.device = wanted.column2 AND d.active = 1",
@@ -24,7 +25,7 @@ const DEVICES: Batch = Batch {
 };
 
 fn device_entry(row: &Row) -> Result<DeviceEntry, StoreError> {
-    let (id, bytes) = (row.row_id(0)?, row.number(8)?);
+    let (id, bytes, has_moved) = (row.row_id(0)?, row.number(8)?, row.number(11)? != 0);
     if row.row_id_or_null(2)?.is_none() {
         return Ok(DeviceEntry {
             id,
@@ -37,6 +38,7 @@ fn device_entry(row: &Row) -> Result<DeviceEntry, StoreError> {
             given: MailboxSeq(0),
             greeted: false,
             bytes,
+            has_moved,
             rooms: Default::default(),
         });
     }
@@ -60,6 +62,7 @@ fn device_entry(row: &Row) -> Result<DeviceEntry, StoreError> {
         given: MailboxSeq(row.number(5)?),
         greeted: row.number(6)? != 0,
         bytes,
+        has_moved,
         rooms: Default::default(),
     })
 }

@@ -153,7 +153,8 @@ impl Tx {
         let devices = Query::new(
             "SELECT d.id, d.device FROM accounts a LEFT JOIN devices d ON d.account = a.account \
              AND d.active = 1 \
-             WHERE a.account = ? AND a.account NOT IN (SELECT account FROM deletions) ORDER BY d.id",
+             WHERE a.account = ? AND a.account NOT IN (SELECT account FROM deletions) \
+             AND NOT EXISTS (SELECT 1 FROM moves v WHERE v.account = a.account) ORDER BY d.id",
         )
         .bind(claim.target.as_bytes().as_slice())
         .fetch_all(self.conn.tx().await?)

@@ -36,6 +36,8 @@ pub(crate) struct DeviceEntry {
     pub(crate) given: MailboxSeq,
     /// Whether the device has connected since then.
     pub(crate) greeted: bool,
+    /// Whether its account has left this relay.
+    pub(crate) has_moved: bool,
     /// Upper bound of the waiting bytes in all rooms.
     pub(crate) bytes: u64,
     /// Backlogs of single rooms, as far as they had to be counted.

@@ -59,6 +59,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (24, "refused blobs", include_str!("../../../migrations/0024_refused_blobs.sql")),
     (25, "upkeep", include_str!("../../../migrations/0025_upkeep.sql")),
     (27, "store keys", include_str!("../../../migrations/0027_store_keys.sql")),
+    (28, "moves", include_str!("../../../migrations/0028_moves.sql")),
 ];
 
 /// An open store.

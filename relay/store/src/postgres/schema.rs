@@ -13,6 +13,7 @@ const MIGRATIONS: &[(i64, &str)] = &[
     (24, include_str!("../../../migrations/postgres/0024_first.sql")),
     (25, include_str!("../../../migrations/postgres/0025_upkeep.sql")),
     (27, include_str!("../../../migrations/postgres/0027_store_keys.sql")),
+    (28, include_str!("../../../migrations/postgres/0028_moves.sql")),
 ];
 /// The latest migration that this program knows.
 pub(crate) const VERSION: i64 = MIGRATIONS[MIGRATIONS.len() - 1].0;

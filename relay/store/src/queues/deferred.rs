@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use posthouse_relay_rules::quota::{Backlog, Quota};
-use posthouse_spec::envelope::{Item, Undelivered};
+use posthouse_spec::envelope::{Item, MessageItem, Undelivered};
 use posthouse_spec::limits::MAX_ASIDE;
 use posthouse_spec::peer::deliver::ItemRefusal;
 use posthouse_spec::{Domain, Epoch, Millis, RoomId};
@@ -47,9 +47,51 @@ impl Store {
         .map_err(StoreError::sql("list the rooms with deferred items"))?;
         rows.iter().map(|row| row.fixed(0, RoomId::from_slice)).collect()
     }
+
+    /// Answers `lost` to messages that have waited since `before` for an unknown room whose hub is
+    /// this relay or their origin. No third relay can be late with its Welcome, so a restore has
+    /// probably lost the room. The messages stay, in case it becomes known after all.
+    ///
+    /// # Errors
+    /// The database cannot be read or written.
+    pub async fn report_lost_rooms(&self, now: Millis, before: Millis) -> Result<(), StoreError> {
+        loop {
+            let rows = Query::new(
+                "SELECT id FROM aside a WHERE reported = 0 AND received < ? AND (hub = origin OR hub = ?) \
+                 AND NOT EXISTS (SELECT 1 FROM rooms r WHERE r.room = a.room) ORDER BY received, id LIMIT ?",
+            )
+            .bind(sql(before.0))
+            .bind(self.domain().as_str())
+            .bind(RELEASE_CHUNK)
+            .fetch_all(self.readers())
+            .await
+            .map_err(StoreError::sql("find messages for lost rooms"))?;
+            if rows.is_empty() {
+                return Ok(());
+            }
+            let ids = rows.iter().map(|row| row.row_id(0)).collect::<Result<_, _>>()?;
+            self.write(move |tx| Box::pin(tx.report_lost(now, ids))).await?;
+        }
+    }
 }
 
 impl Tx {
+    async fn report_lost(&mut self, now: Millis, ids: Vec<i64>) -> Result<(), StoreError> {
+        const REPORT: Batch = Batch {
+            head: "UPDATE aside SET reported = 1 WHERE id IN (",
+            row: "?",
+            tail: ") RETURNING origin, item",
+            doing: "report messages for lost rooms",
+        };
+        for row in REPORT.fetch(self.conn.tx().await?, &ids, |query, id| query.bind(*id)).await? {
+            if let Item::Message(MessageItem { room, mark: Some(mark), .. }) = row.cbor::<Item>(1)? {
+                let why = "the relay does not know the room; it was probably restored from an older copy";
+                self.report_undelivered(now, &row.domain(0)?, room, &mark, Undelivered::Lost, why).await?;
+            }
+        }
+        Ok(())
+    }
+
     /// Defers an item, within the limits of its origin and room.
     pub(crate) async fn defer_item(
         &mut self,

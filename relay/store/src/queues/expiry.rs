@@ -89,6 +89,7 @@ impl Store {
             }
             while self.write(move |tx| Box::pin(async move { tx.expire_notices(before).await })).await? > 0 {}
             self.write(move |tx| Box::pin(async move { tx.expire_leftovers(now, before).await })).await?;
+            self.expire_moves(now).await?;
             self.checkpoint().await;
             Ok(swept)
         })

@@ -19,8 +19,6 @@ use crate::types::IncomingLaneId;
 
 /// Items that are processed in one job: about one millisecond of the writer's time.
 const BATCH: usize = 64;
-/// Detail of the notice to a sender if all recipients are deleted.
-pub(super) const ACCOUNT_DELETED: &str = "the account was deleted, so nobody reads messages to it";
 
 /// A decoded item of a messages lane with its encoding, or the reason why it cannot be decoded.
 #[derive(Debug, Clone)]
@@ -197,8 +195,10 @@ impl Tx {
             Placement::Deliver => {}
         }
         let local = self.recipients(item.room, roster.mailboxes(&own)).await?;
-        if local.is_empty() && self.is_recipient_deleted(item.room, None).await? {
-            return Ok(PlaceOutcome::Refused(ItemRefusal::NoRecipient, ACCOUNT_DELETED.to_owned()));
+        if local.is_empty()
+            && let Some(why) = self.why_nobody_reads(item.room, None).await?
+        {
+            return Ok(PlaceOutcome::Refused(ItemRefusal::NoRecipient, why.to_owned()));
         }
         let (size, mut open) = (item.body.len() as u64, Vec::with_capacity(local.len()));
         for who in &local {

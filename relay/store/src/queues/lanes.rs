@@ -240,9 +240,13 @@ impl Store {
         lane: &LaneId,
         next: LaneSeq,
     ) -> Result<Incarnation, StoreError> {
-        let LaneStatus { incarnation, handed, .. } = self.lane(lane).await?;
+        let LaneStatus { incarnation, oldest, handed, .. } = self.lane(lane).await?;
         if next <= handed || self.lane_sync().is_synced(lane, incarnation) != Some(false) {
             return Ok(incarnation);
+        }
+        if lane.class == LaneClass::Messages && oldest > LaneSeq(1) {
+            // If the destination returns from a copy, the new incarnation will not show it.
+            self.record_restore(&lane.peer).await?;
         }
         let incarnation = self.begin_lane_incarnation(lane, incarnation).await?;
         self.lane_sync().mark_synced(lane, incarnation);

@@ -8,7 +8,6 @@ use posthouse_spec::client::socket::Submit;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{AccountId, Domain, Millis};
 
-use super::inbound::ACCOUNT_DELETED;
 use crate::engine::cache::{Needs, RoomEntry};
 use crate::engine::error::StoreError;
 use crate::engine::items::{ItemKind, NewItem, Submitter};
@@ -19,6 +18,8 @@ use crate::types::{LaneId, SubmitOutcome};
 /// Maximum body size, in bytes, of a device that may not write in a room. Its client still sends
 /// messages of its own, such as a wish to leave.
 const MAX_READER_BODY: usize = 8 * 1024;
+/// Detail of the refusal for an account that has left. The frame has no field for an exact reason.
+const ACCOUNT_MOVED: &str = "account-moved: this account has moved to another relay; send from there";
 
 impl Store {
     /// Accepts a device's message. Concurrent submits share a commit. [`Store::submit_all`] keeps
@@ -82,6 +83,7 @@ impl Tx {
         };
         let (id, accepted) = (device.id, device.window.accepted());
         match device.window.check(submit.number, &hash) {
+            NumberCheck::New if device.has_moved => return refused(Refusal::Policy, ACCOUNT_MOVED),
             NumberCheck::New => {}
             NumberCheck::Repeat => return Ok(SubmitOutcome::Accepted),
             NumberCheck::Reused => {
@@ -129,9 +131,9 @@ impl Tx {
             let why = "no recipient has space for this message: send it again when they have caught up";
             return refused(Refusal::Quota, why);
         }
-        if stays && self.is_recipient_deleted(room, Some(&who.account)).await? {
+        if stays && let Some(why) = self.why_nobody_reads(room, Some(&who.account)).await? {
             let own = self.own.clone();
-            self.notify_sender(now, submitter, room, own, Failure::Refused, ACCOUNT_DELETED).await?;
+            self.notify_sender(now, submitter, room, own, Failure::Refused, why).await?;
         }
         if let Some(device) = self.device(&who).await? {
             device.window.take(hash);

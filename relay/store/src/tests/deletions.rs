@@ -75,6 +75,8 @@ const NOT_OF_ACCOUNTS: &[&str] = &[
     "pins",
     "refusals",
     "refused_blobs",
+    "restores",
+    "silences",
     "upkeep",
     "wake_key",
     "words",

@@ -118,3 +118,35 @@ async fn a_mark_that_is_not_this_relays_own_is_refused() {
     assert_eq!(refused, [ItemRefusal::Invalid, ItemRefusal::Invalid]);
     assert_eq!(shorts(&world.mailbox(&world.alice).await), [""; 0]);
 }
+
+#[tokio::test]
+async fn a_message_for_a_lost_room_is_reported_once_and_not_early() {
+    let (lost, behind) = (World::new().await, World::with_room().await);
+    for world in [&lost, &behind] {
+        assert_eq!(receive(world, 1, &[marked(9, b"mark")]).await, []);
+        world.store.report_lost_rooms(LATER, NOW).await.unwrap();
+        assert_eq!(reports(world).await, []);
+        for _ in 0..2 {
+            world.store.report_lost_rooms(LATER, LATER).await.unwrap();
+        }
+    }
+    assert_eq!(reports(&lost).await, [(b"mark".to_vec(), Undelivered::Lost)]);
+    assert_eq!(reports(&behind).await, []);
+}
+
+#[tokio::test]
+async fn notices_of_restores_are_delayed_but_not_dropped() {
+    let mut world = World::new().await;
+    world.found(&[&world.alice, &world.bob]).await;
+    for _ in 0..9 {
+        world.store.record_restore(&domain("b.example")).await.unwrap();
+        world.store.announce_restores(NOW).await.unwrap();
+    }
+    assert_eq!(world.mailbox(&world.alice).await.len(), 4);
+    world.restart().await;
+    for hours in 1..4 {
+        world.store.announce_restores(NOW.after(hours * 3_600_000)).await.unwrap();
+        assert_eq!(shorts(&world.mailbox(&world.alice).await), ["b.example was restored"; 5]);
+    }
+    assert_eq!(world.mailbox(&world.anna).await, [], "she shares no room with it");
+}

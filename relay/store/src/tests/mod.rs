@@ -14,6 +14,7 @@ mod lanes;
 mod mailbags;
 mod mailboxes;
 mod manifests;
+mod moves;
 mod opening;
 mod postgres;
 mod postgres_servers;

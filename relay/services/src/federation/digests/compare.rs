@@ -24,6 +24,9 @@ impl DigestExchange {
     async fn compare_connected(&self) {
         loop {
             let relay = self.next_connected().await;
+            if let Err(error) = self.store.end_silence(&relay).await {
+                tracing::warn!(%relay, %error, "a contact could not be recorded; the next check does it");
+            }
             if let Err(error) = self.compare(&relay).await {
                 tracing::debug!(%relay, %error,
                     "digests could not be compared; gossip or the next connection makes up for it");

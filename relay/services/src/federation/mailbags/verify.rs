@@ -97,7 +97,7 @@ impl EnvelopeVerifier<'_> {
 /// Returns the position of the previous manifest, if that one was also the newest at some time
 /// since the envelope was created.
 fn earlier_manifest(manifest: &Manifest, created: Millis) -> Option<ManifestSeq> {
-    (manifest.created > created && manifest.seq > ManifestSeq(1)).then(|| ManifestSeq(manifest.seq.0 - 1))
+    (manifest.created > created && manifest.seq > ManifestSeq(1)).then(|| manifest.previous_seq())
 }
 
 #[cfg(test)]
