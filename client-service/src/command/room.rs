@@ -274,6 +274,10 @@ Members follow an owner without a question, and an admin if the hub has been sil
         #[arg(long, conflicts_with = "hub")]
         #[serde(default)]
         decline: bool,
+        /// Only agrees that removed people are back, and never accepts an offer.
+        #[arg(long, conflicts_with_all = ["hub", "decline"])]
+        #[serde(default)]
+        agree: bool,
     },
     /// Sets who lets a member back in who has moved to another relay.
     #[command(
@@ -331,12 +335,16 @@ impl GroupCommand {
             }
             Self::Leave { room } => return leave(session, &room, options, output).await,
             Self::Move { room } => return decide_move(session, &room, Decision::Move, options, output).await,
-            Self::Follow { room, hub, decline } => {
+            Self::Follow { room, hub, decline, agree } => {
                 let hub = hub
                     .map(|hub| hub.to_ascii_lowercase().parse::<Domain>())
                     .transpose()
                     .map_err(ClientError::from)?;
-                let decision = if decline { Decision::Decline } else { Decision::Follow(hub) };
+                let decision = match (decline, agree) {
+                    (true, _) => Decision::Decline,
+                    (_, true) => Decision::Agree,
+                    _ => Decision::Follow(hub),
+                };
                 return decide_move(session, &room, decision, options, output).await;
             }
             Self::Readmit { room, admin } => {
@@ -490,6 +498,7 @@ enum Decision {
     Move,
     Follow(Option<Domain>),
     Decline,
+    Agree,
     AdminReadmits(bool),
 }
 
@@ -513,6 +522,15 @@ async fn decide_move(
             Box::pin(client.move_room(&room)).await?;
         }
         Decision::Follow(hub) => Box::pin(client.follow_room(&room, hub.as_ref())).await?,
+        Decision::Agree if client.room_moves(&room).await?.offers.is_empty() => {
+            Box::pin(client.follow_room(&room, None)).await?
+        }
+        Decision::Agree => {
+            return Err(Failure::usage(
+                "usage",
+                "first answer the offer to move this group: see `room show`",
+            ));
+        }
         Decision::Decline => client.decline_room_move(&room).await?,
         Decision::AdminReadmits(admin) => client.set_admin_readmits(&room, admin).await?,
     }

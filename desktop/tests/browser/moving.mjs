@@ -9,6 +9,10 @@ const TWO_DAYS = 2 * 86_400_000;
 
 const press = ({page}, name) => page.getByRole('button', {name, exact: true}).click();
 
+/** Calls a method from a person's page. */
+const call = ({page}, ...request) =>
+  page.evaluate(async (request) => (await import('/bundle.js')).load('/api/connection.js').call(...request), request);
+
 /** Fills in the rest of the form of a move, and waits for its end. */
 async function moveTo(person, relay, screen) {
   const {page, name} = person;
@@ -70,6 +74,8 @@ await play(async (cast) => {
     await alice.sees('need an admin to come back');
     await review(bob.page, 'hub');
     await bob.uncoverChat();
+    // Owners never wait for an admin.
+    await call(alice, 'room_demote', {room: 'Garden', member: alice.alias});
   });
 
   await step('a revoked device moves its account', async () => {
@@ -99,13 +105,7 @@ await play(async (cast) => {
     const offer = alice.page.getByRole('button', {name: 'Move to another relay'});
     assert.ok(await offer.isHidden());
     await until(async () => {
-      await alice.page.evaluate(
-        async (value) => {
-          const {call} = (await import('/bundle.js')).load('/api/connection.js');
-          await call('local_value', {name: 'window.offline-since', value});
-        },
-        String(Date.now() - TWO_DAYS),
-      );
+      await call(alice, 'local_value', {name: 'window.offline-since', value: String(Date.now() - TWO_DAYS)});
       return offer.isVisible();
     });
     await review(alice.page, 'long offline');

@@ -512,6 +512,7 @@ export default {
   'move.links': {one: '1 Einladungslink endet.', other: '{n} Einladungslinks enden.'},
   'move.now': 'Umziehen',
   'move.plan': 'Ihre Chats ({chats}), Gruppen ({groups}) und Geräte ({devices}) ziehen mit um.',
+  'move.same': 'Wählen Sie eine Adresse bei einem anderen Relay.',
   'move.short': 'Ihre Chats bleiben. Sie brauchen Ihre 24 Wörter.',
   'move.silent': '{domain} antwortet nicht.',
   'move.waits.chat': 'Der Chat mit {name} wartet auf das andere Relay.',

@@ -489,6 +489,7 @@ export default {
   'move.links': {one: '1 invite link ends.', other: '{n} invite links end.'},
   'move.now': 'Move',
   'move.plan': 'Your chats ({chats}), groups ({groups}) and devices ({devices}) go along.',
+  'move.same': 'Choose an address at another relay.',
   'move.short': 'Keep your chats. You need your 24 words.',
   'move.silent': '{domain} does not answer.',
   'move.waits.chat': 'The chat with {name} waits for their relay.',

@@ -49,6 +49,7 @@ impl Attributes {
                     | "deny_unknown_fields"
                     | "deserialize_with"
                     | "from"
+                    | "other"
                     | "transparent"
                     | "try_from" => {}
                     _ => return Err(meta.error(format!("`serde({name})` is not supported"))),

@@ -74,7 +74,7 @@ fn event(message: &MessageView, own: Option<AccountId>) -> String {
     let words = message.news.as_ref().map(|news| news.line(&name));
     let answer = match &message.notice {
         Some(ChatNotice::MoveOffered { hub, .. }) => format!(": /follow --hub {hub} or /follow --decline"),
-        Some(ChatNotice::RemovedIsBack { .. }) => ": /follow agrees".to_owned(),
+        Some(ChatNotice::RemovedIsBack { .. }) => ": /follow --agree".to_owned(),
         Some(ChatNotice::NeedsAdmin { .. }) => ": /invite ADDRESS".to_owned(),
         _ => String::new(),
     };

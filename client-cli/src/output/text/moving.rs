@@ -75,7 +75,7 @@ fn command(notice: &ChatNotice, room: &RoomId, who: &str) -> String {
                 ": `posthouse room follow {room} --hub {hub}` or `posthouse room follow {room} --decline`"
             )
         }
-        ChatNotice::RemovedIsBack { .. } => format!(": `posthouse room follow {room}` agrees"),
+        ChatNotice::RemovedIsBack { .. } => format!(": `posthouse room follow {room} --agree`"),
         ChatNotice::NeedsAdmin { .. } => format!(": `posthouse room add {room} {who}`"),
         _ => String::new(),
     }

@@ -99,12 +99,12 @@ function questions({key: room, role = 'member'}, {offers, returned, movers}, onA
       button(t('hub.follow'), () => answer({hub}), 'main'),
     ]),
   );
-  // While there is an offer, the same call would accept that.
+  // An offer must be answered first.
   if (offers.length === 0 && returned.length > 0) {
     rows.push(
       question(
         t('hub.returned', {who: returned.map(name).join(', ')}),
-        button(t('hub.agree'), () => answer({})),
+        button(t('hub.agree'), () => answer({agree: true})),
       ),
     );
   }

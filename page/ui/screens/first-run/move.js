@@ -7,7 +7,7 @@
 import {call} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
-import {recoveryWords} from '../../state/first-run.js';
+import {addressFault, recoveryWords} from '../../state/first-run.js';
 import {button, buttonRow, checkboxField} from '../../widgets/controls.js';
 import {openDialog} from '../../widgets/dialog.js';
 import {addressField, relayField, textField, wordsField} from './fields.js';
@@ -20,6 +20,7 @@ import {showForm} from './steps.js';
  */
 export function showMove(flow, known = {}) {
   const address = addressField(t('address.new'));
+  address.fault = (text) => addressFault(text) ?? (domainOf(text) === domainOf(flow.address) ? 'move.same' : undefined);
   const invite = textField(t('move.invite'), {inputmode: 'url'}, {codes: ['bad-invitation', 'invalid-invite']});
   const words = wordsField();
   const revoke = h('input', {type: 'checkbox'});
@@ -57,6 +58,9 @@ export function showMove(flow, known = {}) {
   show();
 }
 
+/** @param {string} address */
+const domainOf = (address) => address.trim().toLowerCase().split('@').at(-1);
+
 /** @param {Flow} flow */
 export function showFollow(flow) {
   const address = addressField(t('address.new'));
@@ -86,11 +90,15 @@ export function showFollow(flow) {
 function showMoved(flow, {alias, waiting}) {
   flow.finish();
   const rows = waiting.map(({name, peer}) =>
-    h('li', {}, peer ? t('move.waits.chat', {name: peer}) : t('move.waits.group', {name: name || t('chats.unnamed')})),
+    h(
+      'p.quiet',
+      {},
+      peer ? t('move.waits.chat', {name: peer}) : t('move.waits.group', {name: name || t('chats.unnamed')}),
+    ),
   );
   const dialog = openDialog(t('move.done'), [
     h('p', {}, t('move.done.about', {alias})),
-    rows.length > 0 && h('ul', {}, rows),
+    rows,
     buttonRow(button(t('next'), () => dialog.close(), 'main', {autofocus: true})),
   ]);
 }

@@ -53,7 +53,7 @@ function dialogFlow(title) {
   return {
     relayUrl: '',
     invitation: '',
-    address: '',
+    address: me.alias,
     profileName: '',
     passphrase: '',
     showStep(step, ...children) {

@@ -31,7 +31,7 @@ async fn a_contact_link_stands_for_an_address() -> Result<()> {
     alice.ok(&["send", &link, "Hello"]).await?;
     bob.await_request(&alice).await?;
     bob.ok(&["accept", &link_of(&alice).await?]).await?;
-    bob.expect(&["Hello"]).await?;
+    bob.expect_from(&alice, &["Hello"]).await?;
     let _listening = alice.listen().await?;
     alice.ok(&["room", "create", "Garden", &link]).await?;
     alice.ok(&["room", "promote", "Garden", &link]).await?;
