@@ -1,7 +1,9 @@
 /** People meet by a contact link. Their relay dies, and they and their group go on at another one. */
 
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
+import {startClosedRelay} from './closed-relay.mjs';
 import {Person} from './form.mjs';
 import {ask, checkProblems, does, keyOf, play, review, run, setup, step, until} from './stage.mjs';
 
@@ -147,5 +149,37 @@ await play(async (cast) => {
     await carol.choose(bob.alias);
     await carol.sees('Hello from carol');
   });
+
+  await step('a relay sends a code before a move, as before a registration', async () => {
+    const sms = join(setup.folder, 'sms.json');
+    const {url} = await startClosedRelay(cast, {
+      POSTHOUSE_REGISTRATION: 'code',
+      POSTHOUSE_CODES_COMMAND: JSON.stringify(['/usr/bin/tee', sms]),
+      POSTHOUSE_CODES_PHONE_PREFIXES: '["+4915"]',
+    });
+    const prove = async (person, action, phone) => {
+      const {page, name} = person;
+      await page.getByLabel('Your new address').fill(`${name}@c.localhost`);
+      await page.getByText('More', {exact: true}).click();
+      await page.getByLabel('Address of the relay').fill(url);
+      await press(person, action);
+      await page.getByLabel('phone number').fill(phone);
+      await press(person, 'Send the code');
+      await page.getByText('It arrives at').waitFor();
+      await page.getByLabel('It arrives at').fill(JSON.parse(readFileSync(sms, 'utf8')).code);
+      await press(person, 'Next');
+    };
+    await carol.settings('Relay');
+    await press(carol, 'Move to another relay');
+    await carol.page.getByLabel('24 words').fill(carol.words.join(' '));
+    await prove(carol, 'Move', '+4915112345678');
+    await carol.page.getByRole('dialog', {name: 'You have moved'}).waitFor();
+    const erin = await cast(new Person('erin', 'c.localhost')).start({args: keyOf('erin')});
+    await erin.page.getByRole('button', {name: 'Create an account'}).click();
+    await prove(erin, 'Create an account', '+4915187654321');
+    await erin.page.locator('.words li').nth(23).waitFor();
+  });
+  // The browser reports each request of a web app that a relay refuses or does not answer.
+  for (const person of [alice, bob, carol]) person.problems = person.problems.filter((it) => !it.includes('127.0.0.1'));
   checkProblems(alice, bob, carol);
 });
