@@ -7,6 +7,7 @@ use anyhow::{Context as _, Result, ensure};
 use posthouse_tests::{CliUser, FileSearch, Network};
 
 use crate::group;
+use crate::moving::{self, safety_number};
 use crate::output::Output;
 use crate::picture;
 
@@ -23,20 +24,23 @@ const STORM: usize = 400;
 pub(crate) struct Demo {
     pub(crate) alice: CliUser,
     pub(crate) bob: CliUser,
+    /// Alice's recovery code.
+    words: String,
 }
 
 impl Demo {
     /// Plays all chapters.
     pub(crate) async fn play(network: &mut Network, output: &mut Output) -> Result<Self> {
-        let demo = Self::arrive(network, output).await?;
+        let mut demo = Self::arrive(network, output).await?;
         demo.first_letter(output).await?;
         demo.compare_numbers(output).await?;
         demo.relay_down(network, output).await?;
         demo.own_relay_down(network, output).await?;
         demo.kills(network, output).await?;
-        group::play(network, &demo.alice, &demo.bob, output).await?;
+        let table = group::play(network, &demo.alice, &demo.bob, output).await?;
         picture::play(network, &demo.alice, &demo.bob, output).await?;
         demo.search(network, output).await?;
+        demo.alice = moving::play(network, (&demo.alice, &demo.words), &demo.bob, &table, output).await?;
         output.title("Summary");
         output.checked("three relays of different domains, three people, messages in all directions");
         output.checked("first contact waited for consent");
@@ -46,6 +50,7 @@ impl Demo {
         output.checked("a group of all three, whose removed member receives no later message");
         output.checked("a picture, although a relay died in the middle");
         output.checked("the relays store none of it in plain text");
+        output.checked("an account and a group have outlived their relay");
         output.say(&format!("The demo took {} s.", output.seconds()));
         Ok(demo)
     }
@@ -61,14 +66,17 @@ impl Demo {
                 relay.http_url()
             ));
         }
-        let alice = CliUser::register(network, "alice@a.localhost").await?;
+        let alice = CliUser::with_home(network, "alice@a.localhost", moving::HOME)?;
+        let lines = alice.ok(&["register", alice.alias(), "--relay", alice.relay_url()]).await?;
+        let words =
+            lines.iter().find_map(|line| line["recovery_code"].as_str()).context("no recovery code")?;
         let bob = CliUser::register(network, "bob@b.localhost").await?;
         for user in [&alice, &bob] {
             let who = user.ok(&["whoami"]).await?;
             ensure!(who[0]["alias"] == user.alias(), "`whoami` printed {who:?}");
             output.say(&format!("{} registers and gets a recovery code of 24 words.", user.alias()));
         }
-        Ok(Self { alice, bob })
+        Ok(Self { alice, bob, words: words.to_owned() })
     }
 
     async fn first_letter(&self, output: &mut Output) -> Result<()> {
@@ -106,11 +114,8 @@ impl Demo {
 
     async fn compare_numbers(&self, output: &mut Output) -> Result<()> {
         output.title("3. Is it really you?");
-        let number = async |own: &CliUser, other: &CliUser| -> Result<String> {
-            let lines = own.ok(&["verify", other.alias()]).await?;
-            Ok(lines[0]["number"].as_str().context("verify shows no number")?.to_owned())
-        };
-        let (hers, his) = (number(&self.alice, &self.bob).await?, number(&self.bob, &self.alice).await?);
+        let (hers, his) =
+            (safety_number(&self.alice, &self.bob).await?, safety_number(&self.bob, &self.alice).await?);
         ensure!(hers == his, "the safety numbers differ: {hers} and {his}");
         output.say(&format!("Both see the safety number {hers}"));
         output.checked("the numbers are the same: nobody intercepts their messages");

@@ -16,13 +16,13 @@ const REPLY: &str = "I bring the cider from the valley.";
 const SLEEPING: &str = "Carol's relay is asleep; this waits for her at ours.";
 const AFTERWARDS: &str = "The two of us keep the table warm.";
 
-/// Plays the chapter.
+/// Plays the chapter. Returns the group.
 pub(crate) async fn play(
     network: &mut Network,
     alice: &CliUser,
     bob: &CliUser,
     output: &mut Output,
-) -> Result<()> {
+) -> Result<Room> {
     output.title("7. A group across three relays");
     network.start("c.localhost").await?;
     let carol = CliUser::register(network, "carol@c.localhost").await?;
@@ -68,5 +68,5 @@ pub(crate) async fn play(
     let last = heard.last().context("Carol's history is empty")?;
     ensure!(last == SLEEPING, "Carol received a message after she was removed: {heard:?}");
     output.checked("Alice removes Carol, who is told so and receives no later message");
-    Ok(())
+    Ok(table)
 }

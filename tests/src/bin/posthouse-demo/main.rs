@@ -2,13 +2,16 @@
 //! client, on this machine.
 //!
 //! It starts the relays as processes in a temporary folder. Alice and Bob start to chat, lose their
-//! relays and get them back, create a group with Carol, and send a picture. At the end the demo searches
-//! every file of all relays for their messages. The exit code is 0 only if every check has succeeded.
+//! relays and get them back, create a group with Carol, and send a picture. The demo searches
+//! every file of all relays for their messages. At the end Alice's relay dies, and she moves to another one.
+//! The exit code is 0 only if every check has succeeded.
 
 #[cfg(target_os = "linux")]
 mod chapters;
 #[cfg(target_os = "linux")]
 mod group;
+#[cfg(target_os = "linux")]
+mod moving;
 #[cfg(target_os = "linux")]
 mod output;
 #[cfg(target_os = "linux")]

@@ -63,7 +63,7 @@ async fn play(cli: &Cli, output: &mut Output) -> Result<()> {
 
 async fn keep(network: &Network, demo: &Demo, output: &mut Output) -> Result<()> {
     output.title("The relays keep running until you press Ctrl-C");
-    for relay in network.relays() {
+    for relay in network.relays().filter(|relay| relay.is_running()) {
         output.say(&format!(
             "{} listens at {}; its log is {}",
             relay.domain(),
@@ -86,7 +86,7 @@ async fn keep(network: &Network, demo: &Demo, output: &mut Output) -> Result<()>
     output.say(&format!("In a window, {}:", demo.alice.alias()));
     let home = demo.alice.home().display();
     output.line(&format!("    POSTHOUSE_HOME=\"{home}\" {variable}=\"{value}\" \"{desktop}\""));
-    if let Some(relay) = network.relays().next() {
+    if let Some(relay) = network.relays().find(|relay| relay.is_running()) {
         output.say(&format!("In a window, as a new person such as dora@{}:", relay.domain()));
         let home = network.folder().join("dora");
         let (home, url) = (home.display(), relay.http_url());
