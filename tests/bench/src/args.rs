@@ -45,6 +45,8 @@ pub(crate) enum Scenario {
     Commit,
     /// The client and its vault.
     Client,
+    /// An account with many chats and groups moves to another relay.
+    Move,
     /// Files: upload, download, memory, and their effect on messages.
     Media,
     /// The same load on other chat servers, if they are installed.
@@ -72,6 +74,7 @@ impl Scenario {
             Self::Fanout => "fanout",
             Self::Commit => "commit",
             Self::Client => "client",
+            Self::Move => "move",
             Self::Media => "media",
             Self::Compare => "compare",
         }
@@ -152,6 +155,16 @@ impl Scenario {
                 "open_ms",
                 "rooms_shown_after_ms",
                 "caught_up_after_ms",
+            ],
+            Self::Move => &[
+                "moved_after_s",
+                "followed_after_s",
+                "kib_per_contact",
+                "client_cpu_ms_per_contact",
+                "unlimited_moved_after_s",
+                "unlimited_followed_after_s",
+                "unlimited_kib_per_contact",
+                "unlimited_client_cpu_ms_per_contact",
             ],
             Self::Media => &[
                 "small_upload_mb_per_s",
@@ -322,6 +335,12 @@ pub(crate) struct Args {
     /// Rooms of one user (client).
     #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub(crate) rooms: u32,
+    /// Direct chats of the account (move).
+    #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(4..=1000))]
+    pub(crate) chats: u32,
+    /// Its groups (move).
+    #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(0..=1000))]
+    pub(crate) groups: u32,
     /// Files of 1 MiB (media).
     #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub(crate) files: u32,

@@ -244,6 +244,11 @@ impl RelayProcess {
         Ok(())
     }
 
+    /// Sets an environment variable for the next start.
+    pub(crate) fn set_variable(&mut self, name: &str, value: &str) {
+        self.program.environment.insert(name.to_owned(), value.into());
+    }
+
     /// Starts the process and waits until it is ready.
     pub(crate) async fn start(&mut self) -> Result<()> {
         self.held.clear();

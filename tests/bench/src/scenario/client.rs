@@ -41,9 +41,11 @@ const LETTERS: usize = 20;
 const LONG_AGO: u64 = 1_600_000_000_000;
 
 /// A user with a vault in the run's folder.
-struct User {
-    client: Client,
-    alias: Alias,
+pub(super) struct User {
+    pub(super) client: Client,
+    pub(super) alias: Alias,
+    /// The recovery code.
+    pub(super) words: String,
     profile: Profile,
     unlock: Unlock,
 }
@@ -156,7 +158,7 @@ impl User {
         with: &Alias,
         times: &mut ScreenTimes,
     ) -> Result<Self> {
-        let Self { client, alias, profile, unlock } = self;
+        let Self { client, alias, words, profile, unlock } = self;
         client.close().await?;
         let Unlock::KeyFile(key) = &unlock else { bail!("the vault has a key file") };
         let (home, key) = (home.to_string_lossy(), key.to_string_lossy());
@@ -180,19 +182,28 @@ impl User {
         screen.press(Key::Control('q')).await?;
         screen.end().await?;
         let client = Client::open(&profile, unlock.clone()).await?;
-        Ok(Self { client, alias, profile, unlock })
+        Ok(Self { client, alias, words, profile, unlock })
     }
 
-    async fn register(network: &Network, name: &str) -> Result<Self> {
+    pub(super) async fn register(network: &Network, name: &str) -> Result<Self> {
         let relay = network.relays().first().context("the scenario has a relay")?;
         let alias = Alias { name: name.parse()?, domain: relay.domain().clone() };
-        let profile = Profile::locate(Some(network.folder()), name)?;
-        let unlock = Unlock::KeyFile(network.folder().join(format!("{name}.key")));
-        let url = relay.url();
-        let registered = Client::register(&profile, unlock.clone(), &alias, Some(&url), None).await?;
+        Self::register_at(network.folder(), alias, &relay.url()).await
+    }
+
+    pub(super) async fn register_at(folder: &Path, alias: Alias, url: &str) -> Result<Self> {
+        let profile = Profile::locate(Some(folder), alias.name.as_str())?;
+        let unlock = Unlock::KeyFile(folder.join(format!("{}.key", alias.name)));
+        let registered = Client::register(&profile, unlock.clone(), &alias, Some(url), None).await?;
         // Otherwise the full-screen client warns for some seconds.
         registered.client.recovery_code_shown().await?;
-        Ok(Self { client: registered.client, alias, profile, unlock })
+        Ok(Self {
+            client: registered.client,
+            alias,
+            words: registered.recovery_code.to_string(),
+            profile,
+            unlock,
+        })
     }
 
     /// Sends all waiting messages, and receives all available ones.
@@ -216,7 +227,7 @@ async fn acquaint(alice: &User, bob: &User) -> Result<()> {
     Ok(())
 }
 
-fn room(number: u32) -> NewRoom {
+pub(super) fn room(number: u32) -> NewRoom {
     NewRoom {
         kind: RoomKind::Group,
         name: format!("Room {number}"),

@@ -11,6 +11,7 @@ mod idle;
 mod kill;
 mod latency;
 mod media;
+mod moving;
 mod offline;
 mod outage;
 mod pairs;
@@ -70,6 +71,7 @@ async fn run_once(scenario: Scenario, args: &Args, setup: &Setup) -> Result<Row>
         Scenario::Fanout => Box::pin(fanout::run(args, setup)).await,
         Scenario::Commit => Box::pin(commit::run(args, setup)).await,
         Scenario::Client => Box::pin(client::run(args, setup)).await,
+        Scenario::Move => Box::pin(moving::run(args, setup)).await,
         Scenario::Media => Box::pin(media::run(args, setup)).await,
         Scenario::Compare => Box::pin(compare::run(args, setup)).await,
     }
