@@ -17,7 +17,7 @@ use crate::ids::{
     AccountId, ChainSeq, DeviceId, EventHash, Incarnation, KeyPackageHash, Millis, PublicKey, RoomId,
     SealKey, Ticket,
 };
-use crate::limits::{MAX_CHAIN, MAX_DEVICES, MAX_EVENT, MAX_KEY_PACKAGE, MAX_PROOF_EVENTS};
+use crate::limits::{MAX_ANCESTORS, MAX_CHAIN, MAX_DEVICES, MAX_EVENT, MAX_KEY_PACKAGE, MAX_PROOF_EVENTS};
 use crate::name::{Alias, Domain};
 use crate::sign1::{Payload, Signed};
 use crate::{choice, codes, record};
@@ -215,6 +215,8 @@ record! {
         1 => previous: RoomId,
         /// The successor. The statement is void in a Welcome to any other room.
         2 => room: RoomId,
+        /// The rooms from which the successor descends, newest first. The invited device may have missed some.
+        -1 => ancestors: Option<List<RoomId, MAX_ANCESTORS>>,
     }
 }
 

@@ -86,6 +86,8 @@ pub const MAX_LEAVES_PQ: usize = 200;
 pub const MAX_ROLES: usize = 256;
 /// Maximum number of accounts that are banned from a room.
 pub const MAX_BANNED: usize = 256;
+/// Maximum number of earlier rooms that an invitation to a successor names.
+pub const MAX_ANCESTORS: usize = 16;
 /// Maximum number of leave claims in one commit.
 pub const MAX_DEPARTURES: usize = 64;
 /// Maximum number of messages that a device requests again with one message.

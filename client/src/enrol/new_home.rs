@@ -56,6 +56,7 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     let mut tx = context.vault.begin().await?;
     own_move::restore_rosters(tx.db()?).await?;
     let entries = plan_reentries(&mut tx, &context.owner, &home).await?;
+    tx.forget_keys();
     let db = tx.db()?;
     former_aliases::put(&mut *db, &account, &from, &to).await?;
     tables::reset_for_move(&mut *db, home.keys.is_none(), now).await?;

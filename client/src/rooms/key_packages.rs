@@ -198,5 +198,6 @@ async fn continues(
     let previous = absent_members::find_awaited(db, &chat, account)
         .await?
         .map_or(succession.previous, |awaited| awaited.room);
-    Ok(Some(Continues { previous, room: *room }))
+    let ancestors = List::new(successors::ancestors(db, room).await?).ok();
+    Ok(Some(Continues { previous, room: *room, ancestors }))
 }

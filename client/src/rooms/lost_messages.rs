@@ -11,7 +11,7 @@ use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{BodyHash, Domain, RoomId};
 
 use super::client_tx::ClientTx;
-use super::{closed, counts, room_events, undecrypted};
+use super::{closed, counts, removals, room_events, undecrypted};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::model::room_summary::RoomState;
@@ -41,7 +41,16 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
         match room.peer {
             // The invitation may be among what was lost.
             Some(peer) if members::is_silent_at(tx.vault.db()?, &room.room, &peer, relay).await? => {
-                replace_direct(tx, &room).await?;
+                // If it has arrived, other devices may go on writing here. So the room is still read.
+                room::set_state(
+                    tx.vault.db()?,
+                    &room.room,
+                    RoomState::Active,
+                    Some("the chat continues in a new room"),
+                )
+                .await?;
+                reentries::put(tx.vault.db()?, &Reentry::direct(room.room)).await?;
+                tx.work = true;
             }
             _ => compare(tx, &room.room).await?,
         }
@@ -65,6 +74,14 @@ pub(crate) async fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Res
 pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     for (room, always) in sent_counts::wanted_markers(tx.vault.db()?).await? {
         sent_counts::remove_marker(tx.vault.db()?, &room).await?;
+        // A device that another member has added, or that has lost messages, may still await people who will never come.
+        if let Some(row) = room::by_id(tx.vault.db()?, &room).await?
+            && row.is_current()
+            && row.chat != room
+            && row.first_epoch.0 == 0
+        {
+            removals::announce_awaited(tx, &row).await?;
+        }
         let newest = sent_counts::newest_of_conversation(tx.vault.db()?, &room, tx.now).await?;
         if always || !newest.is_empty() {
             tx.tell(&room, &Unread { newest: List::new(newest).ok(), ..Unread::default() }).await?;

@@ -5,7 +5,7 @@ use posthouse_crypto::{Account, seal_card, verify};
 use posthouse_spec::account::EventBody;
 use posthouse_spec::card::{Card, Moved};
 use posthouse_spec::room::LeaveClaim;
-use posthouse_spec::{Domain, PublicKey, Signed};
+use posthouse_spec::{AccountId, Domain, PublicKey, RoomId, Signed};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
@@ -16,7 +16,9 @@ use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::{account_news, wanted_chains};
 use crate::vault::rooms::movers::Mover;
-use crate::vault::rooms::{cards, foreign_devices, members, movers, reentries};
+use crate::vault::rooms::{
+    absent_members, cards, foreign_devices, members, movers, reentries, room, successors,
+};
 
 /// Applies the stored news about accounts to their rooms.
 pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
@@ -28,6 +30,7 @@ pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError
             }
             for room in members::chats_with(tx.vault.db()?, &account).await? {
                 room_events::put_notice(tx, &room, notice.clone()).await?;
+                tell_founder(tx, &room, &account).await?;
             }
         }
         if let Some(relay) = stale
@@ -41,6 +44,24 @@ pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError
         devices::follow(tx, &account, Urgency::Soon).await?;
         reentries::hasten(tx.vault.db()?, &account).await?;
         tx.work = true;
+    }
+    Ok(())
+}
+
+/// Tells the founder of a successor where an awaited member has moved. If both have left dead relays, they cannot find each other.
+pub(super) async fn tell_founder(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    let chat = room::chat_id(tx.vault.db()?, room).await?;
+    if absent_members::find_awaited(tx.vault.db()?, &chat, account).await?.is_some()
+        && let Some(card) = devices::account_of(tx, account).await?.and_then(|chain| moved_card(&chain))
+        && let Some(succession) = successors::find(tx.vault.db()?, room).await?
+        && succession.founder != tx.owner.account.id()
+        && let Some(founder) = devices::account_of(tx, &succession.founder).await?
+    {
+        queue_card(tx.vault.db()?, &founder, founder.home(), &card).await?;
     }
     Ok(())
 }

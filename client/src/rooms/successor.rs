@@ -10,7 +10,7 @@ use posthouse_spec::{AccountId, RoomId};
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::own_commit::failed;
-use super::{after_commit, create, decisions, devices, lost_messages, removals, room_events};
+use super::{after_commit, create, decisions, devices, lost_messages, moved_accounts, removals, room_events};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::model::room_change::{ChangeState, RoomChange};
@@ -55,7 +55,14 @@ pub(crate) async fn found(tx: &mut ClientTx<'_>, previous: &RoomRow) -> Result<(
         let text = text.with_extras(&Extras { fallback: Some(true), ..Extras::default() });
         tx.queue_control(&previous.room, &text.to_cbor()).await?;
     }
-    let succession = Succession { previous: previous.room, hub, founder: own, role, abandoned: false };
+    let succession = Succession {
+        previous: previous.room,
+        hub,
+        founder: own,
+        role,
+        abandoned: false,
+        skipped: Vec::new(),
+    };
     successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
     relink(tx, &previous.room).await?;
     for AwaitedMember { account, home, .. } in absent_members::awaited(tx.vault.db()?, &previous.chat).await?
@@ -110,6 +117,9 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
         .await?;
     after_commit::report_differences(tx, from, to, by).await?;
     removals::enforce(tx, to).await?;
+    for awaited in absent_members::awaited(tx.vault.db()?, &to.chat).await? {
+        moved_accounts::tell_founder(tx, &to.room, &awaited.account).await?;
+    }
     lost_messages::compare(tx, &to.room).await?;
     decisions::emit_room_changed(tx, to).await
 }
@@ -162,7 +172,10 @@ pub(crate) async fn judge(
     let role = contexts::newest(tx.vault.db()?, previous)
         .await?
         .map_or(Role::Member, |context| context.role(&founder));
-    let succession = Succession { previous: *previous, hub, founder, role, abandoned: false };
+    let mut skipped =
+        claim.continues.and_then(|continues| continues.ancestors).map_or_else(Vec::new, List::into_vec);
+    skipped.truncate(skipped.iter().position(|room| room == previous).unwrap_or(0));
+    let succession = Succession { previous: *previous, hub, founder, role, abandoned: false, skipped };
     if founder == tx.owner.account.id() {
         return Ok(Verdict::Follow(succession));
     }

@@ -5,7 +5,7 @@ use posthouse_crypto::{Account, KnownAccount, Verified, verify};
 use posthouse_spec::account::{Continues, KeyClaim};
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::room::RoomKind;
-use posthouse_spec::{Alias, DeviceId, Millis, PublicKey};
+use posthouse_spec::{Alias, DeviceId, Millis, PublicKey, RoomId};
 
 use super::authorship::IN_TRANSIT_MS;
 use super::client_tx::ClientTx;
@@ -97,16 +97,16 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     }
     // Invitations by blocked accounts are stored, too. The room is joined if they are unblocked.
     requests::insert(tx.vault.db()?, &request, Some(welcome)).await?;
-    if let Some(Continues { previous, room }) = claim.continues
-        && room == welcome.room
-        && previous != room
+    if let Some(continues) = &claim.continues
+        && continues.room == welcome.room
         && here.is_none()
-        && (room::by_id(tx.vault.db()?, &previous).await?.is_some()
-            || requests::by_room(tx.vault.db()?, &previous).await?.is_some())
+        && let Some(previous) = previous_room(tx.vault.db()?, continues).await?
     {
         // The inviter's role in the group decides, and not whether they are a contact.
         tx.work = true;
-        return Ok(requests::set_continues(tx.vault.db()?, &room, Some(&previous), Answer::Accepted).await?);
+        return Ok(
+            requests::set_continues(tx.vault.db()?, &welcome.room, Some(&previous), Answer::Accepted).await?
+        );
     }
     if answer == Answer::Accepted && is_of_contact(tx, &request, welcome).await? {
         // This cannot wait, because their messages in other rooms now wait for this one.
@@ -118,6 +118,23 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         tx.work = true;
     }
     Ok(())
+}
+
+/// Returns the newest room before a successor that this device has been in, or else one to which it is invited.
+async fn previous_room(
+    db: &mut SqliteConnection,
+    continues: &Continues,
+) -> Result<Option<RoomId>, VaultError> {
+    let named = continues.ancestors.iter().flat_map(|all| all.iter()).chain([&continues.previous]);
+    let named: Vec<RoomId> = named.copied().filter(|room| *room != continues.room).collect();
+    let mut invited = None;
+    for room in named {
+        if room::by_id(db, &room).await?.is_some() {
+            return Ok(Some(room));
+        }
+        invited = invited.or(requests::by_room(db, &room).await?.map(|_| room));
+    }
+    Ok(invited)
 }
 
 /// Checks whether this account has provably been in the room before. Then the user has agreed

@@ -300,6 +300,12 @@ impl Tx<'_> {
         self.open.rooms.insert(room.id(), room);
     }
 
+    /// Drops the MLS state in memory, after its table was emptied. Otherwise an unchanged entry would not be written again.
+    pub(crate) fn forget_keys(&mut self) {
+        self.open.keys = Keys::load(std::iter::empty());
+        self.open.rooms.clear();
+    }
+
     /// Deletes a room and its keys.
     pub(crate) fn delete_room(&mut self, id: &RoomId) -> Result<(), ClientError> {
         self.room(id)?;

@@ -98,6 +98,7 @@ fn identity(set: &mut VectorSet) {
     let continues = posthouse_spec::account::Continues {
         previous: room(),
         room: posthouse_spec::RoomId::new([0x5c; 32]),
+        ancestors: Some(list(vec![room()])),
     };
     set.one("continues", "a room is the successor of another one", &continues);
     let successor = posthouse_spec::account::KeyClaim { continues: Some(continues), ..key_claim() };

@@ -120,7 +120,7 @@ pub(crate) async fn sealable(
              (SELECT o.room FROM members n JOIN rooms o ON o.room = n.room
                  WHERE n.account = m.account AND n.devices > 1 AND o.kind = 4 AND o.state = 'active' ORDER BY o.room LIMIT 1)
              ELSE coalesce((SELECT current FROM rooms f WHERE f.room = m.room AND (m.kind <> 'control' OR m.deleted IS NOT NULL)), m.room,
-                 (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active'
+                 (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active' AND d.reason IS NULL
                  ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1)) END
          WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
              AND r.room NOT IN (SELECT back FROM removals WHERE back IS NOT NULL)
@@ -199,7 +199,7 @@ pub(crate) async fn without_room(db: &mut SqliteConnection, now: Millis) -> Resu
          LEFT JOIN contacts c ON c.alias = i.alias
          WHERE m.room IS NULL
              AND NOT EXISTS (SELECT 1 FROM rooms d WHERE d.peer = c.account
-                 AND (d.state = 'active' OR d.awaited > ? OR d.room IN (SELECT room FROM healing)))
+                 AND (d.state = 'active' AND d.reason IS NULL OR d.awaited > ? OR d.room IN (SELECT room FROM healing)))
          GROUP BY i.alias ORDER BY min(i.local)",
     )
     .bind(int(now.0))

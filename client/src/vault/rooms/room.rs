@@ -199,13 +199,13 @@ pub(crate) async fn open_chats(db: &mut SqliteConnection) -> Result<Vec<RoomRow>
 
 /// Returns the direct room for messages to an account. If there are several, it is the one in which
 /// the account wrote last, or else the one with the lowest id, so that both sides choose the same.
-/// A room that this device is about to rejoin counts.
+/// A room that this device is about to rejoin counts. An active room with a reason does not: it is only read.
 pub(crate) async fn direct(
     db: &mut SqliteConnection,
     peer: &AccountId,
 ) -> Result<Option<RoomRow>, VaultError> {
     sql::query(
-        "SELECT * FROM rooms WHERE peer = ? AND (state = 'active' OR room IN (SELECT room FROM healing))
+        "SELECT * FROM rooms WHERE peer = ? AND (state = 'active' AND reason IS NULL OR room IN (SELECT room FROM healing))
          ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = rooms.room) DESC, room LIMIT 1",
     )
     .bind(peer.as_bytes().as_slice())

@@ -6,6 +6,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 use serde::{Deserialize, Serialize};
@@ -34,6 +35,9 @@ pub(crate) struct Succession {
     /// Whether the user has gone back to the previous room.
     #[serde(default)]
     pub(crate) abandoned: bool,
+    /// Rooms between `previous` and this one that the device has missed, newest first. Only the founder says so.
+    #[serde(default)]
+    pub(crate) skipped: Vec<RoomId>,
 }
 
 /// Returns the room and the value of a record about a successor.
@@ -62,11 +66,34 @@ pub(crate) async fn put(
     }
 }
 
+/// Returns the rooms from which a successor descends, newest first.
+pub(crate) async fn ancestors(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
+    let mut rooms = Vec::new();
+    while rooms.len() < MAX_ANCESTORS
+        && let Some(succession) = find(db, rooms.last().unwrap_or(room)).await?
+    {
+        rooms.extend(succession.skipped);
+        rooms.push(succession.previous);
+    }
+    rooms.truncate(MAX_ANCESTORS);
+    Ok(rooms)
+}
+
 /// Derives `chat` and `current` of all rooms from the records.
 pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    let followed: BTreeMap<_, _> =
+        records::beginning_with(&mut *db, PREFIX).await?.iter().filter_map(read).collect();
     let mut all = BTreeMap::new();
-    for record in records::beginning_with(&mut *db, PREFIX).await? {
-        let Some((room, succession)) = read(&record) else { continue };
+    for (room, mut succession) in followed.clone() {
+        // Only another device of the account may have been in the previous room.
+        while succession.skipped.len() < MAX_ANCESTORS
+            && let Some(missed) = followed.get(&succession.previous)
+            && !is_here(db, &succession.previous).await?
+        {
+            succession.skipped.push(succession.previous);
+            succession.skipped.extend(&missed.skipped);
+            (succession.previous, succession.role) = (missed.previous, missed.role);
+        }
         let fits: bool = sql::query_scalar(
             "SELECT EXISTS (SELECT 1 FROM rooms s, rooms p
                  WHERE s.room = ? AND s.hub = ? AND p.room = ? AND s.kind = p.kind AND s.kind NOT IN (1, 4))",
@@ -116,6 +143,11 @@ pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
     Ok(())
 }
 
+async fn is_here(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    let query = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ?)");
+    Ok(query.bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+}
+
 /// Returns the first room of a group, or `None` if the records form a cycle.
 fn first_room(all: &BTreeMap<RoomId, Succession>, room: RoomId) -> Option<RoomId> {
     let earlier = std::iter::successors(Some(room), |room| Some(all.get(room)?.previous));
@@ -124,12 +156,29 @@ fn first_room(all: &BTreeMap<RoomId, Succession>, room: RoomId) -> Option<RoomId
 
 /// Returns the current room of a group. Of two successors of a room, that of the higher role wins, and then the lower id.
 fn current_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
-    let best = |previous: &RoomId| {
-        let next =
-            all.iter().filter(|(_, succession)| succession.previous == *previous && !succession.abandoned);
-        next.min_by_key(|(room, succession)| (Reverse(succession.role), **room)).map(|(room, _)| *room)
-    };
-    std::iter::successors(Some(first), best).last().unwrap_or(first)
+    let ways = all
+        .keys()
+        .filter(|room| first_room(all, **room) == Some(first))
+        .filter_map(|room| Some((way_to(all, *room)?, *room)));
+    ways.max().map_or(first, |(_, room)| room)
+}
+
+/// Returns the steps from the first room of a group to a successor, or `None` if one was abandoned. The greater way wins.
+fn way_to(all: &BTreeMap<RoomId, Succession>, mut room: RoomId) -> Option<Vec<(Role, Reverse<RoomId>)>> {
+    let mut way = Vec::new();
+    while let Some(succession) = all.get(&room) {
+        if succession.abandoned {
+            return None;
+        }
+        way.push((succession.role, Reverse(room)));
+        for skipped in &succession.skipped {
+            let known = all.get(skipped).filter(|_| first_room(all, *skipped) == first_room(all, room));
+            way.push((known.unwrap_or(succession).role, Reverse(*skipped)));
+        }
+        room = succession.previous;
+    }
+    way.reverse();
+    Some(way)
 }
 
 #[cfg(test)]
@@ -141,7 +190,14 @@ mod tests {
         let link = |&(previous, next, role): &(u8, u8, Role)| {
             (
                 room(next),
-                Succession { previous: room(previous), hub: hub.clone(), founder, role, abandoned: false },
+                Succession {
+                    previous: room(previous),
+                    hub: hub.clone(),
+                    founder,
+                    role,
+                    abandoned: false,
+                    skipped: Vec::new(),
+                },
             )
         };
         links.iter().map(link).collect()
@@ -158,6 +214,15 @@ mod tests {
         let owner = [&admins[..], &[(0, 9, Role::Owner), (9, 8, Role::Member)]].concat();
         assert_eq!(current_room(&tree(&owner), room(0)), room(8));
         assert_eq!(first_room(&tree(&owner), room(3)), Some(room(0)));
+    }
+
+    #[test]
+    fn who_has_missed_a_room_chooses_like_the_others() {
+        let whole = tree(&[(0, 1, Role::Owner), (1, 9, Role::Owner), (0, 5, Role::Owner)]);
+        let mut missed = tree(&[(0, 9, Role::Owner), (0, 5, Role::Owner)]);
+        missed.get_mut(&room(9)).unwrap().skipped = vec![room(1)];
+        assert_eq!(current_room(&whole, room(0)), room(9));
+        assert_eq!(current_room(&missed, room(0)), room(9));
     }
 
     #[test]
