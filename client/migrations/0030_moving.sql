@@ -105,6 +105,8 @@ CREATE INDEX former_aliases_account ON former_aliases (account);
 -- Changes of accounts that their rooms have not followed yet. `stale` is a relay that has a losing chain.
 CREATE TABLE account_news (id INTEGER PRIMARY KEY, account BLOB NOT NULL, notice TEXT, stale TEXT) STRICT;
 CREATE TABLE warnings (notice TEXT PRIMARY KEY) STRICT;
+-- Accounts of which a chain has come through a room, and not from their relay.
+CREATE TABLE hearsay (account BLOB PRIMARY KEY) STRICT, WITHOUT ROWID;
 
 -- The last head that an account's message named, and that its known chain lacked.
 CREATE TABLE unknown_heads (

@@ -53,7 +53,7 @@ pub(crate) struct RecoverArgs {
     /// The account's alias, such as alice@a.example.
     #[arg(value_parser = address)]
     alias: Alias,
-    /// What to do with the account's other devices [default: asks at the terminal, keeps them elsewhere].
+    /// What to do with the account's other devices [default: asks at the terminal, keeps them elsewhere; revokes them with `--move-to`].
     #[arg(long, value_enum, value_name = "WHAT")]
     others: Option<OtherDevices>,
     /// First restores the history from a backup.
@@ -197,7 +197,8 @@ async fn recover_elsewhere(
 ) -> Result<(), Failure> {
     let new = new_address(new, args.invite.as_deref())?;
     let words = input::words().await?;
-    let revoke = other_devices(args).await? == OtherDevices::Revoke;
+    // A backup does not know which devices were revoked after it.
+    let revoke = args.others != Some(OtherDevices::Keep);
     let name = args.name.clone().unwrap_or_else(hostname);
     let enrolment = Enrolment { profile, alias: &args.alias, relay_url: None, device_name: &name };
     let attempt = async |unlock: Unlock| Ok((enrolment.restore(unlock.clone(), &words, copy).await?, unlock));

@@ -2,6 +2,7 @@
 //! need no network. A sync executes them.
 
 use posthouse_spec::client::http::Base64;
+use posthouse_spec::content::Unread;
 use posthouse_spec::policy::PolicyRule;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, RoomId};
@@ -10,17 +11,16 @@ use super::Client;
 use crate::error::ClientError;
 use crate::error::room::RoomFault;
 use crate::model::person::PeerRef;
-use crate::model::room::{NewRoom, PictureChange, ProfileChange, RoomEvent, RoomMember, RoomProfile};
+use crate::model::room::{NewRoom, PictureChange, ProfileChange, RoomMember, RoomProfile};
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 use crate::model::room_summary::{RoomRules, RoomState};
 use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::notes::keep_if_alone;
 use crate::rooms::own_commit::failed;
-use crate::rooms::{after_commit, closed, create, decisions, leaving, plan, profile, removals, room_events};
+use crate::rooms::{after_commit, closed, create, decisions, leaving, plan, profile, removals};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
-use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::changes::ChangeRow;
@@ -330,19 +330,16 @@ async fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange
     }
 }
 
-/// Removes a member who has not arrived in a successor yet. If its founder invites them all the same, this device removes them then.
+/// Removes a member who has not arrived in a successor yet, and tells the others.
 async fn remove_awaited(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
     let Some(account) = contacts::account_of(tx.vault.db()?, member).await? else { return Ok(()) };
     if absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await?.is_none() {
         return Ok(());
     }
-    let (own, (context, _)) = (tx.owner.account.id(), context_and_role(tx, room).await?);
-    if !removals::may_remove(&context, &own, &account) {
+    if !removals::remove_awaited(tx, room, tx.owner.account.id(), account).await? {
         return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
     }
-    removals::note(tx, room, &account, &own).await?;
-    let removed = RoomEvent::Removed { by: Some(own), accounts: vec![account] };
-    room_events::put(tx, &room.room, Some(own), &removed, EventTime::Decided(None)).await
+    tx.tell(&room.room, &Unread { removed: Some(account), ..Unread::default() }).await
 }
 
 async fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<(), ClientError> {

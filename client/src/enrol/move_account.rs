@@ -101,11 +101,15 @@ async fn sign(
 ) -> Result<(Owner, Option<NewDeviceKeys>), ClientError> {
     let mut tx = context.vault.begin().await?;
     let mut owner = new_home::stored_owner(tx.db()?).await?;
-    for stage in [MoveStage::Signed, MoveStage::ToFollow] {
-        seen.extend(own_move::find(tx.db()?, stage).await?);
-    }
+    seen.extend(own_move::find(tx.db()?, MoveStage::ToFollow).await?);
+    let signed = own_move::find(tx.db()?, MoveStage::Signed).await?;
     let mut account = Account::clone(&owner.account.now());
-    let time = account_chain::time_after(seen.iter().chain([&account]));
+    let time = account_chain::time_after(seen.iter().chain(&signed).chain([&account]));
+    // An earlier attempt counts only if it was the same move.
+    seen.extend(signed.filter(|signed| {
+        *signed.home() == alias.domain
+            && (others == OldDevices::Revoke || signed.revoked_since(account.seq()).is_empty())
+    }));
     // The branch that wins may lack a revocation of another one.
     let mut revoked = revocations::devices(tx.db()?, &account.id()).await?;
     revoked.extend(seen.iter().chain([&account]).flat_map(|chain| chain.revoked_since(ChainSeq(0))));

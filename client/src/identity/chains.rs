@@ -75,7 +75,7 @@ async fn note(
     let account = known.id();
     let common = known.common_events(found);
     let is_decision = found.chain()[common..].iter().any(|event| event.kid() == known.recovery());
-    if rank.takes_other() {
+    if rank.takes_other() || rank == Preference::PinnedWins && known.recovery() == found.recovery() {
         revocations::notice(&mut *db, found, ChainSeq(common.saturating_sub(1) as u64), clock::now()).await?;
     }
     if rank == Preference::Undecided {

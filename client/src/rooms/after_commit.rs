@@ -218,7 +218,13 @@ async fn follow_members(
     let is_known = matches!(change.committer, Committer::Member(_));
     let remover =
         |account: &AccountId| (*account, if is_known && !left.contains(account) { by } else { *account });
-    let gone: Vec<_> = before.accounts.difference(&after.accounts).map(remover).collect();
+    let mut gone: Vec<_> = before.accounts.difference(&after.accounts).map(remover).collect();
+    if !room.is_current() {
+        // Nobody removes revoked or foreign devices from a former room.
+        let (Committer::Member(leaf) | Committer::External(leaf)) = &change.committer;
+        let counts = is_known && devices::is_active(tx, &by, &leaf.device).await?;
+        gone.retain(|(account, _)| counts && !left.contains(account));
+    }
     removals::after_commit(tx, room, &by, &came, &gone).await
 }
 

@@ -19,6 +19,7 @@ use crate::vault::delivery::outbox;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::people::account_news::UnknownHead;
 use crate::vault::people::{account_news, wanted_chains};
+use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
 
 /// Maximum size of the events in one message, bytes.
@@ -83,6 +84,9 @@ async fn send(tx: &mut ClientTx<'_>, room: &RoomId, account: &Account) -> Result
 /// Takes another device's view of a chain, if it is the better one.
 pub(super) async fn take(tx: &mut ClientTx<'_>, room: &RoomRow, news: &ChainNews) -> Result<(), ClientError> {
     let account = news.account;
+    if members::find(tx.vault.db()?, &room.room, &account).await?.is_none() {
+        return Ok(());
+    }
     let Some(known) = devices::account_of(tx, &account).await? else { return Ok(()) };
     let Some(told) = complete(&known, news) else { return Ok(()) };
     if account == tx.owner.account.id() {
@@ -111,6 +115,7 @@ pub(super) async fn take(tx: &mut ClientTx<'_>, room: &RoomRow, news: &ChainNews
         }
     }
     if known.prefer(&told).takes_other() {
+        account_news::set_hearsay(tx.vault.db()?, &account).await?;
         device_checks::follow(tx, &account).await?;
         devices::follow(tx, &account, Urgency::Soon).await?;
     }

@@ -181,6 +181,9 @@ async fn take_repair(
         if let Some(awaited) = &unread.awaited {
             removals::take_awaited(tx, room, message.account, awaited).await?;
         }
+        if let Some(removed) = unread.removed {
+            removals::remove_awaited(tx, room, message.account, removed).await?;
+        }
         if let Some(rule) = &unread.readmission {
             readmission::take_rule(tx, room, message.account, rule).await?;
         }

@@ -124,11 +124,15 @@ async fn compare(
     let Some(chain) = devices::account_of(tx, account).await? else { return Ok(Default::default()) };
     let before = foreign_devices::of_account(tx.vault.db()?, room, account).await?;
     let homes = former_aliases::homes(tx.vault.db()?, &chain).await?;
+    let revoked = revocations::devices(tx.vault.db()?, account).await?;
     let (state, _) = tx.vault.room(room)?;
     let (mut foreign, mut newer) = (Vec::new(), Vec::new());
     for leaf in state.members().into_iter().filter(|leaf| leaf.member.account == *account) {
         let device = leaf.member.device;
-        let is_foreign = if !homes.contains(&leaf.member.home) {
+        let is_foreign = if chain.is_active(&device) && revoked.contains(&device) {
+            // It was revoked on a branch that has lost.
+            true
+        } else if !homes.contains(&leaf.member.home) {
             // An active device may have moved by events that are not known here yet.
             let may_have_moved =
                 chain.is_active(&device) && !chain.held(&device, leaf.claim.seq, &leaf.claim.head);

@@ -19,11 +19,13 @@ use super::readmission::Replacement;
 use super::{closed, desync, readmission, removals};
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
+use crate::vault::messages::message;
 use crate::vault::people::{
     account_news, contacts, deleted_accounts, former_aliases, revocations, wanted_chains,
 };
+use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, foreign_devices, key_package_claims, members};
+use crate::vault::rooms::{changes, foreign_devices, key_package_claims, members, reentries};
 
 /// Maximum delay for the account's own devices, milliseconds.
 const OWN_WAIT_MS: u64 = 1_500;
@@ -72,6 +74,10 @@ pub(crate) async fn reconcile(
     let Some(chain) = chain_of(tx, account).await? else { return Ok(()) };
     let found = compare_with(tx, room, chain).await?;
     if found.has_moved && tx.vault.room(room)?.0.context().kind == RoomKind::Direct {
+        if *account != own && !message::has_written(tx.vault.db()?, account).await? {
+            // A request that they have not answered has stayed behind.
+            reentries::put(tx.vault.db()?, &Reentry::direct(*room)).await?;
+        }
         return closed::retire_direct(tx, room).await;
     }
     // Only a few members get the claim of a member who has moved.
@@ -275,6 +281,15 @@ pub(crate) async fn account_of(
         return Ok(Some(tx.owner.account.now()));
     }
     Ok(contacts::by_account(tx.vault.db()?, account).await?.map(|contact| Arc::new(contact.account)))
+}
+
+/// Checks whether an account has a device, and no known chain has revoked it.
+pub(crate) async fn is_active(
+    tx: &mut ClientTx<'_>,
+    account: &AccountId,
+    device: &DeviceId,
+) -> Result<bool, ClientError> {
+    Ok(chain_of(tx, account).await?.is_some_and(|chain| chain.active.contains(device)))
 }
 
 #[cfg(test)]

@@ -64,6 +64,13 @@ pub(crate) async fn join(
     let further = members.iter().any(|member| member.account == own && member.device != device);
     let other = members.iter().map(|member| member.account).find(|member| *member != own);
     let peer = (state.context().kind == RoomKind::Direct).then(|| other.unwrap_or(request.account));
+    if before.as_ref().is_some_and(|before| before.peer != peer) {
+        // The hub of a former direct room could otherwise take the other person's place.
+        return Err(invalid("it has the id of a chat with somebody else".to_owned()));
+    }
+    let is_readmitted = is_back
+        && account.homes().len() > 1
+        && members::find(tx.vault.db()?, &request.room, &request.account).await?.is_some();
     let room = RoomRow {
         room: state.id(),
         chat: state.id(),
@@ -99,7 +106,7 @@ pub(crate) async fn join(
     tx.work = true;
     if let Some(peer) = &peer {
         drop_unpublished_room(tx, peer).await?;
-    } else if !further && request.continues.is_none() && !(is_back && account.homes().len() > 1) {
+    } else if !further && request.continues.is_none() && !is_readmitted {
         let by = request.account;
         let told = RoomEvent::Added { by: Some(by), accounts: vec![own] };
         let time = EventTime::At { time: order::believed(decision.time, welcome.received), id: None };
@@ -139,13 +146,28 @@ async fn enter_chat(
                 removals::note(tx, before, &account, &account).await?;
             }
         }
+        let mut accounts = Vec::new();
         for leaf in leaves {
             if before.is_current()
                 && !absent_members::stop_awaiting(tx.vault.db()?, &before.chat, &leaf.account).await?
                 && members::find(tx.vault.db()?, &id, &leaf.account).await?.is_none()
             {
                 absent_members::lift_removal(tx.vault.db()?, &before.chat, &leaf.account).await?;
+                accounts.push(leaf.account);
             }
+        }
+        accounts.sort_unstable();
+        accounts.dedup();
+        // Without itself among the members, the device has nothing to compare with.
+        if !accounts.is_empty() && !accounts.contains(&tx.owner.account.id()) {
+            room_events::put(
+                tx,
+                &id,
+                None,
+                &RoomEvent::Added { by: None, accounts },
+                EventTime::Decided(None),
+            )
+            .await?;
         }
     }
     after_commit::record(tx, &id).await?;

@@ -114,7 +114,8 @@ pub(super) async fn answer(
     gaps: &[Gap],
 ) -> Result<(), ClientError> {
     let (own, device) = (tx.owner.device.device_id(), request.device);
-    if gaps.iter().all(|gap| gap.device != own)
+    if !room.is_current()
+        || gaps.iter().all(|gap| gap.device != own)
         || room.peer.is_some()
             && contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1
                 == Relationship::Blocked

@@ -309,6 +309,10 @@ async fn prepare_carried(
     let Some(id) = change.account.filter(|_| change.due <= clock::now()) else {
         return Ok(Prepared::TooEarly);
     };
+    // The mailbox may have their removal.
+    if !context.signals.is_caught_up() {
+        return Ok(Prepared::TooEarly);
+    }
     let mut tx = ClientTx::begin(context).await?;
     let awaited =
         absent_members::find_awaited(tx.vault.db()?, &room.chat, &id).await?.and_then(|awaited| awaited.home);

@@ -16,6 +16,8 @@ use crate::vault::rooms::facts::{FactRow, Subject};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{absent_members, contexts, facts, movers, room};
 
+const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
+
 /// Checks whether members of a group who move need an admin.
 pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
     Ok(facts::find(db, &room.conversation(), &Subject::Readmission)
@@ -90,7 +92,14 @@ pub(crate) async fn take_rule(
     };
     let is_admin = context.role(&by) >= context.policy.change.max(Role::Admin);
     let before = needs_admin(tx.vault.db()?, room).await?;
-    let version = if is_admin { rule.version.max(1) } else { 0 };
+    if !is_admin
+        && (room.first_epoch.0 == 0
+            || tx.now > room::created(tx.vault.db()?, &room.room).await?.after(DAY_MS))
+    {
+        return Ok(());
+    }
+    // A version far in the future could never be replaced.
+    let version = if is_admin { rule.version.clamp(1, tx.time().after(DAY_MS).0) } else { 0 };
     // Of two rules with one version, the stricter one wins.
     let fact = FactRow {
         version,

@@ -3,10 +3,10 @@
 //! The founder of a successor may not know of a removal. So each device remembers those that it has seen. If it finds such a person
 //! in the current room, it removes them, or else sends nothing.
 
-use posthouse_spec::AccountId;
 use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
+use posthouse_spec::{AccountId, Millis};
 
 use super::client_tx::ClientTx;
 use super::room_events;
@@ -20,7 +20,7 @@ use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
 use crate::vault::rooms::absent_members::{AwaitedMember, Removal};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{absent_members, changes, contexts, members, movers, successors};
+use crate::vault::rooms::{absent_members, changes, contexts, members, movers, room, successors};
 
 /// Checks whether `by` may remove an account. Everybody may leave.
 pub(crate) fn may_remove(context: &RoomContext, by: &AccountId, account: &AccountId) -> bool {
@@ -69,6 +69,13 @@ pub(super) async fn after_commit(
         }
     }
     if room.is_current() {
+        for awaited in absent_members::awaited(tx.vault.db()?, &room.chat).await? {
+            if awaited.home.is_some()
+                && context.as_ref().is_some_and(|context| context.is_banned(&awaited.account))
+            {
+                note(tx, room, &awaited.account, by).await?;
+            }
+        }
         let is_founder =
             successors::find(tx.vault.db()?, &room.room).await?.is_some_and(|found| found.founder == *by);
         for account in came {
@@ -85,7 +92,7 @@ pub(super) async fn after_commit(
 /// Looks for removed people in the current room of a group that has moved.
 pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     let (own, chat, current) = (tx.owner.account.id(), &room.chat, &room.current);
-    if chat == current && room.is_current() {
+    if room::count_since(tx.vault.db()?, chat, Millis(0)).await? < 2 {
         return Ok(());
     }
     let Some(context) = contexts::newest(tx.vault.db()?, current).await? else { return Ok(()) };
@@ -96,7 +103,7 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(),
             }
             continue;
         }
-        if account == own || !may_remove(&context, &by, &account) {
+        if account == own {
             absent_members::lift_removal(tx.vault.db()?, chat, &account).await?;
             continue;
         }
@@ -131,6 +138,29 @@ pub(super) async fn announce_awaited(tx: &mut ClientTx<'_>, room: &RoomRow) -> R
     let awaited = absent_members::awaited(tx.vault.db()?, &room.chat).await?;
     let awaited = List::new(awaited.iter().map(|awaited| awaited.account).collect()).ok();
     tx.tell(&room.current, &Unread { awaited, ..Unread::default() }).await
+}
+
+/// Removes a member who has not arrived in a successor yet, so that no commit can do it. Returns `false` if `by` may not.
+pub(crate) async fn remove_awaited(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: AccountId,
+    account: AccountId,
+) -> Result<bool, ClientError> {
+    if by == account
+        || !contexts::newest(tx.vault.db()?, &room.current)
+            .await?
+            .is_some_and(|context| may_remove(&context, &by, &account))
+    {
+        return Ok(false);
+    }
+    if room.chat != room.current && belongs(tx.vault.db()?, room, &account).await? {
+        note(tx, room, &account, &by).await?;
+        let removed = RoomEvent::Removed { by: Some(by), accounts: vec![account] };
+        room_events::put(tx, &room.room, Some(by), &removed, EventTime::Decided(None)).await?;
+        enforce(tx, room).await?;
+    }
+    Ok(true)
 }
 
 /// Stops awaiting those whom the founder is not going to invite.

@@ -16,13 +16,14 @@ use crate::model::moving::ChatNotice;
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::sent_counts;
+use crate::vault::messages::system_messages;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, deleted_accounts, requests};
 use crate::vault::rooms::absent_members::AwaitedMember;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{
-    absent_members, changes, contexts, invite_links, members, reentries, room, successors,
+    absent_members, changes, contexts, foreign_devices, invite_links, members, reentries, room, successors,
 };
 
 /// Time for which a hub must have been silent before an admin's successor is followed without a question, milliseconds.
@@ -91,13 +92,25 @@ pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
 async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
     let succession = successors::find(tx.vault.db()?, &to.room).await?;
-    let is_withdrawn = successors::find(tx.vault.db()?, &from.room).await?.is_some_and(|left| left.abandoned);
+    let left = successors::find(tx.vault.db()?, &from.room).await?;
+    let is_withdrawn = left.as_ref().is_some_and(|left| left.abandoned);
     let has_lost = succession.as_ref().is_none_or(|succession| succession.previous != from.room);
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
         removals::note(tx, to, &leaving.account, &leaving.account).await?;
     }
     changes::move_to(tx.vault.db()?, &from.room, &to.room, has_lost && !is_withdrawn).await?;
     let context = contexts::newest(tx.vault.db()?, &to.room).await?;
+    // Founding a room that loses gives no right to remove anybody.
+    if let (Some(left), Some(context)) = (left.filter(|left| has_lost && left.role < Role::Owner), &context) {
+        for removal in absent_members::removals(tx.vault.db()?, &to.chat).await? {
+            if removal.by == left.founder
+                && removal.by != removal.account
+                && context.role(&removal.account) >= left.role
+            {
+                absent_members::lift_removal(tx.vault.db()?, &to.chat, &removal.account).await?;
+            }
+        }
+    }
     for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
         if let RoomChange::Remove { member } | RoomChange::Ban { member } = &change.change
             && let Some(account) = contacts::account_of(tx.vault.db()?, member).await?
@@ -108,6 +121,12 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     }
     if !is_withdrawn {
         absent_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
+    } else if to.state == RoomState::Active {
+        // Nobody has kept the devices of a former room up to date.
+        foreign_devices::check_later(tx.vault.db()?, &to.room).await?;
+        for member in members::list(tx.vault.db()?, &to.room).await? {
+            devices::reconcile(tx, &to.room, &member.row.account, Urgency::Soon).await?;
+        }
     }
     sent_counts::add_audience(tx.vault.db()?, &to.room).await?;
     invite_links::revoke_all(tx.vault.db()?, &from.room).await?;
@@ -160,7 +179,12 @@ pub(crate) async fn judge(
     let is_signed = room
         .signer(&welcome.group_info)
         .is_some_and(|by| by.account == request.account && by.device == claim.device);
-    if !is_signed || current.is_over() || !current.is_group() || room.context().kind != current.kind {
+    if !is_signed
+        || !devices::is_active(tx, &request.account, &claim.device).await?
+        || current.is_over()
+        || !current.is_group()
+        || room.context().kind != current.kind
+    {
         return Ok(Verdict::Unrelated);
     }
     let (hub, founder) = (room.context().ordering.leader.domain.clone(), request.account);
@@ -189,8 +213,35 @@ pub(crate) async fn judge(
     let is_timely = current.room == *previous
         || tx.now < room::created(tx.vault.db()?, &current.room).await?.after(RETENTION_MS);
     Ok(match context.role(&founder) {
+        // An offer that nobody has answered does not come into force with a later promotion.
+        Role::Owner
+            if system_messages::was_made_owner(tx.vault.db()?, &current.chat, &founder, request.received)
+                .await? =>
+        {
+            Verdict::Ask(succession)
+        }
+        Role::Owner if current.room != *previous && is_locked_out(tx, &current, &founder).await? => {
+            Verdict::Follow(Succession {
+                previous: current.room,
+                role: Role::Owner,
+                skipped: Vec::new(),
+                ..succession
+            })
+        }
         Role::Owner => Verdict::Follow(succession),
         Role::Admin if is_timely => Verdict::IfSilent(succession),
         Role::Admin | Role::Member => Verdict::Ask(succession),
     })
+}
+
+/// Checks whether all leaves of a member are revoked, or from before a move. An owner who has not seen the room, as after a move
+/// from a backup, then has no way into it. So their successor of an earlier room counts as one of this room.
+async fn is_locked_out(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<bool, ClientError> {
+    Ok(room.state == RoomState::Active
+        && members::find(tx.vault.db()?, &room.room, account).await?.is_some()
+        && devices::compare(tx, &room.room, account).await?.is_some_and(|found| !found.is_represented))
 }

@@ -12,6 +12,7 @@ use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::{BlobName, BodyHash, DeviceId, Millis, RoomId, SealKey};
 
 use super::client_tx::ClientTx;
+use super::devices;
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_ciphertexts;
@@ -140,6 +141,9 @@ pub(super) async fn key_of(
     tx: &mut ClientTx<'_>,
     message: &Unattributed,
 ) -> Result<Option<SealKey>, ClientError> {
+    if !devices::is_active(tx, &message.account, &message.device).await? {
+        return Ok(None);
+    }
     let find = |account: &Account| {
         account.devices().iter().find(|keys| keys.device == message.device).map(|keys| keys.seal)
     };

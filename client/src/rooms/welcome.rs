@@ -17,7 +17,8 @@ use crate::vault::messages::deferred;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests, revocations};
-use crate::vault::rooms::{joins, room};
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{joins, members, room};
 
 /// Maximum number of members that the hint of an invitation names.
 const MAX_HINTED: usize = 8;
@@ -46,17 +47,8 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     let own = tx.owner.account.now();
     let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &claim.claimant).await?;
     let room = Observer::from_group_info(&welcome.group_info);
-    // A relay can deliver an old invitation again. Members who were removed since then can read
-    // messages of its epoch.
     if let (Ok(room), Some(here)) = (&room, &here)
-        && here.is_over()
-        && room.epoch() <= here.epoch
-    {
-        return Ok(());
-    }
-    // Anybody who knows the id of a room could give it to another one, and so take over its chat.
-    if let (Ok(room), Some(here)) = (&room, &here)
-        && (room.context().kind, &room.context().ordering.leader.domain) != (here.kind, &here.hub)
+        && !can_replace(room, here)
     {
         return Ok(());
     }
@@ -69,7 +61,12 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
             Ok(room) => was_member(tx.vault.db()?, room, welcome, &own).await?,
             Err(_) => false,
         };
+    let is_doubtful = match (&room, &here) {
+        (Ok(room), Some(here)) => is_from_outside(tx.vault.db()?, room, here, welcome).await?,
+        _ => false,
+    };
     let answer = match standing {
+        Relationship::Contact | Relationship::Known if is_doubtful => Answer::Asking,
         Relationship::Contact => Answer::Accepted,
         // The user agreed before, by following the inviter's link to the room or by having been a
         // member.
@@ -77,7 +74,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         Relationship::Known => Answer::Asking,
         // A group does not belong to the member who lets this device in again, so blocking that
         // member does not matter.
-        Relationship::Blocked if back && kind != RoomKind::Direct => Answer::Accepted,
+        Relationship::Blocked if back && !is_doubtful && kind != RoomKind::Direct => Answer::Accepted,
         Relationship::Blocked => Answer::Blocked,
     };
     let request = RequestRow {
@@ -118,6 +115,33 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         tx.work = true;
     }
     Ok(())
+}
+
+/// Checks whether an invitation can be to a room that this device knows.
+fn can_replace(room: &Observer, here: &RoomRow) -> bool {
+    // A relay can deliver an old invitation again. Members who were removed since then can read messages of its epoch.
+    let is_old = here.is_over() && room.epoch() <= here.epoch;
+    // Anybody who knows the id of a room could give it to another one, and so take over its chat.
+    !is_old && room.context().kind == here.kind && room.context().ordering.leader.domain == here.hub
+}
+
+/// Checks whether somebody else than a known member lets this device back into a group. Its hub could make up a room with that id.
+async fn is_from_outside(
+    db: &mut SqliteConnection,
+    room: &Observer,
+    here: &RoomRow,
+    welcome: &WelcomeDelivery,
+) -> Result<bool, VaultError> {
+    let known = members::select(db, &here.room, Some(&here.chat)).await?;
+    if !here.is_group() || here.is_over() || known.is_empty() {
+        return Ok(false);
+    }
+    let (Some(by), Ok(claim)) = (room.signer(&welcome.group_info), welcome.claim.peek()) else {
+        return Ok(true);
+    };
+    Ok(room.epoch() <= here.epoch
+        || by.device != claim.device
+        || known.iter().all(|member| member.row.account != claim.claimant))
 }
 
 /// Returns the newest room before a successor that this device has been in, or else one to which it is invited.

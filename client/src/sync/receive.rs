@@ -5,7 +5,7 @@ use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::client::delivery::{AccountDelivery, Failure, NoticeDelivery};
 use posthouse_spec::client::socket::Push;
-use posthouse_spec::{MailboxSeq, RoomId};
+use posthouse_spec::{MailboxSeq, Millis, RoomId};
 
 use super::emitter::Emitter;
 use super::expiry;
@@ -17,15 +17,19 @@ use crate::rooms::client_tx::{ClientTx, ItemOutcome};
 use crate::rooms::devices::Urgency;
 use crate::rooms::{cards, decrypt, desync, devices, lost_messages, welcome};
 use crate::vault::account::owner;
+use crate::vault::delivery::missing;
 use crate::vault::messages::message;
 use crate::vault::people::requests::{Answer, RequestRow};
-use crate::vault::people::{contacts, requests, wanted_chains};
+use crate::vault::people::{account_news, contacts, requests, wanted_chains};
 use crate::vault::rooms::members::ListedMember;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, room};
 
 /// Maximum number of events that are held back.
 const MAX_HELD: usize = 4096;
+/// Maximum number of rooms that a direct chat gets in a day because a relay says that it has lost them.
+const MAX_ROOMS_PER_DAY: u64 = 4;
+const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Events about messages that are not reported yet.
 ///
@@ -199,7 +203,11 @@ async fn take_account(tx: &mut ClientTx<'_>, word: &AccountDelivery) -> Result<(
         contacts::seq(tx.vault.db()?, &word.account).await?
     };
     if known.is_some_and(|known| known >= word.seq) {
-        return devices::follow(tx, &word.account, Urgency::Soon).await;
+        devices::follow(tx, &word.account, Urgency::Soon).await?;
+        // A chain that came through a room may be a thief's, and longer than the relay's.
+        if !account_news::is_hearsay(tx.vault.db()?, &word.account).await? {
+            return Ok(());
+        }
     }
     wanted_chains::want(tx.vault.db()?, &word.account, &word.home).await?;
     tx.work = true;
@@ -230,9 +238,22 @@ async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(
 /// Checks whether a message that was not delivered comes again by itself: the room is replaced, or the relay has no member any more.
 async fn is_repaired(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<bool, ClientError> {
     let Some(room) = room::current(tx.vault.db()?, &notice.room).await? else { return Ok(false) };
-    if notice.failure == Failure::Lost && room.peer.is_some() {
+    if notice.failure == Failure::Lost
+        && let Some(peer) = room.peer
+    {
+        if room::count_since(tx.vault.db()?, &room.room, Millis(tx.now.0.saturating_sub(DAY_MS))).await?
+            >= MAX_ROOMS_PER_DAY
+        {
+            return Ok(false);
+        }
         lost_messages::replace_direct(tx, &room).await?;
-        return Ok(true);
+        let Some(peer) = devices::account_of(tx, &peer).await? else { return Ok(false) };
+        for keys in peer.devices() {
+            if missing::is_counting(tx.vault.db()?, &room.room, &keys.device).await? {
+                return Ok(true);
+            }
+        }
+        return Ok(false);
     }
     let members = members::select(tx.vault.db()?, &room.room, Some(&room.chat)).await?;
     let is_there = |member: &ListedMember| {

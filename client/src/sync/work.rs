@@ -14,9 +14,8 @@ use posthouse_spec::{Domain, Millis};
 use super::backoff::{Backoff, is_final};
 use super::emitter::Emitter;
 use super::notices::Notices;
-use super::{
-    account_chains, cards, device_room, key_packages, pending, people, reentry, rejoin, room_changes,
-};
+use super::{account_chains, cards, device_room, key_packages, pending, people};
+use super::{reentry, rejoin, room_changes};
 use crate::clock;
 use crate::context::Context;
 use crate::enrol::account_chain;

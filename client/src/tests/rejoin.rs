@@ -18,6 +18,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::desync;
 use crate::sync::testing::SubmitConnection;
 use crate::vault::db::sql;
+use crate::vault::rooms::room::{self, RoomRow};
 use crate::{ChangeState, RoomChange, RoomEvent};
 
 /// Returns the messages in a room with their states, without room events.
@@ -100,8 +101,12 @@ async fn an_answer_in_place_of_another_member_does_not_silence_them() {
     let key = owner.account.now().devices()[0].seal;
     let text = MimiContent::text([1; 16], "something else").expect("a text").to_cbor();
     let inner = seal_to(&key, &Again::bound(&room, &body), &text).expect("sealed");
-    let again =
-        Again { device: owner.device.device_id(), body, sealed: Some(Octets::new(inner).expect("short")) };
+    let again = Again {
+        device: owner.device.device_id(),
+        body,
+        sealed: Some(Octets::new(inner).expect("short")),
+        gap: None,
+    };
     let forged = carol.seals_anyway(&room, &MimiContent::again([2; 16], &again)).await;
     bob.gets(&[hub.world().message(&forged)]).await;
     assert_eq!(texts(&bob, &room).await, received(&["something else"]));
@@ -294,4 +299,29 @@ async fn a_clock_that_is_set_back_keeps_nothing_waiting() {
     tx.commit().await.expect("durable");
     alice.works().await;
     assert_eq!(outcome(&alice, &room, wanted).await.0, ChangeState::Done);
+}
+
+#[tokio::test]
+async fn a_stranger_cannot_reuse_the_id_of_a_former_direct_room() {
+    let world = World::new();
+    let (alice, bob, mallory) =
+        (world.person("alice").await, world.person("bob").await, world.person("mallory").await);
+    bob.trusts(&alice).await;
+    bob.knows(&mallory).await;
+    let forged = world.found(&mallory, &bob).await;
+    let mut tx = mallory.context().vault.begin().await.expect("a transaction");
+    let row = room::by_id(tx.db().expect("db"), &forged.room).await.expect("read").expect("a room");
+    let former = RoomRow { state: RoomState::Broken, peer: Some(alice.context().owner.account.id()), ..row };
+    let mut tx = bob.context().vault.begin().await.expect("a transaction");
+    room::insert(tx.db().expect("db"), &former, crate::clock::now()).await.expect("stored");
+    tx.commit().await.expect("durable");
+
+    bob.gets(&[forged.welcome]).await;
+    bob.works().await;
+    assert_eq!(bob.client.room(&forged.room).await.expect("a room").state, RoomState::Broken);
+    assert!(
+        bob.events()
+            .iter()
+            .any(|event| matches!(event, Event::Notice(notice) if notice.detail.contains("somebody else")))
+    );
 }

@@ -37,6 +37,8 @@ record! {
         -5 => awaited: Option<List<AccountId, MAX_LEAVES>>,
         /// The group's rule for members who move.
         -6 => readmission: Option<Readmission>,
+        /// An account that the sender removes from the group before it has arrived in a successor.
+        -7 => removed: Option<AccountId>,
     }
 }
 

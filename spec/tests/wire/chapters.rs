@@ -15,6 +15,7 @@ const CHAPTERS: &[&str] = &[
     "relay-protocol.md",
     "content.md",
     "media.md",
+    "moving.md",
 ];
 
 fn all() -> String {

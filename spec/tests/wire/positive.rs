@@ -448,6 +448,7 @@ fn moving(set: &mut VectorSet) {
         newest: Some(list(vec![newest])),
         awaited: Some(list(vec![bob()])),
         readmission: Some(rule),
+        removed: Some(alice()),
         ..Unread::default()
     };
     set.put("unread/moving", "unread", "with each statement between clients", all.to_cbor());

@@ -156,6 +156,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "movers",
     "account_news",
     "warnings",
+    "hearsay",
     "unknown_heads",
     "reentries",
     "own_move",

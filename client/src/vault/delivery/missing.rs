@@ -69,7 +69,7 @@ pub(crate) async fn first_epoch(
 pub(crate) async fn forget(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
     for statement in [
         "DELETE FROM heard_counts WHERE room = ?",
-        "DELETE FROM missing WHERE via = ?",
+        "DELETE FROM missing WHERE via = ?1 OR room = ?1",
         "DELETE FROM stays WHERE room = ?",
         "DELETE FROM audience WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?)",
     ] {
@@ -122,7 +122,7 @@ pub(crate) async fn has(
 /// Takes counts out of the gaps. A line goes with the last count that it stands for.
 pub(crate) async fn close(db: &mut SqliteConnection, gap: &Gap) -> Result<(), VaultError> {
     for statement in [
-        "INSERT INTO missing SELECT room, device, ?4 + 1, last, account, via, certain, noticed, asked, line FROM missing
+        "INSERT OR IGNORE INTO missing SELECT room, device, ?4 + 1, last, account, via, certain, noticed, asked, line FROM missing
          WHERE room = ?1 AND device = ?2 AND first <= ?4 AND last > ?4",
         "UPDATE missing SET last = ?3 - 1 WHERE room = ?1 AND device = ?2 AND first < ?3 AND last >= ?3 AND ?3 <= ?4",
         "DELETE FROM messages WHERE local IN (SELECT line FROM missing WHERE room = ?1 AND device = ?2
@@ -187,4 +187,15 @@ pub(crate) async fn set_asked(
     .execute(db)
     .await?;
     Ok(())
+}
+
+/// Checks whether a device counts its messages, and so asks for lost ones. Earlier versions do neither.
+pub(crate) async fn is_counting(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: &DeviceId,
+) -> Result<bool, VaultError> {
+    Ok(sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM rooms a JOIN rooms b USING (conversation) JOIN heard_counts h ON h.room = b.room
+             WHERE a.room = ? AND h.device = ?)").bind(room.as_bytes().as_slice()).bind(device.as_bytes().as_slice()).fetch_one(db).await?)
 }

@@ -273,7 +273,7 @@ pub(crate) async fn replace_id(
         "UPDATE OR IGNORE messages SET id = ?2 WHERE id = ?1 AND +account = ?3",
         "UPDATE OR IGNORE marks SET id = ?2 WHERE id = ?1 AND account = ?3",
         // An author can name the id of somebody else's message as an earlier one.
-        "UPDATE marks SET target = ?2 WHERE target = ?1 AND NOT EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND account <> ?3)",
+        "UPDATE marks SET target = ?2 WHERE target = ?1 AND EXISTS (SELECT 1 FROM messages WHERE id = ?2 AND +account = ?3 AND kind = 'text')",
     ] {
         sql::query(statement)
             .bind(earlier.as_bytes().as_slice())

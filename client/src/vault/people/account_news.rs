@@ -121,3 +121,19 @@ pub(crate) async fn put_unknown_head(
         .await?;
     Ok(())
 }
+
+/// Records that a chain of an account has come through a room.
+pub(crate) async fn set_hearsay(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
+    sql::query("INSERT OR IGNORE INTO hearsay VALUES (?)")
+        .bind(account.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+pub(crate) async fn is_hearsay(db: &mut SqliteConnection, account: &AccountId) -> Result<bool, VaultError> {
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM hearsay WHERE account = ?)")
+        .bind(account.as_bytes().as_slice())
+        .fetch_one(db)
+        .await?)
+}

@@ -28,6 +28,14 @@ pub(crate) async fn notice(
     for device in account.revoked_since(known) {
         insert(&mut *db, &account.id(), &device, now).await?;
     }
+    // A device that only a losing branch has revoked can still add others.
+    for device in devices(&mut *db, &account.id()).await? {
+        if account.is_active(&device) {
+            for added in account.added_by(&device, known.next()) {
+                insert(&mut *db, &account.id(), &added, now).await?;
+            }
+        }
+    }
     Ok(())
 }
 

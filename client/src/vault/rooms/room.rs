@@ -166,6 +166,22 @@ pub(crate) async fn created(db: &mut SqliteConnection, room: &RoomId) -> Result<
     )?))
 }
 
+/// Returns the number of rooms of a conversation that were created or joined since a time.
+pub(crate) async fn count_since(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    since: Millis,
+) -> Result<u64, VaultError> {
+    let count: i64 = sql::query_scalar(
+        "SELECT count(*) FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ? AND b.created >= ?",
+    )
+    .bind(room.as_bytes().as_slice())
+    .bind(int(since.0))
+    .fetch_one(db)
+    .await?;
+    Ok(count.unsigned_abs())
+}
+
 pub(crate) async fn are_one_conversation(
     db: &mut SqliteConnection,
     a: &RoomId,

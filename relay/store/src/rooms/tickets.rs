@@ -127,11 +127,14 @@ impl Tx {
         for ((account, claim), invited) in by_claim {
             let devices: Vec<MailboxKey> =
                 invited.iter().map(|i| MailboxKey { account: i.account, device: i.device }).collect();
+            let previous = Signed::<KeyClaim>::from_bytes(claim.clone().into())
+                .ok()
+                .and_then(|claim| Some(claim.peek().ok()?.continues?.previous));
             let welcome = welcome(now, invitation, claim, invited)?;
             match claimant_of.get(&account) {
                 Some(claimant)
                     if self.has_blocked(&account, claimant).await?
-                        && !self.was_member_before(invitation, &account).await? =>
+                        && !self.was_member_before(invitation, &account, previous).await? =>
                 {
                     self.withhold(now, &devices, invitation.room, claimant, &welcome).await?;
                 }
@@ -163,10 +166,22 @@ impl Tx {
         &mut self,
         invitation: &Invitation,
         account: &AccountId,
+        previous: Option<RoomId>,
     ) -> Result<bool, StoreError> {
         let kind = self.room(invitation.room).await?.map(|entry| entry.context.kind);
         if kind.is_none_or(|kind| kind == RoomKind::Direct) {
             return Ok(false);
+        }
+        // A successor is the same group. The client checks that the claimant belongs to it.
+        if let Some(previous) = previous
+            && let Some(room) = self.room(previous).await?
+            && Some(room.context.kind) == kind
+            && room
+                .roster
+                .entries()
+                .any(|entry| entry.account == *account && !room.excluded.contains(&entry.mailbox()))
+        {
+            return Ok(true);
         }
         let excluded = self.excluded_devices(invitation.room).await?;
         let before = self.roster_of(invitation.room, invitation.epoch).await?;

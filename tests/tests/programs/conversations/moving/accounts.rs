@@ -139,6 +139,8 @@ async fn a_move_that_is_refused_or_killed_is_repeated_and_happens_once() -> Resu
     let args = |alias| ["account", "move", alias, "--relay", &url, "--yes"];
     expect_error(alice, &args(MOVED), 2, "wrong-words").await?;
     ensure!(alice.run_with_input(&args(taken.alias()), words).await?.error_code() == Some("alias-taken"));
+    taken.send(alice, "before the move").await?;
+    alice.await_request(&taken).await?;
     new.kill().await?;
     ensure!(alice.run_with_input(&args(MOVED), words).await?.code != Some(0));
     new.start().await?;
@@ -172,8 +174,14 @@ async fn a_move_that_is_refused_or_killed_is_repeated_and_happens_once() -> Resu
     ensure!(Chain::from_cbor(&std::fs::read(record)?)?.len() == 2, "the chain has more than one move");
 
     // The relay that she has left leads a stranger to her.
-    taken.send(alice, "is this you?").await?;
-    alice.await_request(&taken).await
+    let stranger = CliUser::register(network, "sam@b.localhost").await?;
+    stranger.send(alice, "is this you?").await?;
+    alice.await_request(&stranger).await?;
+    // A request that she had not answered comes again.
+    let _asks = taken.listen().await?;
+    alice.await_request(&taken).await?;
+    alice.ok(&["accept", taken.alias()]).await?;
+    alice.expect_from(&taken, &["before the move"]).await
 }
 
 #[tokio::test]
@@ -339,4 +347,46 @@ async fn people_of_a_dead_relay_find_each_other_at_the_new_one() -> Result<()> {
     await_hub(&second, alice, D).await?;
     alice.send(&anna, "good to see you").await?;
     chat(MOVED).expect_all(&anna, &["hello", "hello yourself", "good to see you"]).await
+}
+
+#[tokio::test]
+async fn a_move_from_an_old_backup_overrules_a_later_successor_but_no_ban() -> Result<()> {
+    let cast = Cast::start(&[D]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let pest = cast.friend_of(alice, "pest@b.localhost").await?;
+    let garden = group(alice, "Garden", &[bob, &pest]).await?;
+    let backup = network.folder().join("backup").display().to_string();
+    alice.ok(&["backup", "create", &backup]).await?;
+    alice.ok(&["room", "move", "Garden"]).await?;
+    garden
+        .until(alice, "both members", |shown| {
+            [bob, &pest].iter().all(|one| member(shown, one.alias())["devices"] == 1)
+        })
+        .await?;
+    change_room(alice, &["promote", "Garden", bob.alias()]).await?;
+    garden.await_role(bob, bob.alias(), "admin").await?;
+    change_room(bob, &["ban", "Garden", pest.alias()]).await?;
+    network.relay(A).kill().await?;
+
+    let new = CliUser::with_home(network, MOVED, "new")?;
+    cast.with_words(
+        &new,
+        &["recover", alice.alias(), "--backup", &backup, "--move-to", MOVED, "--relay", new.relay_url()],
+    )
+    .await?;
+    ensure!(
+        new.ok(&["device", "list"]).await?.len() == 1,
+        "a backup does not know which devices were revoked since"
+    );
+    let _online = new.listen().await?;
+    garden
+        .until(bob, "the warning", |shown| {
+            shown["hub"] == D && shown["moves"]["returned"][0]["alias"] == pest.alias()
+        })
+        .await?;
+    bob.run(&["--timeout", "1", "send", "Garden", "not for the pest"]).await?;
+    ensure!(garden.line(bob, "not for the pest").await?["state"] == "queued");
+    change_room(&new, &["remove", "Garden", pest.alias()]).await?;
+    let _sends = bob.listen().await?;
+    garden.expect_all(&new, &["not for the pest"]).await
 }

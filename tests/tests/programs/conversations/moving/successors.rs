@@ -55,15 +55,12 @@ async fn a_members_successor_is_only_an_offer() -> Result<()> {
     bob.ok(&["room", "move", "Garden"]).await?;
     garden.say(bob, "mine now").await?;
     garden.until(alice, "the offer", |shown| shown["moves"]["offers"][0]["hub"] == B).await?;
+    // A later promotion does not bring it into force.
+    change_room(alice, &["promote", "Garden", bob.alias(), "--owner"]).await?;
     ensure!(alice.ok(&["requests"]).await?.is_empty());
     alice.ok(&["room", "follow", "Garden", "--decline"]).await?;
     let shown = garden.show(alice).await?;
-    ensure!(
-        shown["hub"] == A
-            && member(&shown, bob.alias())["role"] == "member"
-            && shown["moves"]["offers"][0].is_null(),
-        "{shown}"
-    );
+    ensure!(shown["hub"] == A && shown["moves"]["offers"][0].is_null(), "{shown}");
 
     bob.ok(&["room", "follow", "Garden", "--decline"]).await?;
     garden.say(bob, "back again").await?;
@@ -168,4 +165,28 @@ async fn an_admin_is_followed_after_72_silent_hours() -> Result<()> {
     garden.expect_all(alice, &["before", "after"]).await?;
     garden.await_role(bob, bob.alias(), "admin").await?;
     await_hub(&garden, &carol, A).await
+}
+
+#[tokio::test]
+async fn a_successor_reaches_who_has_blocked_its_founder_and_not_who_is_removed_while_away() -> Result<()> {
+    let cast = Cast::start(&[C]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let carol = cast.friend_of(alice, "carol@c.localhost").await?;
+    let garden = group(alice, "Garden", &[bob, &carol]).await?;
+    change_room(alice, &["promote", "Garden", bob.alias()]).await?;
+    bob.ok(&["block", alice.alias()]).await?;
+    network.relay(C).terminate().await?;
+    let _online = (alice.listen().await?, bob.listen().await?);
+    alice.ok(&["room", "move", "Garden"]).await?;
+    garden.until(bob, "the successor", |shown| member(shown, carol.alias())["devices"] == 0).await?;
+    change_room(bob, &["remove", "Garden", carol.alias()]).await?;
+    garden.await_gone(alice, carol.alias()).await?;
+
+    // She still has the former room.
+    network.relay(C).start().await?;
+    garden.say(&carol, "let me in").await?;
+    carol.send(alice, "did you get it?").await?;
+    alice.expect_from(&carol, &["did you get it?"]).await?;
+    ensure!(garden.texts(alice).await?.is_empty() && garden.show(alice).await?["members"] == 2);
+    Ok(())
 }
