@@ -11,13 +11,14 @@ use serde_json::Value;
 use tokio::process::Command;
 
 use super::files::{friends, random_file, received, save_and_compare};
+use super::key_rotation::{copy, key};
 
 /// Messages that wait for a relay that is down.
 const WAITING: usize = 12;
 /// How often a relay is asked for something that happens soon.
 const ASKED: usize = 500;
 
-async fn backup(relay: &RelayProcess, what: &str, folder: &Path) -> Result<Value> {
+pub(super) async fn backup(relay: &RelayProcess, what: &str, folder: &Path) -> Result<Value> {
     let folder = folder.to_str().context("a plain name")?;
     Ok(serde_json::from_str(&relay.admin(&["backup", what, folder, "--json"]).await?)?)
 }
@@ -50,7 +51,7 @@ async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     sent?;
     ensure!(made?["domain"] == "a.localhost");
 
-    let (keys, first_device) = (fs::read(a.data().join("keys.toml"))?, device(&alice).await?);
+    let (keys, first_device) = (key(a, "ordering").await?, device(&alice).await?);
     a.kill().await?;
     fs::remove_dir_all(a.data())?;
     // The installation on the other machine starts a relay with new keys.
@@ -58,11 +59,11 @@ async fn a_backup_under_load_is_complete_on_another_machine() -> Result<()> {
     a.set_variable("POSTHOUSE_DATA", other.to_str().context("a plain name")?);
     a.start().await?;
     a.terminate().await?;
-    ensure!(fs::read(other.join("keys.toml"))? != keys);
+    ensure!(key(a, "ordering").await? != keys);
     let args = ["backup", "restore", folder.to_str().context("a plain name")?, "--replace", "--json"];
     let restored: Value = serde_json::from_str(&a.admin(&args).await?)?;
     ensure!(restored["media"].as_u64() >= Some(4) && restored["replaced_keys"] == true, "{restored}");
-    ensure!(fs::read(other.join("keys.toml"))? == keys, "the accounts are served with other keys");
+    ensure!(key(a, "ordering").await? == keys, "the accounts are served with other keys");
     a.start().await?;
     b.start().await?;
     let arrived = async || -> Result<Vec<String>> {
@@ -296,4 +297,58 @@ async fn the_operator_is_warned_of_a_missing_and_of_an_old_backup() -> Result<()
         (a.metric("posthouse_disk_free_bytes", "").await?, a.metric("posthouse_disk_size_bytes", "").await?);
     ensure!(0.0 < free && free <= size, "{free} of {size} bytes are free");
     Ok(())
+}
+
+/// Alice's relay returns from a copy that lacks a new root key, and then replaces it `later` times.
+async fn outdated_copy_is_trusted(is_by_hand: bool, later: usize) -> Result<()> {
+    let (network, alice, bob) = friends().await?;
+    let (a, folder) = (network.relay("a.localhost"), network.folder().join("backup"));
+    a.terminate().await?;
+    match is_by_hand {
+        true => copy(&a.data(), &folder)?,
+        false => drop(backup(a, "create", &folder).await?),
+    }
+    for role in ["root", "ordering", "node"] {
+        a.admin(&["keys", "rotate", role]).await?;
+    }
+    a.start().await?;
+    ensure!(!a.admin_output(&["keys", "skip"]).await?.status.success(), "the relay is running");
+    // A look-up makes a client pin the newest manifest.
+    let meet = async |alias: &str| {
+        let newcomer = CliUser::register(&network, alias).await?;
+        alice.befriend(&newcomer).await?;
+        bob.befriend(&newcomer).await
+    };
+    meet("carol@a.localhost").await?;
+    a.kill().await?;
+    fs::remove_dir_all(a.data())?;
+    if is_by_hand {
+        copy(&folder, &a.data())?;
+        a.admin(&["keys", "skip"]).await?;
+    } else {
+        ensure!(backup(a, "restore", &folder).await?["manifest"].is_u64());
+    }
+    for _ in 0..later {
+        a.admin(&["keys", "rotate", "root"]).await?;
+    }
+    a.start().await?;
+    for (from, to) in [(&alice, &bob), (&bob, &alice)] {
+        from.send(to, "after").await?;
+        // The copy may lack a renewal of keys. The sender is then asked for the message again.
+        let mut sender = from.listen().await?;
+        sender.next_of("caught-up").await?;
+        to.listen_until("the message", async || Ok(to.received(from.alias(), 1).await? == ["after"])).await?;
+        sender.terminate().await?;
+    }
+    meet("dave@a.localhost").await
+}
+
+#[tokio::test]
+async fn a_backup_with_outdated_keys_is_trusted_without_repin() -> Result<()> {
+    Box::pin(outdated_copy_is_trusted(false, 0)).await
+}
+
+#[tokio::test]
+async fn a_copy_by_hand_is_trusted_after_keys_skip_and_further_rotations() -> Result<()> {
+    Box::pin(outdated_copy_is_trusted(true, 2)).await
 }

@@ -30,13 +30,13 @@ async fn rotate(relay: &RelayProcess, args: &[&str]) -> Result<Value> {
 }
 
 /// Returns the listed key with this role.
-async fn key(relay: &RelayProcess, role: &str) -> Result<Value> {
+pub(super) async fn key(relay: &RelayProcess, role: &str) -> Result<Value> {
     let said: Value = serde_json::from_str(&relay.admin(&["keys", "list", "--json"]).await?)?;
     let keys = said["keys"].as_array().context("no keys")?;
     Ok(keys.iter().find(|key| key["role"] == role).cloned().unwrap_or_default())
 }
 
-fn copy(from: &Path, to: &Path) -> Result<()> {
+pub(super) fn copy(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;

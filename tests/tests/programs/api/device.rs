@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicU8, Ordering};
 
 use anyhow::{Context as _, Result, ensure};
 use futures::{SinkExt as _, StreamExt as _};
-use posthouse_crypto::identity::{add_device, genesis};
-use posthouse_crypto::room::member::{Keys, LeafIdentity, PendingCommit, Room, key_package};
+use posthouse_crypto::identity::{add_device, genesis, set_home};
+use posthouse_crypto::room::member::{CommitContents, Keys, LeafIdentity, PendingCommit, Room, key_package};
 use posthouse_crypto::{Account, SealSecret, SigningKey, follow, key_package_hash, lineage};
 use posthouse_spec::account::{
     AliasClaim, Chain, ClaimedKeyPackage, ClaimedKeyPackages, DeviceKeys, Invited, KeyClaim, Login,
@@ -16,7 +16,9 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::client::delivery::Delivery;
 use posthouse_spec::client::http::Base64;
 use posthouse_spec::client::socket::{DeviceAck, Down, Hello, Ready, SOCKET_VERSION, Submit, Up};
-use posthouse_spec::room::{CommitClaim, CommitUpload, RelayRef, RoomContext, Suite, WelcomeBundle};
+use posthouse_spec::room::{
+    CommitClaim, CommitUpload, RelayRef, RoomContext, RoomKind, Suite, WelcomeBundle,
+};
 use posthouse_spec::sign1::to_be_signed;
 use posthouse_spec::{
     Alias, DeviceId, Domain, Incarnation, MailboxSeq, Millis, Number, Payload as _, RoomId, Signed,
@@ -40,6 +42,7 @@ pub(crate) struct TestDevice {
     domain: Domain,
     alias: Alias,
     key: SigningKey,
+    recovery: SigningKey,
     pub(crate) account: Account,
     pub(crate) keys: Keys,
     pub(super) token: String,
@@ -113,6 +116,7 @@ impl TestDevice {
             alias: Alias { name: name.parse()?, domain: domain.clone() },
             domain,
             key,
+            recovery,
             account,
             keys: Keys::load(std::iter::empty()),
             token: String::new(),
@@ -154,6 +158,21 @@ impl TestDevice {
         let session =
             self.post("/v1/sessions", json!({ "login": Base64::of(&self.key.sign(&login)) })).await?.ok();
         self.token = session["token"].as_str().context("a token")?.to_owned();
+        Ok(())
+    }
+
+    /// Registers at another relay, and offers the chain to the former one.
+    pub(super) async fn move_to(&mut self, relay: &RelayProcess) -> Result<()> {
+        self.domain = relay.domain().parse()?;
+        self.alias.domain = self.domain.clone();
+        self.account.extend(set_home(&self.account, &self.recovery, self.domain.clone(), now()))?;
+        let former = std::mem::replace(&mut self.url, relay.http_url());
+        (self.socket, self.acked) = (None, MailboxSeq(0));
+        self.sign_up().await?;
+        let body = json!({ "chain": Base64::of(&Chain::new(self.account.chain().to_vec())?) });
+        self.ask(self.web.put(format!("{former}/v1/accounts/{}/chain", self.account.id())).json(&body))
+            .await?
+            .ok();
         Ok(())
     }
 
@@ -237,7 +256,7 @@ impl TestDevice {
 
     /// Creates a direct room.
     pub(crate) async fn create_room(&mut self, room: RoomId, suite: Suite) -> Result<Room> {
-        let (founded, group_info) = self.group(room, suite).await?;
+        let (founded, group_info) = self.group(room, suite, RoomKind::Direct).await?;
         let request = json!({ "group_info": base64(group_info) });
         let first = self.put_room(room, &request).await?.ok();
         ensure!(
@@ -250,7 +269,7 @@ impl TestDevice {
     /// Tries to create a room that exists already.
     pub(crate) async fn create_room_as(&mut self, room: RoomId, suite: Suite) -> Result<ApiResponse> {
         let mut own = std::mem::replace(&mut self.keys, Keys::load(std::iter::empty()));
-        let group = self.group(room, suite).await;
+        let group = self.group(room, suite, RoomKind::Direct).await;
         std::mem::swap(&mut self.keys, &mut own);
         self.put_room(room, &json!({ "group_info": base64(group?.1) })).await
     }
@@ -259,13 +278,23 @@ impl TestDevice {
         self.ask(self.web.put(format!("{}/v1/rooms/{room}", self.url)).json(request)).await
     }
 
-    async fn group(&mut self, room: RoomId, suite: Suite) -> Result<(Room, Vec<u8>)> {
+    /// Creates a group that this account owns.
+    pub(super) async fn create_group(&mut self, room: RoomId, suite: Suite) -> Result<Room> {
+        let (founded, group_info) = self.group(room, suite, RoomKind::Group).await?;
+        self.put_room(room, &json!({ "group_info": base64(group_info) })).await?.ok();
+        Ok(founded)
+    }
+
+    async fn group(&mut self, room: RoomId, suite: Suite, kind: RoomKind) -> Result<(Room, Vec<u8>)> {
         let own = self.get(&format!("/v1/relays/{}", self.domain)).await?.ok();
         let manifest: Signed<posthouse_spec::manifest::Manifest> = read(&own["manifest"])?;
         let manifest = follow(&self.domain, None, &manifest)?;
         let hub = RelayRef { domain: self.domain.clone(), lineage: lineage(&manifest) };
         let mut keys = std::mem::replace(&mut self.keys, Keys::load(std::iter::empty()));
-        let context = RoomContext::direct(hub);
+        let mut context = RoomContext { kind, ..RoomContext::direct(hub) };
+        if kind == RoomKind::Group {
+            context.owners = List::new(vec![self.account.id()])?;
+        }
         let founded = Room::found(&mut keys, &self.leaf(), room, suite, &context, &mut rand::rng(), now());
         self.keys = keys;
         Ok(founded?)
@@ -277,8 +306,19 @@ impl TestDevice {
         whom: &Self,
         claimed: &[ClaimedKeyPackage],
     ) -> Result<ApiResponse> {
-        let packages: Vec<Vec<u8>> = claimed.iter().map(|one| one.key_package.to_vec()).collect();
-        let proposed = room.invite(&mut self.keys, &packages)?;
+        self.invite_with(room, whom, claimed, CommitContents::default()).await
+    }
+
+    /// Invites an account in a commit with further changes.
+    pub(super) async fn invite_with(
+        &mut self,
+        room: &mut Room,
+        whom: &Self,
+        claimed: &[ClaimedKeyPackage],
+        contents: CommitContents,
+    ) -> Result<ApiResponse> {
+        let adds = claimed.iter().map(|one| one.key_package.to_vec()).collect();
+        let proposed = room.propose(&mut self.keys, &CommitContents { adds, ..contents })?;
         let invited = claimed.iter().map(|one| Invited {
             account: whom.account.id(),
             device: one.device,
@@ -411,10 +451,18 @@ impl TestDevice {
 
     /// Returns the next message or Welcome from the mailbox.
     pub(crate) async fn delivery(&mut self) -> Result<(MailboxSeq, Delivery)> {
+        self.next(|delivery| matches!(delivery, Delivery::Message(_) | Delivery::Welcome(_))).await
+    }
+
+    /// Returns the next wanted item from the mailbox.
+    pub(super) async fn next(
+        &mut self,
+        is_wanted: impl Fn(&Delivery) -> bool,
+    ) -> Result<(MailboxSeq, Delivery)> {
         loop {
             if let Down::Push(push) = self.frame().await? {
                 let delivery = Delivery::from_cbor(&push.item)?;
-                if matches!(delivery, Delivery::Message(_) | Delivery::Welcome(_)) {
+                if is_wanted(&delivery) {
                     return Ok((push.seq, delivery));
                 }
             }

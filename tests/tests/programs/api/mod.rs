@@ -4,6 +4,8 @@
 mod bounds;
 mod close_codes;
 pub(super) mod device;
+mod moves;
+mod restores;
 mod stolen_device;
 mod takeover;
 
