@@ -70,6 +70,8 @@ pub(crate) struct Laws {
     pub(crate) notices: u64,
     pub(crate) new_incarnations: u64,
     restored: Option<RelayNo>,
+    /// Devices that were told of the restore.
+    warned: BTreeSet<DeviceNo>,
     /// Number of messages that a device received again after a lane had begun a new incarnation.
     pub(crate) repeats: u64,
 }
@@ -153,7 +155,7 @@ impl Laws {
             Delivery::Message { epoch, .. }
             | Delivery::EpochEnd { epoch, .. }
             | Delivery::Decided { epoch, .. } => known.is_some_and(|known| *epoch < known),
-            Delivery::Welcome { .. } | Delivery::Notice { .. } => true,
+            Delivery::Welcome { .. } | Delivery::Notice { .. } | Delivery::Restored { .. } => true,
         }
     }
 
@@ -245,6 +247,13 @@ impl Laws {
                 seen.ended.insert(origin, epoch);
                 Ok(())
             }
+            Delivery::Restored { relay, .. } => {
+                if self.restored != Some(relay) {
+                    return Err(("only a restored relay is called restored", format!("d{device}, r{relay}")));
+                }
+                self.warned.insert(device);
+                Ok(())
+            }
             Delivery::Notice { number, relay, failure, .. } => {
                 self.notices += 1;
                 let Some(message) = self.numbers.get(&(device, number)) else {
@@ -271,11 +280,17 @@ impl Laws {
             for device in roster.entries().map(|entry| device_no(&entry.mailbox())) {
                 let known = message.noticed.contains_key(&home(device));
                 let lost = self.restored == Some(home(device)) && message.early;
-                if !lost && device != message.from && !message.reached.contains(&device) && !known {
+                // A message is sent again only while both are in the room.
+                let stay = || [message.from, device].iter().all(|it| self.members(message.room).contains(it));
+                let is_excused = lost && (self.warned.contains(&message.from) || !stay());
+                if !is_excused && device != message.from && !message.reached.contains(&device) && !known {
                     let Accepted { epoch, .. } = accepted;
                     let (from, room) = (message.from, message.room);
                     let what =
                         format!("message {no} of d{from}, room {room}, epoch {epoch}: not at d{device}");
+                    if lost {
+                        return Err(("the author of a message that a restore has lost is told", what));
+                    }
                     return Err(("every accepted message arrives, or its sender gets a notice", what));
                 }
             }

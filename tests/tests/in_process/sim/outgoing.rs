@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 
 use posthouse_federation::host::LaneId;
-use posthouse_federation::link::{Lane, LinkFault, Progress, Sender};
+use posthouse_federation::link::{Lane, LinkFault, Progress, Restored, Sender};
 use posthouse_federation::schedule::{Ended, Step, Wake};
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::peer::ReceiptFrame;
@@ -347,7 +347,8 @@ impl Simulation {
         let Some(sending) = self.relays[relay].memory.sending.get_mut(&key) else { return };
         // The lane keeps its place until the new incarnation is durable.
         sending.sender = None;
-        let write = Transaction::BeginIncarnation { lane: key, incarnation: sending.incarnation };
+        let is_loss = fault.restored() == Some(Restored::There) && key.class == LaneClass::Messages;
+        let write = Transaction::BeginIncarnation { lane: key, incarnation: sending.incarnation, is_loss };
         self.write(relay, write, After::NewIncarnation(key));
     }
 }

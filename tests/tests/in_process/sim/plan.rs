@@ -23,10 +23,12 @@ pub(crate) enum Mutation {
     ForgetTheUnsent,
     /// A restored relay keeps mailbox positions that the device already knows with other contents.
     KeepThePositions,
+    /// The cursors in a hello are ignored, so a restore is found only on lanes with new items.
+    IgnoreTheHello,
 }
 
 impl Mutation {
-    pub(crate) const ALL: [Self; 8] = [
+    pub(crate) const ALL: [Self; 9] = [
         Self::AcknowledgeBeforeCommit,
         Self::ForgetTheCursor,
         Self::SkipDeferral,
@@ -35,11 +37,12 @@ impl Mutation {
         Self::RenumberInSameIncarnation,
         Self::ForgetTheUnsent,
         Self::KeepThePositions,
+        Self::IgnoreTheHello,
     ];
 
     /// Returns whether the bug can only appear if a relay is restored.
     const fn is_about_restores(self) -> bool {
-        matches!(self, Self::ForgetTheUnsent | Self::KeepThePositions)
+        matches!(self, Self::ForgetTheUnsent | Self::KeepThePositions | Self::IgnoreTheHello)
     }
 }
 

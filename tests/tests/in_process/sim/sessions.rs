@@ -7,6 +7,7 @@ use posthouse_spec::LaneSeq;
 
 use crate::sim::identities::{RelayNo, identities};
 use crate::sim::net::ConnId;
+use crate::sim::plan::Mutation;
 use crate::sim::relay::SendingLane;
 use crate::sim::simulation::Simulation;
 use crate::sim::store::LaneKey;
@@ -20,6 +21,12 @@ impl Simulation {
             });
         } else {
             self.relays[relay].memory.connecting.insert(peer);
+            self.dial(relay, peer);
+        }
+    }
+
+    pub(crate) fn connect_to_neighbour(&mut self, relay: RelayNo, peer: RelayNo) {
+        if !self.relays[relay].memory.sessions.contains_key(&peer) {
             self.dial(relay, peer);
         }
     }
@@ -59,7 +66,9 @@ impl Simulation {
         });
         self.end_streams(relay, peer, |sending| sending.conn != conn);
         self.ask_waiting(relay, peer);
-        self.suspect(relay, peer);
+        if self.plan.mutation != Some(Mutation::IgnoreTheHello) {
+            self.suspect(relay, peer);
+        }
     }
 
     /// Compares the positions of this relay's lanes with those in the other relay's hello.

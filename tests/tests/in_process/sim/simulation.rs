@@ -229,7 +229,9 @@ impl Simulation {
             if self.events.is_multiple_of(256) {
                 self.check_bounds();
             }
-            if self.now > self.plan.quiet_at && self.relays.iter().all(|relay| relay.up) && self.is_quiet() {
+            // Nothing waits for the contact that reveals a restore, so it needs time of its own.
+            let earliest = self.plan.quiet_at + if self.restored { 2 * LINGER_MS } else { 0 };
+            if self.now > earliest && self.relays.iter().all(|relay| relay.up) && self.is_quiet() {
                 rested = self.now >= *end.get_or_insert(self.now + LINGER_MS);
                 if rested {
                     break;
@@ -343,6 +345,10 @@ impl Simulation {
         }
         let keys: Vec<LaneKey> = self.relays[relay].disk.lanes.keys().copied().collect();
         for key in keys {
+            // The regular contact with neighbours, which is rare compared with the faults.
+            if self.restored && self.now > self.plan.quiet_at {
+                self.connect_to_neighbour(relay, key.peer);
+            }
             if self.relays[relay].disk.lanes[&key].rows.front().is_some() {
                 self.wake_lane(relay, key);
             }

@@ -11,7 +11,7 @@ use posthouse_spec::peer::deliver::{ItemRefusal, RefusedItem};
 use posthouse_spec::{Cbor, Incarnation, LaneSeq};
 
 use super::{Delivery, Fact, Outcome, Store, TxContext};
-use crate::sim::identities::{DeviceNo, RelayNo, RoomNo};
+use crate::sim::identities::{DeviceNo, RelayNo, RoomNo, device_no, identities};
 use crate::sim::plan::Mutation;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -126,6 +126,18 @@ impl Store {
         if let Some((device, number)) = sent.submitter {
             let notice = Delivery::Notice { room: sent.room, number, relay, failure };
             self.deliver(device, notice, context);
+        }
+    }
+
+    /// Tells the devices that share a room with a relay that it was restored.
+    pub(super) fn announce_restore(&mut self, relay: RelayNo, context: &mut TxContext) {
+        let rosters: Vec<_> = self.rooms.iter().map(|(no, room)| (*no, room.current().clone())).collect();
+        for (room, roster) in
+            rosters.iter().filter(|(_, roster)| roster.has_relay(&identities().domains[relay]))
+        {
+            for who in roster.mailboxes(self.domain()) {
+                self.deliver(device_no(&who), Delivery::Restored { room: *room, relay }, context);
+            }
         }
     }
 

@@ -16,6 +16,7 @@ use crate::sim::plan::Mutation;
 /// A delivery in a mailbox.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Delivery {
+    Restored { room: RoomNo, relay: RelayNo },
     Message { room: RoomNo, origin: RelayNo, epoch: u64, message: MessageNo },
     Decided { room: RoomNo, epoch: u64, change: Change },
     Welcome { room: RoomNo, epoch: u64 },
@@ -30,7 +31,8 @@ impl Delivery {
             | Self::Decided { room, .. }
             | Self::Welcome { room, .. }
             | Self::EpochEnd { room, .. }
-            | Self::Notice { room, .. } => *room,
+            | Self::Notice { room, .. }
+            | Self::Restored { room, .. } => *room,
         }
     }
 }

@@ -103,6 +103,8 @@ pub(crate) enum Transaction {
         refused: Vec<RefusedItem>,
     },
     BeginIncarnation {
+        /// Whether the destination has lost messages.
+        is_loss: bool,
         lane: LaneKey,
         incarnation: Incarnation,
     },
@@ -234,7 +236,10 @@ impl Store {
             Transaction::Acked { lane, incarnation, next, refused } => {
                 self.acked(lane, *incarnation, *next, refused, context)
             }
-            Transaction::BeginIncarnation { lane, incarnation } => {
+            Transaction::BeginIncarnation { lane, incarnation, is_loss } => {
+                if *is_loss {
+                    self.announce_restore(lane.peer, context);
+                }
                 self.begin_incarnation(*lane, *incarnation, context)
             }
             Transaction::Sweep { retention_ms } => self.sweep(*retention_ms, context),
