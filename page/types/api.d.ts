@@ -688,6 +688,28 @@ export interface Methods {
       warnings: Warning[];
     };
   };
+  /** Returns your contact link. Whoever uses it in place of your alias cannot be led to another account. */
+  contact_link: {
+    params: {
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['contact-link'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Shows which relays learn what about you, and open warnings. It reads only the vault. */
+  audit: {
+    params: {
+      /** One conversation: a person, or a room (name, id, or the beginning of the id) [default: all]. */
+      with?: string | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['audit'] & {
+      warnings: Warning[];
+    };
+  };
   /** Lists who asks to talk. What they wrote is shown after you accept them. */
   requests: {
     params: {
@@ -827,6 +849,35 @@ export interface Methods {
       timeout_ms?: number | null;
     };
     result: Lines['person'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Pins the account that a contact link names. So does every command in which a link stands for an alias. */
+  contact_pin: {
+    params: {
+      /** The link. */
+      link: string;
+      /** Forgets the link, because it was wrong. */
+      off?: boolean | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      warnings: Warning[];
+    };
+  };
+  /**
+   * Exports the signed list of somebody's devices. With it and their 24 words they can move without a device or a
+   * relay.
+   */
+  contact_export: {
+    params: {
+      /** The person. */
+      alias: Alias;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['contact-record'] & {
       warnings: Warning[];
     };
   };
@@ -1079,6 +1130,50 @@ export interface Methods {
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Continues a group at your relay, as the same chat. Its former hub is not needed. */
+  room_move: {
+    params: {
+      /** The room: its name, its id, or the first 8 digits of that or more. */
+      room: string;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['room-hub'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Accepts an offer to continue a group at another relay. Without an offer, agrees that removed people are back. */
+  room_follow: {
+    params: {
+      /** The room: its name, its id, or the first 8 digits of that or more. */
+      room: string;
+      /** Only agrees that removed people are back, and never accepts an offer. */
+      agree?: boolean | null;
+      /** Declines all offers. */
+      decline?: boolean | null;
+      /** The relay of the offer, if there are several. */
+      hub?: string | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['room-hub'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Sets who lets a member back in who has moved to another relay. */
+  room_readmit: {
+    params: {
+      /** The room: its name, its id, or the first 8 digits of that or more. */
+      room: string;
+      /** Whether it takes an admin. */
+      admin: boolean;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['room-hub'] & {
       warnings: Warning[];
     };
   };
@@ -1407,6 +1502,61 @@ export interface Methods {
       warnings: Warning[];
     };
   };
+  /** Returns what a move of the account takes along. */
+  account_plan_move: {
+    params: {
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['move-plan'] & {
+      warnings: Warning[];
+    };
+  };
+  /**
+   * Moves the account to another relay, with its chats, groups and devices. Needs the 24 words, but not the old
+   * relay.
+   */
+  account_move: {
+    params: {
+      /** The new alias, such as alice@c.example. With the link of an invitation, the name is enough. */
+      alias: string;
+      /** The 24 words of the recovery code. */
+      words: string;
+      /** The code that has arrived there. */
+      code?: string | null;
+      /** An invite token or the link of an invitation, where the relay asks for one. */
+      invite?: string | null;
+      /** The name of this device, if it is not in the account yet. */
+      name?: string | null;
+      /** The new relay's URL [default: https:// and the alias's domain]. */
+      relay?: string | null;
+      /** Revokes all other devices, because they are lost or stolen. */
+      revoke?: boolean | null;
+      /** Your e-mail address or phone number, where the relay sends a code first. */
+      send_code_to?: string | null;
+      /** Continues a sign-in that has begun. */
+      signing_in?: boolean | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: (Lines['moved'] | Lines['move-proof']) & {
+      warnings: Warning[];
+    };
+  };
+  /** Follows a move that another device has made while this one was off. Needs no words. */
+  account_follow: {
+    params: {
+      /** The new alias of the account. */
+      alias: Alias;
+      /** The new relay's URL [default: https:// and the alias's domain]. */
+      relay?: string | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['moved'] & {
+      warnings: Warning[];
+    };
+  };
   /**
    * Deletes the account for good, at its relay and for all others. Lists what will be deleted, asks, and needs the
    * 24 words.
@@ -1543,6 +1693,10 @@ export interface Methods {
       words: string;
       /** A backup, from which the history is restored first. */
       backup?: string | null;
+      /** Asks no relay, and only makes the vault from `backup` or `record`. Then call `setup.move`. */
+      to_move?: boolean;
+      /** With `to_move`: the result of a contact's `contact_export`, in place of a backup. */
+      record?: Base64 | null;
       /** Revokes all other devices, because they are lost or stolen. */
       revoke?: boolean;
       /** The relay's URL, if it is not https:// and the domain of the alias. */
@@ -1551,6 +1705,42 @@ export interface Methods {
       passphrase?: string | null;
     };
     result: RecoveryLosses;
+  };
+  /** Calls `account_move`, also on a vault that is closed because it was restored, revoked or deleted, and opens it. */
+  'setup.move': {
+    params: {
+      /** The new alias. With the link of an invitation, the name is enough. */
+      alias: string;
+      /** The 24 words of the recovery code. */
+      words: RecoveryWords;
+      /** The new relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** An invite token or the link of an invitation, where the relay asks for one. */
+      invite?: string | null;
+      /** Revokes all other devices, because they are lost or stolen. */
+      revoke?: boolean;
+      /** An e-mail address or phone number, where the relay sends a code first. */
+      send_code_to?: string | null;
+      /** The code that has arrived there. */
+      code?: string | null;
+      /** Continues a sign-in that has begun. */
+      signing_in?: boolean;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: MoveOutcome;
+  };
+  /** Calls `account_follow`, also on a closed vault, and opens it. */
+  'setup.follow': {
+    params: {
+      /** The alias of the account. */
+      alias: string;
+      /** The relay's URL, if it is not https:// and the domain of the alias. */
+      relay?: string | null;
+      /** The passphrase of the vault. Without it, the key file or the keyring is used. */
+      passphrase?: string | null;
+    };
+    result: MoveOutcome;
   };
   /** Opens the vault. */
   'setup.unlock': {
@@ -1593,6 +1783,10 @@ export interface Methods {
       words: string;
       /** A backup, from which the history is restored first. */
       backup?: string | null;
+      /** Asks no relay, and only makes the vault from `backup` or `record`. Then call `setup.move`. */
+      to_move?: boolean;
+      /** With `to_move`: the result of a contact's `contact_export`, in place of a backup. */
+      record?: Base64 | null;
       /** Revokes all other devices, because they are lost or stolen. */
       revoke?: boolean;
       /** The relay's URL, if it is not https:// and the domain of the alias. */
@@ -1972,6 +2166,31 @@ export interface Lines {
   'account-deleted': {
     type: 'account-deleted';
   } & AccountDeleted;
+  /** What a move of the account takes along. Returned by the method `account_plan_move`. */
+  'move-plan': {
+    type: 'move-plan';
+  } & MovePlan & {
+    /** The current alias. */
+    alias: Alias;
+  };
+  /** The account has not moved yet, because the new relay wants a proof. Returned by the method `account_move`. */
+  'move-proof': {
+    type: 'move-proof';
+    /** The next step. */
+    proof: MoveProof;
+  };
+  /** The account is at its new relay. Printed by `account move`, `account follow` and `recover --move-to`. */
+  moved: {
+    type: 'moved';
+  } & Moved;
+  /** The signed list of a person's devices. Printed by `contact export`. */
+  'contact-record': {
+    type: 'contact-record';
+    /** The person. */
+    alias: Alias;
+    /** The content of the file. */
+    record: Base64;
+  };
   /**
    * The outcome of sending: one for each message, in order. Printed by `send`, `reply`, `react`, `edit`, `delete`,
    * `forward`, `retry`, `pin`, `poll`, `vote` and `disappear`.
@@ -2121,6 +2340,21 @@ export interface Lines {
   'room-profile': {
     type: 'room-profile';
   } & RoomProfileLine;
+  /**
+   * The hub of a group, and what moves have left to decide. Printed by `room move`, `room follow` and `room
+   * readmit`.
+   */
+  'room-hub': {
+    type: 'room-hub';
+    /** The room. */
+    room: RoomId;
+    /** The relay that orders its changes. */
+    hub: Domain;
+    /** The open questions. */
+    moves: RoomMoves;
+    /** Whether the change is only stored on this device so far. */
+    queued?: boolean;
+  };
   /** This account has left a room. Printed by `room leave`. */
   'room-left': {
     type: 'room-left';
@@ -2162,6 +2396,16 @@ export interface Lines {
   identity: {
     type: 'identity';
   } & Whoami;
+  /** The contact link of this account. Printed by `whoami --link`. */
+  'contact-link': {
+    type: 'contact-link';
+    /** `posthouse:contact/ALIAS/ACCOUNT`. */
+    link: string;
+  };
+  /** Which relays learn what about this account. Printed by `audit`. */
+  audit: {
+    type: 'audit';
+  } & Audit;
   /** The number that two people compare to verify their keys. Printed by `verify`. */
   'safety-number': {
     type: 'safety-number';
@@ -2427,6 +2671,38 @@ export interface Attachment {
   reference?: Base64;
 }
 
+/** The relays of the current chats. A former relay may have kept what it has seen. */
+export interface Audit {
+  /** The relays, the own one first. */
+  relays: AuditedRelay[];
+  /** Warnings about the conduct of relays. */
+  notices: AuditWarning[];
+  /** Domains for which the own relay names other keys than they do themselves. */
+  contradicted: Domain[];
+}
+
+/** A warning about the conduct of a relay. */
+export interface AuditWarning {
+  /** What has happened. */
+  notice: ChatNotice;
+  /** The name of its account, if that is another person. */
+  shown: ShownName | null;
+  /** The warning in English. */
+  text: string;
+}
+
+/** A relay, and what it sees. */
+export interface AuditedRelay {
+  /** Its domain. */
+  domain: Domain;
+  /** What it is to this account. */
+  roles: RelayRole[];
+  /** The chats that it sees. It does not learn the names of groups. */
+  chats: SeenChat[];
+  /** The other people whom it sees in them: an alias, or the account's id where no alias is known. */
+  people: string[];
+}
+
 /** What was done with a backup. */
 export type BackupAction =
   /** It was written. */
@@ -2581,6 +2857,87 @@ export interface Chat {
   /** Whether the other person has neither accepted nor answered the first message, as far as this device knows. */
   awaits_acceptance: boolean;
 }
+
+/** A line in a chat about a move, a loss or a relay's conduct. */
+export type ChatNotice =
+  /** An account has a new address. */
+  | {
+      notice: 'account-moved';
+      /** The former address. */
+      from: Alias;
+      /** The new address. */
+      to: Alias;
+    }
+  /** The group continues at another hub. */
+  | {
+      notice: 'group-moved';
+      /** The member who moved it. */
+      account: AccountId;
+      /** The new hub. */
+      hub: Domain;
+    }
+  /** A member offers to continue the group at another hub. */
+  | {
+      notice: 'move-offered';
+      /** The member. */
+      account: AccountId;
+      /** The new hub. */
+      hub: Domain;
+    }
+  /** A move of the group has brought a removed person back. */
+  | {
+      notice: 'removed-is-back';
+      /** The person. */
+      account: AccountId;
+    }
+  /** A member has moved, and waits for an admin. */
+  | {
+      notice: 'needs-admin';
+      /** The member. */
+      account: AccountId;
+    }
+  /** The rule for members who have moved was changed. */
+  | {
+      notice: 'readmission';
+      /** The admin who changed it. */
+      account: AccountId;
+      /** Whether they need an admin now. */
+      by_admin: boolean;
+    }
+  /** Messages were lost on their way. The line disappears when they have come. */
+  | {
+      notice: 'missing';
+      /** Their author. */
+      account: AccountId;
+      /** Their number. */
+      count: number;
+    }
+  /** A relay did not show a change of an account's devices. */
+  | {
+      notice: 'withheld';
+      /** The account. */
+      account: AccountId;
+      /** Its relay. */
+      relay: Domain;
+    }
+  /** There are two versions of an account's list of devices. */
+  | {
+      notice: 'forked';
+      /** The account. */
+      account: AccountId;
+      /** Whether the recovery code has decided between them. */
+      decided: boolean;
+    }
+  /** A relay has given one address to two accounts. */
+  | {
+      notice: 'address-twice';
+      /** The address. */
+      alias: Alias;
+    }
+  /** A notice of a newer version. */
+  | {
+      notice: 'unknown';
+    };
 
 /** Why a vault is closed. */
 export interface ClosedReason {
@@ -3041,6 +3398,8 @@ export interface Message {
   names: Record<AccountId, ShownName>;
   /** In the result of a search: the name of the file by which it was found, if its text alone does not match. */
   matched_file?: string;
+  /** What a system message without `news` says. */
+  notice?: ChatNotice;
 }
 
 /** An action on a message. The rules of a group may still refuse it. */
@@ -3200,6 +3559,65 @@ export interface Method {
 
 /** A time, milliseconds since 1970. */
 export type Millis = number;
+
+/** How far a move has come. */
+export interface MoveOutcome {
+  /** The account at its new relay, unless that wants a proof. */
+  moved: Moved | null;
+  /** What the new relay wants first. */
+  proof: MoveProof | null;
+}
+
+/** What a move of the account takes along. */
+export interface MovePlan {
+  /** Whether the current relay answers. */
+  relay_answers: boolean;
+  /** Number of chats with one person. */
+  chats: number;
+  /** Number of groups. */
+  groups: number;
+  /** Number of devices. */
+  devices: number;
+  /** Number of this device's invite links. They end. */
+  links: number;
+}
+
+/** What a relay wants before it takes an account. Repeat the move with the answer. */
+export type MoveProof =
+  /** It sends a one-time code. Answer with `send_code_to`. */
+  | {
+      step: 'address';
+      /** How it can send the code: `email`, `phone`. */
+      channels: string[];
+    }
+  /** It has sent the code. Answer with `code`. */
+  | {
+      step: 'code';
+      /** Where the code was sent. */
+      address: string;
+    }
+  /** The person signs in at the relay's organisation. Answer with `signing_in`. */
+  | {
+      step: 'sign-in';
+      /** The page to open. */
+      url: string;
+      /** The code to enter there. */
+      code: string;
+      /** Time between two answers, milliseconds. */
+      interval_ms: number;
+    }
+  /** The person has not signed in yet. Answer with `signing_in` again. */
+  | {
+      step: 'waiting';
+    };
+
+/** An account at its new relay. */
+export interface Moved {
+  /** The new alias. */
+  alias: Alias;
+  /** The chats that have not followed yet. They do so by themselves. */
+  waiting: WaitingChat[];
+}
 
 /** A person with the name to show. */
 export type NamedPerson = PeerRef & {
@@ -3534,6 +3952,9 @@ export interface RecoveryLosses {
   damaged: boolean;
 }
 
+/** The 24 words of a recovery code. */
+export type RecoveryWords = string;
+
 /** A new account. */
 export interface Registered {
   /** The alias. */
@@ -3557,6 +3978,15 @@ export interface RegistrationRules {
   /** Where one-time codes are sent: `email`, `phone`, both or neither. */
   channels: string[];
 }
+
+/** What a relay is to an account. */
+export type RelayRole =
+  /** The account's own relay. */
+  | 'home'
+  /** Another relay in a chat of the account. */
+  | 'other'
+  /** It orders the changes of a chat. */
+  | 'hub';
 
 /** Content of a backup. */
 export interface Report {
@@ -3735,6 +4165,8 @@ export type RoomDetails = RoomSummary & {
   banned: NamedPerson[];
   /** The people who wait for this device to let them in, in the order in which they asked. */
   applicants: NamedPerson[];
+  /** What moves of the group or of its members have left to decide. */
+  moves: RoomMoves;
 };
 
 /** Event in a room, as it is stored in the history. */
@@ -3896,6 +4328,21 @@ export interface RoomMember {
   reason: string | null;
 }
 
+/** What moves have left to decide in a group. */
+export interface RoomMoves {
+  /** Offers to continue the group elsewhere. */
+  offers: SuccessorOffer[];
+  /**
+   * People who were removed, and whom a move of the group has brought back. Nothing is sent until an admin removes
+   * them, or the user agrees.
+   */
+  returned: PeerRef[];
+  /** Members who have moved, and wait for an admin to add their new address. */
+  movers: PeerRef[];
+  /** Whether members who have moved need an admin. */
+  admin_readmits: boolean;
+}
+
 /** Name, description and picture of a room. */
 export interface RoomProfile {
   /** Name. */
@@ -4011,6 +4458,16 @@ export interface SavedLine {
 export interface Scanned {
   /** The content of a code in the picture, if there is one. */
   text: string | null;
+}
+
+/** A chat that a relay sees. */
+export interface SeenChat {
+  /** The `key` of the chat. */
+  key: string;
+  /** The name of the group, or else `key`. */
+  name: string;
+  /** Whether the relay is its hub. */
+  is_hub: boolean;
 }
 
 /** The outcome of sending a message. */
@@ -4136,6 +4593,14 @@ export interface Stopped {
   message: string;
 }
 
+/** A member's offer to continue a group at their relay. */
+export interface SuccessorOffer {
+  /** The member, who would become an owner. */
+  by: PeerRef;
+  /** The new hub. */
+  hub: Domain;
+}
+
 /** Code of an MLS ciphersuite. */
 export type Suite = '0x0003' | '0x004e';
 
@@ -4236,6 +4701,16 @@ export interface Version {
   protocol: number;
   /** Name and version of the program. */
   program: string;
+}
+
+/** A chat that has not followed a move of the account yet. */
+export interface WaitingChat {
+  /** The room. */
+  room: RoomId;
+  /** Name of a group. It waits for a member to come online. */
+  name: string | null;
+  /** The other person of a direct chat. It waits for their relay. */
+  peer: Alias | null;
 }
 
 /** A hop on the way of a wake-up. */
