@@ -19,7 +19,7 @@ use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, NamedPerson, RoomCreated, RoomDetails, RoomProfileLine};
 use crate::session::resolve;
-use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions};
+use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions, wait_for_hub};
 use crate::session::vault_session::{RequestOptions, VaultSession};
 
 /// End of the help of `room`.
@@ -513,6 +513,11 @@ async fn decide_move(
     session.refresh(options, output).await?;
     let found = resolve::room(session, room, options.offline(true), output).await?;
     let (client, room) = (session.client(), found.room);
+    let offers = client.room_moves(&room).await?.offers;
+    let followed = match &decision {
+        Decision::Follow(hub) => hub.clone().or_else(|| offers.first().map(|offer| offer.hub.clone())),
+        _ => None,
+    };
     match decision {
         Decision::Move => {
             let (name, own) = (resolve::label(&found), client.whoami().await?.domain);
@@ -522,9 +527,7 @@ async fn decide_move(
             Box::pin(client.move_room(&room)).await?;
         }
         Decision::Follow(hub) => Box::pin(client.follow_room(&room, hub.as_ref())).await?,
-        Decision::Agree if client.room_moves(&room).await?.offers.is_empty() => {
-            Box::pin(client.follow_room(&room, None)).await?
-        }
+        Decision::Agree if offers.is_empty() => Box::pin(client.follow_room(&room, None)).await?,
         Decision::Agree => {
             return Err(Failure::usage(
                 "usage",
@@ -534,7 +537,10 @@ async fn decide_move(
         Decision::Decline => client.decline_room_move(&room).await?,
         Decision::AdminReadmits(admin) => client.set_admin_readmits(&room, admin).await?,
     }
-    let queued = send_or_queue(session, &room, options, output).await?;
+    let mut queued = send_or_queue(session, &room, options, output).await?;
+    if let Some(hub) = followed {
+        queued |= !wait_for_hub(session, &room, &hub, options).await?;
+    }
     let (hub, moves) = (client.room(&room).await?.hub, client.room_moves(&room).await?);
     output.line(Line::RoomHub { room, hub, moves, queued }).await
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use posthouse_client::{Category, ChangeState, ChangeStatus, Client, ClientError, Event};
 use posthouse_runtime::time::{Instant, sleep, timeout_at};
-use posthouse_spec::RoomId;
+use posthouse_spec::{Domain, RoomId};
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
@@ -112,6 +112,26 @@ pub(crate) async fn send_or_queue(
         warn_not_sent(&reason, output).await?;
     }
     Ok(is_queued)
+}
+
+/// Waits until a live sync has followed a group to a hub. Returns whether the group is there.
+///
+/// # Errors
+/// The vault fails.
+pub(crate) async fn wait_for_hub(
+    session: &VaultSession,
+    room: &RoomId,
+    hub: &Domain,
+    options: RequestOptions,
+) -> Result<bool, Failure> {
+    let deadline = Instant::now() + options.timeout;
+    while session.client().room(room).await?.hub != *hub {
+        if session.live().is_none_or(|live| down_because(live).is_some()) || Instant::now() >= deadline {
+            return Ok(false);
+        }
+        sleep(POLL_INTERVAL).await;
+    }
+    Ok(true)
 }
 
 fn down_because(live: &LiveSync) -> Option<String> {
