@@ -221,6 +221,7 @@ mod tests {
             let Effect::Run(line) = command.effect else { continue };
             let typed = match command.arguments {
                 Words if command.usage.is_empty() || command.usage.starts_with('[') => "",
+                Words if command.usage.contains('|') => command.usage.split('|').next().unwrap(),
                 Parts => "-5 degrees? | yes | no",
                 People(_) => "bob",
                 _ => "1",
