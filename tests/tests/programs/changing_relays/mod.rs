@@ -1,0 +1,53 @@
+//! Five people chat while accounts and their group move, relays die for good or are restored from a copy, clients crash, and members
+//! are removed. After each round of such events the [laws](laws) must hold.
+//!
+//! Relays are processes, because only their real connections reveal a restore. Clients run in this process. A seed repeats the
+//! events, but neither their timing nor keys and room ids.
+
+mod device;
+mod laws;
+mod plan;
+mod trace;
+mod world;
+
+use anyhow::{Result, ensure};
+use futures::{StreamExt as _, stream};
+
+use self::trace::Trace;
+use self::world::World;
+
+/// Number of seeds in a normal test run.
+const SEEDS: u64 = 3;
+/// Number of seeds that run concurrently.
+const AT_ONCE: usize = 6;
+
+fn variable(name: &str) -> Option<u64> {
+    std::env::var(name).ok().map(|value| value.parse().expect("a number"))
+}
+
+async fn run(seed: u64, trace: &Trace) -> Result<()> {
+    let mut world = World::start(trace).await?;
+    let played = Box::pin(world.play(&plan::rounds(seed))).await;
+    if played.is_err() {
+        world.describe().await?;
+    }
+    played
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn chats_outlive_random_moves_and_restores() -> Result<()> {
+    let only = variable("POSTHOUSE_TOGETHER_SEED");
+    let seeds = only.map_or(0..variable("POSTHOUSE_TOGETHER_SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
+    let runs = stream::iter(seeds).map(async |seed| {
+        let trace = Trace::new();
+        let failure = Box::pin(run(seed, &trace)).await.err();
+        if failure.is_some() || only.is_some() {
+            println!("{}", trace.text());
+        }
+        println!("seed {seed} ended after {:.0} s", trace.seconds());
+        failure.map(|error| format!("seed {seed}: {error:#}"))
+    });
+    let failures: Vec<String> = runs.buffer_unordered(AT_ONCE).filter_map(std::future::ready).collect().await;
+    ensure!(failures.is_empty(), "replay a seed with POSTHOUSE_TOGETHER_SEED\n{}", failures.join("\n"));
+    Ok(())
+}
