@@ -166,6 +166,22 @@ pub(crate) async fn created(db: &mut SqliteConnection, room: &RoomId) -> Result<
     )?))
 }
 
+/// Returns the number of rooms of a conversation that were created or joined since a time.
+pub(crate) async fn count_since(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    since: Millis,
+) -> Result<u64, VaultError> {
+    let count: i64 = sql::query_scalar(
+        "SELECT count(*) FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ? AND b.created >= ?",
+    )
+    .bind(room.as_bytes().as_slice())
+    .bind(int(since.0))
+    .fetch_one(db)
+    .await?;
+    Ok(count.unsigned_abs())
+}
+
 pub(crate) async fn are_one_conversation(
     db: &mut SqliteConnection,
     a: &RoomId,
@@ -199,13 +215,13 @@ pub(crate) async fn open_chats(db: &mut SqliteConnection) -> Result<Vec<RoomRow>
 
 /// Returns the direct room for messages to an account. If there are several, it is the one in which
 /// the account wrote last, or else the one with the lowest id, so that both sides choose the same.
-/// A room that this device is about to rejoin counts.
+/// A room that this device is about to rejoin counts. An active room with a reason does not: it is only read.
 pub(crate) async fn direct(
     db: &mut SqliteConnection,
     peer: &AccountId,
 ) -> Result<Option<RoomRow>, VaultError> {
     sql::query(
-        "SELECT * FROM rooms WHERE peer = ? AND (state = 'active' OR room IN (SELECT room FROM healing))
+        "SELECT * FROM rooms WHERE peer = ? AND (state = 'active' AND reason IS NULL OR room IN (SELECT room FROM healing))
          ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = rooms.room) DESC, room LIMIT 1",
     )
     .bind(peer.as_bytes().as_slice())
