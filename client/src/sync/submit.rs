@@ -193,10 +193,14 @@ impl Submitter {
     async fn close_up(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
         let Some(refused) = self.refusal.take() else { return Ok(()) };
         self.sent = Number(refused.number.0.saturating_sub(1));
-        if matches!(
-            refused.reason,
-            Refusal::Busy | Refusal::RateLimited | Refusal::Internal | Refusal::ShuttingDown
-        ) {
+        // The account has moved since the login. The mailbox tells where to, and the messages go along.
+        let has_moved = refused.detail.as_str().starts_with(Refusal::AccountMoved.name());
+        if has_moved
+            || matches!(
+                refused.reason,
+                Refusal::Busy | Refusal::RateLimited | Refusal::Internal | Refusal::ShuttingDown
+            )
+        {
             self.busy_until = Some(Instant::now() + BUSY_WAIT);
             return Ok(());
         }
