@@ -139,10 +139,8 @@ await play(async (cast) => {
     await page.getByRole('button', {name: 'Recover my account'}).click();
     await page.getByLabel('Address', {exact: true}).fill(carol.alias);
     await page.getByLabel('24 words').fill(carol.words.join(' '));
-    await page.getByLabel('My relay is gone').check();
-    await press(carol, 'Recover my account');
-    await page.getByText('you need a backup').waitFor();
     await page.getByLabel('Backup').setInputFiles(backup);
+    await page.getByLabel('My relay is gone').check();
     await press(carol, 'Recover my account');
     await moveTo(carol, bob.relay, 'move from backup');
     await press(carol, 'Next');

@@ -58,7 +58,7 @@ export function openNewChat(host) {
 
   /** @param {Candidate} person */
   async function start(person) {
-    if (person.isNew) {
+    if (person.link || (person.isNew && isOnline())) {
       const typed = input.value;
       say(t('address.checking'));
       const problem = await personProblem(call, person, {isOnline: isOnline()});

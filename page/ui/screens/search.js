@@ -78,7 +78,10 @@ export function openSearch(host, scope) {
   /** @param {Result} result */
   function option({key, local, isNew, link, content}) {
     const open = async () => {
-      status.textContent = isNew ? await personProblem(call, {alias: key, isNew, link}, {isOnline: isOnline()}) : '';
+      status.textContent =
+        link || (isNew && isOnline())
+          ? await personProblem(call, {alias: key, isNew, link}, {isOnline: isOnline()})
+          : '';
       if (status.textContent || !dialog.open) return;
       dialog.close();
       host.openChat(key, local);

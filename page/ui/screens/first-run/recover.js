@@ -26,6 +26,10 @@ export function showRecover(flow, backToLocked) {
   const backup = textField(t('recover.backup.optional'), {type: 'file', dir: null}, {codes: backupCodes, fault});
   const revoke = h('input', {type: 'checkbox'});
   const relay = relayField(flow.relayUrl);
+  // The form just fits a small window, so this appears only with a backup or after an attempt.
+  const moveChoice = h('div', {hidden: true}, checkboxField(t('recover.move'), moves));
+  const offerMove = () => void (moveChoice.hidden = false);
+  backup.input.addEventListener('change', offerMove);
   const action = async () => {
     const file = backup.input.files?.[0];
     const recovery = {words: recoveryWords(words.input.value).join(' '), revoke: revoke.checked};
@@ -36,7 +40,7 @@ export function showRecover(flow, backToLocked) {
       to_move: moves.checked,
       passphrase: flow.passphrase,
       backup: file && (await upload(file, file.name)),
-    });
+    }).finally(offerMove);
     if (moves.checked) showMove(flow, {recovery});
     else flow.finish();
     if (losses.missing_files > 0 || losses.damaged) showLosses(losses);
@@ -46,7 +50,7 @@ export function showRecover(flow, backToLocked) {
     words,
     backup,
     {element: checkboxField(t('recover.revoke'), revoke)},
-    {element: checkboxField(t('recover.move'), moves)},
+    {element: moveChoice},
     relay,
   ];
   const about = t(backToLocked ? 'recover.forgot' : 'recover.about');
