@@ -92,7 +92,7 @@ pub(super) async fn take_marker(
     newest: &[Newest],
 ) -> Result<(), ClientError> {
     // Whatever caused the marker may have cost a request or its answer, too.
-    missing::ask_again(tx.vault.db()?, &via.room, Some(&message.device)).await?;
+    missing::ask_again(tx.vault.db()?, &via.current, Some(&message.device)).await?;
     tx.work = true;
     for newest in newest {
         if newest.count < MAX_COUNT {
@@ -123,7 +123,7 @@ async fn note_gap(
     let needs_line = known.is_some() && via.kind != RoomKind::Own;
     missing::put(
         tx.vault.db()?,
-        &MissingRow { gap, account: message.account, via: via.room, needs_line },
+        &MissingRow { gap, account: message.account, via: via.current, needs_line },
         tx.now,
     )
     .await?;

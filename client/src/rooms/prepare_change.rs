@@ -370,6 +370,10 @@ async fn prepare_carried(
     };
     match claimed.await {
         Ok(fit) if !fit.is_empty() => Ok(Prepared::Packages(id, fit)),
+        // A move with many chats uses up the limit. That ends within a minute, however old the change is.
+        Err(error @ ClientError::Refused { reason: Refusal::RateLimited, .. }) => {
+            Ok(Prepared::Waiting(error.to_string()))
+        }
         Err(error @ ClientError::Vault(_)) => Err(error),
         _ => {
             key_packages::forget(context, Some(&room.room), &id).await?;
