@@ -86,6 +86,12 @@ impl Planner {
             steps.extend([Step::Copy(relay), Step::Toggle(person)]);
             steps.extend([self.chatter(), self.chatter()].concat());
             steps.push(Step::Restore(relay));
+        } else if self.rng.random_bool(0.35) {
+            // The news of a removal stays in the mailbox that the founder leaves, so the successor brings the person back.
+            let (founder, member) =
+                (self.rng.random_range(BOB..STEADY), self.rng.random_range(STEADY..PEOPLE));
+            steps.extend([Step::Toggle(founder), Step::Remove { by: ALICE, member }]);
+            steps.extend([self.move_account(founder), Step::MoveGroup(founder)]);
         }
         let mut changes =
             if steps.is_empty() || self.rng.random_bool(0.5) { self.change() } else { Vec::new() };
