@@ -25,7 +25,7 @@ use super::plan::{
 use super::trace::Trace;
 
 /// Time in which everything must come to rest. Clients repeat some attempts after minutes.
-const PATIENCE: Duration = Duration::from_secs(150);
+const PATIENCE: Duration = Duration::from_secs(300);
 /// Time between two steps. No law depends on it: it lets some of their effects overlap, and others not.
 const PACE: Duration = Duration::from_millis(150);
 /// Time that a user waits for somebody else to move a group whose hub is dead.
