@@ -365,7 +365,7 @@ impl CliUser {
         let texts: Vec<String> = outcome
             .of_type("message")
             .into_iter()
-            .filter(|message| message["direction"] == "in")
+            .filter(|message| message["direction"] == "in" && message["notice"].is_null())
             .filter_map(|message| message["text"].as_str().map(str::to_owned))
             .collect();
         Ok(texts[texts.len().saturating_sub(count)..].to_vec())

@@ -100,8 +100,8 @@ async fn run_pass(context: &Context, room: &RoomRow, progress: &mut Progress) ->
             CommitOutcome::Decided(events) => progress.events.extend(events),
             CommitOutcome::Superseded(_) => break,
             CommitOutcome::Refused(error) => {
-                handle_refusal(context, id, &error, progress).await?;
-                if lacks_ticket(&error) {
+                let is_postponed = handle_refusal(context, id, &error, progress).await?;
+                if lacks_ticket(&error) || is_postponed {
                     // The next pass claims other key packages.
                     context.signals.want_work();
                     break;
@@ -330,17 +330,19 @@ async fn reject_or_split(
 }
 
 /// Drops a commit that the hub refused, and requeues or refuses its changes.
+/// Returns whether an invitation to a successor was postponed.
 async fn handle_refusal(
     context: &Context,
     id: &RoomId,
     error: &ClientError,
     progress: &mut Progress,
-) -> Result<(), ClientError> {
+) -> Result<bool, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
     own_commit::drop_own(&mut tx.vault, id).await?;
     let deciding = changes::in_state(tx.vault.db()?, id, ChangeState::Deciding).await?;
     let no_ticket = lacks_ticket(error);
     let one = deciding.len() == 1;
+    let mut postponed = Vec::new();
     for change in &deciding {
         let adds = matches!(change.change, RoomChange::Add { .. } | RoomChange::Devices { .. });
         if let (true, true, Some(account)) = (no_ticket, adds, &change.account) {
@@ -351,16 +353,26 @@ async fn handle_refusal(
         // refusal.
         let last = no_ticket && change.attempts + 1 >= MAX_ATTEMPTS;
         if (one && !no_ticket) || last {
+            if let Some(account) = change.account.filter(|_| change.carried) {
+                // The member may have moved since the claim, and nobody else would invite them.
+                key_package_claims::remove(tx.vault.db()?, Some(id), &account).await?;
+                postponed.push(change);
+                continue;
+            }
             finish_change(&mut tx, change.id, ChangeState::Refused, Some(&error.to_string())).await?;
         }
     }
     let now = tx.now;
     changes::requeue(tx.vault.db()?, id, now, !no_ticket).await?;
+    for change in &postponed {
+        let due = now.after(prepare_change::delay_of(change, now));
+        changes::delay(tx.vault.db()?, change.id, due, &error.to_string()).await?;
+    }
     if deciding.is_empty() {
         members::clear_leaving(tx.vault.db()?, id).await?;
     }
     progress.events.extend(tx.commit().await?.0);
-    Ok(())
+    Ok(!postponed.is_empty())
 }
 
 fn lacks_ticket(error: &ClientError) -> bool {

@@ -96,10 +96,7 @@ pub(crate) async fn resolve(
             Prepared::TooEarly => {}
             Prepared::Postponed(why) => {
                 let now = clock::now();
-                let delay = now
-                    .0
-                    .saturating_sub(change.created.0)
-                    .clamp(if change.carried { MIN_CARRIED_DELAY_MS } else { MIN_DELAY_MS }, MAX_DELAY_MS);
+                let delay = delay_of(&change, now);
                 let mut tx = context.vault.begin().await?;
                 changes::delay(tx.db()?, change.id, now.after(delay), &why).await?;
                 tx.commit().await?;
@@ -122,6 +119,12 @@ pub(crate) async fn resolve(
         }
     }
     Ok(prepared)
+}
+
+/// Returns the delay of a postponed change, milliseconds. It grows with its age.
+pub(super) fn delay_of(change: &ChangeRow, now: Millis) -> u64 {
+    let least = if change.carried { MIN_CARRIED_DELAY_MS } else { MIN_DELAY_MS };
+    now.0.saturating_sub(change.created.0).clamp(least, MAX_DELAY_MS)
 }
 
 /// Stores and reports the state and reason of a change, if they are new.

@@ -235,7 +235,7 @@ async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(
     Ok(())
 }
 
-/// Checks whether a message that was not delivered comes again by itself: the room is replaced, or the relay has no member any more.
+/// Checks whether a message that was not delivered comes again by itself: the room is replaced, or its receivers have left the relay.
 async fn is_repaired(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<bool, ClientError> {
     let Some(room) = room::current(tx.vault.db()?, &notice.room).await? else { return Ok(false) };
     if notice.failure == Failure::Lost
@@ -259,5 +259,7 @@ async fn is_repaired(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<b
     let is_there = |member: &ListedMember| {
         *member.alias.as_ref().map_or(&member.row.home, |alias| &alias.domain) == notice.relay
     };
-    Ok(!members.is_empty() && !members.iter().any(is_there) && notice.relay != tx.owner.alias.domain)
+    if members.iter().any(is_there) || notice.relay == tx.owner.alias.domain { return Ok(false); }
+for member in members { if devices::account_of(tx, &member.row.account).await?.is_some_and(|chain| chain.was_at(&notice.relay)) { return Ok(true); } }
+Ok(false)
 }

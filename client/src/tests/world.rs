@@ -372,7 +372,7 @@ impl Person {
             bound: Millis(1),
         };
         let mut tx = self.context().vault.begin().await.expect("a transaction");
-        contacts::learn(tx.db().expect("db"), &known, clock::now()).await.expect("learnt");
+        crate::identity::verification::update_contact(tx.db().expect("db"), &known).await.expect("learnt");
         tx.commit().await.expect("durable");
     }
 

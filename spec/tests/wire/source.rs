@@ -15,6 +15,7 @@ pub(crate) const FILES: &[&str] = &[
     "content/extras.rs",
     "content/fact.rs",
     "content/room_info.rs",
+    "content/moving.rs",
     "content/resend.rs",
     "content/own_devices.rs",
     "policy.rs",
