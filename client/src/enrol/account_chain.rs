@@ -20,6 +20,7 @@ use crate::vault::account::owner;
 /// Maximum number of consecutive attempts to sign an event, if other devices extend the chain
 /// meanwhile.
 const MAX_TRIES: usize = 8;
+const COMPARING: &str = "compare this account with the relay's copy";
 
 /// Verified result of looking up an alias at its own relay.
 pub(crate) struct AccountLookup {
@@ -99,13 +100,26 @@ pub(crate) async fn restore_lost_events(
     alias: &Alias,
     account: &Account,
 ) -> Result<bool, ClientError> {
-    let doing = "compare this account with the relay's copy";
-    let there = ask(relay, alias, doing).await?.chain;
+    restore_events(relay, &relays_copy(relay, alias).await?, account).await
+}
+
+/// Returns the chain that the relay has for this account, without verifying it.
+pub(crate) async fn relays_copy(relay: &Relay, alias: &Alias) -> Result<Chain, ClientError> {
+    Ok(ask(relay, alias, COMPARING).await?.chain)
+}
+
+/// Does the same as [`restore_lost_events`], with the relay's copy at hand.
+pub(crate) async fn restore_events(
+    relay: &Relay,
+    there: &Chain,
+    account: &Account,
+) -> Result<bool, ClientError> {
+    let doing = COMPARING;
     let known = account.chain();
     let is_beginning = there.len() < known.len()
         && there.iter().zip(known).all(|(there, known)| event_hash(there) == event_hash(known));
     if !is_beginning {
-        let loses = Account::validate(&there).is_ok_and(|there| {
+        let loses = Account::validate(there).is_ok_and(|there| {
             there.id() == account.id() && account.prefer(&there) == Preference::PinnedWins
         });
         if loses {

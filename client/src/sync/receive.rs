@@ -259,7 +259,16 @@ async fn is_repaired(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<b
     let is_there = |member: &ListedMember| {
         *member.alias.as_ref().map_or(&member.row.home, |alias| &alias.domain) == notice.relay
     };
-    if members.iter().any(is_there) || notice.relay == tx.owner.alias.domain { return Ok(false); }
-for member in members { if devices::account_of(tx, &member.row.account).await?.is_some_and(|chain| chain.was_at(&notice.relay)) { return Ok(true); } }
-Ok(false)
+    if members.iter().any(is_there) || notice.relay == tx.owner.alias.domain {
+        return Ok(false);
+    }
+    for member in members {
+        if devices::account_of(tx, &member.row.account)
+            .await?
+            .is_some_and(|chain| chain.was_at(&notice.relay))
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }

@@ -81,6 +81,20 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Res
     }
 }
 
+/// Compares the own chain with the relay's copy, and completes the shorter one.
+async fn compare_chain(context: &Context) -> Result<(), ClientError> {
+    let (own, there) = (
+        context.owner.account.now(),
+        account_chain::relays_copy(&context.relay, &context.owner.alias).await?,
+    );
+    if !account_chain::restore_events(&context.relay, &there, &own).await? && there.len() > own.chain().len()
+    {
+        // The mailbox does not tell of a move if the account has returned since.
+        verification::refresh_own(context).await?;
+    }
+    Ok(())
+}
+
 /// Sleeps for a time, or forever.
 async fn sleep(wait: Option<Duration>) {
     match wait {
@@ -130,8 +144,8 @@ impl Worker<'_> {
         // A chain with a single event cannot be incomplete.
         let own = context.owner.account.now();
         if !self.compared_chain && own.chain().len() > 1 {
-            match account_chain::restore_lost_events(&context.relay, &context.owner.alias, &own).await {
-                Ok(_) => self.compared_chain = true,
+            match compare_chain(context).await {
+                Ok(()) => self.compared_chain = true,
                 Err(error) => retry |= self.handle_error(error).await?,
             }
         }

@@ -308,7 +308,8 @@ async fn outdated_copy_is_trusted(is_by_hand: bool, later: usize) -> Result<()> 
         true => copy(&a.data(), &folder)?,
         false => drop(backup(a, "create", &folder).await?),
     }
-    for role in ["root", "ordering", "node"] {
+    // Not the ordering key: the relay could not verify what it has decided with one that it has lost.
+    for role in ["root", "node"] {
         a.admin(&["keys", "rotate", role]).await?;
     }
     a.start().await?;
@@ -320,6 +321,14 @@ async fn outdated_copy_is_trusted(is_by_hand: bool, later: usize) -> Result<()> 
         bob.befriend(&newcomer).await
     };
     meet("carol@a.localhost").await?;
+    let has_renewed = async || {
+        Ok(bob
+            .ok(&["rooms", "--offline"])
+            .await?
+            .iter()
+            .any(|room| room["peer"]["alias"] == alice.alias() && room["epoch"] == 2))
+    };
+    bob.listen_until("a commit that the copy lacks", has_renewed).await?;
     a.kill().await?;
     fs::remove_dir_all(a.data())?;
     if is_by_hand {

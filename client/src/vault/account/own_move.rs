@@ -66,7 +66,13 @@ pub(crate) async fn restore_rosters(db: &mut SqliteConnection) -> Result<(), Vau
 /// Gives the vault its new alias, and ends what only the former relay knew.
 pub(crate) async fn finish(db: &mut SqliteConnection, alias: &Alias) -> Result<(), VaultError> {
     // If the account has left and returned while this device was off, the relay knows the device's present numbers again.
-sql::query("UPDATE owner SET alias = ?1, incarnation = ?2, last_number = 0, cursor = 0 WHERE alias <> ?1").bind(alias.to_string()).bind(rand::random::<[u8; 16]>().as_slice()).execute(&mut *db).await?;
+    sql::query(
+        "UPDATE owner SET alias = ?1, incarnation = ?2, last_number = 0, cursor = 0 WHERE alias <> ?1",
+    )
+    .bind(alias.to_string())
+    .bind(rand::random::<[u8; 16]>().as_slice())
+    .execute(&mut *db)
+    .await?;
     for statement in [
         "DELETE FROM own_move", "UPDATE owner SET restored = NULL, revoked = NULL, rolled_back = NULL, deleted = NULL",
         "UPDATE messages SET number = NULL WHERE number IS NOT NULL",

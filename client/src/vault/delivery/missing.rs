@@ -178,11 +178,12 @@ pub(crate) async fn set_asked(
     line: Option<u64>,
 ) -> Result<(), VaultError> {
     // If a later message has revealed the gap, the line belongs above that.
-sql::query(
+    sql::query(
         "UPDATE messages AS line SET moment = coalesce((SELECT max(m.moment) - 1 FROM missing g JOIN heard_counts h USING (room, device)
              CROSS JOIN messages m ON m.room = line.room AND m.account = g.account AND m.received = g.noticed AND m.kind = 'text'
              WHERE g.room = ?2 AND g.device = ?3 AND g.first = ?4 AND h.newest > g.last), moment)
-         WHERE local = ?1").bind(line.map(int)).bind(gap.room.as_bytes().as_slice()).bind(gap.device.as_bytes().as_slice()).bind(int(gap.first)).execute(&mut *db).await?; sql::query(
+         WHERE local = ?1").bind(line.map(int)).bind(gap.room.as_bytes().as_slice()).bind(gap.device.as_bytes().as_slice()).bind(int(gap.first)).execute(&mut *db).await?;
+    sql::query(
         "UPDATE missing SET asked = 1, line = coalesce(line, ?) WHERE room = ? AND device = ? AND first = ?",
     )
     .bind(line.map(int))

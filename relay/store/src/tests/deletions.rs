@@ -288,6 +288,8 @@ async fn a_deletion_deletes_all_rows_that_are_not_listed() {
 
     world.fill().await;
     let anna = world.anna.who;
+    let moved = Query::new("INSERT INTO moves (account, home, since) VALUES (?, 'c.localhost', 0)");
+    world.store.change("move an account", moved.bind(anna.account.as_bytes().as_slice())).await.unwrap();
     for (table, which) in ROWS_OF_ACCOUNT {
         assert!(
             world.rows(table, which, anna.account.as_bytes()).await > 0,

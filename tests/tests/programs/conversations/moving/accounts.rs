@@ -219,7 +219,8 @@ async fn a_running_device_follows_by_itself_there_and_back() -> Result<()> {
     let Cast { alice, bob, .. } = &cast;
     let laptop = cast.link(alice, "laptop").await?;
     let choir = group(bob, "Choir", &[alice]).await?;
-    let (_online, running) = ((alice.listen().await?, bob.listen().await?), laptop.listen().await?); for relay in [D, A] {
+    let (_online, running) = ((alice.listen().await?, bob.listen().await?), laptop.listen().await?);
+    for relay in [D, A] {
         cast.move_to(alice, relay).await?;
         let alias = format!("alice@{relay}");
         choir
@@ -233,11 +234,14 @@ async fn a_running_device_follows_by_itself_there_and_back() -> Result<()> {
     }
     choir.expect_all(alice, &[D, A]).await?;
 
-// Now it misses both moves.
-running.terminate().await?;
-for relay in [D, A] { cast.move_to(alice, relay).await?; choir.await_state(alice, "active").await?; }
-choir.say(bob, "where were you?").await?;
-choir.expect_all(&laptop, &[D, A, "where were you?"]).await
+    // Now it misses both moves.
+    running.terminate().await?;
+    for relay in [D, A] {
+        cast.move_to(alice, relay).await?;
+        choir.await_state(alice, "active").await?;
+    }
+    choir.say(bob, "where were you?").await?;
+    choir.expect_all(&laptop, &[D, A, "where were you?"]).await
 }
 
 #[tokio::test]

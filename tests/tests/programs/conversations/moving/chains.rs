@@ -79,6 +79,6 @@ async fn the_owners_branch_replaces_a_thiefs() -> Result<()> {
     ensure!(notices(&chat(alice.alias()), bob, "forked").await?.len() == 1);
     // Her next connection gives it hers.
     alice.ok(&["inbox"]).await?;
-    ensure!(thief.run(&["device", "list"]).await?.code != Some(0), "the relay still serves the thief");
+    ensure!(thief.ok(&["device", "list"]).await?[0]["online"].is_null(), "the relay still serves the thief");
     Ok(())
 }

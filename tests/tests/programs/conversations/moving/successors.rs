@@ -132,6 +132,8 @@ async fn an_admin_is_followed_after_72_silent_hours() -> Result<()> {
         garden.expect(person, &["before"]).await?;
     }
     network.relay(A).kill().await?;
+    // Otherwise its connection to A would count as a contact for some seconds.
+    network.relay(C).restart().await?;
     let silent_for = async |hours: i64| {
         let mut store =
             SqliteConnectOptions::new().filename(network.relay(C).data().join("relay.db")).connect().await?;
