@@ -149,6 +149,10 @@ impl Worker<'_> {
                 Err(error) => retry |= self.handle_error(error).await?,
             }
         }
+        // Before key packages are made, whose secrets the move would delete.
+        if own_move::find(context.vault.read().await?.db()?, MoveStage::ToFollow).await?.is_some() {
+            return self.repair().await.map(|_| retry);
+        }
         if !self.stocked {
             match key_packages::top_up(context).await {
                 Ok(()) => self.stocked = true,
