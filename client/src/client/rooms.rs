@@ -89,6 +89,10 @@ impl Client {
         let account = match change.about() {
             Some(Who::Account(account)) => Some(account),
             Some(Who::Alias(alias)) if alias == self.0.owner.alias => Some(self.0.owner.account.id()),
+            // A pass that has begun would find the change without its account, and refuse it.
+            Some(member) if !matches!(change, RoomChange::Add { .. }) => {
+                contacts::account_of(tx.vault.db()?, &member).await?
+            }
             _ => None,
         };
         let now = tx.now;
