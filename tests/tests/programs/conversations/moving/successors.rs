@@ -86,7 +86,11 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
     }
     network.relay(A).kill().await?;
     let follow = async |person: &CliUser| {
-        garden.until(person, "an offer", |shown| shown["moves"]["offers"][0].is_object()).await?;
+        let offer = || garden.until(person, "an offer", |shown| shown["moves"]["offers"][0].is_object());
+        // The pause between invitations grows with the length of the partition, and can exceed one wait on a slow machine.
+        if offer().await.is_err() {
+            offer().await?;
+        }
         person.ok(&["room", "follow", "Garden"]).await
     };
     // Each side removes a member, so one removal is in the room that loses.
