@@ -30,7 +30,7 @@ export default {
   'address': 'Adresse',
   'address.bad': 'Eine Adresse sieht so aus: bob@b.example.',
   'address.checking': 'Diese Adresse wird gesucht …',
-  'address.fixed': 'Dorthin schreibt man Ihnen. Die Adresse lässt sich später nicht ändern.',
+  'address.fixed': 'Dorthin schreibt man Ihnen. Sie ändert sich nur beim Umzug zu einem anderen Relay.',
   'address.letters': 'Der Name darf nur a bis z, Ziffern, Punkte, Binde- und Unterstriche enthalten.',
   'address.new': 'Ihre neue Adresse',
   'address.new.about': 'Ein Name, ein @ und die Domain des Relays Ihrer Organisation.',
@@ -59,17 +59,21 @@ export default {
   'audit.home': 'Ihr Relay',
   'audit.home.about':
     'Es erfährt Ihre Adresse, Geräte und Netzadressen; wer mit welcher Rolle in Ihren Chats ist; wann Sie schreiben und Dateien senden oder öffnen, samt ungefährer Größe; wen Sie suchen und blockieren. Es kann Nachrichten und Änderungen an Geräten zurückhalten oder verzögern, einem neuen Chat die Post-Quanten-Verschlüsselung vorenthalten und beim ersten Kontakt über eine Person lügen.',
+  'audit.home.question': 'Was erfährt Ihr Relay?',
   'audit.hub': 'Hub',
   'audit.hub.about':
     'Ein Relay jedes Chats ordnet die Änderungen seiner Mitglieder. Es kann sie ablehnen oder verzögern. Eine Gruppe kann zu einem anderen Hub umziehen.',
+  'audit.hub.question': 'Was ist ein Hub?',
   'audit.limits':
     'Ein Kontaktlink oder die Sicherheitsnummer deckt eine Lüge über eine Person auf. Nicht aufgeführt: frühere Relays, Relays, die nur Daten weiterleiten, und ein Push-Dienst, der erfährt, wann etwas auf Sie wartet. Wer die Web-App bereitstellt, könnte sie austauschen und dann alles darin lesen.',
+  'audit.limits.question': 'Was sollten Sie noch wissen?',
   'audit.never':
     'Kein Relay kann Nachrichten lesen oder fälschen, und keines kann Dateien, Profile oder Gruppennamen lesen.',
   'audit.ordered': {one: 'Hub von 1 Chat', other: 'Hub von {n} Chats'},
   'audit.other': 'Ein anderes Relay',
   'audit.other.about':
     'Es erfährt, wer mit welcher Rolle in den Chats ist, die es sieht; wann Nachrichten von welchem Relay kommen, samt ungefährer Größe; welche seiner Nutzer welche Datei öffnen; wer seine Nutzer sucht oder einlädt. Es kann seinen Nutzern Nachrichten vorenthalten und beim ersten Kontakt über sie lügen.',
+  'audit.other.question': 'Was erfährt ein anderes Relay?',
   'audit.people': {one: 'Sieht 1 weitere Person', other: 'Sieht {n} weitere Personen'},
   'autostart': 'Mit diesem Computer starten',
   'back': 'Zurück',
@@ -115,7 +119,7 @@ export default {
   'chat.typing.who': {one: '{name} schreibt…', other: '{n} Personen schreiben…'},
   'chat.unreachable': 'Sie können hier nicht schreiben: Sie haben diese Person blockiert, oder ihr Konto ist gelöscht.',
   'chat.unread': 'Neue Nachrichten',
-  'chat.waiting': 'Ein Mitglied muss dieses Gerät einlassen. Das geschieht von selbst.',
+  'chat.waiting': 'Ein Mitglied muss dieses Gerät einlassen. Das geschieht meist von selbst.',
   'chats': 'Chats',
   'chats.actions': 'Was mit diesem Chat geschehen soll',
   'chats.archived': {one: '1 archivierter Chat', other: '{n} archivierte Chats'},
@@ -153,7 +157,9 @@ export default {
   'contact-link.about':
     'Wer dies unter „Neuer Chat“ scannt oder einfügt, erreicht Sie. Kein Relay kann ein anderes Konto unterschieben.',
   'contact-link.bad': 'Das ist kein vollständiger Kontaktlink. Kopieren Sie ihn noch einmal.',
-  'contact-link.question': 'Fahren Sie nur fort, wenn dieser Kontaktlink von dieser Person stammt.',
+  'contact-link.open': 'Chat öffnen',
+  'contact-link.question':
+    'Das ist ein Kontaktlink für {alias}. Nutzen Sie ihn nur, wenn Sie der Person vertrauen, von der Sie ihn haben.',
   'contact.name': 'Spitzname',
   'contact.name.about': 'Nur Sie sehen ihn.',
   'contact.note': 'Notiz',
@@ -190,6 +196,7 @@ export default {
   'device.this': 'dieser Computer',
   'device.this.web': 'dieses Gerät',
   'devices': 'Geräte',
+  'done': 'Fertig',
   'draft.busy': 'Eine Datei wird noch gelesen. Versuchen Sie es gleich noch einmal.',
   'draft.files': {one: '1 Datei', other: '{n} Dateien'},
   'draft.folder':
@@ -404,9 +411,13 @@ export default {
   'group.rename': 'Gruppe umbenennen',
   'group.unban': 'Sperre aufheben',
   'hours': {one: 'nach einer Stunde ohne Benutzung', other: 'nach {n} Stunden ohne Benutzung'},
-  'hub.about': 'Änderungen der Mitglieder laufen über {hub}.',
-  'hub.agree': 'Trotzdem schreiben',
+  'hub': 'Relay der Gruppe',
+  'hub.about': 'Änderungen der Mitglieder laufen über {hub}, den Hub dieser Gruppe.',
+  'hub.agree': 'Trotzdem senden',
   'hub.decline': 'Hier bleiben',
+  'hub.decline.about':
+    'Sie bekommen keine Nachrichten mehr von den Mitgliedern, die folgen. Um später nachzukommen, muss ein Admin Sie dort entfernen und neu hinzufügen.',
+  'hub.decline.question': 'Nicht mit umziehen?',
   'hub.follow': 'Folgen',
   'hub.invited': 'Noch nicht da',
   'hub.move': 'Gruppe zu meinem Relay umziehen',
@@ -417,7 +428,7 @@ export default {
   'hub.move.member': 'Sie werden Eigentümer. Jedes Mitglied wird gefragt, ob es folgt.',
   'hub.readmit': 'Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'hub.returned':
-    'Entfernt, aber seit dem Umzug der Gruppe wieder da: {who}. Ihre Nachrichten warten, bis ein Admin das ändert.',
+    'Früher entfernt, aber seit dem Umzug der Gruppe wieder da: {who}. Ihre Nachrichten warten, damit sie nicht mitgelesen werden. Bitten Sie einen Admin um das erneute Entfernen.',
   'install': 'Zum Anwendungsmenü hinzufügen',
   'install.app': 'App installieren',
   'install.offer': 'Legen Sie Posthouse auf Ihren Startbildschirm.',
@@ -431,8 +442,9 @@ export default {
   'invite.scan': 'Einladung scannen',
   'invite.scan.about': 'Sie haben einen QR-Code bekommen.',
   'join': 'Beitreten',
+  'join.about': 'Der Link führt zu einer Gruppe von {alias}. Diese Person und die Mitglieder sehen dann Ihre Adresse.',
   'join.link': 'Der Gruppe dieses Links beitreten',
-  'join.question': 'Diesem Einladungslink folgen?',
+  'join.question': 'Dieser Gruppe beitreten?',
   'join.queued': 'Ihre Anfrage ist noch nicht gesendet. Sie geht hinaus, sobald eine Verbindung besteht.',
   'join.waits': 'Sie werden eingelassen, sobald ein Admin zustimmt.',
   'joined': 'Sie sind in der Gruppe.',
@@ -501,22 +513,28 @@ export default {
   'move': 'Zu einem anderen Relay umziehen',
   'move.about':
     'Sie bekommen eine neue Adresse und behalten Chats, Gruppen und Sicherheitsnummern. Das alte Relay wird nicht gebraucht.',
+  'move.busy': 'Umzug läuft …',
   'move.done': 'Sie sind umgezogen',
   'move.done.about':
     'Sie sind jetzt {alias}. Ihre Kontakte erfahren es von selbst, und Ihre Sicherheitsnummern bleiben gleich.',
   'move.follow': 'Mein Konto ist umgezogen',
   'move.follow.about':
     'Wenn Sie auf einem anderen Gerät umgezogen sind, während dieses aus war, geben Sie Ihre neue Adresse ein.',
+  'move.follow.not-there':
+    'Ihr Konto ist nicht dorthin umgezogen, oder dieses Gerät wurde entfernt. Prüfen Sie die Adresse auf Ihrem anderen Gerät.',
   'move.follow.short': 'Sie sind auf einem anderen Gerät umgezogen.',
   'move.invite': 'Einladung, falls das neue Relay eine verlangt',
   'move.links': {one: '1 Einladungslink endet.', other: '{n} Einladungslinks enden.'},
   'move.now': 'Umziehen',
   'move.plan': 'Ihre Chats ({chats}), Gruppen ({groups}) und Geräte ({devices}) ziehen mit um.',
+  'move.revoke.restored':
+    'Meine anderen Geräte entfernen. Sonst können Geräte zurückkehren, die nach der Sicherung entfernt wurden.',
   'move.same': 'Wählen Sie eine Adresse bei einem anderen Relay.',
   'move.short': 'Ihre Chats bleiben. Sie brauchen Ihre 24 Wörter.',
   'move.silent': '{domain} antwortet nicht.',
+  'move.unreachable': 'Das neue Relay ist nicht erreichbar. Prüfen Sie die Adresse und Ihre Verbindung.',
   'move.waits.chat': 'Der Chat mit {name} wartet auf das andere Relay.',
-  'move.waits.group': '{name} wartet darauf, dass ein Mitglied Sie wieder einlässt.',
+  'move.waits.group': '„{name}“ wartet darauf, dass ein Mitglied Sie wieder einlässt.',
   'mute': 'Stummschalten',
   'mute.about': 'Erwähnungen erreichen Sie weiterhin.',
   'mute.always': 'Immer',
@@ -751,7 +769,13 @@ export default {
   'sign-in': 'Bei Ihrer Organisation anmelden',
   'sign-in.about':
     'Dieses Relay ist für die Leute einer Organisation. Melden Sie sich dort im Browser an, und geben Sie diesen Code ein:',
+  'sign-in.expired': 'Die Anmeldung ist abgelaufen. Gehen Sie zurück und beginnen Sie neu.',
+  'sign-in.has-account':
+    'Sie haben bei diesem Relay schon ein Konto. Verbinden Sie dieses Gerät damit, oder stellen Sie es wieder her.',
+  'sign-in.hitch': 'Die Anmeldung lässt sich gerade nicht prüfen. Posthouse versucht es weiter.',
   'sign-in.open': 'Anmelden',
+  'sign-in.other-name': 'Ihre Organisation gibt Ihnen die Adresse {alias}. Gehen Sie zurück und tragen Sie diese ein.',
+  'sign-in.refused': 'Das Relay hat Sie nicht zugelassen: {detail}',
   'sound': 'Wiedergabe',
   'sound.from': '{name}: Sprachnachricht',
   'sound.own': 'Ihre Sprachnachricht',

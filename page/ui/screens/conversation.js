@@ -34,7 +34,7 @@ import {followQuestions} from './details/moves.js';
  * @property {(panel: {element: HTMLElement, close(): void}) => void} showPanel
  * @property {() => void} closeDetails Closes whatever the panel shows.
  * @property {(chat: Chat) => unknown} search
- * @property {(link: string) => unknown} join
+ * @property {(link: string) => unknown} openLink
  */
 
 /**
@@ -87,7 +87,7 @@ export class Conversation {
       jumpTo: (local) => this.jumpTo(local),
       openThread: (message) => this.#openThread(message),
       openChat: (key) => host.openChat(key),
-      join: (link) => host.join(link),
+      openLink: (link) => host.openLink(link),
       onChanged: () => this.#onChanged(),
       onSent,
       defaultAnchor: () => header,
@@ -164,7 +164,7 @@ export class Conversation {
     this.#thread = new Thread(this.chat, message, {
       edit: (message) => this.#composer.edit(message),
       openChat: (key) => host.openChat(key),
-      join: (link) => host.join(link),
+      openLink: (link) => host.openLink(link),
       onChanged: () => this.#onChanged(),
       leave: () => host.closeDetails(),
       onClosed: () => this.#composer.offerFocus(),

@@ -1,4 +1,4 @@
-/** Dialogs that begin a chat, a group or a broadcast list, and the way into a group by an invite link. */
+/** Dialogs that begin a chat, a group or a broadcast list, and those for invite links and contact links. */
 
 /** @import {Candidate} from '../state/people.js' */
 /** @import {IconName} from '../widgets/icons.js' */
@@ -10,15 +10,15 @@ import {isTouch} from '../lib/touch.js';
 import {chats, isOnline, me} from '../state/account.js';
 import {codeText, errorText} from '../state/error-text.js';
 import {plainName} from '../state/names.js';
-import {findPeople, linkedAlias, personProblem} from '../state/people.js';
+import {findPeople, invitingAlias, linkedAlias, personProblem} from '../state/people.js';
 import {buttonRow, choice, field, form, searchField, submitButton} from '../widgets/controls.js';
-import {openDialog, promptDialog} from '../widgets/dialog.js';
+import {confirmDialog, openDialog, promptDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
 import {PeoplePicker, personChoice} from '../widgets/people-picker.js';
 import {scanCode} from '../widgets/scanner.js';
 import {attempt, toast} from '../widgets/toast.js';
 
-/** @typedef {{openChat: (key: string) => void, join: (link: string) => unknown}} Host */
+/** @typedef {{openChat: (key: string) => void}} Host */
 
 /** @param {Host} host */
 export function openNewChat(host) {
@@ -75,7 +75,7 @@ export function openNewChat(host) {
     if (linkedAlias(link)) return start(findPeople(known, link)[0]);
     if (!link) return;
     dialog.close();
-    await host.join(link);
+    await offerGroup(link, host);
   }
 
   /** @param {string} text */
@@ -106,10 +106,45 @@ function moveFocusByArrows(dialog, input) {
 }
 
 /**
+ * Asks whether to follow a link, because any message or web page can present one.
  * @param {string} link
  * @param {Host} host
  */
-export async function joinByLink(link, host) {
+export const offerLink = (link, host) => (link.startsWith('posthouse:contact/') ? offerPerson : offerGroup)(link, host);
+
+/**
+ * @param {string} link
+ * @param {Host} host
+ */
+async function offerPerson(link, host) {
+  const alias = linkedAlias(link);
+  if (!alias) return toast(t('contact-link.bad'));
+  if (alias === me.alias) return host.openChat(alias);
+  const question = {title: t('chat.new'), text: t('contact-link.question', {alias}), action: t('contact-link.open')};
+  if (!(await confirmDialog(question))) return;
+  const {openKey} = chats;
+  const problem = await personProblem(call, {alias, link, isNew: true}, {isOnline: isOnline()});
+  if (problem) return toast(problem);
+  // The user may write in another chat by now.
+  if (chats.openKey === openKey) host.openChat(alias);
+}
+
+/**
+ * @param {string} link
+ * @param {Host} host
+ */
+async function offerGroup(link, host) {
+  const alias = invitingAlias(link);
+  if (!alias) return toast(t('error.bad-link'));
+  const question = {title: t('join.question'), text: t('join.about', {alias}), action: t('join')};
+  if (await confirmDialog(question)) await joinByLink(link, host);
+}
+
+/**
+ * @param {string} link
+ * @param {Host} host
+ */
+async function joinByLink(link, host) {
   const result = await attempt(() => call('room_join', {link, timeout_ms: 15_000}));
   if (!result) return;
   const {room, queued, code} = result;

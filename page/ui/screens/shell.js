@@ -3,7 +3,7 @@
 /** @import {Request} from '#api' */
 /** @import {Chat} from '../state/chats.js' */
 
-import {call, reportView} from '../api/connection.js';
+import {reportView} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
 import {arrowStep, fill, h} from '../lib/dom.js';
 import {Layer} from '../lib/layers.js';
@@ -11,10 +11,8 @@ import {Signal} from '../lib/signal.js';
 import {isTouch} from '../lib/touch.js';
 import {chats, drafts} from '../state/account.js';
 import {requestKey} from '../state/chat-rows.js';
-import {linkedAlias} from '../state/people.js';
 import {SoundBar} from '../timeline/sound-bar.js';
 import {button, iconButton, plainButton} from '../widgets/controls.js';
-import {confirmDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
 import {attempt} from '../widgets/toast.js';
 import {ChatList} from './chat-list.js';
@@ -95,12 +93,7 @@ export class Shell {
    * @param {string} target
    */
   async openTarget(target) {
-    const alias = linkedAlias(target);
-    if (!alias) return target.startsWith('posthouse:join/') ? this.join(target) : this.openChat(target);
-    // Any web page can start the program with a link.
-    const question = {title: t('write.to', {name: alias}), text: t('contact-link.question'), action: t('next')};
-    if (await confirmDialog(question))
-      await attempt(() => call('contact_pin', {link: target}).then(() => this.openChat(alias)));
+    await (target.startsWith('posthouse:') ? this.openLink(target) : this.openChat(target));
   }
 
   closeChat() {
@@ -159,13 +152,12 @@ export class Shell {
   }
 
   /**
-   * Asks first, because the link's owner learns the user's address.
+   * Follows an invite link or a contact link, if the user agrees.
    * @param {string} link
    */
-  async join(link) {
-    if (!(await confirmDialog({title: t('join.question'), text: link, action: t('join')}))) return;
-    const {joinByLink} = await import('./new-chat.js');
-    await joinByLink(link, this);
+  async openLink(link) {
+    const {offerLink} = await import('./new-chat.js');
+    await offerLink(link, this);
   }
 
   /**

@@ -20,7 +20,7 @@ import {iconButton} from '../widgets/controls.js';
  * @typedef {object} Host
  * @property {(message: MessageView) => void} edit
  * @property {(key: string) => void} openChat
- * @property {(link: string) => unknown} join
+ * @property {(link: string) => unknown} openLink
  * @property {() => void} onChanged A message has changed, or was sent.
  * @property {() => void} leave Closes the panel.
  * @property {() => void} onClosed The panel has closed while it had the focus.

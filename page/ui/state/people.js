@@ -33,6 +33,12 @@ const WRONG_ADDRESS = [
 export const linkedAlias = (text) => /^posthouse:contact\/([^\s/@]+@[^\s/@]+)\/[0-9a-f]{64}$/.exec(text.trim())?.[1];
 
 /**
+ * Returns the address of the person who has made an invite link, or `undefined` for any other text.
+ * @param {string} text
+ */
+export const invitingAlias = (text) => /^posthouse:join\/([^\s/@]+@[^\s/@]+)\/[^/]+$/.exec(text.trim())?.[1];
+
+/**
  * Returns the people whose name or address contains a text. A whole address comes first, known or not.
  * @param {Candidate[]} known
  * @param {string} text

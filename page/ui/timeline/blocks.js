@@ -22,7 +22,7 @@ const STYLES = /** @type {const} */ ([
  * What the parts of a text do.
  * @typedef {object} Reader
  * @property {(alias: string) => unknown} openChat
- * @property {(link: string) => unknown} join
+ * @property {(link: string) => unknown} openLink Follows an invite link or a contact link.
  * @property {(index: number) => unknown} copy Copies the block at this position.
  * @property {Set<string>} revealed The spoilers that the user has revealed, by their position.
  */
@@ -82,7 +82,7 @@ function blockElement({kind, level, marker, language, spans, index}, reader) {
 function linkElement(spans, reader) {
   const [{link}] = spans;
   const content = spans.map((span) => spanElement(span, reader));
-  if (link?.startsWith('posthouse:join/')) return control('link', {title: link}, () => reader.join(link), content);
+  if (link?.startsWith('posthouse:')) return control('link', {title: link}, () => reader.openLink(link), content);
   // The service makes no other links. One that ran a script would have the whole account.
   if (!link || !/^(https?|mailto):/i.test(link)) return content;
   return h('a', {href: link, title: link, target: '_blank', rel: 'noopener noreferrer'}, content);

@@ -39,7 +39,7 @@ const MAX_OPENED = 1000;
  * @property {(local: number) => unknown} jumpTo
  * @property {((message: MessageView) => unknown) | null} openThread It is `null` in a thread.
  * @property {(key: string) => void} openChat
- * @property {(link: string) => unknown} join
+ * @property {(link: string) => unknown} openLink
  * @property {() => void} onChanged A message has changed.
  * @property {() => void} onSent A message has moved to the end.
  * @property {() => Element} defaultAnchor For a popover that has no element to appear at.
@@ -64,7 +64,7 @@ export class MessageActions {
     this.jumpTo = host.jumpTo;
     this.openThread = host.openThread;
     this.openChat = host.openChat;
-    this.join = host.join;
+    this.openLink = host.openLink;
   }
 
   /**

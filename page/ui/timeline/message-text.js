@@ -45,7 +45,7 @@ function formatted(message, meta, actions) {
   const whole = blocksOf(message);
   const opened = actions.openedOf(message);
   const copy = (/** @type {number} */ index) => actions.copyText(textOf(whole[index]));
-  const reader = {openChat: actions.openChat, join: actions.join, copy, revealed: opened.spoilers};
+  const reader = {openChat: actions.openChat, openLink: actions.openLink, copy, revealed: opened.spoilers};
   const body = h('div.body');
 
   /**

@@ -57,7 +57,7 @@ export function hubSection({room, rules, own}, {hub, moves: {admin_readmits, mov
   const audit = async () => (await import('../settings/audit.js')).openAudit(room);
   const render = () =>
     h('section.hub', {}, [
-      h('h3', {}, t('audit.hub')),
+      h('h3', {}, t('hub')),
       h('p.quiet', {}, t('hub.about', {hub})),
       hub !== me.domain && choice(() => attempt(() => moveGroup(room, own)), icon('forward'), t('hub.move')),
       choice(() => attempt(audit), icon('eye'), t('audit')),
@@ -93,10 +93,14 @@ function questions({key: room, role = 'member'}, {offers, returned, movers}, onA
     chats.invalidate(room);
     onAnswered();
   };
+  const decline = async () => {
+    const warning = {title: t('hub.decline.question'), text: t('hub.decline.about'), action: t('hub.decline')};
+    if (await confirmDialog({...warning, dangerous: true})) await answer({decline: true});
+  };
   const rows = offers.map(({by, hub}) =>
     question(t('notice.move-offered', {who: name(by), hub}), [
-      button(t('hub.decline'), () => answer({decline: true})),
-      button(t('hub.follow'), () => answer({hub}), 'main'),
+      button(t('hub.decline'), decline),
+      button(t('hub.follow'), () => answer({by: by.account}), 'main'),
     ]),
   );
   // An offer must be answered first.

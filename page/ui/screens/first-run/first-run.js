@@ -29,9 +29,10 @@ export class FirstRun {
   address = '';
   profileName = '';
   passphrase = '';
+  isRestored = false;
   /** @type {string[]} */
   #profiles = [];
-  #mayMove = false;
+  #isRefused = false;
   #layer = new Layer(() => this.#goBack());
   #root;
   #onFinished;
@@ -55,7 +56,8 @@ export class FirstRun {
     const reason = why && ![...UNFINISHED, 'passphrase-needed'].includes(code) ? codeText(code, why.message) : '';
     this.relayUrl = relay ?? '';
     this.address = account?.address ?? '';
-    this.#mayMove = phase === 'locked' && [...REFUSED, 'not-enrolled'].includes(code);
+    this.#isRefused = phase === 'locked' && REFUSED.includes(code);
+    this.isRestored = phase === 'locked' && code === 'not-enrolled';
     if (phase === 'words') return showWords(this);
     if (phase === 'locked' && why && [...UNFINISHED, ...REFUSED].includes(code)) return this.showWelcome(reason);
     // After an attempt that has failed there is a vault, but nothing to unlock.
@@ -107,6 +109,7 @@ export class FirstRun {
    * @param {string} [invitationError]
    */
   showWelcome(error, invitationError) {
-    showWelcome(this, {profiles: this.#profiles, mayMove: this.#mayMove, error, invitationError});
+    const mayMove = this.#isRefused || this.isRestored;
+    showWelcome(this, {profiles: this.#profiles, mayMove, error, invitationError});
   }
 }

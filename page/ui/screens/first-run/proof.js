@@ -2,13 +2,17 @@
 
 /** @import {Flow} from './steps.js' */
 
+import {codeOf} from '../../api/call-error.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {sleep} from '../../lib/timing.js';
 import {errorText} from '../../state/error-text.js';
 import {buttonRow} from '../../widgets/controls.js';
-import {emptyFault, textField} from './fields.js';
+import {emptyFault, errorLine, textField} from './fields.js';
 import {backButton, showForm} from './steps.js';
+
+/** Codes after which a sign-in goes on. A phone may cut the app off while the user is in the browser. */
+const TEMPORARY = ['busy', 'rate-limited', 'relay-not-running', 'shutting-down'];
 
 /**
  * @typedef {object} CodeSteps
@@ -53,15 +57,42 @@ function askForCode(flow, steps, address) {
 export async function signIn(flow, {url, code, interval_ms}, {poll, back}) {
   const href = /^https?:/.test(url) ? url : '';
   const link = h('a.button.main', {href, target: '_blank', rel: 'noreferrer'}, t('sign-in.open'));
+  const hitch = errorLine();
   flow.showStep(t('sign-in'), [
     h('p', {}, t('sign-in.about')),
-    h('p.code', {dir: 'ltr'}, code),
+    h('p.link-code', {dir: 'ltr'}, code),
+    hitch.element,
     buttonRow(backButton(back), link),
   ]);
-  try {
-    do await sleep(interval_ms);
-    while (link.isConnected && !(await poll()));
-  } catch (error) {
-    if (link.isConnected) flow.showWelcome(errorText(error));
+  for (;;) {
+    await sleep(interval_ms);
+    try {
+      if (!link.isConnected || (await poll())) return;
+      hitch.show('');
+    } catch (error) {
+      if (!link.isConnected) return;
+      if (!TEMPORARY.includes(codeOf(error))) return showFailure(flow, error, back);
+      hitch.show(t('sign-in.hitch'));
+    }
   }
+}
+
+/**
+ * Says why a sign-in has ended. The way back keeps what the user has entered.
+ * @param {Flow} flow
+ * @param {unknown} error
+ * @param {() => unknown} back
+ */
+function showFailure(flow, error, back) {
+  const detail = error instanceof Error ? error.message : '';
+  // Only the relay's words have the name that the organisation prescribes.
+  const alias = /your address at this relay is (\S+),/.exec(detail)?.[1];
+  /** @type {Record<string, string>} */
+  const texts = {
+    'conflict': t('sign-in.has-account'),
+    'not-found': t('sign-in.expired'),
+    'policy': alias ? t('sign-in.other-name', {alias}) : t('sign-in.refused', {detail}),
+  };
+  const text = texts[codeOf(error)] ?? errorText(error);
+  flow.showStep(t('sign-in'), h('p.error', {role: 'alert'}, text), buttonRow(backButton(back)));
 }

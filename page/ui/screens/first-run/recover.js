@@ -30,6 +30,9 @@ export function showRecover(flow, backToLocked) {
   const moveChoice = h('div', {hidden: true}, checkboxField(t('recover.move'), moves));
   const offerMove = () => void (moveChoice.hidden = false);
   backup.input.addEventListener('change', offerMove);
+  const revokeChoice = h('div', {}, checkboxField(t('recover.revoke'), revoke));
+  // The form of the move asks for both.
+  moves.addEventListener('change', () => (revokeChoice.hidden = relay.element.hidden = moves.checked));
   const action = async () => {
     const file = backup.input.files?.[0];
     const recovery = {words: recoveryWords(words.input.value).join(' '), revoke: revoke.checked};
@@ -41,18 +44,16 @@ export function showRecover(flow, backToLocked) {
       passphrase: flow.passphrase,
       backup: file && (await upload(file, file.name)),
     }).finally(offerMove);
-    if (moves.checked) showMove(flow, {recovery});
-    else flow.finish();
+    if (moves.checked) {
+      flow.address = address.input.value.trim();
+      flow.isRestored = true;
+      showMove(flow, {words: recovery.words});
+    } else {
+      flow.finish();
+    }
     if (losses.missing_files > 0 || losses.damaged) showLosses(losses);
   };
-  const fields = [
-    address,
-    words,
-    backup,
-    {element: checkboxField(t('recover.revoke'), revoke)},
-    {element: moveChoice},
-    relay,
-  ];
+  const fields = [address, words, backup, {element: moveChoice}, {element: revokeChoice}, relay];
   const about = t(backToLocked ? 'recover.forgot' : 'recover.about');
   showForm(flow, {title: t('recover'), about, fields, label: t('recover'), action, back: backToLocked});
 }

@@ -20,6 +20,7 @@ const NEEDS_PASSPHRASE = ['no-keyring', 'other-unlock', 'passphrase-needed', 'wr
  * @property {string} relayUrl The relay's URL, or an empty string.
  * @property {string} invitation
  * @property {string} address
+ * @property {boolean} [isRestored] Whether the vault is made from a backup, and is no device yet.
  * @property {string} profileName The name for the profile of a new account.
  * @property {string} passphrase Empty until the program has asked for one.
  * @property {(title: string, ...children: Child[]) => void} showStep
@@ -33,6 +34,8 @@ const NEEDS_PASSPHRASE = ['no-keyring', 'other-unlock', 'passphrase-needed', 'wr
  * @property {string} [about]
  * @property {(Partial<Field> & {element: HTMLElement})[]} fields
  * @property {string} label Of the button.
+ * @property {string} [busyLabel] Of the button, while a long action runs.
+ * @property {(reason: unknown) => string} [explain] Returns the text for an error of the action.
  * @property {() => Promise<unknown>} action Shows the next step if it succeeds.
  * @property {() => unknown} [back] The default leads to the first screen.
  */
@@ -49,7 +52,9 @@ export const backButton = (action, label = t('back')) => plainButton('link step-
  * @param {Flow} flow
  * @param {Step} step
  */
-export function showForm(flow, {title, about, fields, label, action, back = () => flow.showWelcome()}) {
+export function showForm(flow, step) {
+  const {title, about, fields, label, busyLabel = label, action} = step;
+  const {explain = errorText, back = () => flow.showWelcome()} = step;
   const error = errorLine();
   const button = submitButton(label);
   const elements = [...fields, error].map(({element}) => element);
@@ -60,7 +65,9 @@ export function showForm(flow, {title, about, fields, label, action, back = () =
   /** @param {HTMLButtonElement} pressed */
   async function run(pressed) {
     error.show('');
+    button.textContent = busyLabel;
     await whileBusy(pressed, () => action().catch((reason) => pressed.isConnected && onError(reason)));
+    button.textContent = label;
   }
 
   /** @param {unknown} reason */
@@ -68,7 +75,7 @@ export function showForm(flow, {title, about, fields, label, action, back = () =
     const code = codeOf(reason);
     if (NEEDS_PASSPHRASE.includes(code)) return askForPassphrase(flow, run, show, flow.passphrase && errorText(reason));
     if (!content.isConnected) show();
-    (fields.find(({codes}) => codes?.includes(code))?.showError ?? error.show)(errorText(reason));
+    (fields.find(({codes}) => codes?.includes(code))?.showError ?? error.show)(explain(reason));
   }
 
   show();

@@ -25,11 +25,14 @@ export async function openAudit(chat) {
       warnings.map((text) => h('p.error', {}, text)),
       h('p', {}, t('audit.never'), warnings.length === 0 && ` ${t('audit.fine')}`),
       relays.map(relaySection),
-      played.map((role) => [h('h3', {}, t(`audit.${role}`)), h('p', {}, t(`audit.${role}.about`))]),
-      h('p.quiet', {}, t('audit.limits')),
+      played.map((role) => explanation(t(`audit.${role}.question`), t(`audit.${role}.about`))),
+      explanation(t('audit.limits.question'), t('audit.limits')),
     ]),
   );
 }
+
+/** @type {(question: string, answer: string) => HTMLElement} */
+const explanation = (question, answer) => h('details', {}, h('summary', {}, question), h('p', {}, answer));
 
 /** @param {AuditedRelay} relay */
 function relaySection({domain, roles, chats, people}) {

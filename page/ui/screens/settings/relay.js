@@ -10,7 +10,7 @@ import {loadAddress, me} from '../../state/account.js';
 import {choice} from '../../widgets/controls.js';
 import {openDialog} from '../../widgets/dialog.js';
 import {icon} from '../../widgets/icons.js';
-import {attempt, toast} from '../../widgets/toast.js';
+import {attempt} from '../../widgets/toast.js';
 import {openAudit} from './audit.js';
 import {showFollow, showMove} from '../first-run/move.js';
 
@@ -60,10 +60,7 @@ function dialogFlow(title) {
       fill(body, step !== title && h('h3', {}, step), children);
       if (!isTouch()) body.querySelector('input')?.focus();
     },
-    showWelcome(error) {
-      dialog.close();
-      if (error) toast(error);
-    },
+    showWelcome: () => dialog.close(),
     finish() {
       // The settings below show the former address.
       for (const open of document.querySelectorAll('dialog')) open.close();
