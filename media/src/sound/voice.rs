@@ -179,7 +179,8 @@ mod tests {
         let duration = message.about.duration_ms.unwrap();
         assert!((4000..4020).contains(&duration), "{duration}");
         let waveform = message.about.waveform.unwrap();
-        assert!(waveform[4..60].iter().all(|peak| (115..=140).contains(peak)), "{waveform:?}");
+        // The codec is lossy, and its result differs between machines.
+        assert!(waveform[4..60].iter().all(|peak| (105..=150).contains(peak)), "{waveform:?}");
 
         // An interrupted recording can still be sent.
         let part = voice(&file(&sent[..sent.len() * 3 / 4])).unwrap().about.duration_ms.unwrap();
