@@ -24,6 +24,9 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum number of attempts. A request is repeated on a new session if the previous one failed;
 /// every request can be repeated.
 const MAX_ATTEMPTS: usize = 3;
+/// Time for which a request waits for a relay that is down. The dial goes on, for the next request. A client does its other work
+/// only after the answer, and the relay may be gone for good.
+const DOWN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Sends requests to other relays.
 #[derive(Clone)]
@@ -91,7 +94,11 @@ impl Requests {
             let _permit = peer.requests.acquire().await;
             let mut why = String::new();
             for _ in 0..MAX_ATTEMPTS {
-                let session = self.connector.session(domain).await?;
+                let dial = self.connector.session(domain);
+                let session = match peer.lasting_failure() {
+                    Some(error) => tokio::time::timeout(DOWN_TIMEOUT, dial).await.unwrap_or(Err(error))?,
+                    None => dial.await?,
+                };
                 if session.version < since {
                     // The other relay would consider the request a broken rule.
                     let detail = format!(

@@ -154,6 +154,14 @@ impl Peer {
         state.last_error.clone().filter(|_| recent)
     }
 
+    /// Returns the last failure if several dials in a row have got no answer.
+    pub(crate) fn lasting_failure(&self) -> Option<PeerError> {
+        let state = self.state.lock();
+        let is_silence =
+            |error: &PeerError| matches!(error, PeerError::Unreachable { .. } | PeerError::Timeout { .. });
+        state.last_error.clone().filter(|error| state.backoff.failures() > 1 && is_silence(error))
+    }
+
     /// Returns the earliest time for the next dial.
     pub(crate) fn not_before(&self) -> Millis {
         self.state.lock().backoff.not_before()
