@@ -35,6 +35,7 @@ export type AccountSummary = {
   files_quota?: number | null;
   rooms: number;
   suspended?: SuspensionInfo | null;
+  moved_to?: string | null;
   waiting: number;
 };
 

@@ -45,12 +45,13 @@ export async function peoplePage(search = '', after = '') {
 }
 
 /** @param {AccountSummary} account */
-function addressCell({alias, deleted, suspended}) {
+function addressCell({alias, deleted, suspended, moved_to}) {
   if (deleted) return h('span', {}, alias, quiet(` (deleted by the ${deleted.by})`));
   return h(
     'span',
     {},
     alias,
+    moved_to && quiet(` (moved to ${moved_to})`),
     suspended && quiet(suspended.reason ? ` (suspended: ${suspended.reason})` : ' (suspended)'),
   );
 }

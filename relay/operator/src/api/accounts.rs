@@ -50,6 +50,9 @@ pub struct AccountSummary {
     /// The suspension, if the account is suspended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub suspended: Option<SuspensionInfo>,
+    /// The relay to which the account has moved.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub moved_to: Option<String>,
     /// The deletion, if the account was deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deleted: Option<DeletionInfo>,
@@ -229,6 +232,7 @@ impl AccountSummary {
             files_quota: count.files_quota,
             active: count.active.map(|day| day.0),
             suspended: count.suspended.map(suspended),
+            moved_to: count.moved_to,
             deleted: count.deleted.map(|(at, owner)| DeletionInfo { at: at.0, by: by(owner).to_owned() }),
         }
     }

@@ -202,10 +202,11 @@ fn table(all: &[AccountSummary], search: Option<&str>) -> String {
     }
     let width = all.iter().map(|entry| entry.alias.len()).max().unwrap_or_default();
     let line = |entry: &AccountSummary| {
-        let since = match (&entry.deleted, &entry.suspended) {
-            (Some(deleted), _) => by(deleted),
-            (None, Some(suspended)) => format!("suspended since {}", utc(suspended.since)),
-            (None, None) => utc(entry.created),
+        let since = match (&entry.deleted, &entry.moved_to, &entry.suspended) {
+            (Some(deleted), ..) => by(deleted),
+            (_, Some(home), _) => format!("moved to {home}"),
+            (.., Some(suspended)) => format!("suspended since {}", utc(suspended.since)),
+            _ => utc(entry.created),
         };
         let AccountSummary { alias, devices, waiting, rooms, .. } = entry;
         let (files, active) = (bytes::text(entry.files_bytes), entry.active.map_or("never".to_owned(), date));
@@ -239,6 +240,9 @@ fn format_text(detail: &AccountDetail) -> String {
             .map(|reason| format!(": {}", printable::line(reason)))
             .unwrap_or_default();
         let _ = write!(text, "\n  suspended since {}{reason}", utc(suspended.since));
+    }
+    if let Some(home) = &entry.moved_to {
+        let _ = write!(text, "\n  moved to {home}");
     }
     if let Some(deleted) = &entry.deleted {
         let _ = write!(text, "\n  {}", by(deleted));
@@ -297,6 +301,7 @@ mod tests {
             files_quota: None,
             active: Some(0),
             suspended: None,
+            moved_to: None,
             deleted: None,
         }
     }

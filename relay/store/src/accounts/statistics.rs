@@ -61,6 +61,8 @@ pub struct AccountCount {
     pub deleted: Option<(Millis, bool)>,
     /// The suspension, if there is one.
     pub suspended: Option<Suspension>,
+    /// The relay to which it has moved.
+    pub moved_to: Option<String>,
     /// Bytes of the files that the account keeps.
     pub files: u64,
     /// Bytes that it may keep, if the operator has set that for it.
@@ -106,13 +108,14 @@ impl Store {
              WHERE d.account = a.account), \
              (SELECT count(DISTINCT m.room) FROM members m \
              WHERE m.account = a.account AND m.to_epoch IS NULL), \
-             x.deleted, x.wish IS NOT NULL, s.since, s.reason, coalesce(u.bytes, 0), q.bytes, y.day \
+             x.deleted, x.wish IS NOT NULL, s.since, s.reason, coalesce(u.bytes, 0), q.bytes, y.day, v.home \
              FROM aliases n JOIN accounts a ON a.account = n.account \
              LEFT JOIN deletions x ON x.account = a.account \
              LEFT JOIN suspensions s ON s.account = a.account \
              LEFT JOIN blob_usage u ON u.account = a.account \
              LEFT JOIN media_quotas q ON q.account = a.account \
              LEFT JOIN activity y ON y.account = a.account \
+             LEFT JOIN moves v ON v.account = a.account \
              WHERE n.name > ?2 AND (?3 = '' OR instr(n.name, ?3) > 0) \
              AND (?1 IS NULL OR n.name = (SELECT name FROM aliases WHERE account = ?1)) \
              ORDER BY n.name LIMIT ?4",
@@ -138,6 +141,7 @@ impl Store {
                 rooms: row.number(5)?,
                 deleted: time(6)?.map(|at| (Millis(at), by_owner)),
                 suspended: time(8)?.map(|since| Suspension { since: Millis(since), reason }),
+                moved_to: row.text_or_null(13)?,
                 files: row.number(10)?,
                 files_quota: time(11)?,
                 active: time(12)?.map(|day| Millis(day * DAY_MS)),
