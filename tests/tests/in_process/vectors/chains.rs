@@ -1,6 +1,7 @@
 //! Account chains, valid and invalid, and their safety numbers.
 
 use bytes::Bytes;
+use posthouse_crypto::identity::Preference;
 use posthouse_crypto::{Account, IdentityError, event_hash, safety_number};
 use posthouse_spec::account::*;
 use posthouse_spec::limits::{MAX_DEVICE_CHAIN, MAX_DEVICE_CHAIN_BYTES};
@@ -279,4 +280,38 @@ fn every_fault_of_a_chain_has_a_vector() {
     for fault in ChainFault::ALL {
         assert!(shown.contains(&fault.name()), "no vector contains {fault}");
     }
+}
+
+/// Pairs of valid chains of one account, and the one that counts afterwards.
+pub(crate) fn choices() -> Vec<Value> {
+    let home = |domain: &str| EventBody::SetHome(SetHome { home: domain.parse().unwrap() });
+    let owner = |body| with(start(), RECOVERY, body);
+    let thief = || with(two_devices(), LAPTOP, add(TABLET));
+    let later_move = || with(two_devices(), RECOVERY, home("c.example"));
+    let mut at_once = ["b.example", "c.example"].map(|domain| owner(home(domain)));
+    at_once.sort_by_key(|chain| event_hash(&chain[1]));
+    let [lower, higher] = at_once;
+    let cases = [
+        ("longer", start(), two_devices(), "offered"),
+        ("shorter", two_devices(), start(), "kept"),
+        ("only-devices-have-signed", thief(), with(start(), PHONE, add(TABLET)), "undecided"),
+        ("owner-after-thief", thief(), owner(revoke(PHONE, None)), "offered"),
+        ("thief-after-owner", owner(revoke(PHONE, None)), thief(), "kept"),
+        ("later-move", lower.clone(), later_move(), "offered"),
+        ("earlier-move", later_move(), lower.clone(), "kept"),
+        ("same-time-lower-hash", higher.clone(), lower.clone(), "offered"),
+        ("same-time-higher-hash", lower, higher, "kept"),
+        ("rotation", later_move(), owner(rotate(NEXT_RECOVERY)), "offered"),
+        ("second-rotation", owner(rotate(NEXT_RECOVERY)), owner(rotate(OTHER_RECOVERY)), "kept"),
+    ];
+    let entry = |(name, kept, offered, better): (&str, Chain, Chain, &str)| {
+        let rank = Account::validate(&kept).unwrap().prefer(&Account::validate(&offered).unwrap());
+        assert_eq!(
+            (rank.takes_other(), rank == Preference::Undecided),
+            (better == "offered", better == "undecided"),
+            "{name}"
+        );
+        json!({ "name": name, "kept": encoded(&kept), "offered": encoded(&offered), "better": better })
+    };
+    cases.into_iter().map(entry).collect()
 }

@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use serde_json::{Value, json};
 
 const ABOUT: &str = "Real keys, made from the seeds under `keys`: signed containers, account chains (good, broken by \
-                     the named rule, and long ones that grow), safety numbers, recovery codes, message ids and \
+                     the named rule, long ones that grow, and forks), safety numbers, recovery codes, message ids and \
                      encrypted files.";
 
 fn file() -> PathBuf {
@@ -29,6 +29,7 @@ fn made() -> Value {
         "chains": chains::good(),
         "broken_chains": chains::broken(),
         "growing_chains": chains::growth(),
+        "better_chains": chains::choices(),
         "manifests": containers::manifests(),
         "safety_numbers": chains::safety_numbers(),
         "recovery_codes": keys::recovery_codes(),
