@@ -1152,10 +1152,10 @@ export interface Methods {
       room: string;
       /** Only agrees that removed people are back, and never accepts an offer. */
       agree?: boolean | null;
-      /** Declines all offers. */
+      /** Whose offer, if there are several: an alias, or the first 16 digits of an account id or more. */
+      by?: string | null;
+      /** Declines all offers for good. If the others follow, an admin must remove you and add you again. */
       decline?: boolean | null;
-      /** The relay of the offer, if there are several. */
-      hub?: string | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
     };
@@ -1530,7 +1530,7 @@ export interface Methods {
       name?: string | null;
       /** The new relay's URL [default: https:// and the alias's domain]. */
       relay?: string | null;
-      /** Revokes all other devices, because they are lost or stolen. */
+      /** Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does. */
       revoke?: boolean | null;
       /** Your e-mail address or phone number, where the relay sends a code first. */
       send_code_to?: string | null;
@@ -1717,8 +1717,8 @@ export interface Methods {
       relay?: string | null;
       /** An invite token or the link of an invitation, where the relay asks for one. */
       invite?: string | null;
-      /** Revokes all other devices, because they are lost or stolen. */
-      revoke?: boolean;
+      /** Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does. */
+      revoke?: boolean | null;
       /** An e-mail address or phone number, where the relay sends a code first. */
       send_code_to?: string | null;
       /** The code that has arrived there. */
@@ -3580,6 +3580,8 @@ export interface MovePlan {
   devices: number;
   /** Number of this device's invite links. They end. */
   links: number;
+  /** Whether the vault is an outdated copy. Then the other devices should be revoked. */
+  is_copy: boolean;
 }
 
 /** What a relay wants before it takes an account. Repeat the move with the answer. */
@@ -4567,8 +4569,8 @@ export interface Span {
   /** Whether it is hidden until the reader asks for it. */
   spoiler?: boolean;
   /**
-   * Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:join/` link. If `text` does not say so,
-   * the next span does.
+   * Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:` link. If `text` does not say so, the
+   * next span does.
    */
   link?: string;
   /** The person whom it mentions. Then `text` is `@` and their name. */

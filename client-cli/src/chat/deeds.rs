@@ -4,6 +4,7 @@ use posthouse_client::{Conversation, Request as ContactRequest};
 use posthouse_service::command::Request;
 use posthouse_service::command::person::PersonCommand;
 use posthouse_spec::Millis;
+use posthouse_spec::contact_link::ContactLink;
 use posthouse_spec::room::RoomKind;
 
 use super::commands;
@@ -34,8 +35,9 @@ impl State {
                 self.say("removed: Ctrl+Y brings it back", now);
             }
             Deed::OpenFiles(message) => self.open_files(message),
-            Deed::OpenLink(link) if link.starts_with(INVITE_LINK) => {
-                if let Some(Err(why)) = commands::find("join").map(|join| self.command(join, &link, now)) {
+            Deed::OpenLink(link) if link.starts_with(INVITE_LINK) || ContactLink::is_meant(&link) => {
+                let command = commands::find(if link.starts_with(INVITE_LINK) { "join" } else { "open" });
+                if let Some(Err(why)) = command.map(|command| self.command(command, &link, now)) {
                     self.say(why, now);
                 }
             }

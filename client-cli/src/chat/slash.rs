@@ -141,7 +141,7 @@ impl State {
                         said.push("the group is made: /invite and /link bring people in".to_owned());
                     }
                     Line::Change(change) => said.extend(change_news(change)),
-                    Line::RoomHub { hub, .. } => said.push(format!("done; the group is at {hub}")),
+                    Line::RoomHub { .. } => said.push("done".to_owned()),
                     Line::Join(join) => said.push(join_news(join)),
                     Line::Warning { .. } | Line::Sent(_) => {}
                     line => said.push(clean(&text::plain(line))),

@@ -198,7 +198,7 @@ async fn recover_elsewhere(
     let new = new_address(new, args.invite.as_deref())?;
     let words = input::words().await?;
     // A backup does not know which devices were revoked after it.
-    let revoke = args.others != Some(OtherDevices::Keep);
+    let revoke = Some(args.others != Some(OtherDevices::Keep));
     let name = args.name.clone().unwrap_or_else(hostname);
     let enrolment = Enrolment { profile, alias: &args.alias, relay_url: None, device_name: &name };
     let attempt = async |unlock: Unlock| Ok((enrolment.restore(unlock.clone(), &words, copy).await?, unlock));

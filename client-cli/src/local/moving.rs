@@ -35,11 +35,12 @@ pub(crate) async fn run(
     let done = async {
         if let AccountCommand::Move { alias, invite, others, revoke, name, words, .. } = &mut command {
             let new = new_address(alias, invite.as_deref())?;
-            (*revoke, *name) = (*others == Some(OtherDevices::Revoke), Some(hostname()));
+            (*revoke, *name) = (others.map(|others| others == OtherDevices::Revoke), Some(hostname()));
             let request = global.timed(Request::Account(AccountCommand::PlanMove));
             if request.asks
                 && let Some(Line::MovePlan { alias, plan }) = vault.result(request, output).await?
-                && !input::confirm(&text::moving::question(&alias, &new, &plan, *others)).await?
+                // Otherwise the move is refused, or is a repetition.
+&& alias.domain != new.domain && !input::confirm(&text::moving::question(&alias, &new, &plan, *others)).await?
             {
                 return Err(Failure::new(Exit::Refused, "declined", "nothing was moved"));
             }

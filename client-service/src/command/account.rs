@@ -51,14 +51,13 @@ If the command is interrupted, run it again. Some relays first send a code, or l
         /// An invite token or the link of an invitation, where the relay asks for one.
         #[arg(long, value_name = "INVITATION", allow_hyphen_values = true)]
         invite: Option<String>,
-        /// What to do with the account's other devices [default: keep].
+        /// What to do with the account's other devices [default: keep; revoke if this vault is from a backup].
         #[arg(long, value_enum, value_name = "WHAT")]
         #[serde(skip)]
         others: Option<OtherDevices>,
-        /// Revokes all other devices, because they are lost or stolen.
+        /// Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does.
         #[arg(skip)]
-        #[serde(default)]
-        revoke: bool,
+        revoke: Option<bool>,
         /// Your e-mail address or phone number, where the relay sends a code first.
         #[arg(long, value_name = "ADDRESS")]
         send_code_to: Option<String>,
@@ -140,6 +139,8 @@ impl AccountCommand {
                 others: _,
             } => {
                 let (relay_url, invite) = (relay.as_deref(), invite.as_deref());
+                // A backup does not know which devices were revoked after it.
+                let revoke = revoke.unwrap_or(client.is_copy());
                 let others = if revoke { OldDevices::Revoke } else { OldDevices::Keep };
                 let to =
                     Move { alias: &new_address(&alias, invite)?, relay_url, invite, words: &words.0, others };

@@ -1,5 +1,7 @@
 //! The list of chats: reading it or some of its entries, and `clear`.
 
+use std::collections::BTreeSet;
+
 use posthouse_client::{
     Client, ClientError, Conversation, RoomState, RoomSummary, UnsentInChat, legible_line,
 };
@@ -75,10 +77,17 @@ pub(super) async fn entry(client: &Client, of: &Conversation) -> Result<Option<C
     one(client, of, &client.unsent_in_chats().await?).await
 }
 
-/// Returns the rooms as the list of chats has them: pinned ones first, and without those that were removed.
+/// Returns the rooms as the list of chats has them: pinned ones first, and without those that were removed or replaced.
 pub(super) async fn rooms(client: &Client) -> Result<Vec<RoomSummary>, ClientError> {
     let mut rooms = client.chat_rooms(None).await?;
     rooms.retain(|room| !room.stands_in && (!room.removed || room.summary.draft.is_some()));
+    let peer = |room: &RoomSummary| room.peer.as_ref().map(|peer| peer.account);
+    let is_replaced = |room: &RoomSummary| room.reason.as_deref() == Some(RoomSummary::REPLACED);
+    let continued: BTreeSet<_> =
+        rooms.iter().filter(|room| !is_replaced(&room.summary)).map(|room| peer(&room.summary)).collect();
+    rooms.retain(|room| {
+        !is_replaced(&room.summary) || room.summary.unread > 0 || !continued.contains(&peer(&room.summary))
+    });
     rooms.sort_by_key(|room| {
         let used = room.summary.last.as_ref().map(|last| last.sent).or(room.cleared);
         (room.summary.archived, !room.pinned, std::cmp::Reverse(used))

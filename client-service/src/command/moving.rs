@@ -5,6 +5,7 @@ use std::time::Duration;
 use posthouse_client::{ClientError, Move, NewPerson, WaitingChat};
 use posthouse_runtime::time::{Instant, sleep};
 use posthouse_spec::client::Refusal;
+use tokio_util::sync::CancellationToken;
 
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
@@ -15,6 +16,10 @@ use crate::session::vault_session::{RequestOptions, VaultSession};
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Time without progress after which the remaining chats are reported as waiting.
 const STALL_TIMEOUT: Duration = Duration::from_secs(3);
+/// Number of invitations for which a short sync is enough.
+const SMALL_BACKLOG: u64 = 8;
+/// Time without progress after which the other invitations are left to the next sync. It is above the longest delay of a retry.
+const BACKLOG_TIMEOUT: Duration = Duration::from_secs(45);
 
 /// What the person has answered to a [`MoveProof`].
 pub(super) struct ProofAnswer {
@@ -42,6 +47,16 @@ pub(super) async fn run(
         return output.line(Line::MoveProof { proof: MoveProof::Waiting }).await;
     }
     let before = client.whoami().await?;
+    // An attempt without the code would only count against the relay's rate limit.
+    if answer.send_code_to.is_some()
+        && answer.code.is_none()
+        && before.alias.domain != alias.domain
+        && let person = person().await?
+        && person.rules().await?.registration == "code"
+    {
+        let proof = begin_proof(&person, answer.send_code_to, invite).await?;
+        return output.line(Line::MoveProof { proof }).await;
+    }
     if before.alias != *alias && client.plan_move().await?.relay_answers {
         // This only empties the old mailbox. No answer of the old relay may stop the move.
         let _ = session.refresh(options, output).await;
@@ -70,10 +85,44 @@ pub(super) async fn finish(
     let waiting = if session.live().is_some() {
         watch_chats(session, options).await?
     } else {
+        Box::pin(send_backlog(session, options, output)).await?;
         session.refresh(options, output).await?;
         client.waiting_chats().await?
     };
     output.line(Line::Moved(Moved { alias: client.whoami().await?.alias, waiting })).await
+}
+
+/// Stays connected while a move of many chats, or of a large group, makes progress. A live sync goes on by itself.
+pub(super) async fn send_backlog(
+    session: &VaultSession,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let client = session.client();
+    let mut left = client.move_backlog().await?;
+    if left <= SMALL_BACKLOG || options.offline || session.live().is_some() {
+        return Ok(());
+    }
+    output
+        .warn(
+            "move-continues",
+            format!("{left} invitations are being sent; each hundred takes up to a minute"),
+        )
+        .await?;
+    let end = CancellationToken::new();
+    let watch = async {
+        let mut progressed = Instant::now();
+        while left > 0 && progressed.elapsed() < BACKLOG_TIMEOUT {
+            sleep(POLL_INTERVAL).await;
+            let now = client.move_backlog().await?;
+            if now != left {
+                (progressed, left) = (Instant::now(), now);
+            }
+        }
+        end.cancel();
+        Ok(())
+    };
+    tokio::try_join!(session.sync_until(end.clone(), output), watch).map(drop)
 }
 
 async fn watch_chats(session: &VaultSession, options: RequestOptions) -> Result<Vec<WaitingChat>, Failure> {

@@ -5,15 +5,16 @@ use std::path::PathBuf;
 use clap::{ArgAction, ArgGroup, Subcommand};
 use posthouse_client::{
     ChangeState, ChangeStatus, Client, ClientError, NewRoom, PeerRef, PictureChange, ProfileChange,
-    RoomChange, ShownName, Who, address,
+    RoomChange, ShownName, SuccessorOffer, Who, address,
 };
 use posthouse_spec::client::http::Base64;
 use posthouse_spec::room::{Role, RoomKind};
-use posthouse_spec::{Alias, Domain, RoomId};
+use posthouse_spec::{Alias, RoomId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::invite_link::InviteLinkCommand;
+use super::moving;
 use super::values::{Person, RoleName, SuiteName, read_picture, readmitter};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
@@ -260,22 +261,22 @@ Members follow an owner without a question, and an admin if the hub has been sil
     },
     /// Accepts an offer to continue a group at another relay. Without an offer, agrees that removed people are back.
     #[command(
-        after_help = "Examples:\n  posthouse room follow Garden\n  posthouse room follow Garden --hub b.example\n  posthouse room follow Garden --decline"
+        after_help = "Examples:\n  posthouse room follow Garden\n  posthouse room follow Garden --by bob@b.example\n  posthouse room follow Garden --decline"
     )]
     #[serde(rename = "room-follow")]
     #[schema(title = "room-hub")]
     Follow {
         /// The room: its name, its id, or the first 8 digits of that or more.
         room: String,
-        /// The relay of the offer, if there are several.
-        #[arg(long, value_name = "DOMAIN")]
-        hub: Option<String>,
-        /// Declines all offers.
-        #[arg(long, conflicts_with = "hub")]
+        /// Whose offer, if there are several: an alias, or the first 16 digits of an account id or more.
+        #[arg(long, value_name = "PERSON")]
+        by: Option<String>,
+        /// Declines all offers for good. If the others follow, an admin must remove you and add you again.
+        #[arg(long, conflicts_with = "by")]
         #[serde(default)]
         decline: bool,
         /// Only agrees that removed people are back, and never accepts an offer.
-        #[arg(long, conflicts_with_all = ["hub", "decline"])]
+        #[arg(long, conflicts_with_all = ["by", "decline"])]
         #[serde(default)]
         agree: bool,
     },
@@ -335,15 +336,11 @@ impl GroupCommand {
             }
             Self::Leave { room } => return leave(session, &room, options, output).await,
             Self::Move { room } => return decide_move(session, &room, Decision::Move, options, output).await,
-            Self::Follow { room, hub, decline, agree } => {
-                let hub = hub
-                    .map(|hub| hub.to_ascii_lowercase().parse::<Domain>())
-                    .transpose()
-                    .map_err(ClientError::from)?;
+            Self::Follow { room, by, decline, agree } => {
                 let decision = match (decline, agree) {
                     (true, _) => Decision::Decline,
                     (_, true) => Decision::Agree,
-                    _ => Decision::Follow(hub),
+                    _ => Decision::Follow(by),
                 };
                 return decide_move(session, &room, decision, options, output).await;
             }
@@ -496,10 +493,22 @@ async fn leave(
 /// A decision about a move of a group or of its members.
 enum Decision {
     Move,
-    Follow(Option<Domain>),
+    Follow(Option<String>),
     Decline,
     Agree,
     AdminReadmits(bool),
+}
+
+fn offer_of<'a>(offers: &'a [SuccessorOffer], by: &str) -> Result<&'a SuccessorOffer, Failure> {
+    /// With fewer digits, another member could make an account whose id begins alike.
+    const MIN_DIGITS: usize = 16;
+    let is_theirs = |offer: &&SuccessorOffer| {
+        offer.by.alias.as_ref().is_some_and(|alias| alias.to_string().eq_ignore_ascii_case(by))
+            || by.len() >= MIN_DIGITS && offer.by.account.to_string().starts_with(by)
+    };
+    offers.iter().find(is_theirs).ok_or_else(|| {
+        Failure::usage("usage", "this person has not offered to move the group: see `room show`")
+    })
 }
 
 async fn decide_move(
@@ -515,18 +524,22 @@ async fn decide_move(
     let (client, room) = (session.client(), found.room);
     let offers = client.room_moves(&room).await?.offers;
     let followed = match &decision {
-        Decision::Follow(hub) => hub.clone().or_else(|| offers.first().map(|offer| offer.hub.clone())),
+        Decision::Follow(Some(by)) => Some(offer_of(&offers, by)?),
+        Decision::Follow(None) => offers.first(),
         _ => None,
     };
     match decision {
         Decision::Move => {
             let (name, own) = (resolve::label(&found), client.whoami().await?.domain);
             options
-                .confirm(output, format!("Move {name} from {} to {own}? Its invite links end.", found.hub))
+                .confirm(output, format!("Move {name} from {} to {own}? Its invite links end. Unless you own it, each member is asked.", found.hub))
                 .await?;
             Box::pin(client.move_room(&room)).await?;
+            Box::pin(moving::send_backlog(session, options, output)).await?;
         }
-        Decision::Follow(hub) => Box::pin(client.follow_room(&room, hub.as_ref())).await?,
+        Decision::Follow(by) => {
+            Box::pin(client.follow_room(&room, by.and(followed).map(|offer| &offer.by.account))).await?
+        }
         Decision::Agree if offers.is_empty() => Box::pin(client.follow_room(&room, None)).await?,
         Decision::Agree => {
             return Err(Failure::usage(
@@ -538,8 +551,8 @@ async fn decide_move(
         Decision::AdminReadmits(admin) => client.set_admin_readmits(&room, admin).await?,
     }
     let mut queued = send_or_queue(session, &room, options, output).await?;
-    if let Some(hub) = followed {
-        queued |= !wait_for_hub(session, &room, &hub, options).await?;
+    if let Some(offer) = followed {
+        queued |= !wait_for_hub(session, &room, &offer.hub, options).await?;
     }
     let (hub, moves) = (client.room(&room).await?.hub, client.room_moves(&room).await?);
     output.line(Line::RoomHub { room, hub, moves, queued }).await

@@ -314,9 +314,8 @@ struct MoveParams {
     relay: Option<String>,
     /// An invite token or the link of an invitation, where the relay asks for one.
     invite: Option<String>,
-    /// Revokes all other devices, because they are lost or stolen.
-    #[serde(default)]
-    revoke: bool,
+    /// Revokes all other devices, because they are lost or stolen. By default, only a vault from a backup does.
+    revoke: Option<bool>,
     /// An e-mail address or phone number, where the relay sends a code first.
     send_code_to: Option<String>,
     /// The code that has arrived there.

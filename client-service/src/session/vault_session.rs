@@ -116,18 +116,23 @@ impl VaultSession {
         }
     }
 
+    /// Syncs until a token is cancelled. There must be no live sync.
+    pub(crate) async fn sync_until(
+        &self,
+        end: CancellationToken,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let (events, received) = mpsc::channel(PENDING_EVENTS);
+        let (synced, reported) =
+            tokio::join!(self.client.sync(Until::Cancelled(end), events), report_notices(received, output));
+        synced?;
+        reported
+    }
+
     async fn sync_once(&self, options: RequestOptions, output: &OutputSender) -> Result<bool, Failure> {
-        let (events, mut received) = mpsc::channel(PENDING_EVENTS);
-        let notices = async {
-            while let Some(event) = received.recv().await {
-                if let Event::Notice(notice) = event {
-                    output.warn(&notice.code, notice.detail).await?;
-                }
-            }
-            Ok::<(), Failure>(())
-        };
+        let (events, received) = mpsc::channel(PENDING_EVENTS);
         let sync = self.client.sync_briefly(options.timeout, events);
-        let (report, reported) = tokio::join!(sync, notices);
+        let (report, reported) = tokio::join!(sync, report_notices(received, output));
         reported?;
         match report {
             Ok(report) if report.caught_up => Ok(true),
@@ -304,4 +309,13 @@ impl LiveSync {
 /// Waits for `future` at most for `limit`.
 pub(crate) async fn at_most<T>(limit: Duration, future: impl Future<Output = T>) -> Option<T> {
     timeout(limit, future).await.ok()
+}
+
+async fn report_notices(mut events: mpsc::Receiver<Event>, output: &OutputSender) -> Result<(), Failure> {
+    while let Some(event) = events.recv().await {
+        if let Event::Notice(notice) = event {
+            output.warn(&notice.code, notice.detail).await?;
+        }
+    }
+    Ok(())
 }

@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use posthouse_client::{
-    ChatRoom, Conversation, Direction, MessageKind, MessageState, Person, RoomState, ShownName, UnsentInChat,
-    legible_line,
+    ChatRoom, Conversation, Direction, MessageKind, MessageState, Person, RoomState, RoomSummary, ShownName,
+    UnsentInChat, legible_line,
 };
 use posthouse_spec::room::{Role, RoomKind};
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
@@ -12,9 +12,6 @@ use serde::{Deserialize, Serialize};
 
 use super::message::{MessageAction, MessageView};
 use super::serde_names::{self, chat_key};
-
-/// The reason that the SDK gives for a direct room that another one replaces, as after a move.
-const REPLACED: &str = "the chat continues in a new room";
 
 /// A group, all direct rooms with one person, or the notes to self.
 // A field with a default is absent if an earlier version has the vault open.
@@ -223,7 +220,7 @@ impl Entry {
     fn of_room(mut listed: ChatRoom, person: Option<&Person>) -> Self {
         // Nothing is wrong with the chat, even if the new room does not exist yet.
         if listed.summary.kind == RoomKind::Direct
-            && listed.summary.reason.take_if(|reason| reason == REPLACED).is_some()
+            && listed.summary.reason.take_if(|reason| reason == RoomSummary::REPLACED).is_some()
         {
             (listed.summary.state, listed.summary.members) = (RoomState::Active, 2);
         }

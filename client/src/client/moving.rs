@@ -8,6 +8,7 @@ use posthouse_spec::client::Refusal;
 
 use super::Client;
 use crate::backup::read;
+use crate::clock;
 use crate::enrol::recovery::OldDevices;
 use crate::enrol::{move_account, register};
 use crate::error::ClientError;
@@ -46,7 +47,14 @@ impl Client {
         let groups = rooms.iter().filter(|room| room.is_group()).count() as u64;
         let links = invite_links::all(reader.db()?).await?.iter().filter(|link| !link.revoked).count() as u64;
         let devices = self.0.owner.account.now().devices().len() as u64;
-        Ok(MovePlan { relay_answers, chats: rooms.len() as u64 - groups, groups, devices, links })
+        Ok(MovePlan {
+            relay_answers,
+            chats: rooms.len() as u64 - groups,
+            groups,
+            devices,
+            links,
+            is_copy: self.is_copy(),
+        })
     }
 
     /// Moves the account to another relay. The current one is not needed, and may have deleted the account. If it answers, sync
@@ -75,6 +83,12 @@ impl Client {
         let invite = link.as_ref().map(|link| link.token.as_str()).or(how.invite);
         let relay = move_account::relay_of(context, &alias.domain, url).await?;
         move_account::move_to(context, alias, relay, invite, &code, how.others).await
+    }
+
+    /// Checks whether the vault is a backup or another outdated copy, so that a move makes it a new device.
+    #[must_use]
+    pub fn is_copy(&self) -> bool {
+        self.0.owner.restored.is_some() || self.0.owner.rolled_back.is_some()
     }
 
     /// Follows a move that another device has made. A sync does this by itself if the former relay tells of it.
@@ -106,6 +120,16 @@ impl Client {
             }
         }
         Ok(waiting)
+    }
+
+    /// Returns the number of invitations that this device has yet to send after a move. The relay's rate limit can spread them over
+    /// minutes, so keep the sync running until none is left.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn move_backlog(&self) -> Result<u64, ClientError> {
+        const MINUTE_MS: u64 = 60_000;
+        Ok(reentries::untried(self.0.vault.read().await?.db()?, clock::now().after(MINUTE_MS)).await?)
     }
 
     /// Returns the warnings about relays and lists of devices, oldest first.

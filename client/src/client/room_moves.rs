@@ -2,7 +2,7 @@
 
 use posthouse_spec::content::Readmission;
 use posthouse_spec::room::Role;
-use posthouse_spec::{AccountId, Domain, RoomId};
+use posthouse_spec::{AccountId, RoomId};
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
@@ -46,33 +46,35 @@ impl Client {
         self.finish(tx).await
     }
 
-    /// Accepts an offer to continue a group elsewhere; `hub` chooses among several. If there is none, agrees that removed people
+    /// Accepts an offer to continue a group elsewhere; `by` chooses among those of several people. If there is none, agrees that removed people
     /// are back.
     ///
     /// # Errors
     /// There is no such group, nothing to decide or more than one offer, or the vault cannot be written.
-    pub async fn follow_room(&self, room: &RoomId, hub: Option<&Domain>) -> Result<(), ClientError> {
+    pub async fn follow_room(&self, room: &RoomId, by: Option<&AccountId>) -> Result<(), ClientError> {
         let doing = "follow the group";
         let mut tx = ClientTx::begin(&self.0).await?;
         let row = group(tx.vault.db()?, room).await?;
         let mut offers = requests::offers(tx.vault.db()?, &row.room).await?;
-        offers.retain(|(_, offered)| hub.is_none_or(|hub| hub == offered));
-        if offers.windows(2).any(|pair| pair[0].1 != pair[1].1) {
-            return Err(failed(doing, &"there are several offers: name the hub of one"));
+        offers.retain(|(request, _)| by.is_none_or(|by| *by == request.account));
+        if offers.windows(2).any(|pair| pair[0].0.account != pair[1].0.account) {
+            return Err(failed(doing, &"several people have offered to move it: choose one"));
         }
-        if let Some((request, _)) = offers.first() {
-            let previous = request.continues.unwrap_or(row.room);
+        for (request, _) in &offers {
             let (Verdict::Ask(succession) | Verdict::IfSilent(succession) | Verdict::Follow(succession)) =
-                successor::judge(&mut tx, request, &previous).await?
+                successor::judge(&mut tx, request).await?
             else {
                 return Err(failed(doing, &"the offer is from somebody who is no longer a member"));
             };
-            successors::put(tx.vault.db()?, &request.room, &succession, Some(tx.now)).await?;
+            successor::follow(&mut tx, request, &succession).await?;
+            requests::set_consented(tx.vault.db()?, &request.room).await?;
+        }
+        if !offers.is_empty() {
             return self.finish(tx).await;
         }
         let mut returned = absent_members::removals(tx.vault.db()?, &row.chat).await?;
         returned.retain(|removal| removal.is_back);
-        if returned.is_empty() || hub.is_some() {
+        if returned.is_empty() || by.is_some() {
             return Err(failed(doing, &"there is no such offer to move it"));
         }
         for removal in returned {
@@ -101,14 +103,12 @@ impl Client {
             .await?;
         }
         if offers.is_empty() {
-            let followed = successors::find(tx.vault.db()?, &row.room)
+            let (taken, followed) = takeover(tx.vault.db()?, row.room)
                 .await?
-                .filter(|followed| followed.role < Role::Owner);
-            let followed =
-                followed.ok_or_else(|| failed("decline a move of the group", &"nobody has offered one"))?;
+                .ok_or_else(|| failed("decline a move of the group", &"nobody has offered one"))?;
             successors::put(
                 tx.vault.db()?,
-                &row.room,
+                &taken,
                 &Succession { abandoned: true, ..followed },
                 Some(tx.now),
             )
@@ -161,6 +161,22 @@ impl Client {
         readmission::offer_rule(&mut tx, &row).await?;
         self.finish(tx).await
     }
+}
+
+/// Returns the successor by which the founder of a room has become an owner, if only they have moved the group since.
+async fn takeover(
+    db: &mut SqliteConnection,
+    room: RoomId,
+) -> Result<Option<(RoomId, Succession)>, VaultError> {
+    let mut founder = None;
+    for room in [vec![room], successors::ancestors(db, &room).await?].concat() {
+        match successors::find(db, &room).await? {
+            Some(step) if *founder.get_or_insert(step.founder) != step.founder => break,
+            Some(step) if step.role < Role::Owner => return Ok(Some((room, step))),
+            _ => {}
+        }
+    }
+    Ok(None)
 }
 
 async fn group(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomRow, ClientError> {

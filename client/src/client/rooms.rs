@@ -337,13 +337,21 @@ async fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange
 /// Removes a member who has not arrived in a successor yet, and tells the others.
 async fn remove_awaited(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
     let Some(account) = contacts::account_of(tx.vault.db()?, member).await? else { return Ok(()) };
-    if absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await?.is_none() {
+    let Some(awaited) = absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await? else {
         return Ok(());
-    }
+    };
     if !removals::remove_awaited(tx, room, tx.owner.account.id(), account).await? {
         return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
     }
-    tx.tell(&room.room, &Unread { removed: Some(account), ..Unread::default() }).await
+    let removed = Unread { removed: Some(account), ..Unread::default() };
+    if room::by_id(tx.vault.db()?, &awaited.room)
+        .await?
+        .is_some_and(|former| former.state == RoomState::Active)
+    {
+        // Otherwise they would go on writing there, unheard.
+        tx.tell(&awaited.room, &removed).await?;
+    }
+    tx.tell(&room.room, &removed).await
 }
 
 async fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<(), ClientError> {

@@ -5,6 +5,7 @@ use reqwest::Method;
 
 use super::Client;
 use crate::error::ClientError;
+use crate::vault::rooms::room;
 
 const PATH: &str = "/v1/wake";
 const DOING: &str = "set how this device is woken";
@@ -23,7 +24,12 @@ impl Client {
     /// # Errors
     /// The relay cannot be reached, or refuses a value.
     pub async fn set_wake(&self, settings: &WakeSettings) -> Result<WakeResponse, ClientError> {
-        self.0.relay.ask(&self.0.owner, DOING, Method::PUT, PATH, Some(settings)).await
+        let mut settings = settings.clone();
+        // The relay does not know a group that has moved by its first id.
+        for room in &mut settings.never {
+            *room = room::current_id(self.0.vault.read().await?.db()?, room).await?;
+        }
+        self.0.relay.ask(&self.0.owner, DOING, Method::PUT, PATH, Some(&settings)).await
     }
 
     /// Stops waking this device.

@@ -163,7 +163,14 @@ pub(crate) fn follow<'a>(
             return Err(HistoryError::NotEnrolled(owner.alias).into());
         }
         owner.alias.domain = home.clone();
-        let AccountLookup { manifest, record, known } = look_up_own(context, &relay, &owner).await?;
+        let AccountLookup { manifest, record, known } = match look_up_own(context, &relay, &owner).await {
+            Err(ClientError::Refused { doing, reason: reason @ Refusal::UnknownAccount, .. }) => {
+                let detail =
+                    format!("it has not moved to {home}: see its address on the device that has moved");
+                return Err(ClientError::Refused { doing, reason, detail });
+            }
+            found => found?,
+        };
         let (before, account) = (owner.account.now(), known.account);
         if !before.prefer(&account).takes_other() || !chains::has_moved(&before, &account) {
             let why = format!("the account has not moved there, or has moved on to {}", before.home());

@@ -96,12 +96,13 @@ async fn plan_reentries(tx: &mut Tx<'_>, owner: &Owner, home: &NewHome) -> Resul
             continue;
         }
         // Nobody may have used the claim of the previous move yet.
-        let unused =
-            earlier.iter().find(|entry| entry.room == room.room).and_then(|entry| entry.claim.clone());
-        let claim =
-            tx.room(&room.room).ok().and_then(|(state, _)| state.leave_claim(&owner.device).ok()).or(unused);
-        let claim = claim.filter(|_| home.keys.is_none()).and_then(|claim| claim.peek().ok());
-        let claim = claim.map(|claim| owner.device.sign(&LeaveClaim { home: Some(new.clone()), ..claim }));
+        let unused = earlier
+            .iter()
+            .find(|entry| entry.room == room.room)
+            .and_then(|entry| entry.claim.as_ref()?.peek().ok());
+        let unused = unused.map(|claim| owner.device.sign(&LeaveClaim { home: Some(new.clone()), ..claim }));
+        let claim = tx.room(&room.room).ok().and_then(|(state, _)| state.move_claim(&owner.device, new).ok());
+        let claim = claim.or(unused).filter(|_| home.keys.is_none());
         let is_owner = contexts::newest(tx.db()?, &room.room)
             .await?
             .is_some_and(|context| context.role(&home.account.id()) == Role::Owner);

@@ -75,8 +75,11 @@ async fn note(
     let account = known.id();
     let common = known.common_events(found);
     let is_decision = found.chain()[common..].iter().any(|event| event.kid() == known.recovery());
-    if rank.takes_other() || rank == Preference::PinnedWins && known.recovery() == found.recovery() {
-        revocations::notice(&mut *db, found, ChainSeq(common.saturating_sub(1) as u64), clock::now()).await?;
+    let fork = ChainSeq(common.saturating_sub(1) as u64);
+    if rank.takes_other() {
+        revocations::notice(&mut *db, found, fork, clock::now()).await?;
+    } else if rank == Preference::PinnedWins && known.recovery() == found.recovery() {
+        revocations::notice_branch(&mut *db, found, fork, clock::now()).await?;
     }
     if rank == Preference::Undecided {
         return account_news::warn(db, account, ChatNotice::Forked { account, decided: false }).await;

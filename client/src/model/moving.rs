@@ -19,6 +19,8 @@ pub struct MovePlan {
     pub devices: u64,
     /// Number of this device's invite links. They end.
     pub links: u64,
+    /// Whether the vault is an outdated copy. Then the other devices should be revoked.
+    pub is_copy: bool,
 }
 
 /// A chat that has not followed a move of the account yet.

@@ -255,7 +255,11 @@ impl RoomEvent {
                     Role::Admin => "an admin",
                     Role::Member => "a member",
                 };
-                format!("{} made {} {role}", who(by), name(account))
+                if *by == Some(*account) {
+                    format!("{} became {role}", name(account))
+                } else {
+                    format!("{} made {} {role}", who(by), name(account))
+                }
             }
             Self::Banned { by, accounts } => format!("{} banned {}", who(by), all(accounts)),
             Self::Unbanned { by, accounts } => format!("{} unbanned {}", who(by), all(accounts)),

@@ -88,6 +88,11 @@ pub struct RoomSummary {
     pub draft: Option<String>,
 }
 
+impl RoomSummary {
+    /// The [`reason`](Self::reason) of a direct room that another one replaces, as after a move. Vaults store this text.
+    pub const REPLACED: &str = "the chat continues in a new room";
+}
+
 /// Permissions of a room, and banned people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomRules {

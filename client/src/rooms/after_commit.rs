@@ -289,13 +289,7 @@ async fn close_removed(
     if left {
         return closed::close(tx, room, RoomState::Left, leaving::LEFT).await;
     }
-    let who = room_events::name(tx, &by).await?;
-    closed::close(tx, room, RoomState::Removed, &format!("{who} removed you from the room")).await?;
-    if room.kind == RoomKind::Own || !room.is_current() {
-        return Ok(());
-    }
-    let told = RoomEvent::Removed { by: Some(by), accounts: vec![own] };
-    room_events::put(tx, &room.room, Some(by), &told, time).await
+    closed::close_removed(tx, room, by, time).await
 }
 
 /// Marks the changes of a decided own commit as done.

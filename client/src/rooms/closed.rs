@@ -1,17 +1,20 @@
 //! Closes a room on this device. Everything that waits for the room fails, with the reason.
 
-use posthouse_spec::RoomId;
 use posthouse_spec::room::RoomKind;
+use posthouse_spec::{AccountId, RoomId};
 
 use super::client_tx::ClientTx;
+use super::room_events;
 use crate::error::ClientError;
 use crate::model::event::Event;
+use crate::model::room::RoomEvent;
 use crate::model::room_change::ChangeState;
-use crate::model::room_summary::RoomState;
+use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::files::uploads;
 use crate::vault::messages::message;
+use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, members, own_commits, own_key_packages, rejoins, room};
 
@@ -51,6 +54,22 @@ pub(crate) async fn close(
     fail_waiting(tx, &id, "room-over", reason).await
 }
 
+/// Closes a room from which a member has removed this account, and says so in the chat.
+pub(super) async fn close_removed(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    by: AccountId,
+    time: EventTime,
+) -> Result<(), ClientError> {
+    let who = room_events::name(tx, &by).await?;
+    close(tx, room, RoomState::Removed, &format!("{who} removed you from the room")).await?;
+    if room.kind == RoomKind::Own || !room.is_current() {
+        return Ok(());
+    }
+    let told = RoomEvent::Removed { by: Some(by), accounts: vec![tx.owner.account.id()] };
+    room_events::put(tx, &room.room, Some(by), &told, time).await
+}
+
 /// Fails the messages that wait for a room.
 pub(crate) async fn fail_waiting(
     tx: &mut ClientTx<'_>,
@@ -72,8 +91,7 @@ pub(crate) async fn fail_waiting(
 /// Stops writing in a direct room. It is still read, and the chat continues in another one.
 pub(crate) async fn retire_direct(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     rejoins::remove(tx.vault.db()?, room).await?;
-    room::set_state(tx.vault.db()?, room, RoomState::Broken, Some("the chat continues in a new room"))
-        .await?;
+    room::set_state(tx.vault.db()?, room, RoomState::Broken, Some(RoomSummary::REPLACED)).await?;
     tx.work = true;
     Ok(())
 }

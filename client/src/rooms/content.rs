@@ -26,7 +26,7 @@ use crate::vault::messages::{message, unattributed};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{contexts, room};
+use crate::vault::rooms::{changes, contexts, room};
 
 /// Opened messages of one room that wait for a chain, items.
 const MAX_UNATTRIBUTED: u64 = 1_000;
@@ -151,6 +151,8 @@ async fn is_heard_in_former(
     room: &RoomRow,
     sender: &AccountId,
 ) -> Result<bool, ClientError> {
+    // If they are still awaited, their relay is back.
+    tx.work |= !changes::hasten_carried(tx.vault.db()?, sender).await?.is_empty();
     Ok(removals::belongs(tx.vault.db()?, room, sender).await?
         && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over()))
 }
@@ -181,7 +183,10 @@ async fn take_repair(
         if let Some(awaited) = &unread.awaited {
             removals::take_awaited(tx, room, message.account, awaited).await?;
         }
-        if let Some(removed) = unread.removed {
+        // Nobody removes a revoked device from a former room.
+        if let Some(removed) = unread.removed
+            && devices::is_active(tx, &message.account, &message.device).await?
+        {
             removals::remove_awaited(tx, room, message.account, removed).await?;
         }
         if let Some(rule) = &unread.readmission {
@@ -278,6 +283,8 @@ async fn take_control(
             let time = room_events::time_of_change(content, id, info.version, message.received);
             profile::take(tx, &room.chat, context, &message.account, id, &info, time).await?
         }
+        (_, Some(Ok(_)))
+            if !room.is_current() && !devices::is_active(tx, &message.account, &message.device).await? => {}
         (_, Some(Ok(claim))) => leaving::take(tx, room, &message.account, claim).await?,
         (Some(Err(fault)), _) | (_, Some(Err(fault))) => {
             tracing::info!(room = %room.room, %fault, "malformed content between clients");

@@ -2,8 +2,9 @@
 //! [`lost_messages`](super::lost_messages) repairs it.
 
 use posthouse_crypto::message_id;
-use posthouse_spec::cbor::Cbor as _;
+use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Count, Gap, MimiContent, Newest};
+use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Epoch, RoomId};
 
@@ -42,13 +43,14 @@ pub(crate) async fn stamp(
     }
     let account = owner.account.now();
     let unstamped = message_id(&account.id(), &id_room, &bytes);
-    let earlier = match sent_counts::of_message(&mut *db, item.local).await? {
-        Some((room, _)) if room == item.room && !is_new_text => return Ok(bytes),
-        Some((_, id)) => Some(id),
+    let counted = sent_counts::of_message(&mut *db, item.local).await?;
+    let earlier = match counted.first() {
+        Some((room, _)) if *room == item.room && !is_new_text => return Ok(bytes),
+        Some(_) => counted.iter().map(|(_, id)| *id).take(MAX_ANCESTORS).collect(),
         // It was counted by the device that this vault was before.
-        None => extras.count.is_some().then_some(unstamped),
+        None => Vec::from_iter(extras.count.is_some().then_some(unstamped)),
     };
-    let provisional = earlier.or(message::id_of(&mut *db, item.local).await?);
+    let provisional = earlier.first().copied().or(message::id_of(&mut *db, item.local).await?);
     for target in [&mut content.replaces, &mut content.in_reply_to] {
         if let Some(id) = *target {
             *target = Some(sent_counts::final_id(&mut *db, id).await?);
@@ -56,6 +58,7 @@ pub(crate) async fn stamp(
     }
     let previous = sent_counts::newest(&mut *db, &item.room).await?;
     let count = previous.as_ref().map_or(1, |previous| previous.count + 1);
+    let earlier = List::new(earlier).ok().filter(|earlier| !earlier.is_empty());
     extras.count = Some(Count { number: count, previous: previous.map(|previous| previous.epoch), earlier });
     extras.head = account.short_head();
     let bytes = content.with_extras(&extras).to_cbor();
@@ -95,7 +98,9 @@ pub(super) async fn take_marker(
     missing::ask_again(tx.vault.db()?, &via.current, Some(&message.device)).await?;
     tx.work = true;
     for newest in newest {
-        if newest.count < MAX_COUNT {
+        if newest.count < MAX_COUNT
+            && missing::has_place(tx.vault.db()?, &newest.room, &message.device).await?
+        {
             let before = missing::raise(tx.vault.db()?, &newest.room, &message.device, newest.count).await?;
             note_gap(tx, via, message, before, newest).await?;
         }
@@ -140,10 +145,10 @@ pub(super) async fn is_duplicate(
     let (room, account, body_hash) = (&message.room, &message.account, &message.body_hash);
     let id = message_id(account, room, &message.content);
     let mut is_known = message::has_id(tx.vault.db()?, account, &id).await?;
-    if let Some(earlier) = count.earlier.filter(|_| !is_known) {
-        is_known = message::replace_id(tx.vault.db()?, account, &earlier, &id).await?;
+    for earlier in count.earlier.iter().flat_map(|earlier| earlier.iter()) {
+        is_known = is_known || message::replace_id(tx.vault.db()?, account, earlier, &id).await?;
         // It may still come under that id.
-        let control = ControlMessage { room, account, id: &earlier, sent: message.received, body_hash };
+        let control = ControlMessage { room, account, id: earlier, sent: message.received, body_hash };
         system_messages::note_control(tx.vault.db()?, &control, tx.now).await?;
     }
     if is_known {

@@ -36,8 +36,8 @@ pub(crate) async fn create(
     }
     profile::check(&wanted.name, &wanted.description, None)?;
     let (own, now) = (tx.owner.account.id(), tx.now);
-    let id =
-        create_local(tx, wanted.kind, wanted.suite, |hub| RoomContext::group(wanted.kind, hub, own)).await?;
+    let id = RoomId::new(rand::random());
+    create_local(tx, id, wanted.kind, wanted.suite, |hub| RoomContext::group(wanted.kind, hub, own)).await?;
     profile::change(tx, &id, &wanted.name, &wanted.description, None, false).await?;
     // One commit adds the account's other devices together with the first members.
     devices::reconcile(tx, &id, &own, Urgency::Now).await?;
@@ -52,10 +52,11 @@ pub(crate) async fn create(
 /// Creates a room whose only member is this device. Its hub is the own relay.
 pub(super) async fn create_local(
     tx: &mut ClientTx<'_>,
+    id: RoomId,
     kind: RoomKind,
     suite: Suite,
     context: impl FnOnce(RelayRef) -> RoomContext,
-) -> Result<RoomId, ClientError> {
+) -> Result<(), ClientError> {
     let (owner, now) = (tx.owner, tx.now);
     let domain = &owner.alias.domain;
     let hub = verification::pinned_relay(tx.vault.db()?, domain).await?;
@@ -64,7 +65,6 @@ pub(super) async fn create_local(
     })?;
     let hub = RelayRef { domain: hub.domain.clone(), lineage: lineage(&hub) };
     let context = context(hub.clone());
-    let id = RoomId::new(rand::random());
     let (room, group_info) =
         Room::found(tx.vault.keys(), &leaf_identity(owner), id, suite, &context, &mut rand::rng(), now)
             .map_err(|error| failed("create a room", &error))?;
@@ -85,8 +85,7 @@ pub(super) async fn create_local(
     tx.vault.put_room(room);
     room::insert(tx.vault.db()?, &row, now).await?;
     room::insert_unpublished(tx.vault.db()?, &id, &group_info).await?;
-    after_commit::record(tx, &id).await?;
-    Ok(id)
+    after_commit::record(tx, &id).await
 }
 
 /// Publishes the room to its hub. Repeating this has no effect.

@@ -9,7 +9,7 @@ use posthouse_spec::{AccountId, DeviceId, RoomId};
 use super::authorship::IN_TRANSIT_MS;
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
-use super::{devices, roles, room_events};
+use super::{devices, moved_accounts, roles, room_events};
 use crate::error::ClientError;
 use crate::vault::people::{former_aliases, revocations, wanted_chains};
 use crate::vault::rooms::{foreign_devices, members, room};
@@ -109,6 +109,7 @@ async fn check(tx: &mut ClientTx<'_>, room: &RoomId, account: &AccountId) -> Res
     set_foreign(tx, room, account, &foreign).await?;
     // Whoever has added the account may not have known of its move.
     if devices::account_of(tx, account).await?.is_some_and(|chain| chain.homes().len() > 1) {
+        moved_accounts::tell_founder(tx, room, account).await?;
         devices::reconcile(tx, room, account, Urgency::Soon).await?;
     }
     Ok(())

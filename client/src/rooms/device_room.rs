@@ -75,8 +75,9 @@ pub(crate) async fn queue_changed_records(tx: &mut ClientTx<'_>) -> Result<bool,
 
 async fn create_device_room(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     let (own, kind) = (tx.owner.account.id(), RoomKind::Own);
-    let room =
-        create_local(tx, kind, DEFAULT_SUITE, |hub| RoomContext { kind, ..RoomContext::direct(hub) }).await?;
+    let room = RoomId::new(rand::random());
+    create_local(tx, room, kind, DEFAULT_SUITE, |hub| RoomContext { kind, ..RoomContext::direct(hub) })
+        .await?;
     devices::reconcile(tx, &room, &own, Urgency::Now).await
 }
 

@@ -80,6 +80,9 @@ pub(crate) async fn reconcile(
         }
         return closed::retire_direct(tx, room).await;
     }
+    if found.is_stranded() {
+        readmission::await_claim(tx, room, account).await?;
+    }
     // Only a few members get the claim of a member who has moved.
     let turn = if found.replacement.as_ref().is_some_and(|replacement| replacement.claim.is_some()) {
         Urgency::Now
@@ -136,6 +139,26 @@ pub(crate) struct DeviceComparison {
     has_moved: bool,
     /// How this device replaces them, if it does. Then all devices are missing.
     pub(crate) replacement: Option<Replacement>,
+}
+
+impl DeviceComparison {
+    /// Checks whether the account has moved, and this device cannot replace its leaves.
+    fn is_stranded(&self) -> bool {
+        self.has_moved && self.replacement.is_none()
+    }
+}
+
+/// Checks whether only a successor can bring another owner of a room back.
+pub(crate) async fn has_stranded_owner(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
+    for member in members::list(tx.vault.db()?, &room.room).await? {
+        let account = &member.row.account;
+        if readmission::are_both_owners(tx, &room.room, account)?
+            && compare(tx, &room.room, account).await?.is_some_and(|found| found.is_stranded())
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Compares the devices of an account with those in a room. Returns `None` if the account is

@@ -44,8 +44,26 @@ pub(crate) enum DirectRoomOutcome {
 /// # Errors
 /// If [`ClientError::is_temporary`], a retry may succeed. All other errors are permanent.
 pub(crate) async fn provide(context: &Context, alias: &Alias) -> Result<DirectRoomOutcome, ClientError> {
-    let known = verification::look_up(context, alias).await?;
+    Box::pin(provide_with(context, verification::look_up(context, alias).await?)).await
+}
+
+/// Does the same as [`provide`] for a contact, if possible without a look-up.
+pub(crate) async fn renew(context: &Context, known: KnownAccount) -> Result<DirectRoomOutcome, ClientError> {
     let peer = known.account.id();
+    let is_current = *known.account.home() == known.alias.domain
+        && direct_rooms::find(context.vault.read().await?.db()?, &peer).await?.is_none()
+        && key_packages::confirm_devices(context, &ClaimTarget::all(&known), None, DEFAULT_SUITE).await?;
+    let known = if is_current { known } else { verification::look_up(context, &known.alias).await? };
+    let outcome = Box::pin(provide_with(context, known)).await?;
+    if matches!(outcome, DirectRoomOutcome::Ready(_)) {
+        // Their own invitation may have made the claim needless.
+        key_packages::forget(context, None, &peer).await?;
+    }
+    Ok(outcome)
+}
+
+async fn provide_with(context: &Context, known: KnownAccount) -> Result<DirectRoomOutcome, ClientError> {
+    let (alias, peer) = (&known.alias, known.account.id());
     if let Some(why) = first_contact::distrust_reason(context, &alias.domain, &peer).await? {
         return Ok(DirectRoomOutcome::Waiting(why));
     }

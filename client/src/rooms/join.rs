@@ -115,6 +115,10 @@ pub(crate) async fn join(
     tx.joining = Some(room.room);
     drain(tx, &mut room).await?;
     drain_with(tx, &peer.unwrap_or(request.account)).await?;
+    if room.is_over() {
+        // The removal has waited with the invitation.
+        return emit_room_changed(tx, &room).await;
+    }
     devices::reconcile(tx, &room.room, &own, Urgency::Soon).await?;
     if welcome.claim.peek().is_ok_and(|claim| !inviter.is_active(&claim.device)) {
         // The device that replaces it was announced when this one was not in the room yet.

@@ -19,7 +19,7 @@ use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::vault::account::owner::Owner;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::people::revocations;
+use crate::vault::people::{account_news, revocations};
 use crate::vault::rooms::{absent_members, key_package_claims, room, successors};
 
 /// Returns the identity that this device puts into its leaves.
@@ -169,6 +169,28 @@ pub(crate) async fn claim(
     key_package_claims::set_packages(tx.db()?, room, &account, &packages).await?;
     tx.commit().await?;
     Ok(packages)
+}
+
+/// Claims key packages by the stored chain of an account. Returns whether they are exactly those of its devices. Then a look-up would
+/// tell nothing new, and would use up the rate limit of a move twice as fast.
+pub(crate) async fn confirm_devices(
+    context: &Context,
+    asked: &ClaimTarget<'_>,
+    room: Option<&RoomId>,
+    suite: Suite,
+) -> Result<bool, ClientError> {
+    let account = asked.account;
+    if account_news::is_forked(context.vault.read().await?.db()?, account.id()).await? {
+        return Ok(false);
+    }
+    match claim(context, asked, room, suite).await {
+        Ok(all) => {
+            Ok([all.len(), check_key_packages(&all, account, suite).len()] == [account.devices().len(); 2])
+        }
+        Err(ClientError::Refused { reason: Refusal::AccountMoved, .. }) => Ok(false),
+        Err(error) if error.is_temporary() || matches!(error, ClientError::Vault(_)) => Err(error),
+        Err(_) => Ok(false),
+    }
 }
 
 fn is_for(suite: Suite, home: &Domain, claim: &Signed<KeyClaim>) -> bool {

@@ -14,7 +14,7 @@ use super::client_tx::ClientTx;
 use super::{closed, counts, removals, room_events, undecrypted};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
-use crate::model::room_summary::RoomState;
+use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::vault::account::records;
 use crate::vault::delivery::{missing, sent_ciphertexts, sent_counts, slot_state};
 use crate::vault::messages::unattributed::Unattributed;
@@ -42,13 +42,8 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
             // The invitation may be among what was lost.
             Some(peer) if members::is_silent_at(tx.vault.db()?, &room.room, &peer, relay).await? => {
                 // If it has arrived, other devices may go on writing here. So the room is still read.
-                room::set_state(
-                    tx.vault.db()?,
-                    &room.room,
-                    RoomState::Active,
-                    Some("the chat continues in a new room"),
-                )
-                .await?;
+                room::set_state(tx.vault.db()?, &room.room, RoomState::Active, Some(RoomSummary::REPLACED))
+                    .await?;
                 reentries::put(tx.vault.db()?, &Reentry::direct(room.room)).await?;
                 tx.work = true;
             }

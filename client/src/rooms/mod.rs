@@ -9,6 +9,7 @@
 //! - Messages that are lost on their way come again (`counts`, `lost_messages`).
 //! - A group can continue at another hub (`successor`, `removals`), and a member at another relay (`moved_accounts`, `readmission`).
 
+pub(crate) mod account_changes;
 pub(crate) mod admission;
 pub(crate) mod after_commit;
 pub(crate) mod authorship;

@@ -1,5 +1,4 @@
-//! Lets rooms follow what has become known about an account: a move, or a chain that replaces another. Also sends and takes the
-//! cards that tell of a move.
+//! Sends and takes the cards that tell of a move.
 
 use posthouse_crypto::{Account, seal_card, verify};
 use posthouse_spec::account::EventBody;
@@ -8,62 +7,40 @@ use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::{AccountId, Domain, PublicKey, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::devices::Urgency;
-use super::{device_checks, devices, room_events};
+use super::devices;
 use crate::error::{ClientError, VaultError};
-use crate::model::moving::ChatNotice;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::people::account_news::AccountNews;
-use crate::vault::people::{account_news, wanted_chains};
+use crate::vault::people::wanted_chains;
 use crate::vault::rooms::movers::Mover;
-use crate::vault::rooms::{
-    absent_members, cards, foreign_devices, members, movers, reentries, room, successors,
-};
+use crate::vault::rooms::{absent_members, cards, movers, room, successors};
 
-/// Applies the stored news about accounts to their rooms.
-pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
-    for AccountNews { account, notice, stale } in account_news::take_all(tx.vault.db()?).await? {
-        if let Some(notice) = notice {
-            if !matches!(notice, ChatNotice::AccountMoved { .. }) {
-                let who = room_events::name(tx, &account).await?;
-                tx.notice("account-warning", notice.line(&who), None);
-            }
-            for room in members::chats_with(tx.vault.db()?, &account).await? {
-                room_events::put_notice(tx, &room, notice.clone()).await?;
-                tell_founder(tx, &room, &account).await?;
-            }
-        }
-        if let Some(relay) = stale
-            && let Some(chain) = devices::account_of(tx, &account).await?
-            && let Some(card) = moved_card(&chain)
-        {
-            queue_card(tx.vault.db()?, &chain, &relay, &card).await?;
-        }
-        foreign_devices::clear_doubts(tx.vault.db()?, &account).await?;
-        device_checks::follow(tx, &account).await?;
-        devices::follow(tx, &account, Urgency::Soon).await?;
-        reentries::hasten(tx.vault.db()?, &account).await?;
-        tx.work = true;
-    }
-    Ok(())
-}
-
-/// Tells the founder of a successor where an awaited member has moved. If both have left dead relays, they cannot find each other.
+/// Tells the founder of a successor where a member has moved who has not arrived there. If both have left dead relays, they cannot find each other.
 pub(super) async fn tell_founder(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &AccountId,
 ) -> Result<(), ClientError> {
-    let chat = room::chat_id(tx.vault.db()?, room).await?;
-    if absent_members::find_awaited(tx.vault.db()?, &chat, account).await?.is_some()
-        && let Some(card) = devices::account_of(tx, account).await?.and_then(|chain| moved_card(&chain))
-        && let Some(succession) = successors::find(tx.vault.db()?, room).await?
+    if let Some(succession) = successors::find(tx.vault.db()?, room).await?
         && succession.founder != tx.owner.account.id()
+        && let Some(chain) = devices::account_of(tx, account).await?
+        && let Some(card) = moved_card(&chain)
+        && is_absent(tx, room, &chain).await?
         && let Some(founder) = devices::account_of(tx, &succession.founder).await?
     {
         queue_card(tx.vault.db()?, &founder, founder.home(), &card).await?;
     }
     Ok(())
+}
+
+/// Checks whether a member is awaited in a room, or was invited at a former home and has not acted.
+async fn is_absent(tx: &mut ClientTx<'_>, room: &RoomId, member: &Account) -> Result<bool, ClientError> {
+    let (chat, id) = (room::chat_id(tx.vault.db()?, room).await?, member.id());
+    Ok(absent_members::find_awaited(tx.vault.db()?, &chat, &id).await?.is_some()
+        || tx.vault.room(room).is_ok_and(|(state, _)| {
+            let mut leaves = state.members().into_iter().map(|leaf| leaf.member);
+            leaves
+                .any(|leaf| leaf.account == id && leaf.home != *member.home() && !state.has_acted(leaf.leaf))
+        }))
 }
 
 /// Returns the card that tells of an account's last move.

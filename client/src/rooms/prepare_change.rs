@@ -123,8 +123,12 @@ pub(crate) async fn resolve(
 
 /// Returns the delay of a postponed change, milliseconds. It grows with its age.
 pub(super) fn delay_of(change: &ChangeRow, now: Millis) -> u64 {
-    let least = if change.carried { MIN_CARRIED_DELAY_MS } else { MIN_DELAY_MS };
-    now.0.saturating_sub(change.created.0).clamp(least, MAX_DELAY_MS)
+    let age = now.0.saturating_sub(change.created.0);
+    if change.carried {
+        (age / 8).clamp(MIN_CARRIED_DELAY_MS, MAX_DELAY_MS)
+    } else {
+        age.clamp(MIN_DELAY_MS, MAX_DELAY_MS)
+    }
 }
 
 /// Stores and reports the state and reason of a change, if they are new.
@@ -348,41 +352,54 @@ async fn prepare_carried(
     } else {
         Duration::from_millis(MIN_DELAY_MS)
     };
-    let claimed = async {
-        // No change of their devices is announced while they are in no room with this device.
-        let account = match timeout(patience, verification::refresh_member(context, &id, home)).await {
-            Err(_)
-            | Ok(Err(ClientError::Refused {
-                reason: Refusal::RelayUnreachable | Refusal::UnknownRelay,
-                ..
-            })) => {
-                silent.lock().insert(home.clone());
-                return Ok(Vec::new());
-            }
-            Ok(found) => found?,
-        };
-        if account.home() != home {
-            return Ok(Vec::new());
-        }
-        let asked = ClaimTarget { account: &account, name: "a member".to_owned(), only: None };
-        Ok(check_key_packages(
-            &key_packages::claim(context, &asked, Some(&room.room), room.suite).await?,
-            &account,
-            room.suite,
-        ))
-    };
-    match claimed.await {
-        Ok(fit) if !fit.is_empty() => Ok(Prepared::Packages(id, fit)),
+    let claimed = timeout(patience, claim_carried(context, room, &id, account.as_deref(), home)).await;
+    match claimed {
+        Ok(Ok(fit)) if !fit.is_empty() => return Ok(Prepared::Packages(id, fit)),
         // A move with many chats uses up the limit. That ends within a minute, however old the change is.
-        Err(error @ ClientError::Refused { reason: Refusal::RateLimited, .. }) => {
-            Ok(Prepared::Waiting(error.to_string()))
+        Ok(Err(error @ ClientError::Refused { reason: Refusal::RateLimited, .. })) => {
+            return Ok(Prepared::Waiting(error.to_string()));
         }
-        Err(error @ ClientError::Vault(_)) => Err(error),
-        _ => {
-            key_packages::forget(context, Some(&room.room), &id).await?;
-            Ok(postponed)
+        Ok(Err(error @ ClientError::Vault(_))) => return Err(error),
+        // The claim stays, so that its repetition uses up no further key packages.
+        Err(_)
+        | Ok(Err(ClientError::Refused {
+            reason: Refusal::RelayUnreachable | Refusal::UnknownRelay, ..
+        })) => {
+            silent.lock().insert(home.clone());
         }
+        Ok(_) => key_packages::forget(context, Some(&room.room), &id).await?,
     }
+    Ok(postponed)
+}
+
+/// Returns the key packages of a member at `home`, or none if they have moved.
+async fn claim_carried(
+    context: &Context,
+    room: &RoomRow,
+    id: &AccountId,
+    known: Option<&Account>,
+    home: &Domain,
+) -> Result<Vec<CheckedKeyPackage>, ClientError> {
+    let fetched;
+    let target = |account| ClaimTarget { account, name: "a member".to_owned(), only: None };
+    let account = match known {
+        Some(known)
+            if key_packages::confirm_devices(context, &target(known), Some(&room.room), room.suite)
+                .await? =>
+        {
+            known
+        }
+        // No change of their devices is announced while they are in no room with this device.
+        _ => {
+            fetched = verification::refresh_member(context, id, home).await?;
+            &fetched
+        }
+    };
+    if account.home() != home {
+        return Ok(Vec::new());
+    }
+    let packages = key_packages::claim(context, &target(account), Some(&room.room), room.suite).await?;
+    Ok(check_key_packages(&packages, account, room.suite))
 }
 
 /// Explains why an account without suitable key packages cannot be invited. The suite may be the

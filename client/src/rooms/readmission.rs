@@ -1,5 +1,7 @@
 //! Decides whether this device replaces the leaves of a member who has moved. A group can require an admin for that.
 
+use std::ops::Range;
+
 use posthouse_crypto::Account;
 use posthouse_spec::content::{Readmission, Unread};
 use posthouse_spec::room::{LeaveClaim, Role};
@@ -13,10 +15,13 @@ use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::account_news;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::rooms::facts::{FactRow, Subject};
+use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{absent_members, contexts, facts, movers, room};
+use crate::vault::rooms::{absent_members, contexts, facts, movers, reentries, room, successors};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
+/// Time for which an owner waits for the claim of another one who has moved, milliseconds.
+const CLAIM_WAIT_MS: Range<u64> = 15_000..25_000;
 
 /// Checks whether members of a group who move need an admin.
 pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
@@ -77,6 +82,33 @@ pub(super) async fn replacement(
     });
     Ok((claim.is_some() || removals::may_remove(state.context(), &own, &id))
         .then_some(Replacement { leaves, claim }))
+}
+
+/// Plans a successor for another owner whose leaves nobody can replace. Their invitation to this one may have gone to the relay that
+/// they have left, and then they have no claim for it.
+pub(super) async fn await_claim(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    if are_both_owners(tx, room, account)? && successors::find(tx.vault.db()?, room).await?.is_some() {
+        let due = tx.now.after(rand::random_range(CLAIM_WAIT_MS));
+        reentries::put(tx.vault.db()?, &Reentry { room: *room, claim: None, founds: true, attempts: 1, due })
+            .await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Checks whether this account and another one own a room.
+pub(super) fn are_both_owners(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    other: &AccountId,
+) -> Result<bool, ClientError> {
+    let own = tx.owner.account.id();
+    let context = tx.vault.room(room)?.0.context();
+    Ok(own != *other && [&own, other].map(|account| context.role(account)) == [Role::Owner; 2])
 }
 
 /// Stores the rule of a group, from the member `by`. Members who add others pass it on, but only admins change it.

@@ -9,7 +9,7 @@ use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Millis};
 
 use super::client_tx::ClientTx;
-use super::room_events;
+use super::{closed, room_events};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
@@ -78,9 +78,16 @@ pub(super) async fn after_commit(
         }
         let is_founder =
             successors::find(tx.vault.db()?, &room.room).await?.is_some_and(|found| found.founder == *by);
+        let intruder = absent_members::removals(tx.vault.db()?, &room.chat)
+            .await?
+            .into_iter()
+            .find(|removal| removal.is_back && removal.account == *by);
         for account in came {
             let was_awaited = absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
-            if !(was_awaited && is_founder) {
+            if let Some(removal) = intruder.as_ref().filter(|_| !was_awaited) {
+                // Whom a removed person brings along goes with them.
+                note(tx, room, account, &removal.by).await?;
+            } else if !(was_awaited && is_founder) && intruder.is_none() {
                 // Somebody has decided to add them.
                 absent_members::lift_removal(tx.vault.db()?, &room.chat, account).await?;
             }
@@ -154,7 +161,9 @@ pub(crate) async fn remove_awaited(
     {
         return Ok(false);
     }
-    if room.chat != room.current && belongs(tx.vault.db()?, room, &account).await? {
+    if account == tx.owner.account.id() && room.is_current() {
+        closed::close_removed(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
+    } else if room.chat != room.current && belongs(tx.vault.db()?, room, &account).await? {
         note(tx, room, &account, &by).await?;
         let removed = RoomEvent::Removed { by: Some(by), accounts: vec![account] };
         room_events::put(tx, &room.room, Some(by), &removed, EventTime::Decided(None)).await?;

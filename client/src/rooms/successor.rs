@@ -1,16 +1,19 @@
 //! Continues a group in a new room at another hub (spec/moving.md).
 
 use posthouse_crypto::room::Observer;
+use posthouse_spec::account::KeyClaim;
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::{RelayRef, Role, RoomContext};
-use posthouse_spec::{AccountId, RoomId};
+use posthouse_spec::{AccountId, DeviceId, RoomId};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::own_commit::failed;
-use super::{after_commit, create, decisions, devices, lost_messages, moved_accounts, removals, room_events};
+use super::{
+    after_commit, create, decisions, devices, lost_messages, moved_accounts, removals, room_events, welcome,
+};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::model::room_change::{ChangeState, RoomChange};
@@ -47,7 +50,8 @@ pub(crate) async fn found(tx: &mut ClientTx<'_>, previous: &RoomRow) -> Result<(
     let context = RoomContext { owners, admins, ..context };
     let at_hub =
         move |hub: RelayRef| RoomContext { ordering: RoomContext::direct(hub).ordering, ..context.clone() };
-    let id = create::create_local(tx, previous.kind, previous.suite, at_hub).await?;
+    let id = successors::new_id(role);
+    create::create_local(tx, id, previous.kind, previous.suite, at_hub).await?;
     if previous.state == RoomState::Active {
         let text = format!(
             "This group continues in a new group of the same name, at {hub}. Update Posthouse to see both as one."
@@ -151,68 +155,87 @@ pub(crate) enum Verdict {
     IfSilent(Succession),
     /// Ask the user.
     Ask(Succession),
-    /// The invitation to the previous room is still open.
+    /// The invitation to an earlier room is still open, or may be in the mailbox.
     Later,
     /// It is an invitation like any other.
     Unrelated,
 }
 
-/// Judges a verified invitation to a successor of `previous`, by this device's newest state of the group.
-pub(crate) async fn judge(
-    tx: &mut ClientTx<'_>,
-    request: &RequestRow,
-    previous: &RoomId,
-) -> Result<Verdict, ClientError> {
+/// Judges a verified invitation to a successor, by this device's newest state of the group.
+pub(crate) async fn judge(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<Verdict, ClientError> {
     let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await? else {
         return Ok(Verdict::Unrelated);
     };
-    let Some(current) = room::current(tx.vault.db()?, previous).await? else {
-        let is_open = requests::by_room(tx.vault.db()?, previous)
-            .await?
-            .is_some_and(|open| open.answer != Answer::Blocked);
-        return Ok(if is_open { Verdict::Later } else { Verdict::Unrelated });
-    };
-    let (Ok(room), Ok(claim)) = (Observer::from_group_info(&welcome.group_info), welcome.claim.peek()) else {
+    let (Ok(room), Ok(KeyClaim { device, continues: Some(continues), .. })) =
+        (Observer::from_group_info(&welcome.group_info), welcome.claim.peek())
+    else {
         return Ok(Verdict::Unrelated);
     };
-    // A relay could put a member's claim and leaf into a room of its own.
-    let is_signed = room
-        .signer(&welcome.group_info)
-        .is_some_and(|by| by.account == request.account && by.device == claim.device);
-    if !is_signed
-        || !devices::is_active(tx, &request.account, &claim.device).await?
-        || current.is_over()
-        || !current.is_group()
-        || room.context().kind != current.kind
-    {
-        return Ok(Verdict::Unrelated);
-    }
+    let previous = welcome::previous_room(tx.vault.db()?, &continues).await?.unwrap_or(continues.previous);
+    let Some(current) = room::current(tx.vault.db()?, &previous).await? else {
+        return later_if_invited(tx, &[previous]).await;
+    };
     let (hub, founder) = (room.context().ordering.leader.domain.clone(), request.account);
-    if let Some(known) =
-        successors::find(tx.vault.db()?, &request.room).await?.filter(|known| known.hub == hub)
-    {
-        return Ok(Verdict::Follow(known));
+    // A relay could put a member's claim and leaf into a room of its own.
+    let is_signed =
+        room.signer(&welcome.group_info).is_some_and(|by| by.account == founder && by.device == device);
+    if !is_signed || current.is_over() || !current.is_group() || room.context().kind != current.kind {
+        return Ok(Verdict::Unrelated);
     }
-    let role = contexts::newest(tx.vault.db()?, previous)
-        .await?
-        .map_or(Role::Member, |context| context.role(&founder));
-    let mut skipped =
-        claim.continues.and_then(|continues| continues.ancestors).map_or_else(Vec::new, List::into_vec);
-    skipped.truncate(skipped.iter().position(|room| room == previous).unwrap_or(0));
-    let succession = Succession { previous: *previous, hub, founder, role, abandoned: false, skipped };
-    if founder == tx.owner.account.id() {
+    let mut skipped = continues.ancestors.map_or_else(Vec::new, List::into_vec);
+    skipped.truncate(skipped.iter().position(|room| *room == previous).unwrap_or(0));
+    let known = successors::find(tx.vault.db()?, &request.room).await?.filter(|known| known.hub == hub);
+    let (is_own, context) =
+        (founder == tx.owner.account.id(), contexts::newest(tx.vault.db()?, &current.room).await?);
+    let is_vouched = is_own
+        || known.as_ref().is_some_and(|known| known.founder == founder)
+            && !absent_members::is_removed(tx.vault.db()?, &current.chat, &founder).await?;
+    if !is_vouched && context.is_some() && !removals::belongs(tx.vault.db()?, &current, &founder).await? {
+        // They may have joined in a room that this device has not reached.
+        return later_if_invited(tx, &skipped).await;
+    }
+
+    // A device that was revoked since may have been a thief's.
+    let is_active = devices::is_active(tx, &founder, &device).await?;
+    if let Some(known) = known {
+        let is_trusted = is_active || requests::is_consented(tx.vault.db()?, &request.room).await?;
+        return Ok(if is_trusted { Verdict::Follow(known) } else { Verdict::Ask(known) });
+    }
+    let role_in = |context: Option<RoomContext>| {
+        context.filter(|_| is_active).map_or(Role::Member, |context| context.role(&founder))
+    };
+    let (former, role) = (role_in(contexts::newest(tx.vault.db()?, &previous).await?), role_in(context));
+    let succession = Succession { previous, hub, founder, role: former.min(role), abandoned: false, skipped };
+    if is_own && is_active {
         return Ok(Verdict::Follow(succession));
     }
-    let Some(context) = contexts::newest(tx.vault.db()?, &current.room).await? else {
-        return Ok(Verdict::Ask(succession));
-    };
-    if !removals::belongs(tx.vault.db()?, &current, &founder).await? {
-        return Ok(Verdict::Unrelated);
+    judge_by_role(tx, request, &current, (role, &device), succession).await
+}
+
+async fn later_if_invited(tx: &mut ClientTx<'_>, rooms: &[RoomId]) -> Result<Verdict, ClientError> {
+    let mut waits = !tx.is_live();
+    for room in rooms {
+        waits |=
+            requests::by_room(tx.vault.db()?, room).await?.is_some_and(|open| open.answer != Answer::Blocked);
     }
+    Ok(if waits { Verdict::Later } else { Verdict::Unrelated })
+}
+
+/// Judges by the inviter's role in the current room.
+async fn judge_by_role(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    current: &RoomRow,
+    (role, device): (Role, &DeviceId),
+    succession: Succession,
+) -> Result<Verdict, ClientError> {
+    let (founder, is_rival) = (request.account, current.room != succession.previous);
     // A rival of the current room comes from a partition. Long after that, a dead hub is no reason any more.
-    let is_timely = current.room == *previous
-        || tx.now < room::created(tx.vault.db()?, &current.room).await?.after(RETENTION_MS);
-    Ok(match context.role(&founder) {
+    let is_timely =
+        !is_rival || tx.now < room::created(tx.vault.db()?, &current.room).await?.after(RETENTION_MS);
+    // The hub of a skipped room may be alive, and a false rank would beat the answer of an owner.
+    let is_modest = succession.skipped.is_empty() && successors::rank(&request.room) < Role::Owner;
+    Ok(match role {
         // An offer that nobody has answered does not come into force with a later promotion.
         Role::Owner
             if system_messages::was_made_owner(tx.vault.db()?, &current.chat, &founder, request.received)
@@ -220,7 +243,7 @@ pub(crate) async fn judge(
         {
             Verdict::Ask(succession)
         }
-        Role::Owner if current.room != *previous && is_locked_out(tx, &current, &founder).await? => {
+        Role::Owner if is_rival && is_locked_out(tx, current, &founder, device).await? => {
             Verdict::Follow(Succession {
                 previous: current.room,
                 role: Role::Owner,
@@ -229,19 +252,38 @@ pub(crate) async fn judge(
             })
         }
         Role::Owner => Verdict::Follow(succession),
-        Role::Admin if is_timely => Verdict::IfSilent(succession),
+        Role::Admin if is_timely && is_modest => Verdict::IfSilent(succession),
         Role::Admin | Role::Member => Verdict::Ask(succession),
     })
 }
 
-/// Checks whether all leaves of a member are revoked, or from before a move. An owner who has not seen the room, as after a move
-/// from a backup, then has no way into it. So their successor of an earlier room counts as one of this room.
+/// Stores that the account follows the successor of an invitation. If the inviter has not founded it, the record is only a guess: it must
+/// not replace that of an own device which knows the founder.
+pub(crate) async fn follow(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    succession: &Succession,
+) -> Result<(), ClientError> {
+    if successors::find(tx.vault.db()?, &request.room).await?.as_ref() == Some(succession) {
+        return Ok(());
+    }
+    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
+    let room = welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok());
+    let first = room.and_then(|room| Some(room.members().first()?.member.account));
+    let is_founder = first == Some(request.account) && request.account != tx.owner.account.id();
+    Ok(successors::put(tx.vault.db()?, &request.room, succession, is_founder.then_some(tx.now)).await?)
+}
+
+/// Checks whether a member has a new device, and no usable leaf. After a move from a backup that is older than the room, an owner has
+/// no way into it. So their successor of an earlier room counts as one of this room.
 async fn is_locked_out(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
+    device: &DeviceId,
 ) -> Result<bool, ClientError> {
     Ok(room.state == RoomState::Active
+        && !sent_counts::audience(tx.vault.db()?, &room.room).await?.contains(device)
         && members::find(tx.vault.db()?, &room.room, account).await?.is_some()
         && devices::compare(tx, &room.room, account).await?.is_some_and(|found| !found.is_represented))
 }

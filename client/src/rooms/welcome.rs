@@ -18,7 +18,7 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests, revocations};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{joins, members, room};
+use crate::vault::rooms::{joins, members, room, successors};
 
 /// Maximum number of members that the hint of an invitation names.
 const MAX_HINTED: usize = 8;
@@ -63,6 +63,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         };
     let is_doubtful = match (&room, &here) {
         (Ok(room), Some(here)) => is_from_outside(tx.vault.db()?, room, here, welcome).await?,
+        (_, None) if claim.claimant != own.id() => is_followed(tx.vault.db()?, &welcome.room).await?,
         _ => false,
     };
     let answer = match standing {
@@ -144,8 +145,14 @@ async fn is_from_outside(
         || known.iter().all(|member| member.row.account != claim.claimant))
 }
 
+/// Checks whether a room would become a part of a known group, because another own device has followed it.
+async fn is_followed(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
+    let Some(succession) = successors::find(db, room).await? else { return Ok(false) };
+    Ok(room::by_id(db, &succession.previous).await?.is_some())
+}
+
 /// Returns the newest room before a successor that this device has been in, or else one to which it is invited.
-async fn previous_room(
+pub(super) async fn previous_room(
     db: &mut SqliteConnection,
     continues: &Continues,
 ) -> Result<Option<RoomId>, VaultError> {

@@ -29,6 +29,7 @@ use crate::vault::delivery::outbox;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
+use crate::vault::rooms::reentries;
 
 /// Number of requests that are processed concurrently.
 const AT_ONCE: usize = 8;
@@ -37,6 +38,10 @@ const AT_ONCE: usize = 8;
 pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
     let unsynced = contacts::unsynced(context.vault.read().await?.db()?).await?;
     for (account, blocked) in unsynced {
+        // They may be the member who lets this account back into a group, and a new relay would withhold that invitation.
+        if blocked && reentries::has_group_with(context.vault.read().await?.db()?, &account).await? {
+            continue;
+        }
         let method = if blocked { Method::PUT } else { Method::DELETE };
         let path = format!("/v1/blocks/{account}");
         let _: BlockResponse =
@@ -69,7 +74,18 @@ pub(super) async fn process_requests(
     let mut open = requests::open(context.vault.read().await?.db()?).await?;
     open.extend(requests::to_successors(context.vault.read().await?.db()?).await?);
     let mut outcome = RequestsOutcome::default();
-    let requests = open.into_iter().map(|request| process_request(context, emitter, request));
+    let requests = open.into_iter().map(|request| async move {
+        let (room, is_successor) = (request.room, request.continues.is_some());
+        let joined = process_request(context, emitter, request).await;
+        if is_successor {
+            // Messages to the group wait only for the first attempt.
+            if let Err(error) = &joined {
+                put_reason(context, &room, &error.to_string()).await?;
+            }
+            context.signals.connection.notify_one();
+        }
+        joined
+    });
     let mut results = stream::iter(requests).buffer_unordered(AT_ONCE);
     while let Some(result) = results.next().await {
         match result {
@@ -125,9 +141,7 @@ async fn process_request(
     if request.answer != Answer::Accepted {
         return Ok(false);
     }
-    if let Some(previous) = &request.continues
-        && !successors::admit(context, emitter, &request, previous).await?
-    {
+    if request.continues.is_some() && !successors::admit(context, emitter, &request).await? {
         return Ok(false);
     }
     fetch_hub(context, &request).await?;

@@ -1,6 +1,7 @@
 //! Brings this device back into its chats: after a move, or after a relay has lost a direct room.
 
 use futures::{StreamExt as _, stream};
+use posthouse_crypto::KnownAccount;
 use posthouse_spec::card::Card;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::{AccountId, Millis};
@@ -12,17 +13,20 @@ use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
-use crate::rooms::{direct_room, moved_accounts, successor};
+use crate::rooms::{devices, direct_room, moved_accounts, successor};
 use crate::vault::delivery::sent_counts;
-use crate::vault::people::contacts::Relationship;
+use crate::vault::people::contacts::{Contact, Relationship};
 use crate::vault::people::{contacts, deleted_accounts, former_aliases};
 use crate::vault::rooms::reentries::Reentry;
+use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, reentries, room};
 
 /// Number of chats that are processed concurrently.
 const AT_ONCE: usize = 8;
 /// First delay before another attempt, milliseconds. It doubles with each one.
 const FIRST_WAIT_MS: u64 = 15_000;
+/// Delay after the relay's rate limit was reached, milliseconds.
+const RATE_LIMIT_WAIT_MS: u64 = 5_000;
 /// Maximum delay, milliseconds: a day.
 const LONGEST_WAIT_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Maximum number of attempts: about three months.
@@ -56,7 +60,7 @@ async fn attempt(context: &Context, emitter: &Emitter, mut entry: Reentry) -> Re
     let is_done = match tried {
         Err(error @ ClientError::Vault(_)) => return Err(error),
         Err(ClientError::Refused { reason: Refusal::RateLimited, .. }) => {
-            wait = FIRST_WAIT_MS;
+            wait = RATE_LIMIT_WAIT_MS;
             false
         }
         tried => {
@@ -80,7 +84,9 @@ async fn attempt(context: &Context, emitter: &Emitter, mut entry: Reentry) -> Re
 /// Founds a new room with a contact. Returns whether nothing is left to do.
 async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) -> Result<bool, ClientError> {
     let mut reader = context.vault.read().await?;
-    let (Some(alias), Relationship::Contact) = contacts::alias_and_standing(reader.db()?, peer).await? else {
+    let Some(Contact { alias: Some(alias), account, standing: Relationship::Contact, .. }) =
+        contacts::by_account(reader.db()?, peer).await?
+    else {
         return Ok(true);
     };
     if deleted_accounts::find(reader.db()?, peer).await?.is_some() {
@@ -88,8 +94,9 @@ async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) ->
     }
     let has_room = room::direct(reader.db()?, peer).await?.is_some();
     drop(reader);
+    let known = KnownAccount { alias, account, bound: Millis::default() };
     if !has_room
-        && let DirectRoomOutcome::Ready(events) = Box::pin(direct_room::provide(context, &alias)).await?
+        && let DirectRoomOutcome::Ready(events) = Box::pin(direct_room::renew(context, known)).await?
     {
         emitter.emit_all(events).await;
     }
@@ -106,12 +113,15 @@ async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) ->
 /// Founds a successor of a group, or asks some members to replace this account's leaves. Returns whether nothing is left to do.
 async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> Result<bool, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    let room = room::by_id(tx.vault.db()?, &entry.room)
-        .await?
-        .filter(|room| room.is_current() && room.state == RoomState::Broken);
+    let room = match room::by_id(tx.vault.db()?, &entry.room).await?.filter(RoomRow::is_current) {
+        Some(room) if room.state == RoomState::Active && entry.founds => {
+            devices::has_stranded_owner(&mut tx, &room).await?.then_some(room)
+        }
+        room => room.filter(|room| room.state == RoomState::Broken),
+    };
     match &room {
         Some(room) if entry.founds => successor::found(&mut tx, room).await?,
-        Some(_) => ask_members(&mut tx, entry).await?,
+        Some(room) => ask_members(&mut tx, room, entry).await?,
         None => {}
     }
     emitter.emit_all(tx.commit().await?.0).await;
@@ -120,13 +130,13 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
 }
 
 /// Sends cards to the next few members. Owners and admins are first, and those at a relay that this account has left are last.
-async fn ask_members(tx: &mut ClientTx<'_>, entry: &Reentry) -> Result<(), ClientError> {
+async fn ask_members(tx: &mut ClientTx<'_>, room: &RoomRow, entry: &Reentry) -> Result<(), ClientError> {
     let own = tx.owner.account.now();
     let readmit = entry.claim.clone().map(Card::Readmit).filter(|card| card.to_plaintext().is_ok());
     let Some(card) = readmit.or_else(|| moved_accounts::moved_card(&own)) else { return Ok(()) };
     let mut left = former_aliases::homes(tx.vault.db()?, &own).await?;
     left.remove(own.home());
-    let mut others = members::list(tx.vault.db()?, &entry.room).await?;
+    let mut others = members::select(tx.vault.db()?, &room.room, Some(&room.chat)).await?;
     others.retain(|member| member.row.account != own.id());
     others.sort_by_key(|member| member.alias.as_ref().is_none_or(|alias| left.contains(&alias.domain)));
     let skipped = usize::try_from(entry.attempts).unwrap_or(0) * ASKED_AT_ONCE;

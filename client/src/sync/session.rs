@@ -301,6 +301,8 @@ impl Connection<'_> {
             self.held.release(self.context, self.emitter).await?;
             self.caught_up = true;
             self.context.signals.set_caught_up(true);
+            // Messages to groups have waited for this.
+            self.context.signals.connection.notify_one();
             self.emitter.emit(Event::CaughtUp).await;
         }
         Ok(())

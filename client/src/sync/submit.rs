@@ -162,7 +162,7 @@ impl Submitter {
             }
             let mut items = outbox::behind(context.vault.read().await?.db()?, self.sent, batch).await?;
             if items.is_empty() {
-                items = seal(context, emitter, batch).await?;
+                items = seal(context, emitter, batch, context.signals.is_caught_up()).await?;
             }
             if items.is_empty() {
                 return Ok(());
@@ -296,16 +296,18 @@ pub(super) async fn seal(
     context: &Context,
     emitter: &Emitter,
     limit: u32,
+    is_caught_up: bool,
 ) -> Result<Vec<Outgoing>, ClientError> {
     keep_notes(context, emitter).await?;
-    if outbox::sealable(context.vault.read().await?.db()?, 1).await?.is_empty() {
+
+    if outbox::sealable(context.vault.read().await?.db()?, 1, is_caught_up).await?.is_empty() {
         return Ok(Vec::new());
     }
     let mut tx = context.vault.begin().await?;
     let mut events = Vec::new();
     let mut sealed = Vec::new();
     let mut last = owner::positions(tx.db()?).await?.last_number;
-    for item in outbox::sealable(tx.db()?, limit).await? {
+    for item in outbox::sealable(tx.db()?, limit, is_caught_up).await? {
         let attempt = match seal_one(&mut tx, context, &item, last.next()).await {
             // What is kept of its room cannot be read.
             Err(ClientError::Room { doing, why }) => {
@@ -418,5 +420,5 @@ pub(crate) async fn nothing_to_send(context: &Context) -> Result<bool, ClientErr
         return Ok(false);
     }
     let mut reader = context.vault.read().await?;
-    Ok(outbox::count(reader.db()?).await? == 0 && outbox::sealable(reader.db()?, 1).await?.is_empty())
+    Ok(outbox::count(reader.db()?).await? == 0 && outbox::sealable(reader.db()?, 1, true).await?.is_empty())
 }

@@ -15,37 +15,37 @@ use crate::rooms::{room_events, successor};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
-use crate::vault::rooms::successors;
+use crate::vault::rooms::room;
 
-/// Returns whether the room of a verified invitation is to be joined now, as a successor of `previous`.
+/// Returns whether the room of a verified invitation is to be joined now, as a successor.
 pub(super) async fn admit(
     context: &Context,
     emitter: &Emitter,
     request: &RequestRow,
-    previous: &RoomId,
 ) -> Result<bool, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    let verdict = successor::judge(&mut tx, request, previous).await?;
+    let verdict = successor::judge(&mut tx, request).await?;
     tx.commit().await?;
     let verdict = match verdict {
-        Verdict::IfSilent(succession) if is_hub_silent(context, previous).await => {
+        Verdict::IfSilent(succession) if is_hub_silent(context, &succession.previous).await => {
             Verdict::Follow(succession)
         }
         verdict => verdict,
     };
     let mut tx = ClientTx::begin(context).await?;
     match &verdict {
-        Verdict::Follow(succession) => {
-            if successors::find(tx.vault.db()?, &request.room).await?.as_ref() != Some(succession) {
-                // Another own device need not be the founder.
-                let time = (request.account != tx.owner.account.id()).then_some(tx.now);
-                successors::put(tx.vault.db()?, &request.room, succession, time).await?;
-            }
-        }
+        Verdict::Follow(succession) => successor::follow(&mut tx, request, succession).await?,
         Verdict::Ask(succession) | Verdict::IfSilent(succession) => {
             if requests::set_offered(tx.vault.db()?, &request.room, &succession.hub).await? {
                 let offer = ChatNotice::MoveOffered { account: request.account, hub: succession.hub.clone() };
-                room_events::put_notice(&mut tx, previous, offer).await?;
+                let chat = room::chat_id(tx.vault.db()?, &succession.previous).await?;
+                let detail = format!(
+                    "{} wants to move a group: see `room show {:.8}`",
+                    request.alias,
+                    chat.to_string()
+                );
+                tx.notice("move-offered", detail, Some(chat));
+                room_events::put_notice(&mut tx, &succession.previous, offer).await?;
             }
         }
         Verdict::Later => {}

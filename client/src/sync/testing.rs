@@ -56,7 +56,7 @@ pub(crate) async fn seal(
     events: mpsc::Sender<Event>,
     limit: u32,
 ) -> Result<Vec<Outgoing>, ClientError> {
-    submit::seal(context, &Emitter::new(events), limit).await
+    submit::seal(context, &Emitter::new(events), limit, true).await
 }
 
 /// Submitting side of a connection. The test acts as the relay.

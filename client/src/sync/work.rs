@@ -23,7 +23,7 @@ use crate::error::ClientError;
 use crate::identity::{first_contact, verification};
 use crate::model::event::{Event, Notice};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{lost_messages, moved_accounts};
+use crate::rooms::{account_changes, lost_messages};
 use crate::vault::account::own_move;
 use crate::vault::account::own_move::MoveStage;
 use crate::vault::delivery::{missing, sent_counts};
@@ -234,7 +234,7 @@ impl Worker<'_> {
         }
         drop(reader);
         let mut tx = ClientTx::begin(context).await?;
-        moved_accounts::follow_news(&mut tx).await?;
+        account_changes::follow_news(&mut tx).await?;
         if has_due {
             lost_messages::send_due(&mut tx).await?;
         }

@@ -1,5 +1,7 @@
 //! What a device sent before its revocation arrives, and nothing else does.
 
+use posthouse_crypto::Account;
+use posthouse_crypto::identity::{Preference, add_device};
 use posthouse_crypto::room::member::{Keys, LeafIdentity, key_package};
 use posthouse_spec::account::ClaimedKeyPackage;
 use posthouse_spec::cbor::Octets;
@@ -11,12 +13,12 @@ use super::group_helpers::{group, says};
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::clock;
-use crate::identity::verification;
+use crate::identity::{chains, verification};
 use crate::model::message::{Conversation, Page};
 use crate::rooms::authorship::IN_TRANSIT_MS;
 use crate::rooms::key_packages::{DEFAULT_SUITE, check_key_packages, leaf_identity};
 use crate::vault::db::sql;
-use crate::vault::people::{deleted_accounts, wanted_chains};
+use crate::vault::people::{deleted_accounts, revocations, wanted_chains};
 
 /// Returns a group of Alice and Bob, and a text of Alice that is encrypted for it.
 async fn letter(hub: &Hub) -> (Person, Person, RoomId, MessageDelivery) {
@@ -143,4 +145,22 @@ async fn the_home_relay_lifts_a_deletion_that_another_one_made_up() {
     bob.client.send(alice.alias(), "hello").await.expect_err("she counts as deleted");
     bob.works().await;
     bob.client.send(alice.alias(), "hello").await.expect("queued");
+}
+
+#[tokio::test]
+async fn a_revoked_device_cannot_take_the_new_one_along_by_adding_it_on_a_branch() {
+    let world = World::new();
+    let (stolen, bob) = (world.person("alice").await, world.person("bob").await);
+    let new = world.next_device(&stolen, true).await;
+    bob.knows(&new).await;
+    let (thief, best) = (&stolen.context().owner, new.context().owner.account.now());
+    let mut branch = Account::clone(&thief.account.now());
+    branch
+        .extend(add_device(&branch, &thief.device, best.devices()[0].clone(), clock::now()))
+        .expect("valid");
+
+    let mut tx = bob.context().vault.begin().await.expect("a transaction");
+    let db = tx.db().expect("db");
+    assert_eq!(chains::store(db, &best, &branch).await.expect("stored"), Preference::PinnedWins);
+    assert_eq!(revocations::devices(db, &best.id()).await.expect("read"), [thief.device.device_id()].into());
 }

@@ -150,7 +150,7 @@ fn a_plain_member_replaces_the_leaves_of_the_only_owner_who_has_moved() {
     for suite in SUITES {
         let Group { mut pair, mut carol, mut carol_room } = Group::new(suite);
         let home = "d.example".parse().unwrap();
-        let leaves = pair.alice_room.move_claims(&pair.alice.device, &home).unwrap();
+        let leaves = vec![pair.alice_room.move_claim(&pair.alice.device, &home).unwrap()];
         pair.alice.move_to("d.example");
         let adds = vec![pair.alice.key_package(suite).bytes];
         let contents = CommitContents { leaves, adds, ..CommitContents::default() };
@@ -189,7 +189,7 @@ fn only_a_higher_role_replaces_leaves_without_a_claim() {
 #[test]
 fn the_observer_notices_a_mover_who_is_not_added_at_the_new_home() {
     let Group { mut pair, mut carol, mut carol_room } = Group::new(Suite::Classic);
-    let leaves = pair.bob_room.move_claims(&pair.bob.device, &"d.example".parse().unwrap()).unwrap();
+    let leaves = vec![pair.bob_room.move_claim(&pair.bob.device, &"d.example".parse().unwrap()).unwrap()];
     let at_old_home = pair.bob.key_package(Suite::Classic).bytes;
     for adds in [vec![], vec![at_old_home]] {
         let contents = CommitContents { leaves: leaves.clone(), adds, ..CommitContents::default() };

@@ -2,7 +2,7 @@
 
 use crate::account::Chain;
 use crate::cbor::{List, Octets};
-use crate::limits::{MAX_BODY, MAX_UNREAD};
+use crate::limits::{MAX_ANCESTORS, MAX_BODY, MAX_UNREAD};
 use crate::{AccountId, ChainSeq, DeviceId, Epoch, MessageId, RoomId, record};
 
 record! {
@@ -12,8 +12,8 @@ record! {
         1 => number: u64,
         /// Epoch of the previous message. It tells a new member whether that was for them.
         2 => previous: Option<Epoch>,
-        /// The id under which the same message may have been sent before, in another room.
-        3 => earlier: Option<MessageId>,
+        /// The ids under which the same message may have been sent before, in other rooms.
+        3 => earlier: Option<List<MessageId, MAX_ANCESTORS>>,
     }
 }
 

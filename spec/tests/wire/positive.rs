@@ -420,7 +420,8 @@ fn contents_of_messages(set: &mut VectorSet) {
 
 fn moving(set: &mut VectorSet) {
     let epoch = posthouse_spec::Epoch(3);
-    let count = Count { number: 8, previous: Some(epoch), earlier: Some(MessageId::new(fill(0x01))) };
+    let count =
+        Count { number: 8, previous: Some(epoch), earlier: Some(list(vec![MessageId::new(fill(0x01))])) };
     set.one("count", "of a message that was encrypted for another room before", &count);
     let head = Head { seq: posthouse_spec::ChainSeq(2), hash: octets(&fill::<16>(0x30)) };
     set.one("head", "the third event of a chain", &head);

@@ -73,7 +73,9 @@ fn event(message: &MessageView, own: Option<AccountId>) -> String {
     };
     let words = message.news.as_ref().map(|news| news.line(&name));
     let answer = match &message.notice {
-        Some(ChatNotice::MoveOffered { hub, .. }) => format!(": /follow --hub {hub} or /follow --decline"),
+        Some(ChatNotice::MoveOffered { account, .. }) => {
+            format!(": /follow --by {:.16} or /follow --decline", account.to_string())
+        }
         Some(ChatNotice::RemovedIsBack { .. }) => ": /follow --agree".to_owned(),
         Some(ChatNotice::NeedsAdmin { .. }) => ": /invite ADDRESS".to_owned(),
         _ => String::new(),

@@ -9,7 +9,7 @@ use crate::output::style::{Style, clean};
 
 /// Returns the question before a move of the account.
 pub(crate) fn question(old: &Alias, new: &Alias, plan: &MovePlan, others: Option<OtherDevices>) -> String {
-    let revokes = others == Some(OtherDevices::Revoke);
+    let revokes = others.map_or(plan.is_copy, |others| others == OtherDevices::Revoke);
     let (chats, groups) = (counted(plan.chats, "chat"), counted(plan.groups, "group"));
     let devices = counted(if revokes { 1 } else { plan.devices }, "device");
     let sentences = [
@@ -37,9 +37,7 @@ pub(super) fn moved(moved: &Moved, style: Style) -> String {
 
 pub(super) fn hub(room: &RoomId, hub: &Domain, moves: &RoomMoves, style: Style) -> String {
     let mut lines = vec![format!("The group is at {}.", style.bold(hub.as_str()))];
-    if !moves.admin_readmits {
-        lines.push(style.dim("  members who move stay in it"));
-    }
+
     lines.extend(questions(room, moves, style));
     lines.join("\n")
 }
@@ -70,9 +68,10 @@ pub(super) fn answer(message: &Message) -> String {
 fn command(notice: &ChatNotice, room: &RoomId, who: &str) -> String {
     let room = short(room);
     match notice {
-        ChatNotice::MoveOffered { hub, .. } => {
+        ChatNotice::MoveOffered { account, .. } => {
+            let by = account.to_string();
             format!(
-                ": `posthouse room follow {room} --hub {hub}` or `posthouse room follow {room} --decline`"
+                ": `posthouse room follow {room} --by {by:.16}` or `posthouse room follow {room} --decline`"
             )
         }
         ChatNotice::RemovedIsBack { .. } => format!(": `posthouse room follow {room} --agree`"),

@@ -55,7 +55,7 @@ pub struct Span {
     /// Whether it is hidden until the reader asks for it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub spoiler: bool,
-    /// Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:join/` link. If `text` does not say so, the
+    /// Where it leads, in ASCII: an `http`, `https`, `mailto` or `posthouse:` link. If `text` does not say so, the
     /// next span does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,

@@ -11,14 +11,15 @@ const MAX_LINK: usize = 8 * 1024;
 const WWW: &str = "www.";
 const MAIL: &str = "mailto:";
 const INVITE: &str = "posthouse:join/";
+const CONTACT: &str = "posthouse:contact/";
 /// How a link may begin.
-const BEGINNINGS: [&str; 5] = ["https://", "http://", WWW, MAIL, INVITE];
+const BEGINNINGS: [&str; 6] = ["https://", "http://", WWW, MAIL, INVITE, CONTACT];
 
 /// A target that is safe to open.
 pub(super) struct Link {
     /// The whole target, in ASCII.
     target: String,
-    /// Where it leads, in ASCII: a host, an e-mail address, or the maker of an invitation.
+    /// Where it leads, in ASCII: a host, an e-mail address, or the person of an invite or contact link.
     place: String,
 }
 
@@ -26,10 +27,10 @@ impl Link {
     /// Returns the link to a typed target, if that is of a permitted kind.
     pub(super) fn to(typed: &str) -> Option<Self> {
         let beginning = beginning(typed).filter(|_| typed.len() <= MAX_LINK)?;
-        if beginning == INVITE {
-            let (place, secret) = typed.strip_prefix(INVITE)?.rsplit_once('/')?;
+        if matches!(beginning, INVITE | CONTACT) {
+            let (place, secret) = typed.strip_prefix(beginning)?.rsplit_once('/')?;
             let is_whole = !secret.is_empty() && typed.chars().all(is_in_invite);
-            return is_whole.then(|| Self { target: typed.to_owned(), place: format!("{INVITE}{place}") });
+            return is_whole.then(|| Self { target: typed.to_owned(), place: format!("{beginning}{place}") });
         }
         let url = Url::parse(&with_scheme(typed)).ok()?;
         let place = match beginning {
@@ -46,7 +47,7 @@ impl Link {
             (link.start() == 0).then(|| link.end())
         };
         let length = match beginning(word).filter(|_| word.len() <= MAX_LINK)? {
-            INVITE => word.split(|c| !is_in_invite(c)).next()?.trim_end_matches(['.', ':']).len(),
+            INVITE | CONTACT => word.split(|c| !is_in_invite(c)).next()?.trim_end_matches(['.', ':']).len(),
             MAIL => MAIL.len() + first(LinkKind::Email, &word[MAIL.len()..])?,
             _ => {
                 let url = with_scheme(word);

@@ -48,6 +48,7 @@ const PIECES: &[&str] = &[
     "a.example",
     "mailto:",
     "posthouse:join/",
+    "posthouse:contact/",
     "@bob",
     "@",
     "/",
@@ -164,7 +165,7 @@ fn check_laws(text: &str) {
     let blocks = lines::blocks(text, People::NOBODY);
     let spans = || blocks.iter().flat_map(|block| &block.spans);
     for link in spans().filter_map(|span| span.link.as_deref()) {
-        let schemes = ["http://", "https://", "mailto:", "posthouse:join/"];
+        let schemes = ["http://", "https://", "mailto:", "posthouse:join/", "posthouse:contact/"];
         assert!(
             link.is_ascii() && schemes.iter().any(|scheme| link.starts_with(scheme)),
             "{link} in {text:?}"

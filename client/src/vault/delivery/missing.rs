@@ -10,6 +10,8 @@ use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Maximum number of open gaps of one device.
 const MAX_GAPS: u64 = 256;
+/// Maximum number of unknown rooms for which the count of one device is stored.
+const MAX_UNKNOWN_ROOMS: u64 = 4096;
 /// Time for which a request for an undecryptable message goes first, milliseconds. Its answer fills the gap, too.
 pub(crate) const UNDECRYPTED_FIRST_MS: u64 = 30_000;
 
@@ -22,6 +24,23 @@ pub(crate) struct MissingRow {
     pub(crate) via: RoomId,
     /// Whether the user is still to be told. Not set if the messages may be from before this device joined.
     pub(crate) needs_line: bool,
+}
+
+/// Checks whether a count of a device can be stored for a room. Its markers could name any number of rooms that are unknown here.
+pub(crate) async fn has_place(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: &DeviceId,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT CASE WHEN EXISTS (SELECT 1 FROM rooms WHERE room = ?) THEN 1
+         ELSE (SELECT count(*) FROM heard_counts WHERE device = ? AND room NOT IN (SELECT room FROM rooms)) < ? END");
+    Ok(query
+        .bind(room.as_bytes().as_slice())
+        .bind(device.as_bytes().as_slice())
+        .bind(int(MAX_UNKNOWN_ROOMS))
+        .fetch_one(db)
+        .await?)
 }
 
 /// Raises the newest count of a device. Returns the previous one.

@@ -2,6 +2,7 @@
 //! ciphertext until the relay has accepted it.
 
 use posthouse_spec::cbor::List;
+use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Alias, Epoch, MessageId, Millis, Number, RoomId};
 
 use super::outgoing::To;
@@ -107,9 +108,13 @@ macro_rules! pending {
 /// to the direct room in which the peer wrote last, or else to that with the lowest id. A room that was left
 /// gets only the announcement of that. A person whose domain contradicts this account's relay gets nothing.
 /// A note goes to the device room, as soon as that has another device. In a group, all but control messages go to its current room.
+///
+/// A group waits for the end of the mailbox, and for an owner's invitation to a successor: the former room still has the people who
+/// were removed since.
 pub(crate) async fn sealable(
     db: &mut SqliteConnection,
     limit: u32,
+    is_caught_up: bool,
 ) -> Result<Vec<PendingMessage>, VaultError> {
     let rows = sql::query(pending!(
         "r.room AS room, coalesce(m.room, r.room) AS stored_in, r.peer AS peer
@@ -126,9 +131,10 @@ pub(crate) async fn sealable(
              AND r.room NOT IN (SELECT back FROM removals WHERE back IS NOT NULL)
              AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
-         ORDER BY i.local LIMIT +?"
-    ))
-    .bind(limit)
+             AND (r.kind IN (1, 4) OR ? AND NOT EXISTS (SELECT 1 FROM requests q
+                 CROSS JOIN rooms p ON p.room = q.continues CROSS JOIN members o ON o.room = r.room AND o.account = q.account
+                 WHERE q.standing = 'accepted' AND q.offered IS NULL AND q.reason IS NULL AND p.conversation = r.conversation AND o.role = ?))
+         ORDER BY i.local LIMIT +?" )).bind(is_caught_up).bind(int(Role::Owner.code())).bind(limit)
     .fetch_all(db)
     .await?;
     rows.iter().map(read_pending).collect()

@@ -63,15 +63,15 @@ pub(crate) async fn newest_of_conversation(
     rows.fetch_all(db).await?.iter().rev().map(read_newest).collect()
 }
 
-/// Returns the room and the id with which a message was counted last.
+/// Returns the rooms and the ids with which a message was counted, newest first.
 pub(crate) async fn of_message(
     db: &mut SqliteConnection,
     local: u64,
-) -> Result<Option<(RoomId, MessageId)>, VaultError> {
-    let row = sql::query("SELECT room, id FROM sent_counts WHERE local = ? ORDER BY seq DESC LIMIT 1")
-        .bind(int(local));
+) -> Result<Vec<(RoomId, MessageId)>, VaultError> {
+    let row =
+        sql::query("SELECT room, id FROM sent_counts WHERE local = ? ORDER BY seq DESC").bind(int(local));
     let read = |row| Ok((id(&row, "room", RoomId::from_slice)?, id(&row, "id", MessageId::from_slice)?));
-    row.fetch_optional(db).await?.map(read).transpose()
+    row.fetch_all(db).await?.into_iter().map(read).collect()
 }
 
 /// Returns the id under which the others know an own message.

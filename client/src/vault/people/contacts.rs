@@ -131,10 +131,7 @@ pub(crate) async fn learn(
     sql::query(
         "INSERT INTO contacts (account, alias, chain, bound, added, consent) VALUES (?1, ?2, ?3, ?4, ?5,
              coalesce((SELECT json_extract(value, '$[0]') FROM records WHERE name = 'contact/' || lower(hex(?1))), 0))
-         ON CONFLICT (account) DO UPDATE SET alias = excluded.alias, bound = excluded.bound",
-    )
-    .bind(known.account.id().as_bytes().as_slice())
-    .bind(known.alias.to_string())
+         ON CONFLICT (account) DO UPDATE SET alias = excluded.alias, bound = max(bound, excluded.bound)",) .bind(known.account.id().as_bytes().as_slice()) .bind(known.alias.to_string())
     .bind(chain_bytes(&known.account)?)
     .bind(int(known.bound.0))
     .bind(int(now.0))

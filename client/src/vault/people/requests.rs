@@ -313,6 +313,6 @@ pub(crate) async fn offers(
     let rows = sql::query(
         "SELECT q.* FROM requests q CROSS JOIN rooms r ON r.room = q.continues WHERE q.standing <> 'blocked' AND q.offered IS NOT NULL
              AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)
-             AND NOT EXISTS (SELECT 1 FROM records WHERE name = 'successor/' || lower(hex(q.room))) ORDER BY q.room").bind(room.as_bytes().as_slice());
+             AND q.consented = 0 ORDER BY q.room").bind(room.as_bytes().as_slice());
     rows.fetch_all(db).await?.iter().map(|row| Ok((read(row)?, name(row, "offered")?))).collect()
 }

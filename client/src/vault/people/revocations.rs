@@ -18,8 +18,8 @@ pub(crate) struct Revocation {
     pub(crate) misused: bool,
 }
 
-/// Records the revocations in a chain after the position `known`.
-pub(crate) async fn notice(
+/// Records the revocations in any branch of a chain after the position `known`.
+pub(crate) async fn notice_branch(
     db: &mut SqliteConnection,
     account: &Account,
     known: ChainSeq,
@@ -28,6 +28,18 @@ pub(crate) async fn notice(
     for device in account.revoked_since(known) {
         insert(&mut *db, &account.id(), &device, now).await?;
     }
+    Ok(())
+}
+
+/// Does the same for the best chain, and also records the devices that a revoked one has added there. On a losing branch, a thief
+/// could "add" the owner's new devices.
+pub(crate) async fn notice(
+    db: &mut SqliteConnection,
+    account: &Account,
+    known: ChainSeq,
+    now: Millis,
+) -> Result<(), VaultError> {
+    notice_branch(&mut *db, account, known, now).await?;
     // A device that only a losing branch has revoked can still add others.
     for device in devices(&mut *db, &account.id()).await? {
         if account.is_active(&device) {

@@ -1,4 +1,5 @@
-//! Table of the chats that this device has to enter again: after a move, or after a relay has lost a direct room.
+//! Table of the chats that this device has to enter again: after a move, or after a relay has lost a direct room. Also of the groups
+//! that it continues for another owner.
 
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::room::LeaveClaim;
@@ -59,7 +60,7 @@ pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<Reentry>, Vault
 pub(crate) async fn hasten(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
     sql::query(
         "UPDATE reentries SET due = 0, attempts = 0
-         WHERE room IN (SELECT room FROM members WHERE account = ?1 UNION SELECT room FROM rooms WHERE peer = ?1)",
+         WHERE NOT founds AND room IN (SELECT room FROM members WHERE account = ?1 UNION SELECT room FROM rooms WHERE peer = ?1)",
     ).bind(account.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
@@ -70,4 +71,25 @@ pub(crate) async fn remove(db: &mut SqliteConnection, room: &RoomId) -> Result<(
         "DELETE FROM reentries WHERE room IN (SELECT room FROM rooms WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?))",
     ).bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
+}
+
+/// Returns the number of entries and of invitations to successors that are due by a time, and wait for nobody else.
+pub(crate) async fn untried(db: &mut SqliteConnection, by: Millis) -> Result<u64, VaultError> {
+    let count: i64 = sql::query_scalar(
+        "SELECT (SELECT coalesce(sum(iif(founds, (SELECT count(*) FROM members m WHERE m.room = e.room), 1)), 0)
+             FROM reentries e WHERE attempts = 0 AND due <= ?)
+         + (SELECT count(*) FROM changes WHERE carried AND state IN ('waiting', 'deciding') AND due <= created)").bind(int(by.0)).fetch_one(db).await?;
+    Ok(count.unsigned_abs())
+}
+
+/// Checks whether this device waits for a group of which an account is a member.
+pub(crate) async fn has_group_with(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM reentries CROSS JOIN rooms USING (room) CROSS JOIN members USING (room)
+         WHERE peer IS NULL AND NOT founds AND account = ?)",
+    );
+    Ok(query.bind(account.as_bytes().as_slice()).fetch_one(db).await?)
 }

@@ -40,6 +40,25 @@ pub(crate) struct Succession {
     pub(crate) skipped: Vec<RoomId>,
 }
 
+/// The rank of a successor is the role that its founder had. It is a part of the room id, so that all devices agree on it, whoever
+/// has invited them and whichever rooms they have missed.
+const RANKS: [Role; 3] = [Role::Member, Role::Admin, Role::Owner];
+
+/// Returns the rank of a successor.
+pub(crate) fn rank(room: &RoomId) -> Role {
+    RANKS[usize::from(room.as_bytes()[RoomId::LEN - 1]) % RANKS.len()]
+}
+
+/// Returns a random id for a successor of this rank.
+pub(crate) fn new_id(role: Role) -> RoomId {
+    loop {
+        let id = RoomId::new(rand::random());
+        if rank(&id) == role {
+            return id;
+        }
+    }
+}
+
 /// Returns the room and the value of a record about a successor.
 pub(crate) fn read(record: &Record) -> Option<(RoomId, Succession)> {
     Some((
@@ -92,7 +111,7 @@ pub(crate) async fn link(db: &mut SqliteConnection) -> Result<(), VaultError> {
         {
             succession.skipped.push(succession.previous);
             succession.skipped.extend(&missed.skipped);
-            (succession.previous, succession.role) = (missed.previous, missed.role);
+            succession.previous = missed.previous;
         }
         let fits: bool = sql::query_scalar(
             "SELECT EXISTS (SELECT 1 FROM rooms s, rooms p
@@ -154,7 +173,7 @@ fn first_room(all: &BTreeMap<RoomId, Succession>, room: RoomId) -> Option<RoomId
     earlier.take(all.len() + 1).find(|room| !all.contains_key(room))
 }
 
-/// Returns the current room of a group. Of two successors of a room, that of the higher role wins, and then the lower id.
+/// Returns the current room of a group. Of two successors of a room, that of the higher rank wins, and then the lower id.
 fn current_room(all: &BTreeMap<RoomId, Succession>, first: RoomId) -> RoomId {
     let ways = all
         .keys()
@@ -170,11 +189,7 @@ fn way_to(all: &BTreeMap<RoomId, Succession>, mut room: RoomId) -> Option<Vec<(R
         if succession.abandoned {
             return None;
         }
-        way.push((succession.role, Reverse(room)));
-        for skipped in &succession.skipped {
-            let known = all.get(skipped).filter(|_| first_room(all, *skipped) == first_room(all, room));
-            way.push((known.unwrap_or(succession).role, Reverse(*skipped)));
-        }
+        way.extend([&room].into_iter().chain(&succession.skipped).map(|step| (rank(step), Reverse(*step))));
         room = succession.previous;
     }
     way.reverse();
@@ -185,20 +200,12 @@ fn way_to(all: &BTreeMap<RoomId, Succession>, mut room: RoomId) -> Option<Vec<(R
 mod tests {
     use super::*;
 
-    fn tree(links: &[(u8, u8, Role)]) -> BTreeMap<RoomId, Succession> {
+    /// Links rooms by their numbers, which also give their ranks: 1 and 4 are an admin's, 2, 5 and 8 an owner's.
+    fn tree(links: &[(u8, u8)]) -> BTreeMap<RoomId, Succession> {
         let (hub, founder): (Domain, _) = ("a.example".parse().unwrap(), AccountId::new([0; 32]));
-        let link = |&(previous, next, role): &(u8, u8, Role)| {
-            (
-                room(next),
-                Succession {
-                    previous: room(previous),
-                    hub: hub.clone(),
-                    founder,
-                    role,
-                    abandoned: false,
-                    skipped: Vec::new(),
-                },
-            )
+        let link = |&(previous, next): &(u8, u8)| {
+            let (previous, hub, role) = (room(previous), hub.clone(), Role::Member);
+            (room(next), Succession { previous, hub, founder, role, abandoned: false, skipped: Vec::new() })
         };
         links.iter().map(link).collect()
     }
@@ -208,25 +215,26 @@ mod tests {
     }
 
     #[test]
-    fn the_higher_role_wins_and_then_the_lower_id() {
-        let admins = [(0, 2, Role::Admin), (0, 1, Role::Admin), (2, 3, Role::Owner)];
+    fn the_higher_rank_wins_and_then_the_lower_id() {
+        let admins = [(0, 4), (0, 1), (4, 2)];
         assert_eq!(current_room(&tree(&admins), room(0)), room(1));
-        let owner = [&admins[..], &[(0, 9, Role::Owner), (9, 8, Role::Member)]].concat();
-        assert_eq!(current_room(&tree(&owner), room(0)), room(8));
-        assert_eq!(first_room(&tree(&owner), room(3)), Some(room(0)));
+        let owner = [&admins[..], &[(0, 8), (8, 9)]].concat();
+        assert_eq!(current_room(&tree(&owner), room(0)), room(9));
+        assert_eq!(first_room(&tree(&owner), room(2)), Some(room(0)));
     }
 
     #[test]
     fn who_has_missed_a_room_chooses_like_the_others() {
-        let whole = tree(&[(0, 1, Role::Owner), (1, 9, Role::Owner), (0, 5, Role::Owner)]);
-        let mut missed = tree(&[(0, 9, Role::Owner), (0, 5, Role::Owner)]);
-        missed.get_mut(&room(9)).unwrap().skipped = vec![room(1)];
-        assert_eq!(current_room(&whole, room(0)), room(9));
-        assert_eq!(current_room(&missed, room(0)), room(9));
+        for (skipped, winner) in [(2, 8), (1, 5)] {
+            let whole = tree(&[(0, skipped), (skipped, 8), (0, 5)]);
+            let mut missed = tree(&[(0, 8), (0, 5)]);
+            missed.get_mut(&room(8)).unwrap().skipped = vec![room(skipped)];
+            assert_eq!([whole, missed].map(|all| current_room(&all, room(0))), [room(winner); 2]);
+        }
     }
 
     #[test]
     fn a_cycle_has_no_first_room() {
-        assert_eq!(first_room(&tree(&[(1, 2, Role::Owner), (2, 1, Role::Owner)]), room(1)), None);
+        assert_eq!(first_room(&tree(&[(1, 2), (2, 1)]), room(1)), None);
     }
 }

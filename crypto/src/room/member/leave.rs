@@ -2,14 +2,11 @@
 
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::room::{Departures, LeaveClaim};
-use posthouse_spec::{AccountId, Domain, PublicKey, Signed};
+use posthouse_spec::{Domain, Signed};
 
 use super::room::Room;
 use crate::room::{RoomError, leave};
 use crate::secret::SigningKey;
-
-/// Maximum number of leaves in the claim of an account that moves, so that it fits into a card.
-const MAX_MOVING_LEAVES: usize = 12;
 
 impl Room {
     /// Creates the claim with which this account leaves, signed by this device's key. Any member
@@ -18,27 +15,16 @@ impl Room {
     /// # Errors
     /// This device is no longer in the room.
     pub fn leave_claim(&self, device: &SigningKey) -> Result<Signed<LeaveClaim>, RoomError> {
-        let own = self.own_leaf().ok_or(RoomError::NotMember)?;
-        let leaves = List::new(self.leaf_keys(&own.account)).map_err(RoomError::Departures)?;
-        Ok(device.sign(&LeaveClaim { room: self.id, account: own.account, leaves, home: None }))
+        Ok(device.sign(&self.own_claim(None)?))
     }
 
-    /// Creates the claims with which any member may replace this account's leaves by leaves with
-    /// another home. The commit needs all of them.
+    /// Creates the claim with which any member may replace this account's leaves by leaves with
+    /// another home.
     ///
     /// # Errors
     /// This device is no longer in the room.
-    pub fn move_claims(
-        &self,
-        device: &SigningKey,
-        home: &Domain,
-    ) -> Result<Vec<Signed<LeaveClaim>>, RoomError> {
-        let account = self.own_leaf().ok_or(RoomError::NotMember)?.account;
-        let claim = |leaves: &[PublicKey]| {
-            let leaves = List::new(leaves.to_vec()).map_err(RoomError::Departures)?;
-            Ok(device.sign(&LeaveClaim { room: self.id, account, leaves, home: Some(home.clone()) }))
-        };
-        self.leaf_keys(&account).chunks(MAX_MOVING_LEAVES).map(claim).collect()
+    pub fn move_claim(&self, device: &SigningKey, home: &Domain) -> Result<Signed<LeaveClaim>, RoomError> {
+        Ok(device.sign(&self.own_claim(Some(home.clone()))?))
     }
 
     /// Returns the leaves that a leave claim covers. The result is empty if they were already
@@ -50,9 +36,12 @@ impl Room {
         leave::leaves_of(self.id, &self.roster, word).map_err(RoomError::Leave)
     }
 
-    fn leaf_keys(&self, account: &AccountId) -> Vec<PublicKey> {
-        let leaves = self.roster.iter().filter(|entry| entry.member.account == *account);
-        leaves.map(|entry| entry.claim.leaf_key).collect()
+    fn own_claim(&self, home: Option<Domain>) -> Result<LeaveClaim, RoomError> {
+        let account = self.own_leaf().ok_or(RoomError::NotMember)?.account;
+        let leaves = self.roster.iter().filter(|entry| entry.member.account == account);
+        let leaves =
+            List::new(leaves.map(|entry| entry.claim.leaf_key).collect()).map_err(RoomError::Departures)?;
+        Ok(LeaveClaim { room: self.id, account, leaves, home })
     }
 }
 

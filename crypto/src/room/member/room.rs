@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use openmls::prelude::{MlsGroup, PastEpochDeletion, StagedWelcome, WelcomeError};
+use openmls::prelude::{LeafNodeIndex, MlsGroup, PastEpochDeletion, StagedWelcome, WelcomeError};
 use openmls_traits::OpenMlsProvider as _;
 use posthouse_spec::policy::{Member, evaluate_founding};
 use posthouse_spec::room::{RoomContext, Suite};
@@ -183,6 +183,12 @@ impl Room {
     #[must_use]
     pub fn has_renewed(&self) -> bool {
         self.group.own_leaf_node().is_some_and(is_of_room)
+    }
+
+    /// Does the same as [`Room::has_renewed`] for any leaf.
+    #[must_use]
+    pub fn has_acted(&self, leaf: u32) -> bool {
+        self.group.public_group().leaf(LeafNodeIndex::new(leaf)).is_some_and(is_of_room)
     }
 
     pub(super) fn signer(&self) -> Result<&LeafSigner, RoomError> {

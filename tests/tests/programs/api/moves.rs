@@ -36,7 +36,7 @@ async fn the_only_owner_moves_to_a_new_relay_to_a_follower_and_back_to_the_hub()
     let DevicePair { mut alice, mut bob, mut at_alice, mut at_bob } = Box::pin(group(&network)).await?;
     for (home, number) in ["c.localhost", "b.localhost", "a.localhost", "c.localhost"].into_iter().zip(1..) {
         let (former, leaves) =
-            (alice.account.home().clone(), at_alice.move_claims(alice.key(), &home.parse()?)?);
+            (alice.account.home().clone(), vec![at_alice.move_claim(alice.key(), &home.parse()?)?]);
         alice.move_to(network.relay(home)).await?;
         alice.stock(SUITE, 1).await?;
         alice.connect().await?;
@@ -71,7 +71,7 @@ async fn the_only_owner_moves_to_a_new_relay_to_a_follower_and_back_to_the_hub()
 async fn a_hub_refuses_another_hub_and_the_removal_of_a_mover() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let DevicePair { mut alice, bob, mut at_alice, at_bob } = Box::pin(group(&network)).await?;
-    let leaves = at_bob.move_claims(bob.key(), &"c.localhost".parse()?)?;
+    let leaves = vec![at_bob.move_claim(bob.key(), &"c.localhost".parse()?)?];
     let mut context = at_alice.context().clone();
     context.ordering =
         RoomContext::direct(RelayRef { domain: "b.localhost".parse()?, ..context.ordering.leader }).ordering;

@@ -10,16 +10,21 @@ mod plan;
 mod trace;
 mod world;
 
-use anyhow::{Result, ensure};
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, ensure};
 use futures::{StreamExt as _, stream};
+use tokio::time::timeout;
 
 use self::trace::Trace;
 use self::world::World;
 
 /// Number of seeds in a normal test run.
 const SEEDS: u64 = 3;
-/// Number of seeds that run concurrently.
-const AT_ONCE: usize = 6;
+/// Number of seeds that run concurrently. They wait most of their time.
+const AT_ONCE: u64 = 6;
+/// Time after which a seed counts as hung.
+const DEADLINE: Duration = Duration::from_secs(900);
 
 fn variable(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|value| value.parse().expect("a number"))
@@ -40,14 +45,20 @@ async fn chats_outlive_random_moves_and_restores() -> Result<()> {
     let seeds = only.map_or(0..variable("POSTHOUSE_TOGETHER_SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
     let runs = stream::iter(seeds).map(async |seed| {
         let trace = Trace::new();
-        let failure = Box::pin(run(seed, &trace)).await.err();
+        let failure =
+            timeout(DEADLINE, Box::pin(run(seed, &trace))).await.context("it hangs").flatten().err();
         if failure.is_some() || only.is_some() {
             println!("{}", trace.text());
         }
-        println!("seed {seed} ended after {:.0} s", trace.seconds());
+        let result = failure.as_ref().map_or_else(|| "ok".to_owned(), |error| format!("{error:#}"));
+        println!("seed {seed} ended after {:.0} s: {result}", trace.seconds());
         failure.map(|error| format!("seed {seed}: {error:#}"))
     });
-    let failures: Vec<String> = runs.buffer_unordered(AT_ONCE).filter_map(std::future::ready).collect().await;
+    let failures: Vec<String> = runs
+        .buffer_unordered(variable("POSTHOUSE_TOGETHER_JOBS").unwrap_or(AT_ONCE).try_into()?)
+        .filter_map(std::future::ready)
+        .collect()
+        .await;
     ensure!(failures.is_empty(), "replay a seed with POSTHOUSE_TOGETHER_SEED\n{}", failures.join("\n"));
     Ok(())
 }

@@ -18,7 +18,6 @@ pub(super) const HOMES: [usize; PEOPLE] = [0, 1, 2, 1, 0];
 /// Who has a direct chat.
 pub(super) const PAIRS: [[usize; 2]; 2] = [[0, 1], [1, 2]];
 pub(super) const RELAYS: [&str; 4] = ["a.localhost", "b.localhost", "c.localhost", "d.localhost"];
-const ROUNDS: usize = 2;
 
 pub(super) fn person_of(device: usize) -> usize {
     if device == LAPTOP { ALICE } else { device }
@@ -59,6 +58,9 @@ pub(super) enum Step {
     Rescue(usize),
     /// A relay is gone for good.
     Die(usize),
+    /// A relay is down, so that its users miss what the others do.
+    Stop(usize),
+    Start(usize),
     Copy(usize),
     Restore(usize),
 }
@@ -72,7 +74,8 @@ struct Planner {
 pub(super) fn rounds(seed: u64) -> Vec<Vec<Step>> {
     let mut planner =
         Planner { rng: StdRng::seed_from_u64(seed), homes: HOMES, living: (0..RELAYS.len()).collect() };
-    (0..ROUNDS).map(|_| planner.round()).collect()
+    let rounds = if seed.is_multiple_of(4) { 2 } else { 1 };
+    (0..rounds).map(|_| planner.round()).collect()
 }
 
 impl Planner {
@@ -92,6 +95,8 @@ impl Planner {
                 (self.rng.random_range(BOB..STEADY), self.rng.random_range(STEADY..PEOPLE));
             steps.extend([Step::Toggle(founder), Step::Remove { by: ALICE, member }]);
             steps.extend([self.move_account(founder), Step::MoveGroup(founder)]);
+        } else if self.rng.random_bool(0.5) {
+            steps.extend(self.partition());
         }
         let mut changes =
             if steps.is_empty() || self.rng.random_bool(0.5) { self.change() } else { Vec::new() };
@@ -108,6 +113,23 @@ impl Planner {
             steps.push(change);
         }
         steps.extend(self.chatter());
+        steps
+    }
+
+    /// Two people move the group, each while the other one's relay is down.
+    fn partition(&mut self) -> Vec<Step> {
+        let one = self.rng.random_range(0..STEADY);
+        let other = (one + self.rng.random_range(1..STEADY)) % STEADY;
+        let mut steps = Vec::new();
+        for (founder, away) in [(one, self.homes[other]), (other, self.homes[one])] {
+            steps.extend([Step::Stop(away), Step::MoveGroup(founder)]);
+            steps.extend(self.chatter());
+            if founder <= BOB && self.rng.random_bool(0.5) {
+                steps.push(Step::Remove { by: founder, member: self.rng.random_range(STEADY..PEOPLE) });
+            }
+            steps.extend(self.chatter());
+            steps.push(Step::Start(away));
+        }
         steps
     }
 

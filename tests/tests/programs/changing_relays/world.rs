@@ -162,6 +162,8 @@ impl World {
                 self.relay(relay).kill().await?;
                 self.dead.insert(RELAYS[relay]);
             }
+            Step::Stop(relay) => self.relay(relay).kill().await?,
+            Step::Start(relay) => self.relay(relay).start().await?,
             Step::Copy(relay) => {
                 let relay = self.relay(relay);
                 relay.terminate().await?;
@@ -247,7 +249,7 @@ impl World {
         }
         if !is_start {
             for offer in client.room_moves(&self.group).await?.offers {
-                let followed = client.follow_room(&self.group, Some(&offer.hub)).await;
+                let followed = client.follow_room(&self.group, Some(&offer.by.account)).await;
                 trace.note(&format!("follows to {}: {followed:?}", offer.hub));
             }
         }
@@ -316,8 +318,11 @@ impl World {
         for chat in chats_of(device).into_iter().filter(|chat| *chat != Chat::Group) {
             chats.push((chat, self.conversation(device, chat).await?));
         }
+        // Two listed rooms may have become one group since.
+        let mut seen = BTreeSet::new();
         for (chat, conversation) in chats {
-            let history = client.history(&conversation, Page::default()).await.unwrap_or_default();
+            let mut history = client.history(&conversation, Page::default()).await.unwrap_or_default();
+            history.retain(|message| seen.insert(message.local));
             view.texts.extend(history.into_iter().filter_map(|message| Some((chat, message.text?))));
         }
         Ok(view)

@@ -173,6 +173,8 @@ async fn a_move_that_is_refused_or_killed_is_repeated_and_happens_once() -> Resu
     bob.ok(&["contact", "export", MOVED, &record.display().to_string()]).await?;
     ensure!(Chain::from_cbor(&std::fs::read(record)?)?.len() == 2, "the chain has more than one move");
 
+    ensure!(network.relay(A).admin(&["accounts", "list"]).await?.contains("moved to d.localhost"));
+
     // The relay that she has left leads a stranger to her.
     let stranger = CliUser::register(network, "sam@b.localhost").await?;
     stranger.send(alice, "is this you?").await?;
@@ -398,4 +400,40 @@ async fn a_move_from_an_old_backup_overrules_a_later_successor_but_no_ban() -> R
     change_room(&new, &["remove", "Garden", pest.alias()]).await?;
     let _sends = bob.listen().await?;
     garden.expect_all(&new, &["not for the pest"]).await
+}
+
+#[tokio::test]
+async fn one_command_carries_more_chats_than_the_rate_limit_admits_at_once() -> Result<()> {
+    let cast = Cast::start(&[D]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let others =
+        [cast.friend_of(alice, "carol@b.localhost").await?, cast.friend_of(alice, "dave@b.localhost").await?];
+    let members = [bob, &others[0], &others[1]];
+    let mut rooms = Vec::new();
+    for number in 0..8 {
+        rooms.push(Room::create(alice, &format!("Group {number}"), &["--suite", "classic"], &members).await?);
+    }
+    network.relay(A).kill().await?;
+    network.relay(D).set_variable("POSTHOUSE_LIMITS_CLAIMS_PER_MINUTE", "24");
+    network.relay(D).restart().await?;
+
+    cast.move_to(alice, D).await?;
+    for member in members {
+        for room in &rooms {
+            await_hub(room, member, D).await?;
+        }
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_blocked_member_readmits_a_mover_and_stays_blocked() -> Result<()> {
+    let cast = Cast::start(&[D]).await?;
+    let Cast { alice, bob, .. } = &cast;
+    let choir = group(bob, "Choir", &[alice]).await?;
+    alice.ok(&["block", bob.alias()]).await?;
+    cast.move_to(alice, D).await?;
+    let _online = bob.listen().await?;
+    choir.await_state(alice, "active").await?;
+    expect_error(alice, &["send", bob.alias(), "no"], 2, "blocked").await.map(drop)
 }

@@ -1,11 +1,11 @@
 //! A group outlives its hub.
 
 use anyhow::{Result, ensure};
-use posthouse_tests::CliUser;
+use posthouse_tests::{CliUser, Room};
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{ConnectOptions as _, Connection as _};
 
-use super::cast::{A, B, C, Cast, await_hub, group, member, notices};
+use super::cast::{A, B, C, Cast, D, MOVED, await_hub, group, member, notices};
 use crate::conversations::fixture::change_room;
 
 #[tokio::test]
@@ -44,7 +44,7 @@ async fn an_owner_moves_a_group_and_it_stays_one_chat() -> Result<()> {
         .await?;
     change_room(bob, &["add", "Orchard", dave.alias()]).await?;
     garden.say(bob, "welcome").await?;
-    posthouse_tests::Room::of("Orchard", "Orchard").expect_all(&dave, &["welcome"]).await
+    Room::of("Orchard", "Orchard").expect_all(&dave, &["welcome"]).await
 }
 
 #[tokio::test]
@@ -55,6 +55,10 @@ async fn a_members_successor_is_only_an_offer() -> Result<()> {
     bob.ok(&["room", "move", "Garden"]).await?;
     garden.say(bob, "mine now").await?;
     garden.until(alice, "the offer", |shown| shown["moves"]["offers"][0]["hub"] == B).await?;
+    // In his own room he is an owner, but nobody has followed him there.
+    bob.ok(&["room", "move", "Garden"]).await?;
+    garden.until(bob, "Alice", |shown| member(shown, alice.alias())["devices"] == 1).await?;
+    garden.until(alice, "the second offer", |shown| shown["moves"]["offers"][1].is_object()).await?;
     // A later promotion does not bring it into force.
     change_room(alice, &["promote", "Garden", bob.alias(), "--owner"]).await?;
     ensure!(alice.ok(&["requests"]).await?.is_empty());
@@ -86,11 +90,7 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
     }
     network.relay(A).kill().await?;
     let follow = async |person: &CliUser| {
-        let offer = || garden.until(person, "an offer", |shown| shown["moves"]["offers"][0].is_object());
-        // The pause between invitations grows with the length of the partition, and can exceed one wait on a slow machine.
-        if offer().await.is_err() {
-            offer().await?;
-        }
+        garden.until(person, "an offer", |shown| shown["moves"]["offers"][0].is_object()).await?;
         person.ok(&["room", "follow", "Garden"]).await
     };
     // Each side removes a member, so one removal is in the room that loses.
@@ -189,10 +189,96 @@ async fn a_successor_reaches_who_has_blocked_its_founder_and_not_who_is_removed_
     garden.await_gone(alice, carol.alias()).await?;
 
     // She still has the former room.
+    network.relay(B).terminate().await?;
     network.relay(C).start().await?;
     garden.say(&carol, "let me in").await?;
     carol.send(alice, "did you get it?").await?;
     alice.expect_from(&carol, &["did you get it?"]).await?;
     ensure!(garden.texts(alice).await?.is_empty() && garden.show(alice).await?["members"] == 2);
+    network.relay(B).start().await?;
+    garden.await_state(&carol, "removed").await
+}
+
+#[tokio::test]
+async fn who_was_off_follows_two_moves_before_writing_so_that_a_removed_member_reads_nothing() -> Result<()> {
+    let cast = Cast::start(&[]).await?;
+    let Cast { alice, bob, .. } = &cast;
+    let (carol, eve) =
+        (cast.friend_of(alice, "carol@b.localhost").await?, cast.friend_of(alice, "eve@b.localhost").await?);
+    let garden = group(alice, "Garden", &[&carol, &eve]).await?;
+    let _online = (alice.listen().await?, bob.listen().await?);
+    alice.ok(&["room", "move", "Garden"]).await?;
+    garden.until(alice, "Carol", |shown| member(shown, carol.alias())["devices"] == 1).await?;
+    change_room(alice, &["remove", "Garden", eve.alias()]).await?;
+    change_room(alice, &["add", "Garden", bob.alias()]).await?;
+    change_room(alice, &["promote", "Garden", bob.alias(), "--owner"]).await?;
+    let his = Room::of("Garden", "Garden");
+    his.await_role(bob, bob.alias(), "owner").await?;
+    bob.ok(&["room", "move", "Garden"]).await?;
+    his.until(bob, "Carol", |shown| shown["hub"] == B && member(shown, carol.alias())["devices"] == 1)
+        .await?;
+
+    garden.say(&carol, "not for Eve").await?;
+    await_hub(&garden, &carol, B).await?;
+    // He has never been in the first room, which Eve still has.
+    his.expect_all(bob, &["not for Eve"]).await?;
+    garden.await_state(&eve, "removed").await?;
+    ensure!(garden.texts(&eve).await?.is_empty() && carol.ok(&["requests"]).await?.is_empty());
     Ok(())
+}
+
+#[tokio::test]
+async fn of_two_offers_at_one_relay_only_the_chosen_one_is_followed() -> Result<()> {
+    let cast = Cast::start(&[]).await?;
+    let Cast { alice, bob, .. } = &cast;
+    let rival = cast.friend_of(alice, "rita@b.localhost").await?;
+    let garden = group(alice, "Garden", &[bob, &rival]).await?;
+    let _online = (bob.listen().await?, rival.listen().await?);
+    for founder in [bob, &rival] {
+        founder.ok(&["room", "move", "Garden"]).await?;
+    }
+    garden.until(alice, "two offers", |shown| shown["moves"]["offers"][1].is_object()).await?;
+    ensure!(alice.run(&["room", "follow", "Garden"]).await?.code != Some(0));
+    let chosen = garden.show(alice).await?["moves"]["offers"][1]["by"]["alias"].clone();
+    let chosen = chosen.as_str().unwrap_or_default();
+    alice.ok(&["room", "follow", "Garden", "--by", chosen]).await?;
+    garden.await_role(alice, chosen, "owner").await
+}
+
+#[tokio::test]
+async fn an_owner_whose_invitation_dies_with_her_relay_is_brought_back() -> Result<()> {
+    let cast = Cast::start(&[D]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let choir = group(bob, "Choir", &[alice]).await?;
+    change_room(bob, &["promote", "Choir", alice.alias(), "--owner"]).await?;
+    let _online = bob.listen().await?;
+    bob.ok(&["room", "move", "Choir"]).await?;
+    choir.until(bob, "her leaf", |shown| member(shown, alice.alias())["devices"] == 1).await?;
+    network.relay(A).kill().await?;
+    choir.say(bob, "where are you?").await?;
+    cast.move_to(alice, D).await?;
+    choir.expect_all(alice, &["where are you?"]).await?;
+    choir.await_role(alice, MOVED, "owner").await
+}
+
+#[tokio::test]
+async fn the_successor_of_a_device_that_is_revoked_since_is_an_offer() -> Result<()> {
+    let cast = Cast::start(&[]).await?;
+    let Cast { alice, bob, .. } = &cast;
+    let phone = cast.link(alice, "phone").await?;
+    let garden = group(bob, "Garden", &[alice]).await?;
+    change_room(bob, &["promote", "Garden", alice.alias()]).await?;
+    garden.await_role(&phone, alice.alias(), "admin").await?;
+    phone.ok(&["room", "move", "Garden"]).await?;
+    garden.until(&phone, "Bob", |shown| member(shown, bob.alias())["devices"] == 1).await?;
+    await_hub(&garden, alice, A).await?;
+    cast.with_words(alice, &["device", "revoke", "phone"]).await?;
+    garden.say(alice, "my phone is gone").await?;
+    garden
+        .until(bob, "the offer, after the revocation", |shown| {
+            member(shown, alice.alias())["devices"] == 1 && shown["moves"]["offers"][0].is_object()
+        })
+        .await?;
+    bob.ok(&["room", "follow", "Garden"]).await?;
+    garden.expect_all(bob, &["my phone is gone"]).await
 }

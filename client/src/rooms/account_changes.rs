@@ -1,0 +1,38 @@
+//! Lets rooms follow what has become known about an account: a move, or a chain that replaces another.
+
+use super::client_tx::ClientTx;
+use super::devices::Urgency;
+use super::moved_accounts::{moved_card, queue_card, tell_founder};
+use super::{device_checks, devices, room_events};
+use crate::error::ClientError;
+use crate::model::moving::ChatNotice;
+use crate::vault::people::account_news::{self, AccountNews};
+use crate::vault::rooms::{foreign_devices, members, reentries};
+
+/// Applies the stored news about accounts to their rooms.
+pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
+    for AccountNews { account, notice, stale } in account_news::take_all(tx.vault.db()?).await? {
+        if let Some(notice) = notice {
+            if !matches!(notice, ChatNotice::AccountMoved { .. }) {
+                let who = room_events::name(tx, &account).await?;
+                tx.notice("account-warning", notice.line(&who), None);
+            }
+            for room in members::chats_with(tx.vault.db()?, &account).await? {
+                room_events::put_notice(tx, &room, notice.clone()).await?;
+                tell_founder(tx, &room, &account).await?;
+            }
+        }
+        if let Some(relay) = stale
+            && let Some(chain) = devices::account_of(tx, &account).await?
+            && let Some(card) = moved_card(&chain)
+        {
+            queue_card(tx.vault.db()?, &chain, &relay, &card).await?;
+        }
+        foreign_devices::clear_doubts(tx.vault.db()?, &account).await?;
+        device_checks::follow(tx, &account).await?;
+        devices::follow(tx, &account, Urgency::Soon).await?;
+        reentries::hasten(tx.vault.db()?, &account).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
