@@ -523,7 +523,7 @@ export default {
   'move.follow.not-there':
     'Ihr Konto ist nicht dorthin umgezogen, oder dieses Gerät wurde entfernt. Prüfen Sie die Adresse auf Ihrem anderen Gerät.',
   'move.follow.short': 'Sie sind auf einem anderen Gerät umgezogen.',
-  'move.invite': 'Einladung, falls das neue Relay eine verlangt',
+  'move.invite': 'Einladung, falls Sie eine haben',
   'move.links': {one: '1 Einladungslink endet.', other: '{n} Einladungslinks enden.'},
   'move.now': 'Umziehen',
   'move.plan': 'Ihre Chats ({chats}), Gruppen ({groups}) und Geräte ({devices}) ziehen mit um.',

@@ -500,7 +500,7 @@ export default {
   'move.follow.not-there':
     'Your account has not moved there, or this device was removed. Check the address on your other device.',
   'move.follow.short': 'You have moved on another device.',
-  'move.invite': 'Invitation, if the new relay needs one',
+  'move.invite': 'Invitation, if you have one',
   'move.links': {one: '1 invite link ends.', other: '{n} invite links end.'},
   'move.now': 'Move',
   'move.plan': 'Your chats ({chats}), groups ({groups}) and devices ({devices}) go along.',
