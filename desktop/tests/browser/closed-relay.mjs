@@ -6,9 +6,12 @@ import {setup} from './stage.mjs';
 
 /** Starts a relay that takes people only by invitation. Returns its URL and the link of an invitation. */
 export async function startClosedRelay(cast, variables = {}) {
-  const [data, file] = [join(setup.folder, 'closed'), join(setup.folder, 'closed.json')];
-  const settings = {POSTHOUSE_DOMAIN: 'c.localhost', POSTHOUSE_DATA: data, POSTHOUSE_REGISTRATION: 'invite'};
-  const env = {...process.env, ...settings, ...variables, POSTHOUSE_LOG_LEVEL: 'error'};
+  const domain = variables.POSTHOUSE_DOMAIN ?? 'c.localhost';
+  const [data, file] = [join(setup.folder, `closed-${domain}`), join(setup.folder, `closed-${domain}.json`)];
+  const settings = {POSTHOUSE_DOMAIN: domain, POSTHOUSE_DATA: data, POSTHOUSE_REGISTRATION: 'invite'};
+  // All people of a script have one address, from which web apps may by default make five such requests a minute.
+  const limits = {POSTHOUSE_LIMITS_REGISTRATIONS_PER_MINUTE: '1000'};
+  const env = {...process.env, ...settings, ...limits, ...variables, POSTHOUSE_LOG_LEVEL: 'error'};
   const listen = ['--listen', '127.0.0.1:0', '--peer-listen', '127.0.0.1:0'];
   const args = ['serve', ...listen, '--overrides', setup.overrides, '--ready-file', file];
   const relay = spawn(setup.relay, args, {env, stdio: ['ignore', 'pipe', 'inherit']});
@@ -17,5 +20,5 @@ export async function startClosedRelay(cast, variables = {}) {
   await Promise.race([once(relay.stdout, 'data'), ended]);
   const url = JSON.parse(readFileSync(file, 'utf8')).http;
   const {token} = JSON.parse(execFileSync(setup.relay, ['invite', '--json'], {env, encoding: 'utf8'}));
-  return {url, link: `${url}/join#c.localhost/${token}`};
+  return {url, link: `${url}/join#${domain}/${token}`};
 }

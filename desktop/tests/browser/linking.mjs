@@ -135,7 +135,7 @@ await play(async (cast) => {
   await phone.toList();
   await press(phone.page, 'New chat');
   await press(phone.page, 'Scan a QR code');
-  await phone.page.getByRole('dialog').getByText(link).waitFor();
+  await phone.page.getByRole('dialog', {name: 'Join this group?'}).getByText(bob.alias).waitFor();
   await review(phone.page, 'join question');
   await press(phone.page, 'Join');
   // A device of the group lets the phone in.

@@ -5,6 +5,7 @@ import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {startClosedRelay} from './closed-relay.mjs';
 import {Person} from './form.mjs';
+import {startProvider} from './provider.mjs';
 import {ask, checkProblems, does, keyOf, play, review, run, setup, step, until} from './stage.mjs';
 
 const TWO_DAYS = 2 * 86_400_000;
@@ -15,14 +16,21 @@ const press = ({page}, name) => page.getByRole('button', {name, exact: true}).cl
 const call = ({page}, ...request) =>
   page.evaluate(async (request) => (await import('/bundle.js')).load('/api/connection.js').call(...request), request);
 
+/** Fills in a new address and the URL of its relay, and presses a button. */
+async function submitAddress(person, alias, url, action) {
+  const {page} = person;
+  await page.getByLabel('Your new address').fill(alias);
+  await page.getByText('More', {exact: true}).click();
+  await page.getByLabel('Address of the relay').fill(url);
+  await press(person, action);
+}
+
 /** Fills in the rest of the form of a move, and waits for its end. */
 async function moveTo(person, relay, screen) {
   const {page, name} = person;
-  await page.getByLabel('Your new address').fill(`${name}@b.localhost`);
+  await page.getByLabel('Your new address').waitFor();
   await review(page, screen);
-  await page.getByText('More', {exact: true}).click();
-  await page.getByLabel('Address of the relay').fill(relay);
-  await press(person, 'Move');
+  await submitAddress(person, `${name}@b.localhost`, relay, 'Move');
   await page
     .getByRole('button', {name: new RegExp(`Your account: .?${name}@b`), includeHidden: true})
     .waitFor({timeout: 60_000});
@@ -31,14 +39,21 @@ async function moveTo(person, relay, screen) {
 await play(async (cast) => {
   const [alice, carol, dave] = ['alice', 'carol', 'dave'].map((name) => cast(new Person(name, 'a.localhost')));
   const bob = cast(new Person('bob', 'b.localhost'));
-  await Promise.all([alice, bob, carol, dave].map((person) => person.enrol()));
+  const pest = new Person('pest', 'b.localhost');
+  await Promise.all([alice, bob, carol, dave, pest].map((person) => person.enrol()));
   await alice.befriend(bob);
   await bob.befriend(carol);
   await does('alice', 'room', 'create', 'Garden', bob.alias);
   await does('bob', 'room', 'show', 'Garden');
+  await carol.befriend(pest);
+  await does('carol', 'room', 'create', 'Choir', bob.alias, pest.alias);
+  await does('bob', 'room', 'show', 'Choir');
   const backup = join(setup.folder, 'carol.backup');
   await does('carol', 'backup', 'create', backup);
   await Promise.all([alice.enter(), bob.enter()]);
+  await bob.choose('Choir');
+  await does('carol', 'room', 'remove', 'Choir', pest.alias);
+  await bob.sees('removed');
 
   await step('a contact link leads only to its account', async () => {
     await alice.page.getByRole('button', {name: 'Your account'}).click();
@@ -56,6 +71,22 @@ await play(async (cast) => {
     await alice.say('Found you');
   });
 
+  await step('links in a message ask before they lead on', async () => {
+    const {link} = (await does('dave', 'whoami', '--link')).at(-1);
+    const invite = (await call(alice, 'room_link', {room: 'Garden'})).link;
+    await alice.post(bob.alias, `Ask ${link}, or come: ${invite}`);
+    await bob.choose(alice.alias);
+    await bob.page.getByTitle(invite).click();
+    await bob.page.getByRole('dialog').getByText(alice.alias).waitFor();
+    await review(bob.page, 'join');
+    await bob.dismiss();
+    await bob.page.getByTitle(link).click();
+    await bob.page.getByRole('dialog').getByText(dave.alias).waitFor();
+    await review(bob.page, 'contact question');
+    await press(bob, 'Open chat');
+    await bob.page.locator('.head .name', {hasText: dave.alias}).waitFor();
+  });
+
   await step('a member moves the group, and its owner is asked', async () => {
     await alice.choose('Garden');
     await bob.choose('Garden');
@@ -69,6 +100,9 @@ await play(async (cast) => {
     await press(bob, 'Move');
     await alice.page.getByRole('button', {name: 'Stay here'}).waitFor();
     await review(alice.page, 'offer');
+    await press(alice, 'Stay here');
+    await review(alice.page, 'decline');
+    await press(alice, 'Cancel');
     await press(alice, 'Follow');
     await alice.sees('moved this group to');
     await bob.page.getByText(/go through .?b\.localhost/).waitFor();
@@ -98,6 +132,8 @@ await play(async (cast) => {
     await alice.settings('Relay');
     await review(alice.page, 'relay');
     await press(alice, 'My account has moved');
+    await submitAddress(alice, 'alice@b.localhost', bob.relay, 'Next');
+    await alice.page.getByText('has not moved there').waitFor();
     await review(alice.page, 'follow');
     await ask('stop a.localhost');
     await alice.page.locator('.offline:not([hidden])').waitFor({state: 'attached'});
@@ -117,7 +153,7 @@ await play(async (cast) => {
     await moveTo(alice, bob.relay, 'move');
     await alice.page.getByText('waits for a member').waitFor();
     await review(alice.page, 'moved');
-    await press(alice, 'Next');
+    await press(alice, 'Done');
 
     await bob.page.locator('.head .name', {hasText: 'alice@b.localhost'}).waitFor();
     assert.equal(await bob.page.getByLabel('Write a message').inputValue(), 'Where are you?');
@@ -141,11 +177,25 @@ await play(async (cast) => {
     await page.getByLabel('24 words').fill(carol.words.join(' '));
     await page.getByLabel('Backup').setInputFiles(backup);
     await page.getByLabel('My relay is gone').check();
+    await review(page, 'recover');
     await press(carol, 'Recover my account');
     await moveTo(carol, bob.relay, 'move from backup');
-    await press(carol, 'Next');
+    await press(carol, 'Done');
+    assert.equal((await call(carol, 'device_list')).devices.length, 1, 'the other devices are revoked');
     await carol.choose(bob.alias);
     await carol.sees('Hello from carol');
+  });
+
+  await step('the backup brings a removed person back, so messages wait for an agreement', async () => {
+    await bob.choose('Choir');
+    await bob.page.getByRole('button', {name: 'Send anyway'}).waitFor();
+    await bob.say('Who reads this?');
+    await review(bob.page, 'returned');
+    assert.equal((await bob.history('Choir')).find(({text}) => text === 'Who reads this?').state, 'queued');
+    await press(bob, 'Send anyway');
+    await bob.page.locator('.applicant-bar:visible').waitFor({state: 'hidden'});
+    await carol.choose('Choir');
+    await carol.sees('Who reads this?');
   });
 
   await step('a relay sends a code before a move, as before a registration', async () => {
@@ -157,10 +207,7 @@ await play(async (cast) => {
     });
     const prove = async (person, action, phone) => {
       const {page, name} = person;
-      await page.getByLabel('Your new address').fill(`${name}@c.localhost`);
-      await page.getByText('More', {exact: true}).click();
-      await page.getByLabel('Address of the relay').fill(url);
-      await press(person, action);
+      await submitAddress(person, `${name}@c.localhost`, url, action);
       await page.getByLabel('phone number').fill(phone);
       await press(person, 'Send the code');
       await page.getByText('It arrives at').waitFor();
@@ -176,6 +223,41 @@ await play(async (cast) => {
     await erin.page.getByRole('button', {name: 'Create an account'}).click();
     await prove(erin, 'Create an account', '+4915187654321');
     await erin.page.locator('.words li').nth(23).waitFor();
+  });
+
+  await step('a relay wants a sign-in before a move, as before a registration', async () => {
+    const provider = await startProvider();
+    const {url} = await startClosedRelay(cast, {
+      POSTHOUSE_DOMAIN: 'd.localhost',
+      POSTHOUSE_REGISTRATION: 'sign-in',
+      POSTHOUSE_SIGN_IN_ISSUER: provider.url,
+      POSTHOUSE_SIGN_IN_NAME_CLAIM: 'name',
+    });
+    const signIn = async ({page}, outcome, shown) => {
+      await page.getByText('WDJB-MJHT').waitFor();
+      provider.outcome = outcome;
+      await page.getByText(shown).waitFor();
+    };
+    await bob.settings('Relay');
+    await press(bob, 'Move to another relay');
+    await bob.page.getByLabel('24 words').fill(bob.words.join(' '));
+    await submitAddress(bob, 'bob@d.localhost', url, 'Move');
+    await signIn(bob, {error: 'server_error'}, 'keeps trying');
+    await review(bob.page, 'sign-in');
+    await signIn(bob, {name: 'robert'}, 'gives you the address');
+    await review(bob.page, 'sign-in refused');
+    await bob.page.locator('.step-back').click();
+    await bob.page.getByLabel('Your new address').fill('robert@d.localhost');
+    await press(bob, 'Move');
+    await bob.page.getByRole('dialog', {name: 'You have moved'}).waitFor();
+
+    const fred = await cast(new Person('fred', 'd.localhost')).start({args: keyOf('fred')});
+    await fred.page.getByRole('button', {name: 'Create an account'}).click();
+    await submitAddress(fred, fred.alias, url, 'Create an account');
+    await signIn(fred, {name: 'robert'}, 'already have an account');
+    await press(fred, 'Back');
+    await press(fred, 'Create an account');
+    await signIn(fred, {name: 'fred'}, 'I have noted them');
   });
   // The browser reports each request of a web app that a relay refuses or does not answer.
   for (const person of [alice, bob, carol]) person.problems = person.problems.filter((it) => !it.includes('127.0.0.1'));

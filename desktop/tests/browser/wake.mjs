@@ -172,6 +172,16 @@ await play(async (cast) => {
     assert.equal(await endpoint(), account.endpoint);
   }
 
+  console.log('after a move, the new relay wakes the app');
+  const alias = 'ally@a.localhost';
+  await call(page, 'setup.move', {alias, relay: alice.relay, words: ally.words.join(' ')});
+  await until(endpoint);
+  const moved = {alias, path: other.path, ...(await subscription())};
+  assert.deepEqual(moved.key, own.key);
+  await does('bob', 'inbox');
+  await page.goto(site.url + (await tapNotification(await wake(moved, 'At the new place?'))));
+  await alice.sees('At the new place?');
+
   console.log('the settings turn wake-ups off');
   await back(page);
   await page.getByRole('button', {name: 'Settings'}).tap();
