@@ -172,7 +172,7 @@ pub(crate) async fn remove_awaited(
     Ok(true)
 }
 
-/// Stops awaiting those whom the founder is not going to invite.
+/// Stops awaiting those whom the founder is not going to invite, and tells the founder of removals that they have missed.
 pub(super) async fn take_awaited(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -184,12 +184,17 @@ pub(super) async fn take_awaited(
     {
         return Ok(());
     }
+    let (own, context) = (tx.owner.account.id(), contexts::newest(tx.vault.db()?, &room.room).await?);
     let mut accounts = Vec::new();
     for AwaitedMember { account, home, .. } in absent_members::awaited(tx.vault.db()?, &room.chat).await? {
         if !invited.contains(&account) {
             absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?;
             end_audience(tx, room, &account).await?;
             accounts.extend(home.map(|_| account));
+        } else if home.is_none()
+            && context.as_ref().is_some_and(|context| may_remove(context, &own, &account))
+        {
+            tx.tell(&room.room, &Unread { removed: Some(account), ..Unread::default() }).await?;
         }
     }
     if accounts.is_empty() {
