@@ -33,9 +33,9 @@ export type AccountSummary = {
   devices: number;
   files_bytes?: number;
   files_quota?: number | null;
+  moved_to?: string | null;
   rooms: number;
   suspended?: SuspensionInfo | null;
-  moved_to?: string | null;
   waiting: number;
 };
 
