@@ -35,7 +35,17 @@ pub(crate) async fn note(
     account: &AccountId,
     by: &AccountId,
 ) -> Result<(), ClientError> {
-    absent_members::put_removal(tx.vault.db()?, &room.chat, account, by).await?;
+    // A founder who repeats a removal must not make it their own: it would be lifted if their room loses.
+    let is_repeated = successors::find(tx.vault.db()?, &room.current)
+        .await?
+        .is_some_and(|found| found.founder == *by && found.role < Role::Owner)
+        && absent_members::removals(tx.vault.db()?, &room.chat)
+            .await?
+            .iter()
+            .any(|known| known.account == *account && known.by != *account);
+    if !is_repeated {
+        absent_members::put_removal(tx.vault.db()?, &room.chat, account, by).await?;
+    }
     end_audience(tx, room, account).await?;
     movers::remove(tx.vault.db()?, &room.current, account).await?;
     if changes::remove_carried(tx.vault.db()?, &room.current, account).await? {
