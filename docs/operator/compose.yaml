@@ -2,8 +2,8 @@
 # Commands for operators: docker compose exec relay posthouse-relay invite --link
 services:
   relay:
-    image: posthouse-relay:0.3.0-dev
-    environment:
+    image: &image posthouse-relay:0.3.0-dev
+    environment: &environment
       POSTHOUSE_DOMAIN: a.example
       POSTHOUSE_PUBLIC_URL: https://a.example
       POSTHOUSE_REGISTRATION: invite
@@ -26,6 +26,20 @@ services:
     security_opt: [no-new-privileges]
     ulimits:
       nofile: 65536 # one for each connection
+  # backup.md says how to take a backup out, and how to restore it.
+  backups:
+    image: *image
+    command: [backup, daily, /backups, --keep=7]
+    environment: *environment
+    volumes:
+      - data:/var/lib/posthouse
+      - backups:/backups
+    depends_on: [relay]
+    network_mode: none
+    restart: unless-stopped
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: [no-new-privileges]
 
 # Without IPv6 in this network, Docker shows all clients that come by IPv6 under one address, and they share its limits.
 networks:
@@ -34,3 +48,4 @@ networks:
 
 volumes:
   data:
+  backups:

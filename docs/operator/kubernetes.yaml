@@ -33,6 +33,16 @@ spec:
     requests:
       storage: 40Gi
 ---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: posthouse-backups
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: 60Gi
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -49,6 +59,9 @@ spec:
     metadata:
       labels:
         app: posthouse-relay
+        mounts: posthouse-backups
+      annotations:
+        kubectl.kubernetes.io/default-container: relay
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -104,6 +117,20 @@ spec:
               readOnly: true
             - name: data
               mountPath: /var/lib/posthouse
+        # backup.md says how to take a backup out, and how to restore it.
+        - name: backups
+          image: posthouse-relay:0.3.0-dev
+          args: [backup, daily, /backups, --keep=7]
+          env:
+            - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: configuration, mountPath: /etc/posthouse, readOnly: true }
+            - { name: data, mountPath: /var/lib/posthouse }
+            - { name: backups, mountPath: /backups }
       volumes:
         - name: configuration
           secret:
@@ -111,6 +138,9 @@ spec:
         - name: data
           persistentVolumeClaim:
             claimName: posthouse-relay
+        - name: backups
+          persistentVolumeClaim:
+            claimName: posthouse-backups
 ---
 apiVersion: v1
 kind: Service

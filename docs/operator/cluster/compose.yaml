@@ -62,6 +62,18 @@ services:
       - node3:/var/lib/posthouse
     ports:
       - "6493:6481"
+  # It reads the database, whether node1 runs or not, and restores into the folder of node1. See ../backup.md.
+  backups:
+    <<: *service
+    command: [backup, daily, /backups, --keep=7]
+    environment:
+      <<: *environment
+      POSTHOUSE_CLUSTER_ANNOUNCE: node1:6483
+    volumes:
+      - ./secrets:/etc/posthouse:ro
+      - node1:/var/lib/posthouse
+      - backups:/backups
+    depends_on: [node1]
   balancer:
     <<: *service
     image: haproxy:lts
@@ -81,3 +93,4 @@ volumes:
   node1:
   node2:
   node3:
+  backups:

@@ -114,6 +114,75 @@ spec:
         resources:
           requests: { storage: 1Gi }
 ---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: posthouse-backups
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: 20Gi
+---
+# It reads the database directly. ../backup.md says how to take a backup out, and how to restore it.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: posthouse-backups
+spec:
+  replicas: 1
+  strategy: { type: Recreate }
+  selector:
+    matchLabels: { app: posthouse-backups }
+  template:
+    metadata:
+      labels: { app: posthouse-backups, mounts: posthouse-backups }
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      # A restore also mounts the volume of the first node, so one machine must reach both.
+      affinity:
+        podAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { statefulset.kubernetes.io/pod-name: posthouse-relay-0 }
+      containers:
+        - name: backups
+          image: posthouse-relay:0.3.0-dev
+          args: [backup, daily, /backups, --keep=7]
+          env:
+            - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }
+            - { name: POSTHOUSE_CLUSTER_ANNOUNCE, value: "unused:6483" } # it is no node, but [cluster] needs this
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: configuration, mountPath: /etc/posthouse, readOnly: true }
+            - { name: data, mountPath: /var/lib/posthouse }
+            - { name: backups, mountPath: /backups }
+      volumes:
+        - name: configuration
+          projected:
+            defaultMode: 0440
+            sources:
+              - configMap: { name: posthouse-relay }
+              - secret: { name: posthouse-relay }
+              - secret: { name: posthouse-tls }
+        - name: data
+          emptyDir: {}
+        - name: backups
+          persistentVolumeClaim:
+            claimName: posthouse-backups
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Stdio;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use posthouse_tests::{CliUser, Network, RelayProcess};
+use posthouse_tests::{CliUser, Network, ProcessGuard, RelayProcess, terminate, until};
 use serde_json::Value;
 use tokio::process::Command;
 
@@ -253,6 +253,48 @@ async fn accounts_come_back_without_a_configuration_and_in_spite_of_a_damaged_fi
         ensure!(output.status.success() == succeeds && said.contains(words), "{args:?}: {output:?}");
     }
     Ok(())
+}
+
+#[tokio::test]
+async fn daily_backups_wait_for_the_relay_and_go_on_after_a_kill() -> Result<()> {
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let a = network.relay("a.localhost");
+    let (data, log) = (a.data(), network.folder().join("daily.log"));
+    let start = || -> Result<_> {
+        let mut command = bare(&network, &["backup", "daily", "backups", "--keep=1", "--json", "--data"]);
+        let file = fs::File::create(&log)?;
+        let child = command.arg(&data).stdout(file.try_clone()?).stderr(file).kill_on_drop(true).spawn()?;
+        Ok((ProcessGuard::on(&child)?, child))
+    };
+    a.terminate().await?;
+    let (_guard, mut first) = start()?;
+    line_with(&log, "no relay runs").await?;
+    a.start().await?;
+    let made: Value = serde_json::from_str(&line_with(&log, "hashes").await?)?;
+    first.kill().await?;
+
+    let old = network.folder().join("backups/daily-2020-01-01");
+    fs::rename(network.folder().join(made["folder"].as_str().context("no folder")?), &old)?;
+    let (_guard, mut second) = start()?;
+    let made: Value = serde_json::from_str(&line_with(&log, "hashes").await?)?;
+    until("deleting the old backup", async || Ok((!old.exists()).then_some(()))).await?;
+    terminate(&mut second).await?;
+    ensure!(second.wait().await?.success(), "SIGTERM has no handler");
+    backup(a, "verify", &network.folder().join(made["folder"].as_str().context("no folder")?)).await?;
+    Ok(())
+}
+
+/// Waits for a complete line with these words.
+async fn line_with(log: &Path, words: &str) -> Result<String> {
+    until(words, async || {
+        let text = fs::read_to_string(log)?;
+        Ok(text
+            .split_inclusive('\n')
+            .find(|line| line.ends_with('\n') && line.contains(words))
+            .map(str::to_owned))
+    })
+    .await
 }
 
 #[tokio::test]

@@ -37,11 +37,31 @@ pub struct Created {
     pub losses: Losses,
 }
 
+/// Whether a backup stands alone, or is one of a series.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Single,
+    /// It shares the files of clients with the backup `earlier`.
+    Daily {
+        earlier: Option<PathBuf>,
+    },
+}
+
 /// Makes a backup in a new folder. The store must be settled, and may be in use.
 ///
 /// # Errors
 /// The folder exists, another command makes it, or something cannot be read or written. Nothing is left over then.
 pub async fn create(
+    settings: &Settings,
+    folder: &Path,
+    with_media: bool,
+    now: Millis,
+) -> Result<Created, BackupError> {
+    create_as(Kind::Single, settings, folder, with_media, now).await
+}
+
+pub(super) async fn create_as(
+    kind: Kind,
     settings: &Settings,
     folder: &Path,
     with_media: bool,
@@ -63,7 +83,14 @@ pub async fn create(
             return Err(BackupError::Exists(folder.clone()));
         }
         clear(&unfinished).map_err(BackupError::file(&unfinished))?;
-        let made = Box::pin(fill(settings, &unfinished, with_media, now)).await?;
+        let made =
+            Box::pin(fill(kind, settings, &unfinished, with_media, now)).await.map_err(
+                |error| match error {
+                    // The store's own words would blame the disk of the data folder.
+                    BackupError::Store(StoreError::Full) => BackupError::Full(folder.clone()),
+                    error => error,
+                },
+            )?;
         fs::rename(&unfinished, &folder).map_err(BackupError::file(&folder))?;
         Ok(made)
     };
@@ -105,6 +132,7 @@ fn clear(unfinished: &Path) -> io::Result<()> {
 }
 
 async fn fill(
+    kind: Kind,
     settings: &Settings,
     folder: &Path,
     with_media: bool,
@@ -119,11 +147,12 @@ async fn fill(
     // A trial restore must not delete the files of the original.
     Store::drop_claim_in(folder).await?;
     let (settings, folder) = (settings.clone(), folder.to_owned());
-    let work = blocking::run(move || copy_files(&settings, &folder, with_media, now));
+    let work = blocking::run(move || copy_files(&kind, &settings, &folder, with_media, now));
     work.await.map_err(|error| BackupError::Damaged(error.to_string()))?
 }
 
 fn copy_files(
+    kind: &Kind,
     settings: &Settings,
     folder: &Path,
     with_media: bool,
@@ -140,10 +169,15 @@ fn copy_files(
             copied.push(file);
         }
     }
+    let earlier = match kind {
+        Kind::Daily { earlier } => earlier.as_ref().map(|backup| backup.join(MEDIA)),
+        Kind::Single => None,
+    };
     let (media, failure) = match &settings.media.storage {
         // Without the folder, the relay has its files in a place that this command was not told.
         StorageConfig::Folder(media) if with_media && media.exists() => {
-            let (count, failure) = files::share_media(media, &folder.join(MEDIA), files::RESERVE, |_| false);
+            let (count, failure) =
+                files::share_media(media, &folder.join(MEDIA), earlier.as_deref(), files::RESERVE, |_| false);
             (Some(count), failure)
         }
         _ => (None, None),
@@ -153,7 +187,12 @@ fn copy_files(
         hashes.insert(file.display().to_string(), files::hash(&folder.join(&file))?);
     }
     let (domain, version) = (settings.domain.to_string(), env!("CARGO_PKG_VERSION").to_owned());
-    let description = BackupDescription { domain, version, created: now.0, hashes, media };
+    let daily = *kind != Kind::Single;
+    let description = BackupDescription { domain, version, created: now.0, hashes, media, daily };
+    // At the first start, PostgreSQL has the tables before it has the keys. A useless backup must not count for the day.
+    if daily && description.identity().is_none() {
+        return Err(BackupError::NoIdentity);
+    }
     let path = folder.join(DESCRIPTION);
     let text = serde_json::to_vec_pretty(&description).unwrap_or_default();
     replace(&path, &text, PRIVATE).map_err(BackupError::file(&path))?;

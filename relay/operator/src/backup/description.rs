@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use posthouse_relay_config::identity::keys::{KEYS_FILE, MANIFESTS};
 use posthouse_relay_config::identity::manifest;
 use posthouse_relay_store::durable::{PRIVATE, make_folder, replace};
 use posthouse_relay_store::{Store, StoreError, Upkeep};
@@ -29,6 +30,9 @@ pub struct BackupDescription {
     pub hashes: BTreeMap<String, String>,
     /// Number of the parts of clients' files. `None` if they were left out, or are in S3.
     pub media: Option<u64>,
+    /// Whether `backup daily` has made it, and so may delete it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub daily: bool,
 }
 
 impl BackupDescription {
@@ -40,6 +44,13 @@ impl BackupDescription {
         // Older versions wrote the domain of the command, which may have been the default.
         let domain = manifest::domain_of(backup).map_or(read.domain, |domain| domain.to_string());
         Ok(Self { domain, ..read })
+    }
+
+    /// Returns the hash of the first manifest, which no change of keys and no restore alters. `None` if it or the keys are missing.
+    pub(super) fn identity(&self) -> Option<&str> {
+        let (_, hash) =
+            self.hashes.iter().find(|(file, _)| file.starts_with(MANIFESTS) && file.ends_with(".cose"))?;
+        self.hashes.contains_key(KEYS_FILE).then_some(hash.as_str())
     }
 }
 

@@ -6,6 +6,7 @@ use std::io::{self, Read as _};
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
+use posthouse_crypto::chunk_name;
 use posthouse_relay_store::durable::{PRIVATE, make_folder, sync_folder};
 use sha2::{Digest as _, Sha256};
 
@@ -14,7 +15,7 @@ use super::BackupError;
 /// Length of the parts in which a file is read, bytes.
 const PART: usize = 1024 * 1024;
 /// Extension of a file or a backup until it is complete.
-const UNFINISHED: &str = "unfinished";
+pub(super) const UNFINISHED: &str = "unfinished";
 /// Space that copies of chunks leave free, bytes. Without it a backup cannot be completed, and a restored relay cannot start.
 pub(super) const RESERVE: u64 = 64 * 1024 * 1024;
 
@@ -101,11 +102,18 @@ pub(super) fn chunks(media: &Path) -> (Vec<PathBuf>, Option<BackupError>) {
     (chunks, failure)
 }
 
+/// The name of a chunk ends with the hash of its content.
+pub(super) fn is_whole(chunk: &Path) -> bool {
+    let name = chunk.extension().and_then(|name| name.to_str()).unwrap_or_default();
+    fs::read(chunk).is_ok_and(|bytes| chunk_name(&bytes).to_string() == name)
+}
+
 /// Puts the chunks of `from` into `to`, except those that `skips` names. On the same disk both share them; on another one
-/// `reserve` bytes stay free. Returns how many `to` has of them, and the first error.
+/// `to` shares those that `earlier` has, and `reserve` bytes stay free. Returns how many `to` has of them, and the first error.
 pub(super) fn share_media(
     from: &Path,
     to: &Path,
+    earlier: Option<&Path>,
     reserve: u64,
     skips: impl Fn(&Path) -> bool,
 ) -> (u64, Option<BackupError>) {
@@ -116,7 +124,8 @@ pub(super) fn share_media(
             Some(folder) if folders.insert(folder.to_owned()) => make_folder(folder),
             _ => Ok(()),
         };
-        match made.and_then(|()| share(&source, &target, reserve)) {
+        let earlier = earlier.map(|earlier| earlier.join(file));
+        match made.and_then(|()| share(&source, &target, earlier.as_deref(), reserve)) {
             Ok(()) => count += 1,
             // It was deleted since the folder was read.
             Err(error) if error.kind() == io::ErrorKind::NotFound && !source.exists() => {}
@@ -131,10 +140,12 @@ pub(super) fn share_media(
 }
 
 /// Links a chunk, or copies it to another disk. An existing one is replaced if it has the wrong length.
-fn share(source: &Path, target: &Path, reserve: u64) -> io::Result<()> {
+fn share(source: &Path, target: &Path, earlier: Option<&Path>, reserve: u64) -> io::Result<()> {
     match fs::hard_link(source, target) {
         Ok(()) => Ok(()),
         Err(_) if target.exists() && target.metadata()?.len() == source.metadata()?.len() => Ok(()),
+        // Without the check, damage would pass from each backup to the next.
+        Err(_) if earlier.is_some_and(|copy| is_whole(copy) && fs::hard_link(copy, target).is_ok()) => Ok(()),
         Err(_) if !has_space(target, source.metadata()?.len().saturating_add(reserve)) => {
             Err(io::Error::new(io::ErrorKind::StorageFull, "the disk is almost full"))
         }

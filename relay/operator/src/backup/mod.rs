@@ -7,6 +7,7 @@
 //! reported as [`Losses`], and stops neither a backup nor a restore.
 
 mod create;
+mod daily;
 mod description;
 mod files;
 mod restore;
@@ -15,6 +16,7 @@ mod tests;
 mod verify;
 
 pub use self::create::{Created, create};
+pub(crate) use self::daily::DailyFolder;
 pub(crate) use self::description::last_backup_of;
 pub use self::description::{
     BackupDescription, LAST_BACKUP, LastBackup, Losses, last_backup, share_last_backup,
@@ -68,6 +70,20 @@ pub enum BackupError {
         .0.display()
     )]
     OtherKeys(std::path::PathBuf),
+    /// The relay has no keys or no manifest.
+    #[error("the relay has no keys or no manifest: start it, or run `posthouse-relay check` if it runs")]
+    NoIdentity,
+    /// There is no space for the copy of the store.
+    #[error("the disk for {} is full: enlarge it, or keep fewer backups", .0.display())]
+    Full(std::path::PathBuf),
+    /// The folder for daily backups cannot be used.
+    #[error("{}: {error}; name a folder that is writable for the user of the relay", .path.display())]
+    NotWritable {
+        /// The folder.
+        path: std::path::PathBuf,
+        /// What went wrong.
+        error: std::io::Error,
+    },
     /// A file cannot be read or written.
     #[error("{}: {error}", .path.display())]
     File {

@@ -188,7 +188,7 @@ fn put_back(
 fn put_back_media(backup: &Path, media: &Path, losses: &Losses) -> Option<BackupError> {
     let damaged: HashSet<_> =
         losses.damaged.iter().filter_map(|file| Path::new(file).strip_prefix(MEDIA).ok()).collect();
-    files::share_media(&backup.join(MEDIA), media, files::RESERVE, |file| damaged.contains(file)).1
+    files::share_media(&backup.join(MEDIA), media, None, files::RESERVE, |file| damaged.contains(file)).1
 }
 
 /// Keeps the restored store from taking a place for files that the original may still use. No other relay can use one

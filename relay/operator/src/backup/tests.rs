@@ -13,7 +13,7 @@ use posthouse_spec::Millis;
 use tempfile::TempDir;
 
 use super::description::last_backup_in;
-use super::{BackupError, Restored, create, files, restore, verify};
+use super::{BackupError, DailyFolder, Restored, create, files, restore, verify};
 use crate::key_files;
 
 const NOW: Millis = Millis(1_800_000_000_000);
@@ -88,6 +88,18 @@ impl Machine {
         create(&self.settings, &self.folder.path().join("backup"), true, NOW).await.unwrap().folder
     }
 
+    /// Makes the backup of a day in January 2027, and keeps two.
+    async fn back_up_daily(&self, folder: &Path, day: u64) -> PathBuf {
+        let daily =
+            DailyFolder::lock(&self.settings, folder, Millis(NOW.0 + (day - 15) * 86_400_000)).unwrap();
+        assert!(matches!(DailyFolder::lock(&self.settings, folder, NOW), Err(BackupError::InProgress(_))));
+        assert!(daily.is_due());
+        let made = daily.create(true).await.unwrap();
+        daily.prune(2.try_into().unwrap()).unwrap();
+        assert!(!daily.is_due());
+        made.folder
+    }
+
     async fn restore(&self, backup: &Path, replaces: bool) -> Result<Restored, BackupError> {
         restore(&self.settings, backup, replaces, NOW).await
     }
@@ -138,7 +150,8 @@ async fn remains_of_a_lost_database_do_not_reach_the_restored_one() {
     let old = Machine::used().await;
     let backup = old.back_up().await;
     let store = old.open().await;
-    let token = AdminToken { name: "later".into(), may_write: true, created: NOW, expires: None };
+    let token =
+        AdminToken { name: "later".into(), may_write: true, scim: false, created: NOW, expires: None };
     store.add_admin_token([1; 32], token).await.unwrap();
     for has_empty_database in [false, true] {
         let new = Machine::empty();
@@ -247,7 +260,7 @@ async fn copies_of_files_leave_space_for_the_rest() {
     // A chunk that is there in part is copied, as on another disk.
     fs::create_dir_all(new.chunk().parent().unwrap()).unwrap();
     fs::write(new.chunk(), &CHUNK[..5]).unwrap();
-    let copy = |reserve| files::share_media(&old.path("media"), &new.path("media"), reserve, |_| false);
+    let copy = |reserve| files::share_media(&old.path("media"), &new.path("media"), None, reserve, |_| false);
     let (count, failure) = copy(u64::MAX);
     assert!(count == 0 && failure.unwrap().to_string().contains("almost full"));
     assert!(matches!(copy(0), (1, None)));
@@ -275,4 +288,27 @@ async fn the_manifests_say_whose_a_backup_is() {
     let description = fs::read_to_string(backup.join("backup.json")).unwrap();
     fs::write(backup.join("backup.json"), description.replace("a.localhost", "localhost")).unwrap();
     assert_eq!(Machine::empty().restore(&backup, false).await.unwrap().description.domain, "a.localhost");
+}
+
+#[tokio::test]
+async fn daily_backups_displace_only_older_ones_of_their_own() {
+    let (lost, relay) = (Machine::used().await, Machine::used().await);
+    let folder = relay.folder.path().join("backups");
+    let by_hand = create(&relay.settings, &folder.join("daily-2027-01-01"), true, NOW).await.unwrap().folder;
+    let [foreign, interrupted, renamed] =
+        ["daily-2027-01-02", "daily-2027-01-03.unfinished", "daily-2027-01-16-kept"]
+            .map(|name| folder.join(name));
+    fs::create_dir(&foreign).unwrap();
+    fs::create_dir(&interrupted).unwrap();
+    let with_other_keys = lost.back_up_daily(&folder, 15).await;
+    fs::rename(relay.back_up_daily(&folder, 16).await, &renamed).unwrap();
+    let by_wrong_clock = relay.back_up_daily(&folder, 30).await;
+    let oldest = relay.back_up_daily(&folder, 17).await;
+    relay.announce(3);
+    let (older, newest) = (relay.back_up_daily(&folder, 18).await, relay.back_up_daily(&folder, 25).await);
+
+    assert!(foreign.exists() && !interrupted.exists() && !oldest.exists());
+    for kept in [by_hand, with_other_keys, renamed, by_wrong_clock, older, newest] {
+        assert!(verify(&kept).await.unwrap().losses.is_empty());
+    }
 }

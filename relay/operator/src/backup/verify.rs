@@ -2,7 +2,6 @@
 
 use std::path::{Component, Path};
 
-use posthouse_crypto::chunk_name;
 use posthouse_relay_store::{Store, blocking};
 
 use super::create::{ACME, MEDIA};
@@ -50,14 +49,8 @@ fn check_files(backup: &Path) -> Result<Verified, BackupError> {
         losses.missing = count.saturating_sub(found.len() as u64);
         let paths = found.iter().map(|file| Path::new(MEDIA).join(file));
         losses.damaged.extend(
-            paths.filter(|file| !is_whole(&backup.join(file))).map(|file| file.display().to_string()),
+            paths.filter(|file| !files::is_whole(&backup.join(file))).map(|file| file.display().to_string()),
         );
     }
     Ok(Verified { description, losses })
-}
-
-/// The name of a chunk ends with the hash of its content.
-fn is_whole(chunk: &Path) -> bool {
-    let name = chunk.extension().and_then(|name| name.to_str()).unwrap_or_default();
-    std::fs::read(chunk).is_ok_and(|bytes| chunk_name(&bytes).to_string() == name)
 }

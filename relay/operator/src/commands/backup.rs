@@ -1,26 +1,36 @@
 //! `posthouse-relay backup`: makes, checks and restores backups.
 
+use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::Context as _;
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 use posthouse_relay_config::Settings;
 use posthouse_relay_config::storage::StorageConfig;
-use posthouse_relay_store::{FolderGuard, Store};
+use posthouse_relay_store::{FolderGuard, Store, blocking};
 use reqwest::Method;
+use tokio::signal::unix::{SignalKind, signal};
 
 use super::keys::AFTER_SKIP;
 use super::options::{OutputOptions, take_domain};
 use super::peers::when::utc;
-use super::terminal::now;
+use super::terminal::{now, report_error};
 use crate::backup;
-use crate::backup::{BackupDescription, Losses, Restored};
+use crate::backup::{BackupDescription, Created, DailyFolder, Losses, Restored};
 use crate::control::ControlClient;
 use crate::peers::stopped;
 
 /// Maximum number of damaged files that a text names. JSON has all.
 const MAX_LISTED: usize = 20;
+/// Time between two checks whether a backup is due. One long timer would miss a change of the clock, and a suspended machine.
+const CHECK_INTERVAL: Duration = Duration::from_secs(60);
+/// Pause after a first failure. It doubles with each further one.
+const MIN_RETRY: Duration = Duration::from_secs(1);
+/// Maximum pause after a failure.
+const MAX_RETRY: Duration = Duration::from_secs(15 * 60);
 
 #[derive(Debug, Subcommand)]
 pub(super) enum BackupCommand {
@@ -35,6 +45,8 @@ pub(super) enum BackupCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
+    /// Make a backup every day, and delete the oldest ones. Runs beside the relay until SIGTERM or SIGINT.
+    Daily(DailyArgs),
     /// Check every file of a backup.
     Verify {
         /// The folder of the backup.
@@ -56,6 +68,21 @@ pub(super) enum BackupCommand {
     },
 }
 
+#[derive(Debug, Args)]
+pub(super) struct DailyArgs {
+    /// The folder for the backups. Each is named `daily-` and its date in UTC.
+    #[arg(value_name = "FOLDER")]
+    folder: PathBuf,
+    /// Number of backups to keep.
+    #[arg(long, value_name = "N", default_value = "7", value_parser = at_least_one)]
+    keep: NonZeroUsize,
+    /// Leave out the files that people have sent.
+    #[arg(long)]
+    without_files: bool,
+    #[command(flatten)]
+    common: OutputOptions,
+}
+
 /// Runs the command.
 pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
     match command {
@@ -63,16 +90,10 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
             let settings = common.settings()?;
             let _lock = settle(&settings).await?;
             let made = backup::create(&settings, &folder, !without_files, now()).await?;
-            common.print(&made, |made| {
-                format!("made {}: {}", made.folder.display(), text(&made.description))
-            })?;
-            anyhow::ensure!(
-                made.losses.is_empty(),
-                "the backup has keys and accounts, but not all else:{}",
-                list(&made.losses)
-            );
+            report(&made, &common)?;
             Ok(ExitCode::SUCCESS)
         }
+        BackupCommand::Daily(args) => Box::pin(daily(&args)).await,
         BackupCommand::Verify { folder, common } => {
             let found = backup::verify(&folder).await?;
             let is_complete = found.losses.is_empty();
@@ -90,6 +111,78 @@ pub(super) async fn run(command: BackupCommand) -> anyhow::Result<ExitCode> {
             common.print(&restored, |restored| restored_text(restored, &settings))
         }
     }
+}
+
+fn at_least_one(text: &str) -> Result<NonZeroUsize, &'static str> {
+    text.parse().map_err(|_| "write a whole number, 1 or more")
+}
+
+/// Runs until a signal. A failed backup does not end it: Kubernetes sends no clients to a pod of which one container is down.
+async fn daily(args: &DailyArgs) -> anyhow::Result<ExitCode> {
+    // The first process of a container ignores signals for which it has no handler.
+    let mut terminate = signal(SignalKind::terminate()).context("waiting for SIGTERM")?;
+    let mut interrupt = signal(SignalKind::interrupt()).context("waiting for SIGINT")?;
+    args.common.settings()?;
+    tokio::select! {
+        () = repeat(args) => {}
+        _ = terminate.recv() => {}
+        _ = interrupt.recv() => {}
+    }
+    // After a return, the runtime would wait until all files are copied. The next start deletes what is unfinished.
+    std::process::exit(0)
+}
+
+async fn repeat(args: &DailyArgs) {
+    let mut retry = MIN_RETRY;
+    loop {
+        let pause = match Box::pin(back_up_if_due(args)).await {
+            Ok(()) => {
+                retry = MIN_RETRY;
+                CHECK_INTERVAL
+            }
+            Err(error) => {
+                report_error(&error.context(format!("daily backup (next attempt in {} s)", retry.as_secs())));
+                let longer = MAX_RETRY.min(2 * retry);
+                std::mem::replace(&mut retry, longer)
+            }
+        };
+        tokio::time::sleep(pause).await;
+    }
+}
+
+async fn back_up_if_due(args: &DailyArgs) -> anyhow::Result<()> {
+    // A password may have changed since the start, or the data folder may have got its domain.
+    let settings = args.common.settings()?;
+    let folder = Arc::new(DailyFolder::lock(&settings, &args.folder, now())?);
+    // This may free the space for the backup. Its failure must not prevent one.
+    let pruned = prune(Arc::clone(&folder), args.keep).await;
+    if !folder.is_due() {
+        return pruned;
+    }
+    // Opening the store of a stopped relay would take its lock, and it could not start.
+    if settings.postgres.is_none() {
+        settle_running(&ControlClient::on(&settings.data).await?).await?;
+    }
+    let made = folder.create(!args.without_files).await?;
+    if let Err(error) = report(&made, &args.common) {
+        report_error(&error);
+    }
+    prune(folder, args.keep).await
+}
+
+async fn prune(folder: Arc<DailyFolder>, keep: NonZeroUsize) -> anyhow::Result<()> {
+    blocking::run(move || folder.prune(keep)).await?.context("deleting an old backup")
+}
+
+/// Prints what was made. What it lacks is an error.
+fn report(made: &Created, common: &OutputOptions) -> anyhow::Result<()> {
+    common.print(made, |made| format!("made {}: {}", made.folder.display(), text(&made.description)))?;
+    anyhow::ensure!(
+        made.losses.is_empty(),
+        "the backup has keys and accounts, but not all else:{}",
+        list(&made.losses)
+    );
+    Ok(())
 }
 
 fn restored_text(restored: &Restored, settings: &Settings) -> String {
@@ -138,12 +231,16 @@ async fn settle(settings: &Settings) -> anyhow::Result<Option<FolderGuard>> {
         return Ok(None);
     }
     if let Some(relay) = ControlClient::if_any(&settings.data).await? {
-        relay.call::<()>(Method::POST, "/store/settle", &()).await?;
+        settle_running(&relay).await?;
         return Ok(None);
     }
     let (store, _) = stopped::open(settings).await?;
     store.close().await;
     Ok(Some(Store::hold(&settings.data).context("locking the data folder")?))
+}
+
+async fn settle_running(relay: &ControlClient) -> anyhow::Result<()> {
+    Ok(relay.call::<()>(Method::POST, "/store/settle", &()).await?)
 }
 
 fn text(backup: &BackupDescription) -> String {

@@ -358,3 +358,62 @@ fn the_cluster_for_kubernetes_keeps_its_keys_and_announces_each_node() -> Result
     ensure!(for_relays == settings.peers.announce.len() && text(&set["replicas"])? == for_relays.to_string());
     Ok(())
 }
+
+/// The arguments of the container that makes backups.
+const DAILY: [&str; 4] = ["backup", "daily", "/backups", "--keep=7"];
+
+fn texts(list: &Yaml) -> Result<Vec<String>> {
+    items(list).map(text).collect()
+}
+
+#[test]
+fn the_files_for_docker_back_up_their_relay_into_another_volume() -> Result<()> {
+    for (name, relay) in [("compose.yaml", "relay"), ("cluster/compose.yaml", "node1")] {
+        let file = read(name)?;
+        let (relay, backups) = (&file[0]["services"][relay], &file[0]["services"]["backups"]);
+        ensure!(texts(&backups["command"])? == DAILY, "{name}");
+        ensure!(merged(&backups["environment"])? == merged(&relay["environment"])?, "{name}");
+        let mut volumes = texts(&relay["volumes"])?;
+        volumes.push("backups:/backups".to_owned());
+        ensure!(texts(&backups["volumes"])? == volumes, "{name}");
+        ensure!(!file[0]["volumes"]["backups"].is_badvalue(), "{name}");
+    }
+    Ok(())
+}
+
+/// Returns the entry of a list that has this name.
+fn named<'a>(list: &'a Yaml, name: &str) -> Result<&'a Yaml> {
+    items(list).find(|entry| entry["name"].as_str() == Some(name)).with_context(|| format!("no {name}"))
+}
+
+#[test]
+fn the_files_for_kubernetes_restore_from_the_volume_into_which_they_back_up() -> Result<()> {
+    let shell = read("backup-shell.yaml")?;
+    for (folder, list, data) in
+        [(".", "containers", "posthouse-relay"), ("cluster", "initContainers", "data-posthouse-relay-0")]
+    {
+        let file = read(&format!("{folder}/kubernetes.yaml"))?;
+        let deployment = file.iter().find(|object| object["kind"].as_str() == Some("Deployment"));
+        let pod = &deployment.context("no Deployment")?["spec"]["template"]["spec"];
+        let (daily, volume) = (named(&pod["containers"], "backups")?, named(&pod["volumes"], "backups")?);
+        ensure!(texts(&daily["args"])? == DAILY, "{folder}");
+        ensure!(text(&named(&daily["volumeMounts"], "backups")?["mountPath"])? == "/backups", "{folder}");
+        let mut claims =
+            file.iter().filter(|object| object["kind"].as_str() == Some("PersistentVolumeClaim"));
+        ensure!(
+            claims.any(|claim| claim["metadata"]["name"] == volume["persistentVolumeClaim"]["claimName"])
+        );
+
+        let restore = read(&format!("{folder}/restore.yaml"))?;
+        let restore = &restore[0]["spec"];
+        for key in ["image", "env", "volumeMounts"] {
+            ensure!(restore[list][0][key] == daily[key], "{folder}: {key}");
+        }
+        ensure!(text(&named(&restore["volumes"], "data")?["persistentVolumeClaim"]["claimName"])? == data);
+        for other in [restore, &shell[0]["spec"]] {
+            ensure!(named(&other["volumes"], "backups")? == volume, "{folder}");
+            ensure!(other["securityContext"] == pod["securityContext"], "the files would get other rights");
+        }
+    }
+    Ok(())
+}
