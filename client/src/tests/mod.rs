@@ -30,5 +30,6 @@ mod revoked_devices;
 mod roles;
 mod sending;
 mod slots;
+mod successors;
 mod vault;
 mod world;

@@ -1,0 +1,47 @@
+//! Removals outlast the successors of a group.
+
+use posthouse_spec::RoomId;
+use posthouse_spec::room::Role;
+
+use super::group_helpers::{change, group, member};
+use super::hub::Hub;
+use super::world::{Person, World};
+use crate::RoomChange;
+
+/// Returns a group of Alice, in which Bob is an admin. Carol and Dave are members.
+async fn four(hub: &Hub) -> ([Person; 4], RoomId) {
+    let person = |name| hub.person(name, 3);
+    let people = [person("alice").await, person("bob").await, person("carol").await, person("dave").await];
+    let room = group(hub, &people.each_ref()).await;
+    change(&people[0], &room, RoomChange::Role { member: member(&people[1]), role: Role::Admin }).await;
+    hub.settle(&people.each_ref()).await;
+    (people, room)
+}
+
+/// Returns the names of those who are back although they were removed.
+async fn returned(person: &Person, room: &RoomId) -> Vec<String> {
+    let returned = person.client.room_moves(room).await.expect("the room").returned;
+    returned.into_iter().filter_map(|who| Some(who.alias?.name.to_string())).collect()
+}
+
+#[tokio::test]
+async fn a_losing_founder_keeps_only_the_removal_that_an_admin_made_first() {
+    for by_admin in [true, false] {
+        let hub = Hub::new(World::new()).await;
+        let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+        carol.client.move_room(&room).await.expect("founded");
+        hub.settle(&[&carol]).await;
+        let remover = if by_admin { &bob } else { &carol };
+        change(remover, &room, RoomChange::Remove { member: member(&dave) }).await;
+        hub.settle(&[&bob, &carol]).await;
+        assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
+
+        // Alice hears nothing of it.
+        hub.take(&alice);
+        alice.client.move_room(&room).await.expect("founded");
+        hub.settle(&[&alice]).await;
+        hub.settle(&[&carol]).await;
+        assert_eq!(carol.client.members(&room).await.expect("members").len(), 4);
+        assert_eq!(returned(&carol, &room).await, Vec::from_iter(by_admin.then_some("dave")));
+    }
+}
