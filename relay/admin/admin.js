@@ -4,20 +4,26 @@
 import {call, session} from './api.js';
 import {form} from './controls.js';
 import {byId, fill, h} from './dom.js';
+import {accountsPage} from './pages/accounts.js';
 import {invitesPage} from './pages/invites.js';
 import {logPage} from './pages/log.js';
 import {messagesPage} from './pages/messages.js';
 import {overviewPage} from './pages/overview.js';
 import {peoplePage} from './pages/people.js';
 import {relaysPage} from './pages/relays.js';
+import {roomsPage} from './pages/rooms.js';
+import {teamsPage} from './pages/teams.js';
 import {errorLine, main, show} from './view.js';
 
 /** @type {Record<string, () => Promise<import('./dom.js').Content>>} */
 const PAGES = {
   Overview: overviewPage,
   People: peoplePage,
+  Teams: teamsPage,
+  Accounts: accountsPage,
   Invitations: invitesPage,
   Messages: messagesPage,
+  Rooms: roomsPage,
   Relays: relaysPage,
   Log: logPage,
 };

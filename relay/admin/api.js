@@ -15,7 +15,7 @@
 export class Unauthorized extends Error {}
 
 /** The token stays in the memory of this tab. If it may not write, the page offers no change. */
-export const session = {token: '', mayWrite: false};
+export const session = {token: '', mayWrite: false, hasDirectory: true};
 
 /**
  * Sends a request, and returns its result.

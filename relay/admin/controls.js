@@ -1,15 +1,26 @@
 /** Buttons, forms and tables. */
 
-/** @import {Child} from './dom.js' */
+/** @import {Child, Content} from './dom.js' */
 
 import {session} from './api.js';
-import {h} from './dom.js';
-import {run} from './view.js';
+import {fill, h} from './dom.js';
+import {run, show} from './view.js';
+
+/**
+ * @template Row
+ * @typedef {object} Layout
+ * @property {{heading: string, cell: (row: Row) => Child, isNumber?: boolean}[]} columns
+ * @property {(row: Row) => Child} [actions] The buttons of a row, which a token that only reads does not get.
+ * @property {string} [empty] The text that is shown if there are no rows.
+ */
+
+/** Number of rows on a page. */
+export const PAGE_SIZE = 100;
 
 /**
  * @param {string} label
  * @param {() => Promise<unknown>} action
- * @param {'danger'} [look]
+ * @param {'danger' | 'main'} [look]
  */
 export function button(label, action, look) {
   const element = h('button', {type: 'button', class: look}, label);
@@ -38,13 +49,32 @@ export function form(fields, label, submit) {
 }
 
 /**
+ * @param {string} label
+ * @param {string} value
+ * @param {(search: string) => Promise<Content>} page Renders the results.
+ */
+export const searchForm = (label, value, page) =>
+  form({search: {label, value, type: 'search'}}, 'Search', ({search}) => show(() => page(search)));
+
+/**
+ * @param {string} id What a field has as its `list`.
+ * @param {string[]} values
+ */
+export const suggestions = (id, values) =>
+  h(
+    'datalist',
+    {id},
+    values.map((value) => h('option', {value})),
+  );
+
+/** @param {Content} buttons */
+export const toolbar = (...buttons) => h('div', {class: 'toolbar'}, ...buttons);
+
+/**
  * Creates a table. On a narrow screen each row is a card, and each cell has its heading beside it.
  * @template Row
  * @param {Row[]} rows
- * @param {object} layout
- * @param {{heading: string, cell: (row: Row) => Child, isNumber?: boolean}[]} layout.columns
- * @param {(row: Row) => Child} [layout.actions] The buttons of a row, which a token that only reads does not get.
- * @param {string} [layout.empty] The text that is shown if there are no rows.
+ * @param {Layout<Row>} layout
  */
 export function table(rows, {columns, actions, empty}) {
   if (rows.length === 0) return empty !== undefined && h('p', {}, empty);
@@ -56,4 +86,23 @@ export function table(rows, {columns, actions, empty}) {
     );
   const body = rows.map((row) => h('tr', {}, cells(row), buttons && h('td', {class: 'actions'}, buttons(row))));
   return h('table', {}, h('thead', {}, h('tr', {}, headings, buttons && h('td'))), h('tbody', {}, body));
+}
+
+/**
+ * Creates a table that begins with one page of its rows.
+ * @template Row
+ * @param {Row[]} rows
+ * @param {Layout<Row>} layout
+ */
+export function longTable(rows, layout) {
+  const element = h('div');
+  /** @param {number} count */
+  function render(count) {
+    fill(element, [
+      table(rows.slice(0, count), layout),
+      count < rows.length && button('More', async () => render(count * 2)),
+    ]);
+  }
+  render(PAGE_SIZE);
+  return element;
 }

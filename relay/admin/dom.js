@@ -36,6 +36,14 @@ export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(
 export const quiet = (...children) => h('span', {class: 'quiet'}, ...children);
 
 /**
+ * Returns a name with an address below it, or whichever there is.
+ * @param {string} name
+ * @param {string} address
+ */
+export const stacked = (name, address) =>
+  name && address ? h('span', {}, name, h('br'), quiet(address)) : name || address;
+
+/**
  * Returns a text of the relay, with the parts between backticks as code.
  * @param {string} text
  */

@@ -1,4 +1,4 @@
-/** Times and sizes as text, and back. A time is in milliseconds since 1970. */
+/** Values as text, and back. A time is in milliseconds since 1970. */
 
 export const GIB = 2 ** 30;
 
@@ -29,4 +29,24 @@ export function parseQuota(text) {
   const value = Number(text.replace(',', '.'));
   if (!Number.isFinite(value) || value < 0) throw new Error(`"${text}" is no number.`);
   return Math.round(value * GIB);
+}
+
+/** @param {string} text Names with commas or semicolons between them. */
+export const parseList = (text) => text.split(/[,;]/).filter((name) => name.trim() !== '');
+
+/** @param {string} alias */
+export const nameOf = (alias) => alias.split('@')[0];
+
+/** @param {string} id */
+export const shortId = (id) => id.slice(0, 16);
+
+/** @param {import('./routes.js').PersonSummary} person */
+export function formatState({account, deactivated, held, guest_until, listed}) {
+  const parts = [
+    account ? 'registered' : 'no account yet',
+    deactivated && (held ? 'deactivation held' : 'deactivated'),
+    guest_until && `guest until ${formatDay(guest_until)}`,
+    !listed && 'not in the directory',
+  ];
+  return parts.filter(Boolean).join(', ');
 }

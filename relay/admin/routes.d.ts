@@ -7,22 +7,45 @@ export interface Routes {
   'DELETE /invites/{id}': {request: {path: {id: string}}; result: InviteSummary};
   'DELETE /notices/{id}': {request: {path: {id: number}}; result: unknown};
   'DELETE /peers/{domain}/rule': {request: {path: {domain: string}}; result: RuleChange};
+  'DELETE /people/{id}': {request: {path: {id: string}}; result: PersonSummary};
+  'DELETE /rooms/{id}/closure': {request: {path: {id: string}}; result: unknown};
+  'DELETE /teams/{id}': {request: {path: {id: string}}; result: TeamSummary};
   'GET /accounts': {request: {query?: {search?: string; after?: string; limit?: number}}; result: AccountSummary[]};
+  'GET /accounts/{name}': {request: {path: {name: string}}; result: AccountDetail};
   'GET /alarms': {request: Record<string, never>; result: Alarm[]};
   'GET /invites': {request: Record<string, never>; result: InviteSummary[]};
   'GET /log': {request: {query?: {limit?: number}}; result: LogEntry[]};
   'GET /notices': {request: Record<string, never>; result: NoticeSummary[]};
   'GET /peers': {request: Record<string, never>; result: PeerSummary[]};
+  'GET /people': {
+    request: {query?: {search?: string; after?: string; limit?: number; team?: string; held?: boolean}};
+    result: PersonSummary[];
+  };
+  'GET /people/{id}': {request: {path: {id: string}}; result: PersonSummary};
   'GET /reports': {request: {query?: {closed?: boolean}}; result: ReportSummary[]};
+  'GET /rooms': {request: Record<string, never>; result: RoomSummary[]};
   'GET /statistics': {request: Record<string, never>; result: Statistics};
+  'GET /teams': {request: Record<string, never>; result: TeamSummary[]};
   'GET /token': {request: Record<string, never>; result: TokenSummary};
+  'PATCH /accounts/{name}/devices': {request: {path: {name: string}; body: DeviceAccess}; result: AccountDetail};
+  'PATCH /people/{id}': {request: {path: {id: string}; body: PersonChange}; result: PersonSummary};
+  'PATCH /teams/{id}': {request: {path: {id: string}; body: TeamChange}; result: TeamSummary};
+  'POST /accounts/{name}/release': {request: {path: {name: string}}; result: PersonSummary};
+  'POST /deactivations': {request: {body: HeldDecision}; result: PersonSummary[]};
+  'POST /imports': {request: {body: ImportRequest}; result: ImportReport};
   'POST /invites': {request: {body: NewInviteRequest}; result: NewInvite};
   'POST /notices': {request: {body: NewNotice}; result: NoticeSummary};
+  'POST /people': {request: {body: PersonChange}; result: PersonSummary};
+  'POST /people/{id}/invite': {request: {path: {id: string}}; result: PersonSummary};
   'POST /reports/{id}/close': {request: {path: {id: number}}; result: unknown};
+  'POST /teams': {request: {body: TeamChange}; result: TeamSummary};
   'PUT /accounts/{name}/quota': {request: {path: {name: string}; body: QuotaRequest}; result: AccountSummary};
   'PUT /accounts/{name}/suspension': {request: {path: {name: string}; body: SuspensionRequest}; result: AccountSummary};
   'PUT /peers/{domain}/rule': {request: {path: {domain: string}; body: NewRule}; result: RuleChange};
+  'PUT /rooms/{id}/closure': {request: {path: {id: string}}; result: unknown};
 }
+
+export type AccountDetail = AccountSummary & {each: DeviceSummary[]};
 
 export type AccountSummary = {
   account: string;
@@ -33,9 +56,13 @@ export type AccountSummary = {
   devices: number;
   files_bytes?: number;
   files_quota?: number | null;
+  full_name?: string;
+  guest_until?: number | null;
   moved_to?: string | null;
   rooms: number;
+  sign_in?: string | null;
   suspended?: SuspensionInfo | null;
+  teams?: string[];
   waiting: number;
 };
 
@@ -45,7 +72,47 @@ export type DeletionInfo = {at: number; by: string};
 
 export type DeletionResult = AccountSummary & {copies?: string[]};
 
-export type InviteSummary = {created: number; expires: number; id: string; note?: string | null; uses_left: number};
+export type DeviceAccess = {device: string; shut_out: boolean};
+
+export type DeviceSummary = {bytes: number; connected?: boolean; device: string; shut_out?: boolean; waiting: number};
+
+export type ForkSummary = {commit: string; epoch: number; found: number; proven: boolean; relay: string};
+
+export type HeldDecision = {confirm: boolean};
+
+export type ImportReport = {
+  applied: boolean;
+  ignored_columns: string[];
+  invited: number;
+  invited_before: number;
+  links_csv: string;
+  new_teams: string[];
+  rows: ImportedRow[];
+};
+
+export type ImportRequest = {apply?: boolean; file: string; new_links?: boolean};
+
+export type ImportedRow = {
+  alias: string;
+  full_name: string;
+  line: number;
+  link?: string | null;
+  outcome: RowOutcome;
+  remark?: string | null;
+  sign_in?: string | null;
+  teams: string[];
+};
+
+export type InviteSummary = {
+  created: number;
+  expires: number;
+  guest_days?: number | null;
+  id: string;
+  note?: string | null;
+  person?: string | null;
+  teams?: string[];
+  uses_left: number;
+};
 
 export type LaneBacklog = {class: string; items: number; oldest_ms?: number | null};
 
@@ -62,7 +129,13 @@ export type Millis = number;
 
 export type NewInvite = InviteSummary & {link: string; token: string};
 
-export type NewInviteRequest = {expires_days?: number; note?: string | null; uses?: number};
+export type NewInviteRequest = {
+  expires_days?: number;
+  guest_days?: number | null;
+  note?: string | null;
+  teams?: string[];
+  uses?: number;
+};
 
 export type NewNotice = {days?: number | null; text: string; to?: string | null};
 
@@ -88,6 +161,30 @@ export type PeerSummary = {
   state: PeerState;
 };
 
+export type PersonChange = {
+  full_name?: string | null;
+  guest_days?: number | null;
+  listed?: boolean | null;
+  name?: string | null;
+  sign_in?: string | null;
+  teams?: string[] | null;
+};
+
+export type PersonSummary = {
+  account?: string | null;
+  alias: string;
+  deactivated?: number | null;
+  full_name: string;
+  guest_until?: number | null;
+  held: boolean;
+  id: string;
+  link?: string | null;
+  listed: boolean;
+  scim: boolean;
+  sign_in?: string | null;
+  teams: string[];
+};
+
 export type QuotaRequest = {files_quota?: number | null};
 
 export type ReportSummary = {
@@ -103,6 +200,19 @@ export type ReportSummary = {
 
 export type ReportedMessage = {at: Millis; text: string};
 
+export type RoomSummary = {
+  closed?: boolean;
+  devices: number;
+  epoch: number;
+  forks: ForkSummary[];
+  hub: string;
+  kind: string;
+  relays: string[];
+  room: string;
+};
+
+export type RowOutcome = 'new' | 'changed' | 'unchanged' | 'duplicate' | 'skipped';
+
 export type RuleChange = {
   domain: string;
   permitted: boolean;
@@ -111,7 +221,7 @@ export type RuleChange = {
   waiting: number;
 };
 
-export type Scope = 'read' | 'write';
+export type Scope = 'read' | 'write' | 'scim';
 
 export type Statistics = {
   accounts: number;
@@ -121,6 +231,7 @@ export type Statistics = {
   cached_bytes: number;
   connected?: number | null;
   devices: number;
+  directory?: boolean;
   domain: string;
   files_bytes: number;
   files_quota: number;
@@ -135,5 +246,9 @@ export type Statistics = {
 export type SuspensionInfo = {reason?: string | null; since: number};
 
 export type SuspensionRequest = {reason?: string | null};
+
+export type TeamChange = {add?: string[]; name?: string | null; remove?: string[]};
+
+export type TeamSummary = {id: string; name: string; scim: boolean; size: number};
 
 export type TokenSummary = {created: number; expires?: number | null; name: string; scope: Scope};

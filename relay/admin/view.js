@@ -28,7 +28,7 @@ export async function show(render) {
 /**
  * Runs the action of a button, and shows its error above the page.
  * Meanwhile the button is disabled, which also disables the Enter key in its form.
- * @param {HTMLButtonElement} button
+ * @param {HTMLButtonElement | HTMLInputElement} button
  * @param {() => Promise<unknown>} action
  */
 export async function run(button, action) {

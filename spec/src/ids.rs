@@ -122,6 +122,10 @@ fixed_bytes! {
     /// Id of the rendezvous at which two devices meet at their relay during linking: a hash of the
     /// code.
     LinkPlace[16];
+    /// A team at its relay.
+    TeamId[16];
+    /// Identifies the list of accounts in a team.
+    TeamDigest[32];
     /// Id of a message, derived from sender, room and content (draft-ietf-mimi-content). Only
     /// members can compute it.
     MessageId[32];

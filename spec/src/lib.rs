@@ -13,6 +13,7 @@
 //! - [`content`] is the content of messages, [`blob`] the form of the files in them, [`slot`] that of receipts and last seen, [`card`] that
 //!   of messages between accounts that share no room. [`invite_link`] is the text form of invite
 //!   links.
+//! - [`directory`] is what a relay publishes about its organisation.
 //! - [`envelope`] is what relays exchange, over the libp2p protocols in [`peer`]. [`client`] is the
 //!   protocol between a client and its relay.
 //! - [`address`] and [`backoff`] are rules for connections that clients and relays share, and [`text`] one for
@@ -27,6 +28,7 @@ pub mod cbor;
 pub mod client;
 pub mod contact_link;
 pub mod content;
+pub mod directory;
 pub mod envelope;
 pub mod ids;
 pub mod invite_link;

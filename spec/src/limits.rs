@@ -127,6 +127,14 @@ pub const MAX_ROOM_NAME: usize = 256;
 pub const MAX_ROOM_DESCRIPTION: usize = 4096;
 /// Longest display name of a user, bytes.
 pub const MAX_PERSON_NAME: usize = 128;
+/// Longest name of a team, bytes.
+pub const MAX_TEAM_NAME: usize = 128;
+/// Maximum number of teams that a group follows.
+pub const MAX_FOLLOWED_TEAMS: usize = 16;
+/// Longest text of a search in a directory, and of a position in its results, bytes.
+pub const MAX_SEARCH: usize = 256;
+/// Maximum number of results of one search in a directory.
+pub const DIRECTORY_PAGE: usize = 20;
 /// Longest status text of a user, bytes.
 pub const MAX_STATUS: usize = 512;
 /// Largest picture of a room or a profile, bytes. It is sent inside a message.

@@ -181,6 +181,15 @@ impl RelayProcess {
         value.trim().trim_end_matches("kB").trim().parse().with_context(|| format!("{name} is no number"))
     }
 
+    /// Returns the URL of the port for administration.
+    ///
+    /// # Errors
+    /// The relay was not started with `admin.listen`.
+    pub fn admin_url(&self) -> Result<String> {
+        let ready: serde_json::Value = serde_json::from_slice(&fs::read(self.folder.join("ready.json"))?)?;
+        ready["admin"].as_str().map(str::to_owned).ok_or_else(|| anyhow::anyhow!("admin.listen is not set"))
+    }
+
     /// Starts the process and waits until it is ready. Does nothing if the relay is running.
     ///
     /// # Errors

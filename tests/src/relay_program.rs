@@ -77,7 +77,7 @@ impl RelayProgram {
     /// The process ends instead, or takes too long; the error contains the end of its log.
     pub async fn serve(&self) -> Result<RunningRelay> {
         let log = OpenOptions::new().create(true).append(true).open(self.log())?;
-        let spawned = self.command(self.cores, &["serve"]).stderr(log).spawn();
+        let spawned = self.command(self.cores, &["serve", "--ready-file", "ready.json"]).stderr(log).spawn();
         let child = spawned.with_context(|| format!("starting {}", self.path.display()))?;
         RunningRelay::when_ready(child).await.with_context(|| {
             format!(

@@ -3,15 +3,18 @@
 /** @import {Content} from '../dom.js' */
 
 import {call, session} from '../api.js';
-import {button, form, table} from '../controls.js';
+import {button, form, longTable} from '../controls.js';
 import {h, quiet} from '../dom.js';
-import {formatTime} from '../format.js';
+import {formatTime, parseList} from '../format.js';
+import {linkNote} from '../notes.js';
 import {show} from '../view.js';
 
 const FIELDS = {
   note: {label: 'For whom'},
   uses: {label: 'People', type: 'number', min: 1, value: 1},
   days: {label: 'Days', type: 'number', min: 1, max: 3650, value: 7},
+  teams: {label: 'Teams, with commas', placeholder: 'optional'},
+  stay: {label: 'Days as a guest', type: 'number', min: 1, max: 3650, placeholder: 'no guest'},
 };
 
 /**
@@ -19,12 +22,16 @@ const FIELDS = {
  * @returns {Promise<Content>}
  */
 export async function invitesPage(newLink) {
+  const invites = await call('GET /invites');
+  // An import makes many personal ones, which would hide the others.
+  invites.sort((one, other) => Number(Boolean(one.person)) - Number(Boolean(other.person)));
   return [
     session.mayWrite && form(FIELDS, 'Invite', create),
-    newLink && linkNotice(newLink),
-    table(await call('GET /invites'), {
+    newLink && linkNote(newLink),
+    longTable(invites, {
       columns: [
         {heading: 'invitation', cell: ({id, note}) => h('span', {}, note && `${note} `, quiet(id))},
+        {heading: 'for', cell: termsCell},
         {heading: 'people left', cell: ({uses_left}) => uses_left, isNumber: true},
         {heading: 'expires', cell: ({expires}) => formatTime(expires)},
       ],
@@ -35,8 +42,9 @@ export async function invitesPage(newLink) {
 }
 
 /** @param {Record<keyof typeof FIELDS, string>} values */
-async function create({note, uses, days}) {
-  const {link} = await call('POST /invites', {body: {note, uses: Number(uses), expires_days: Number(days)}});
+async function create({note, uses, days, teams, stay}) {
+  const terms = {teams: parseList(teams), guest_days: stay ? Number(stay) : null};
+  const {link} = await call('POST /invites', {body: {note, uses: Number(uses), expires_days: Number(days), ...terms}});
   await show(() => invitesPage(link));
 }
 
@@ -46,13 +54,8 @@ async function withdraw(id) {
   await show(invitesPage);
 }
 
-/** @param {string} link */
-function linkNotice(link) {
-  const copy = button('Copy', async () => {
-    await navigator.clipboard.writeText(link);
-    copy.textContent = 'Copied';
-  });
-  const text = 'Send this link to the new person. It is shown only once:';
-  // Browsers offer the clipboard only with TLS or on loopback.
-  return h('p', {class: 'made'}, text, h('code', {}, link), isSecureContext && copy);
+/** @param {import('../routes.js').InviteSummary} invite */
+function termsCell({person, guest_days, teams = []}) {
+  const who = guest_days ? `guests for ${guest_days} days` : 'anybody with the link';
+  return person ?? (teams.length > 0 ? `${who}, in ${teams.join(', ')}` : who);
 }

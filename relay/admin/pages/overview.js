@@ -1,15 +1,16 @@
 /** The alerts and the figures of the relay. */
 
-import {call} from '../api.js';
+import {call, session} from '../api.js';
 import {byId, h, withCode} from '../dom.js';
 import {formatSize, formatTime} from '../format.js';
 
 export async function overviewPage() {
   const [statistics, alarms] = await Promise.all([call('GET /statistics'), call('GET /alarms')]);
+  session.hasDirectory = Boolean(statistics.directory);
   byId('title').textContent = statistics.domain;
   document.title = `${statistics.domain} · Posthouse relay`;
   const figures = Object.entries({
-    'people': statistics.accounts,
+    'accounts': statistics.accounts,
     'active since yesterday': statistics.active_day,
     'active in 7 days': statistics.active_week,
     'active in 30 days': statistics.active_month,
@@ -25,6 +26,7 @@ export async function overviewPage() {
   return [
     alarms.length === 0 && h('p', {class: 'fine'}, 'Everything is in order.'),
     alarms.map(({what, fix}) => h('p', {class: 'alarm'}, h('b', {}, withCode(what)), h('br'), withCode(fix))),
+    statistics.accounts === 0 && h('p', {}, 'Nobody has registered yet. Import or add your people under People.'),
     h('dl', {class: 'numbers'}, figures),
   ];
 }

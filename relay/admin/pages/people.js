@@ -1,16 +1,23 @@
-/** The accounts, with their suspension, quota and deletion. */
+/** The people of the organisation, with and without an account. */
 
 /** @import {Content} from '../dom.js' */
-/** @import {AccountSummary} from '../routes.js' */
+/** @import {PersonSummary} from '../routes.js' */
 
-import {call} from '../api.js';
-import {button, form, table} from '../controls.js';
-import {h, quiet} from '../dom.js';
-import {GIB, formatDay, formatSize, parseQuota} from '../format.js';
+import {call, session} from '../api.js';
+import {PAGE_SIZE, button, form, searchForm, table, toolbar} from '../controls.js';
+import {h, quiet, stacked} from '../dom.js';
+import {formatState, nameOf, parseList} from '../format.js';
+import {directoryNote, personalLinkNote} from '../notes.js';
 import {show} from '../view.js';
+import {importPage} from './import.js';
+import {personPage} from './person.js';
 
-/** Number of accounts on a page. */
-const PAGE_SIZE = 100;
+const FIELDS = {
+  full_name: {label: 'Full name', required: true},
+  sign_in: {label: 'E-mail or sign-in', placeholder: 'optional'},
+  teams: {label: 'Teams, with commas', placeholder: 'optional'},
+  name: {label: 'Name before the @', placeholder: 'from the full name'},
+};
 
 /**
  * @param {string} [search]
@@ -18,87 +25,72 @@ const PAGE_SIZE = 100;
  * @returns {Promise<Content>}
  */
 export async function peoplePage(search = '', after = '') {
-  const accounts = await call('GET /accounts', {query: {limit: PAGE_SIZE, search, after}});
-  const showNext = () => show(() => peoplePage(search, accounts[PAGE_SIZE - 1].alias.split('@')[0]));
+  const [people, held] = await Promise.all([
+    call('GET /people', {query: {limit: PAGE_SIZE, search, after}}),
+    call('GET /people', {query: {held: true}}),
+  ]);
+  const reload = () => show(() => peoplePage(search, after));
+  const edit = (/** @type {string} */ id) =>
+    show(async () => personPage(await call('GET /people/{id}', {path: {id}}), reload));
   return [
-    form({search: {label: 'Name', value: search, type: 'search'}}, 'Search', ({search}) =>
-      show(() => peoplePage(search)),
-    ),
-    table(accounts, {
+    directoryNote(),
+    held.length > 0 && heldAlarm(held, reload),
+    session.mayWrite &&
+      toolbar(
+        button('Import a spreadsheet', () => show(() => importPage(reload))),
+        button('Add a person', () => show(() => addPage(reload))),
+      ),
+    searchForm('Name or e-mail', search, peoplePage),
+    table(people, {
       columns: [
-        {heading: 'address', cell: addressCell},
-        {heading: 'devices', cell: ({devices}) => devices, isNumber: true},
-        {heading: 'waiting', cell: ({waiting}) => waiting, isNumber: true},
-        {heading: 'files', cell: filesCell, isNumber: true},
-        {heading: 'last seen', cell: ({active}) => formatDay(active)},
+        {heading: 'person', cell: ({full_name, alias}) => stacked(full_name, alias)},
+        {heading: 'sign-in', cell: ({sign_in}) => sign_in},
+        {heading: 'teams', cell: ({teams}) => teams.join(', ')},
+        {heading: 'state', cell: formatState},
       ],
-      actions: (account) =>
-        h(
-          'span',
-          {},
-          actions(account, () => show(() => peoplePage(search, after))),
-        ),
-      empty: 'There is nobody of this name.',
+      actions: ({id}) => button('Edit', () => edit(id)),
+      empty:
+        search || after ? 'Nobody was found.' : 'There is nobody yet. Each person whom you import or add gets a link.',
     }),
-    accounts.length === PAGE_SIZE && button('More', showNext),
+    people.length === PAGE_SIZE &&
+      button('More', () => show(() => peoplePage(search, nameOf(people[PAGE_SIZE - 1].alias)))),
   ];
 }
 
-/** @param {AccountSummary} account */
-function addressCell({alias, deleted, suspended, moved_to}) {
-  if (deleted) return h('span', {}, alias, quiet(` (deleted by the ${deleted.by})`));
-  return h(
-    'span',
-    {},
-    alias,
-    moved_to && quiet(` (moved to ${moved_to})`),
-    suspended && quiet(suspended.reason ? ` (suspended: ${suspended.reason})` : ' (suspended)'),
-  );
-}
-
-/** @param {AccountSummary} account */
-function filesCell({files_bytes, files_quota}) {
-  return formatSize(files_bytes) + (typeof files_quota === 'number' ? ` of ${formatSize(files_quota)}` : '');
+/** @param {() => Promise<void>} back */
+function addPage(back) {
+  const links = h('div');
+  const element = form(FIELDS, 'Add', async ({name, teams, ...names}) => {
+    const person = await call('POST /people', {body: {...names, name: name.trim() || null, teams: parseList(teams)}});
+    links.prepend(personalLinkNote(person) ?? '');
+    element.reset();
+    element.querySelector('input')?.focus();
+  });
+  return [h('h2', {}, 'Add a person'), element, links, toolbar(button('Back', back))];
 }
 
 /**
- * @param {AccountSummary} account
+ * @param {PersonSummary[]} held
  * @param {() => Promise<void>} reload
  */
-function actions({alias, deleted, suspended, files_quota}, reload) {
-  if (deleted) return [];
-  const path = {name: alias};
-
-  async function suspend() {
-    const reason = prompt(
-      `Suspend ${alias}? Their devices cannot connect until you restore the account. The reason, which they can read:`,
-    );
-    if (reason !== null) await call('PUT /accounts/{name}/suspension', {path, body: {reason}}).then(reload);
+function heldAlarm(held, reload) {
+  /** @param {boolean} suspends */
+  async function decide(suspends) {
+    const question = suspends
+      ? 'Suspend these accounts? They are removed from the groups of their teams.'
+      : 'Keep these people active, although the provider has deactivated them?';
+    if (confirm(question)) await call('POST /deactivations', {body: {confirm: suspends}}).then(reload);
   }
-
-  async function setQuota() {
-    const current = typeof files_quota === 'number' ? String(files_quota / GIB) : '';
-    const typed = prompt(`GiB of files that ${alias} may keep. Leave it empty for the relay's default:`, current);
-    if (typed === null) return;
-    await call('PUT /accounts/{name}/quota', {path, body: {files_quota: parseQuota(typed)}}).then(reload);
-  }
-
-  async function remove() {
-    const typed = prompt(
-      `Delete ${alias} and everything that the relay stores for them? This cannot be undone. ` +
-        'Type the address to delete it:',
-    );
-    if (typed === null) return;
-    if (typed.trim().toLowerCase() !== alias) {
-      throw new Error(`Nothing was deleted: you typed "${typed}", and the address is ${alias}.`);
-    }
-    await call('DELETE /accounts/{name}', {path}).then(reload);
-  }
-
-  const restore = () => call('DELETE /accounts/{name}/suspension', {path}).then(reload);
-  return [
-    suspended ? button('Restore', restore) : button('Suspend', suspend),
-    button('Files', setQuota),
-    button('Delete', remove, 'danger'),
-  ];
+  const names = held.slice(0, PAGE_SIZE).map(({full_name, alias}) => full_name || alias);
+  return h(
+    'div',
+    {class: 'alarm'},
+    h('b', {}, `The provider has deactivated unusually many people. For ${held.length} of them this waits for you.`),
+    h('p', {}, 'Their accounts still work: ', quiet(names.join(', '), held.length > PAGE_SIZE && ', …')),
+    session.mayWrite &&
+      toolbar(
+        button('Suspend them', () => decide(true), 'danger'),
+        button('Keep them', () => decide(false)),
+      ),
+  );
 }

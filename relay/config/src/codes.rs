@@ -21,6 +21,8 @@ const SUBMISSION: u16 = 587;
 pub struct CodesConfig {
     /// Whether new people need an invite token, too.
     pub invite: bool,
+    /// Whether the address is stored with the account, so that it registers only one.
+    pub remember: bool,
     /// The mail server, as a URL.
     pub smtp: Option<String>,
     /// A file with its password.
@@ -49,6 +51,7 @@ impl Default for CodesConfig {
     fn default() -> Self {
         Self {
             invite: false,
+            remember: false,
             smtp: None,
             smtp_password_file: None,
             smtp_tls: true,
@@ -136,6 +139,8 @@ pub enum Gateway {
 pub struct CodeSettings {
     /// Whether new people need an invite token, too.
     pub invite: bool,
+    /// Whether the address is stored with the account, so that it registers only one.
+    pub remember: bool,
     /// The mail server.
     pub mail: Option<MailSettings>,
     /// What sends the other codes.
@@ -193,6 +198,7 @@ impl CodesConfig {
         }
         Some(CodeSettings {
             invite: self.invite,
+            remember: self.remember,
             mail,
             gateway,
             email_domains: self.email_domains.iter().map(String::as_str).map(email_domain).collect(),

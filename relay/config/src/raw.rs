@@ -16,6 +16,7 @@ use super::media::MediaConfig;
 use super::peer_limits::PeerLimitsConfig;
 use super::sign_in::SignInConfig;
 use super::web::WebConfig;
+use crate::directory::DirectoryConfig;
 
 /// A day, milliseconds.
 pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -46,6 +47,8 @@ pub struct Config {
     pub codes: CodesConfig,
     /// Single sign-on for new people.
     pub sign_in: SignInConfig,
+    /// The directory of people and teams.
+    pub directory: DirectoryConfig,
     /// The API for clients.
     pub http: HttpConfig,
     /// Certificates from a certificate authority.
@@ -129,6 +132,10 @@ pub struct LimitsConfig {
     pub logins_per_minute: u32,
     /// Key package claims and look-ups per minute by one account.
     pub claims_per_minute: u32,
+    /// Messages per minute by one account; 0 for no limit.
+    pub messages_per_minute: u32,
+    /// New chats and groups per hour by one account; 0 for the limit of claims.
+    pub new_chats_per_hour: u32,
     /// Connections from one address at once, beside those of devices that are logged in.
     pub connections_per_address: u32,
     /// Messages that may wait for one other relay.
@@ -169,6 +176,7 @@ impl Default for Config {
             public_url: None,
             codes: CodesConfig::default(),
             sign_in: SignInConfig::default(),
+            directory: DirectoryConfig::default(),
             http: HttpConfig::default(),
             acme: AcmeConfig::default(),
             web: WebConfig::default(),
@@ -222,6 +230,8 @@ impl Default for LimitsConfig {
             registrations_per_minute: 20,
             logins_per_minute: 60,
             claims_per_minute: 120,
+            messages_per_minute: 0,
+            new_chats_per_hour: 0,
             connections_per_address: 1000,
             outbox_items_per_relay: MAX_OUTBOX_ITEMS,
             outbox_mb_per_relay: MAX_OUTBOX_BYTES / MIB,

@@ -24,6 +24,7 @@ use super::raw::{Config, DAY_MS, MIB};
 use super::sign_in::SignInSettings;
 use super::tls::TlsFiles;
 use super::web::WebSettings;
+use crate::directory::DirectorySettings;
 use crate::storage::StorageConfig;
 
 /// Maximum retention, days: ten years.
@@ -92,6 +93,10 @@ pub struct Rates {
     pub logins: u32,
     /// Key package claims and look-ups by one account.
     pub claims: u32,
+    /// Messages by one account; 0 for no limit.
+    pub messages: u32,
+    /// New rooms by one account in an hour; 0 for the limit of claims.
+    pub new_rooms_per_hour: u32,
 }
 
 /// The validated configuration.
@@ -107,6 +112,8 @@ pub struct Settings {
     pub codes: Option<CodeSettings>,
     /// Single sign-on for new people.
     pub sign_in: Option<SignInSettings>,
+    /// The directory of people and teams.
+    pub directory: DirectorySettings,
     /// The base URL for clients, without a slash at its end.
     pub public_url: Option<String>,
     /// The API for clients.
@@ -205,6 +212,7 @@ impl Config {
         let own_url = public_url.clone().unwrap_or_else(|| format!("https://{}", self.domain));
         let web = self.web.settings(&own_url, &mut form);
         let rates = self.rates(&mut form);
+        let directory = self.directory.settings(&mut form);
         let outbox = self.outbox(&mut form);
         let circuits = self.circuits.settings(&self.domain, &mut form.0);
         let peer_limits = self.peer_limits.settings(&mut form.0);
@@ -223,6 +231,7 @@ impl Config {
             registration,
             codes,
             sign_in,
+            directory,
             public_url,
             http,
             acme,
@@ -359,6 +368,8 @@ impl Config {
             registrations: limits.registrations_per_minute,
             logins: limits.logins_per_minute,
             claims: limits.claims_per_minute,
+            messages: limits.messages_per_minute,
+            new_rooms_per_hour: limits.new_chats_per_hour,
         };
         let each = [
             ("limits.registrations_per_minute", rates.registrations),

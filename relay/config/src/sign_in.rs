@@ -30,6 +30,8 @@ pub struct SignInConfig {
     pub scope: String,
     /// The claim whose value is the only name that a person may take.
     pub name_claim: Option<String>,
+    /// The claim that names the teams of a new person.
+    pub groups_claim: Option<String>,
     /// Domains that may follow an `@` in that claim, beside the domain of the relay.
     pub name_domains: Vec<String>,
     /// Claims that a person must have, each as `claim=value`.
@@ -46,6 +48,7 @@ impl Default for SignInConfig {
             auth_in_form: false,
             scope: "openid profile".into(),
             name_claim: None,
+            groups_claim: None,
             name_domains: Vec::new(),
             required_claims: Vec::new(),
         }
@@ -69,6 +72,8 @@ pub struct SignInSettings {
     pub scope: String,
     /// The claim whose value is the only name that a person may take.
     pub name_claim: Option<String>,
+    /// The claim that names the teams of a new person.
+    pub groups_claim: Option<String>,
     /// Domains that may follow an `@` in that claim, beside the domain of the relay.
     pub name_domains: Vec<Domain>,
     /// Claims that a person must have.
@@ -151,6 +156,7 @@ impl SignInConfig {
             auth_in_form: self.auth_in_form,
             scope: self.scope.clone(),
             name_claim: self.name_claim.clone(),
+            groups_claim: self.groups_claim.clone(),
             name_domains,
             required_claims,
         })

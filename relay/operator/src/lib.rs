@@ -3,6 +3,7 @@
 //! [`commands`] is the command line of `posthouse-relay`. Most commands are requests to [`api`], and [`control`]
 //! carries those: over a socket, over the port for administration, or within the command's own process if the relay
 //! is stopped. The other modules implement the operations, and also work on the files of a stopped relay.
+//! `scim` answers the organisation's provider, on the port for administration.
 #![cfg(target_os = "linux")]
 
 pub mod api;
@@ -18,3 +19,4 @@ pub mod obstacles;
 pub mod peers;
 pub mod ready;
 pub mod rooms;
+mod scim;

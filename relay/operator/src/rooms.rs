@@ -25,6 +25,9 @@ pub struct RoomSummary {
     pub devices: u64,
     /// Relays that reached an epoch by a different commit, oldest first.
     pub forks: Vec<ForkSummary>,
+    /// Whether the operator has closed it for the users of this relay.
+    #[serde(default)]
+    pub closed: bool,
 }
 
 /// A relay whose room state has diverged.
@@ -63,6 +66,7 @@ pub async fn list_rooms(store: &Store) -> Result<Vec<RoomSummary>, StoreError> {
     for fork in store.forks().await? {
         forks.entry(fork.room).or_default().push(fork.into());
     }
+    let closed = store.closed_rooms().await?;
     let room = |count: RoomCount| RoomSummary {
         room: count.room.to_string(),
         kind: count.kind.name().to_owned(),
@@ -71,6 +75,7 @@ pub async fn list_rooms(store: &Store) -> Result<Vec<RoomSummary>, StoreError> {
         relays: count.relays.iter().map(ToString::to_string).collect(),
         devices: count.devices,
         forks: forks.remove(&count.room).unwrap_or_default(),
+        closed: closed.contains(&count.room),
     };
     let mut rooms: Vec<RoomSummary> = store.count_rooms().await?.into_iter().map(room).collect();
     rooms.sort_by_key(|room| room.forks.is_empty());

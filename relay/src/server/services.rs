@@ -4,6 +4,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use axum::Router;
+use posthouse_federation::rate_limit::Rate;
 use posthouse_federation::{Host, LaneId, Node};
 use posthouse_relay_config::identity::keys::{KEYS_FILE, Keys, KeysError, OrderingKey};
 use posthouse_relay_config::identity::manifest;
@@ -20,6 +21,7 @@ use posthouse_relay_services::accounts::Accounts;
 use posthouse_relay_services::app::{App, RequestIntake};
 use posthouse_relay_services::blobs::Blobs;
 use posthouse_relay_services::blobs::storage::ChunkStorage;
+use posthouse_relay_services::budget::rate_limit::SharedRateLimiter;
 use posthouse_relay_services::federation::canaries::Canaries;
 use posthouse_relay_services::federation::digests::DigestExchange;
 use posthouse_relay_services::federation::host::RelayHost;
@@ -158,9 +160,7 @@ impl Services {
             self.store.clone(),
             self.network.clone(),
             ordering.clone(),
-            settings.registration,
-            settings.needs_invite(),
-            settings.rates,
+            settings,
             Arc::clone(clock),
         );
         let blobs = Blobs::new(
@@ -214,6 +214,7 @@ impl Services {
             node,
         });
         tasks::spawn(&self.tasks, &self.stop, &app, settings.retention_ms);
+        tasks::expire_people(&self.tasks, &self.stop, &app, &settings.directory);
         tasks::check_neighbours(&self.tasks, &self.stop, &app, settings.peers.check_interval);
         let state = ControlState {
             administration: Administration {
@@ -225,6 +226,8 @@ impl Services {
                 blobs: Some(app.blobs.clone()),
                 client_url: client_url.into(),
                 files_quota: settings.media.limits.quota,
+                directory: settings.directory.clone(),
+                sign_in: settings.sign_in.clone().map(Arc::new),
             },
             certificate: settings.http.tls.clone(),
             acme: settings.acme.clone(),
@@ -284,10 +287,11 @@ impl Services {
     }
 
     fn registrar(&self) -> Registrar {
-        let Settings { registration, codes, sign_in, .. } = &self.process.settings;
+        let Settings { registration, codes, sign_in, directory, .. } = &self.process.settings;
         let (store, clock) = (&self.store, &self.process.clock);
-        let provider =
-            sign_in.clone().map(|settings| SignIn::new(store.clone(), settings, Arc::clone(clock)));
+        let provider = sign_in
+            .clone()
+            .map(|settings| SignIn::new(store.clone(), settings, directory.enabled, Arc::clone(clock)));
         let sign_in = provider.and_then(|provider| {
             provider
                 .inspect_err(|error| tracing::error!(%error, "nobody can sign in at the organisation"))
@@ -325,6 +329,7 @@ impl Services {
     }
 
     fn app(&self, accounts: Accounts, rooms: RoomService, blobs: Blobs, wakes: Wakes) -> App {
+        let Settings { directory, rates, .. } = &self.process.settings;
         App {
             accounts,
             registrar: self.registrar(),
@@ -337,6 +342,9 @@ impl Services {
                 clock: Arc::clone(&self.process.clock),
                 sessions: self.sessions.clone(),
                 ephemerals: self.ephemerals(),
+                colleagues: directory.enabled.then_some(directory.colleagues),
+                message_rate: (rates.messages > 0)
+                    .then(|| SharedRateLimiter::new(Rate::per_minute(rates.messages.into()))),
             }),
             store: self.store.clone(),
             network: self.network.clone(),

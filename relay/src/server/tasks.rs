@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
+use posthouse_relay_config::DirectorySettings;
 use posthouse_relay_operator::backup::{last_backup, share_last_backup};
 use posthouse_relay_services::app::App;
 use posthouse_relay_services::federation::digests::DigestExchange;
@@ -117,6 +118,34 @@ pub(super) fn spawn(tasks: &TaskTracker, stop: &CancellationToken, app: &App, re
                 metrics::gauge!(LAST_BACKUP).set(gauge_value(made.0 / 1000));
             }
         }
+    }));
+}
+
+/// Starts to suspend guests whose stay is over, and to delete people who were removed long enough ago.
+pub(super) fn expire_people(
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+    app: &App,
+    directory: &DirectorySettings,
+) {
+    let (sessions, store, clock) = (app.sockets.sessions.clone(), app.store.clone(), Arc::clone(&app.clock));
+    let DirectorySettings { enabled, delete_after_ms, .. } = *directory;
+    tasks.spawn(every(SWEEP, stop.clone(), move || {
+        let (sessions, store, now) = (sessions.clone(), store.clone(), clock());
+        let update = async move {
+            if enabled {
+                store.index_people().await?;
+            }
+            for account in store.expire_guests(now).await? {
+                sessions.suspend_account(&account);
+            }
+            store.delete_removed_people(now, Millis(now.0.saturating_sub(delete_after_ms))).await
+        };
+        update.map(|done| {
+            if let Err(error) = done {
+                tracing::warn!(%error, "cannot update the people; retrying in an hour");
+            }
+        })
     }));
 }
 

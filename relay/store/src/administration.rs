@@ -22,6 +22,8 @@ pub struct AdminToken {
     pub name: String,
     /// Whether it may change something.
     pub may_write: bool,
+    /// Whether it is for SCIM, and for nothing else.
+    pub scim: bool,
     /// Time at which it was made.
     pub created: Millis,
     /// Time at which it expires. `None` is valid until it is withdrawn.
@@ -49,6 +51,7 @@ fn token(row: &Row) -> Result<AdminToken, StoreError> {
     Ok(AdminToken {
         name: row.text_or_null(0)?.unwrap_or_default(),
         may_write: row.number(1)? != 0,
+        scim: row.number(4)? != 0,
         created: Millis(row.number(2)?),
         expires: row.row_id_or_null(3)?.map(|at| Millis(at.unsigned_abs())),
     })
@@ -63,14 +66,15 @@ impl Store {
         self.write(move |tx| {
             Box::pin(async move {
                 let added = Query::new(
-                    "INSERT INTO admin_tokens (token_hash, name, may_write, created, expires) \
-                     VALUES (?,?,?,?,?) ON CONFLICT DO NOTHING",
+                    "INSERT INTO admin_tokens (token_hash, name, may_write, created, expires, scim) \
+                     VALUES (?,?,?,?,?,?) ON CONFLICT DO NOTHING",
                 )
                 .bind(hash.to_vec())
                 .bind(token.name)
                 .bind(token.may_write)
                 .bind(sql(token.created.0))
                 .bind(token.expires.map(|at| sql(at.0)))
+                .bind(token.scim)
                 .execute(tx.conn.tx().await?)
                 .await
                 .map_err(StoreError::sql("store a token"))?;
@@ -85,12 +89,13 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn admin_token(&self, hash: [u8; 32]) -> Result<Option<AdminToken>, StoreError> {
-        let row =
-            Query::new("SELECT name, may_write, created, expires FROM admin_tokens WHERE token_hash = ?")
-                .bind(hash.to_vec())
-                .fetch_optional(self.readers())
-                .await
-                .map_err(StoreError::sql("find a token"))?;
+        let row = Query::new(
+            "SELECT name, may_write, created, expires, scim FROM admin_tokens WHERE token_hash = ?",
+        )
+        .bind(hash.to_vec())
+        .fetch_optional(self.readers())
+        .await
+        .map_err(StoreError::sql("find a token"))?;
         row.as_ref().map(token).transpose()
     }
 
@@ -99,10 +104,11 @@ impl Store {
     /// # Errors
     /// The database cannot be read.
     pub async fn admin_tokens(&self) -> Result<Vec<AdminToken>, StoreError> {
-        let rows = Query::new("SELECT name, may_write, created, expires FROM admin_tokens ORDER BY name")
-            .fetch_all(self.readers())
-            .await
-            .map_err(StoreError::sql("list the tokens"))?;
+        let rows =
+            Query::new("SELECT name, may_write, created, expires, scim FROM admin_tokens ORDER BY name")
+                .fetch_all(self.readers())
+                .await
+                .map_err(StoreError::sql("list the tokens"))?;
         rows.iter().map(token).collect()
     }
 

@@ -32,6 +32,7 @@ use super::postgres::lease::Lease;
 use super::postgres::takeover;
 use super::queues::lane_sync::{LaneSync, SlotLanes};
 use super::types::{Session, StoreCallbacks};
+use crate::engine::columns::Row;
 use crate::outages::Outages;
 
 /// The relay's store. Clones share one database, one journal and one writer.
@@ -419,6 +420,11 @@ impl Store {
 }
 
 impl Store {
+    /// Returns the rows of a query that reads no queue table.
+    pub(crate) async fn rows(&self, doing: &'static str, query: Query) -> Result<Vec<Row>, StoreError> {
+        query.fetch_all(self.readers()).await.map_err(StoreError::sql(doing))
+    }
+
     /// Runs one statement that changes no queue table.
     pub(crate) async fn change(&self, doing: &'static str, change: Query) -> Result<(), StoreError> {
         self.write(move |tx| {

@@ -38,6 +38,7 @@
 //! | `engine` | writer task, transactions, journal, caches, opening and migrations |
 //! | `postgres` | lease, takeover, keys, and the move from and to SQLite |
 //! | `accounts` | accounts, devices, sessions, key packages, cards, blocks |
+//! | `people` | the organisation: names, teams, the directory |
 //! | `rooms` | rooms, rosters, commits, tickets, forks |
 //! | `queues` | mailboxes, lanes to and from other relays, slots, mailbags, expiry |
 //! | `blobs` | files: which ones, for whom, until when; usage by account, and refused files |
@@ -65,6 +66,7 @@ mod handle;
 mod keys;
 pub mod outages;
 pub mod peers;
+pub mod people;
 pub mod postgres;
 pub mod queues;
 pub mod rooms;
@@ -72,6 +74,8 @@ pub mod rooms;
 mod tests;
 mod types;
 mod upkeep;
+
+pub use posthouse_relay_rules::mailbox::MailboxKey;
 
 pub use self::accounts::admissions::{CodeOutcome, Entry, EntryOutcome, NewCode, PrefixCount, SignedIn};
 pub use self::accounts::cards::CardOutcome;

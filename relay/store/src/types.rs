@@ -8,7 +8,7 @@ use posthouse_spec::account::{AliasBinding, ClaimedKeyPackages};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::envelope::LaneClass;
 use posthouse_spec::{
-    Domain, Incarnation, KeyPackageHash, LaneSeq, MailboxSeq, Millis, Number, RoomId, Signed,
+    AliasName, Domain, Incarnation, KeyPackageHash, LaneSeq, MailboxSeq, Millis, Number, RoomId, Signed,
 };
 
 /// Identifies an outgoing lane.
@@ -68,6 +68,10 @@ pub enum RegisterOutcome {
     NotAdmitted,
     /// The person who has signed in may only take this name.
     OtherName(String),
+    /// The person has an account with this name already.
+    HasAccount(AliasName),
+    /// The person is not active in the organisation.
+    Deactivated,
 }
 
 /// Result of appending an event to an account's chain.

@@ -18,7 +18,7 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 impl TestRelay {
     /// Starts a relay with a port for administration.
-    async fn administrated() -> Self {
+    pub(crate) async fn administrated() -> Self {
         Self::start_with(|config| config.admin.listen = Some("127.0.0.1:0".into())).await
     }
 
@@ -34,7 +34,7 @@ impl TestRelay {
         self.ask(self.web.request(method, url).json(&body), Some(token)).await
     }
 
-    async fn token(&self, name: &str, scope: &str, expires_days: Option<u32>) -> String {
+    pub(crate) async fn token(&self, name: &str, scope: &str, expires_days: Option<u32>) -> String {
         let body = json!({ "name": name, "scope": scope, "expires_days": expires_days });
         let made = self.local(Method::POST, "/tokens", body).await.unwrap();
         made["token"].as_str().unwrap().to_owned()
@@ -344,7 +344,7 @@ async fn a_stopped_relay_answers_the_same_requests() {
     assert_eq!(found["alias"], "alice@a.localhost");
     let made: Value = stopped.call(Method::POST, "/invites", &json!({})).await.unwrap();
     assert!(made["link"].as_str().unwrap().contains("/join#a.localhost/"));
-    for path in ["/peers", "/rooms"] {
+    for path in ["/peers", "/rooms", "/teams", "/people?held=true"] {
         assert_eq!(stopped.get::<Value>(path).await.unwrap(), json!([]), "{path}");
     }
     let error = stopped.get::<Value>("/reach").await.unwrap_err().to_string();

@@ -112,6 +112,37 @@ async fn a_code_ends_after_five_tries_and_ten_minutes() {
 }
 
 #[tokio::test]
+async fn a_remembered_address_is_shown_and_has_one_account() {
+    for remember in [false, true] {
+        let sent = tempfile::NamedTempFile::new().unwrap();
+        let relay = TestRelay::start_with(|config| {
+            (config.registration, config.codes.remember) = ("code".into(), remember);
+            config.codes.command =
+                vec!["/bin/sh".into(), "-c".into(), format!("cat > {}", sent.path().display())];
+        })
+        .await;
+        for (name, address, is_admitted) in
+            [("anna", "anna@a.example", true), ("boss", "Anna@A.example", !remember)]
+        {
+            let user = TestAccount::new(name, &relay.domain());
+            relay.ask_code(&user, address).await.ok();
+            let message: Value = serde_json::from_slice(&std::fs::read(&sent).unwrap()).unwrap();
+            relay.enter_code(&user, message["code"].as_str().unwrap()).await.ok();
+            assert_eq!(
+                relay.post("/v1/accounts", None, user.registration(None)).await.status == 200,
+                is_admitted
+            );
+            relay.advance_clock(MINUTE_MS);
+        }
+        assert_eq!(
+            relay.shown("/accounts/anna").await["sign_in"],
+            json!(remember.then_some("anna@a.example"))
+        );
+        relay.close().await;
+    }
+}
+
+#[tokio::test]
 async fn a_webhook_gets_signed_codes_and_may_fail() {
     let folder = tempfile::tempdir().unwrap();
     let key = folder.path().join("key");

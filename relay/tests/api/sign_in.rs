@@ -217,6 +217,7 @@ impl Provider {
     async fn relay(&self) -> TestRelay {
         TestRelay::start_with(|config| {
             (config.registration, config.sign_in) = ("sign-in".into(), self.config.clone());
+            config.directory.enabled = true;
         })
         .await
     }
@@ -330,5 +331,28 @@ async fn a_relay_may_want_both_a_sign_in_and_an_invitation() {
     register(None).await.assert_error(403, "invalid-invite");
     register(Some("another")).await.assert_error(403, "invalid-invite");
     register(invite["token"].as_str()).await.ok();
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn a_sign_in_gives_a_transliterated_name_and_teams_also_after_a_release() {
+    let id_token =
+        json!({ "preferred_username": "Jürgen", "name": "Jürgen Ott", "groups": ["Sales", "Lab"] });
+    let mut provider = Provider::start(Dialect { id_token, ..keycloak() }).await;
+    provider.config.groups_claim = Some("groups".into());
+    let relay = provider.relay().await;
+    // This name is reserved for somebody else.
+    relay.make("/people", json!({ "name": "juergen" })).await;
+    for _ in 0..2 {
+        let user = TestAccount::new("juergen2", &relay.domain());
+        provider.sign_in(&relay, &user, Stage::SignedIn).await.ok();
+        relay.post("/v1/accounts", None, user.registration(None)).await.ok();
+        let shown = relay.shown("/accounts/juergen2").await;
+        assert_eq!(
+            json!([shown["sign_in"], shown["full_name"], shown["teams"]]),
+            json!(["jürgen", "Jürgen Ott", ["Lab", "Sales"]])
+        );
+        relay.make("/accounts/juergen2/release", json!(null)).await;
+    }
     relay.close().await;
 }

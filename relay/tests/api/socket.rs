@@ -10,6 +10,7 @@ use posthouse_spec::client::http::Base64;
 use posthouse_spec::client::socket::{DeviceAck, Down, Goodbye, Hello, Ready, SOCKET_VERSION, Submit, Up};
 use posthouse_spec::limits::{MAX_BODY, SESSION_LIFETIME_MS, SUBMIT_WINDOW};
 use posthouse_spec::{Cbor as _, Epoch, Incarnation, MailboxSeq, Number, RoomId};
+use reqwest::Method;
 use serde_json::json;
 use tokio::net::TcpStream;
 use tokio_tungstenite::tungstenite::client::IntoClientRequest as _;
@@ -304,5 +305,73 @@ async fn a_device_that_never_says_hello_takes_no_places_from_others() {
     DeviceSocket::open(&relay, &bob).await.greet().await;
     silent[0].greet().await;
     DeviceSocket::open(&relay, &alice).await.greet().await;
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn a_device_that_is_shut_out_cannot_connect_or_link_another() {
+    let relay = TestRelay::start().await;
+    let laptop = relay.register("alice").await;
+    let add = async |to: &TestAccount| {
+        let device = SigningKey::generate(&mut rand::rng());
+        let keys =
+            DeviceKeys { device: device.device_id(), seal: SealSecret::generate(&mut rand::rng()).public() };
+        let (event, mut account) = (add_device(&to.account, &to.recovery, keys, NOW), to.account.clone());
+        account.append(event.clone()).unwrap();
+        relay
+            .post(
+                &format!("/v1/accounts/{}/events", account.id()),
+                None,
+                json!({ "event": Base64::of(&event) }),
+            )
+            .await
+            .ok();
+        TestAccount {
+            alias: to.alias.clone(),
+            recovery: to.recovery.clone(),
+            device,
+            account,
+            token: String::new(),
+        }
+    };
+    let set = async |user: &TestAccount, shut_out: bool| {
+        let body = json!({ "device": user.device.device_id(), "shut_out": shut_out });
+        relay.local(Method::PATCH, "/accounts/alice/devices", body).await
+    };
+    let phone = add(&laptop).await;
+    let mut socket = DeviceSocket::open(&relay, &laptop).await;
+    socket.greet().await;
+    set(&laptop, true).await.unwrap();
+    assert_eq!(socket.goodbye().await.reason, Refusal::Policy);
+    relay.get("/v1/account", Some(&laptop.token)).await.assert_error(401, "unauthenticated");
+    relay.log_in(&laptop).await.assert_error(403, "policy");
+    let session = relay.log_in(&phone).await.ok();
+    assert!(
+        relay.get("/v1/notices", session["token"].as_str()).await.ok().to_string().contains("device revoke")
+    );
+    let later = add(&phone).await;
+    assert!(set(&later, false).await.unwrap_err().contains("added after"));
+    relay.log_in(&later).await.assert_error(403, "policy");
+
+    set(&laptop, false).await.unwrap();
+    relay.log_in(&laptop).await.ok();
+    relay.log_in(&later).await.ok();
+    assert_eq!(relay.shown("/notices").await, json!([]));
+    relay.close().await;
+}
+
+#[tokio::test]
+async fn the_messages_of_an_account_are_limited_for_a_minute() {
+    let relay = TestRelay::start_with(|config| config.limits.messages_per_minute = 2).await;
+    let mut socket = DeviceSocket::open(&relay, &relay.register("alice").await).await;
+    socket.greet().await;
+    // A message within the limit gets as far as its room, which does not exist.
+    let passed = Refusal::UnknownRoom;
+    for (wait_ms, expected) in [(0, passed), (0, passed), (0, Refusal::RateLimited), (60_000, passed)] {
+        relay.advance_clock(wait_ms);
+        socket.send(submit(1)).await;
+        let Some(Down::Refused(refused)) = socket.next().await else { panic!("expected Refused") };
+        assert_eq!(refused.reason, expected);
+    }
     relay.close().await;
 }

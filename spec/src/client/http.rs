@@ -122,6 +122,36 @@ body! {
         /// The signed alias binding as a CBOR byte string.
         binding: Base64,
     }
+    /// `POST /v1/directory/{domain}`: asks the directory of this relay or of a partner.
+    DirectoryQuery {
+        /// The directory request as CBOR.
+        request: Base64,
+    }
+    /// Response of a directory.
+    DirectoryResponse {
+        /// The directory answer as CBOR.
+        answer: Base64,
+        /// The other relays whose directories this relay asks.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        partners: Vec<Domain>,
+    }
+    /// `PUT /v1/listings/{room}`: lists a group in the directory, or takes it out. Idempotent.
+    Listing {
+        /// The listed group as CBOR; absent if it is not listed.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        group: Option<Base64>,
+    }
+    /// `POST /v1/invitations`: asks whom an invite token is for.
+    InvitationRequest {
+        /// The token.
+        invite: String,
+    }
+    /// Whom an invite token is for.
+    InvitationResponse {
+        /// The only alias that it registers; absent if its holder chooses one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        alias: Option<Alias>,
+    }
     /// `GET /v1/notices`: what the operator has to say to this device.
     NoticesResponse {
         /// The notices that the device has not shown yet, oldest first.

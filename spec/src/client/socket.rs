@@ -131,6 +131,8 @@ record! {
         /// Last change among the slots that the device may see; 0 for none. Absent if the device or
         /// the relay does not use slots: the device must not send frames for them then.
         -1 => slots: Option<SlotChange>,
+        /// Present if the relay has a directory: `true` if its people need not accept each other.
+        -2 => colleagues: Option<bool>,
     }
 }
 

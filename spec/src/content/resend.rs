@@ -6,6 +6,7 @@
 
 use super::{ChainNews, Gap, MimiContent, Newest, Readmission};
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
+use crate::directory::TeamRule;
 use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
 use crate::labels::AGAIN_SEAL;
 use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_UNREAD};
@@ -39,6 +40,8 @@ record! {
         -6 => readmission: Option<Readmission>,
         /// An account that the sender removes from the group before it has arrived in a successor.
         -7 => removed: Option<AccountId>,
+        /// The teams that the group follows.
+        -8 => teams: Option<TeamRule>,
     }
 }
 

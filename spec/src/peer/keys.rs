@@ -1,6 +1,7 @@
 //! `/posthouse/keys/1`: account chains and key package claims between relays.
 
 use crate::account::{AccountRecord, Chain, ClaimedKeyPackages, KeyClaim};
+use crate::directory::{DirectoryAnswer, DirectoryRequest};
 use crate::ids::AccountId;
 use crate::name::AliasName;
 use crate::peer::hello::PeerRefusal;
@@ -33,6 +34,8 @@ choice! {
         3 => Claim(ClaimRequest),
         /// Record of an account that is known by its id, such as a member of a room.
         4 => Record(AccountId),
+        /// A question to the directory. Only partners may send it.
+        5 => Directory(DirectoryRequest),
     }
 }
 
@@ -49,5 +52,7 @@ choice! {
         4 => Refused(RoomRefusal),
         /// The requesting relay broke a rule.
         5 => Rejected(PeerRefusal),
+        /// Response to `Directory`.
+        6 => Directory(DirectoryAnswer),
     }
 }

@@ -16,6 +16,7 @@ const CHAPTERS: &[&str] = &[
     "content.md",
     "media.md",
     "moving.md",
+    "directory.md",
 ];
 
 fn all() -> String {

@@ -226,6 +226,7 @@ pub(crate) fn ready() -> socket::Ready {
         now: NOW,
         head: MailboxSeq(12),
         slots: None,
+        colleagues: None,
     }
 }
 

@@ -11,7 +11,7 @@ use posthouse_spec::manifest::{MailbagOffer, Manifest, Node};
 use posthouse_spec::peer::{blob, deliver, digest, ephemeral, hello, keys, mailbag, room as peer_room};
 use posthouse_spec::policy::PolicyRule;
 use posthouse_spec::room::{self, Decision, Role, RoomKind, Suite};
-use posthouse_spec::{Alias, AliasName, Cbor, Domain, Malformed, Payload, Signed, slot};
+use posthouse_spec::{Alias, AliasName, Cbor, Domain, Malformed, Payload, Signed, directory, slot};
 
 /// A type: its name, and a function that decodes bytes and encodes the value again.
 pub(crate) struct Kind {
@@ -90,6 +90,17 @@ const PLAIN: &[Kind] = kinds!(recode {
     "join-answer" = card::JoinAnswer,
     "moved" = card::Moved,
     "card" = Card,
+    "directory-search" = directory::DirectorySearch,
+    "listed-person" = directory::ListedPerson,
+    "listed-team" = directory::ListedTeam,
+    "listed-group" = directory::ListedGroup,
+    "directory-page" = directory::DirectoryPage,
+    "team-request" = directory::TeamRequest,
+    "team-list" = directory::TeamList,
+    "directory-request" = directory::DirectoryRequest,
+    "directory-answer" = directory::DirectoryAnswer,
+    "followed-team" = directory::FollowedTeam,
+    "team-rule" = directory::TeamRule,
     "attachment" = posthouse_spec::content::Attachment,
     "link-preview" = posthouse_spec::content::LinkPreview,
     "count" = posthouse_spec::content::Count,

@@ -7,9 +7,13 @@ use posthouse_spec::content::{
     Again, ChainNews, Count, Extras, Gap, Head, Newest, OwnRecords, Pin, Profile, Readmission, Resent,
     RoomInfo, Timer, Unread,
 };
-use posthouse_spec::peer::{deliver, hello, room as peer_room};
+use posthouse_spec::directory::{
+    DirectoryAnswer, DirectoryPage, DirectoryRequest, DirectorySearch, FollowedTeam, ListedGroup,
+    ListedPerson, ListedTeam, TeamList, TeamRequest, TeamRule,
+};
+use posthouse_spec::peer::{deliver, hello, keys, room as peer_room};
 use posthouse_spec::room::{Departures, Role, RoomContext, RoomKind, Suite};
-use posthouse_spec::{Cbor, MessageId, Payload};
+use posthouse_spec::{Cbor, MessageId, Payload, TeamDigest, TeamId};
 
 use crate::frames::*;
 use crate::samples::*;
@@ -52,6 +56,7 @@ pub(crate) fn all() -> Vec<Vector> {
     peers(&mut set);
     clients(&mut set);
     contents_of_messages(&mut set);
+    directory(&mut set);
     set.vectors
 }
 
@@ -453,4 +458,65 @@ fn moving(set: &mut VectorSet) {
         ..Unread::default()
     };
     set.put("unread/moving", "unread", "with each statement between clients", all.to_cbor());
+}
+
+fn directory(set: &mut VectorSet) {
+    set.file = "directory";
+    let (id, digest) = (TeamId::new([7; 16]), TeamDigest::new([8; 32]));
+    let search = DirectorySearch { text: text("bo mü"), after: Some(text("bo bob")) };
+    set.one("directory-search", "the second page for two words", &search);
+    let person = ListedPerson { alias: "bob".parse().unwrap(), account: bob(), name: text("Bob Müller") };
+    set.one("listed-person", "with a name", &person);
+    let team = ListedTeam { id, name: text("Sales"), size: 1 };
+    set.one("listed-team", "with one account", &team);
+    let group =
+        ListedGroup { name: text("Choir"), description: text(""), link: text("posthouse:"), approve: true };
+    set.one("listed-group", "the link is a placeholder", &group);
+    let page =
+        DirectoryPage { people: list(vec![person]), next: search.after.clone(), ..DirectoryPage::default() };
+    set.one("directory-page", "people, and a further page", &page);
+    let request = TeamRequest { id, known: Some(digest) };
+    set.one("team-request", "for a known team", &request);
+    let members = TeamList { team, digest, members: Some(list(vec![bob()])) };
+    set.one("team-list", "a list that has changed", &members);
+    let requests = vec![
+        ("people", DirectoryRequest::People(search.clone())),
+        ("teams", DirectoryRequest::Teams(search.clone())),
+        ("groups", DirectoryRequest::Groups(search)),
+        ("accounts", DirectoryRequest::Accounts(list(vec![bob()]))),
+        ("team", DirectoryRequest::Team(request)),
+    ];
+    let answers = vec![("page", DirectoryAnswer::Page(page)), ("team", DirectoryAnswer::Team(members))];
+    set.each(
+        "keys-request",
+        "of a partner",
+        vec![("directory", keys::KeysRequest::Directory(requests[0].1.clone()))],
+    );
+    set.each(
+        "keys-response",
+        "to a partner",
+        vec![("directory", keys::KeysResponse::Directory(answers[0].1.clone()))],
+    );
+    set.each("directory-request", "each question", requests);
+    set.each("directory-answer", "each answer", answers);
+    let followed =
+        FollowedTeam { domain: domain("b.example"), id, name: text("Sales"), members: list(vec![bob()]) };
+    set.one("followed-team", "with which Bob has come", &followed);
+    let rule = TeamRule { version: 2, teams: list(vec![followed]) };
+    set.one("team-rule", "one team", &rule);
+    set.put(
+        "unread/teams",
+        "unread",
+        "with a rule",
+        Unread { teams: Some(rule), ..Unread::default() }.to_cbor(),
+    );
+    set.put(
+        "ready/directory",
+        "ready",
+        "with a directory",
+        socket::Ready { colleagues: Some(true), ..ready() }.to_cbor(),
+    );
+    let mut record = account_record();
+    record.suspended = Some(ready().now);
+    set.put("account-record/suspended", "account-record", "not in use", record.to_cbor());
 }

@@ -151,7 +151,7 @@ pub(crate) fn claimed() -> ClaimedKeyPackage {
 }
 
 pub(crate) fn account_record() -> AccountRecord {
-    AccountRecord { binding: signed(&alias_binding()), chain: chain(), deleted: None }
+    AccountRecord { binding: signed(&alias_binding()), chain: chain(), deleted: None, suspended: None }
 }
 
 pub(crate) fn account_deletion() -> AccountDeletion {

@@ -10,6 +10,7 @@ pub(crate) const FILES: &[&str] = &[
     "manifest.rs",
     "room.rs",
     "card.rs",
+    "directory.rs",
     "content/attachment.rs",
     "content/link_preview.rs",
     "content/extras.rs",

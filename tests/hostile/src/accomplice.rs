@@ -174,7 +174,8 @@ impl Accomplice {
     ) -> Result<AccountRecord> {
         let alias = claim.peek()?.alias;
         let binding = self.identity.ordering.sign(&AliasBinding { claim, bound: now() });
-        let record = AccountRecord { binding, chain: List::new(account.chain().to_vec())?, deleted };
+        let record =
+            AccountRecord { binding, chain: List::new(account.chain().to_vec())?, deleted, suspended: None };
         let mut published = self.published.lock();
         published.push(Published { alias, account: account.id(), record: record.clone() });
         Ok(record)
@@ -284,7 +285,7 @@ fn find(published: &Mutex<Vec<Published>>, request: &KeysRequest) -> Option<Acco
     let found = published.iter().find(|entry| match request {
         KeysRequest::Alias(name) => entry.alias.name == *name,
         KeysRequest::Chain(account) | KeysRequest::Record(account) => entry.account == *account,
-        KeysRequest::Claim(_) => false,
+        KeysRequest::Claim(_) | KeysRequest::Directory(_) => false,
     });
     found.map(|entry| entry.record.clone())
 }

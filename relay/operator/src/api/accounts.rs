@@ -1,10 +1,13 @@
 //! `/accounts`: lists, shows, suspends and deletes accounts, and returns what the relay stores about
 //! one. Nothing here shows who talks to whom, except what is returned for the owner of an account.
 
+use std::collections::HashMap;
+
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use posthouse_relay_store::people::{PeopleFilter, Person, PersonKey};
 use posthouse_relay_store::{
     AccountCount, AccountFilter, DeleteOutcome, Deletion, STORE_FILE, StoreError, Suspension,
 };
@@ -17,10 +20,15 @@ use utoipa_axum::routes;
 
 use super::administration::Administration;
 use super::reply::{ControlFailure, Logged, Reply, logged};
+use super::{fields, people};
 use crate::backup::REPLACED;
 
 /// Maximum length of the reason of a suspension, bytes.
 const MAX_REASON: usize = 500;
+/// Days for which a guest stays who is restored after the end of their stay.
+const RESTORED_GUEST_DAYS: u32 = 7;
+/// Maximum number of accounts whose people are read one by one. For more, one query reads all people.
+const MAX_SINGLE_READS: usize = 200;
 
 /// An account of this relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -56,6 +64,18 @@ pub struct AccountSummary {
     /// The deletion, if the account was deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deleted: Option<DeletionInfo>,
+    /// The name that the organisation gives its person; empty for none.
+    #[serde(default)]
+    pub full_name: String,
+    /// Their name at the provider, or the address to which their code was sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sign_in: Option<String>,
+    /// The names of their teams.
+    #[serde(default)]
+    pub teams: Vec<String>,
+    /// For a guest, the end of their stay, milliseconds since 1970.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub guest_until: Option<u64>,
 }
 
 /// Information about a suspension.
@@ -109,6 +129,9 @@ pub struct DeviceSummary {
     /// Whether the device is connected now.
     #[serde(default)]
     pub connected: bool,
+    /// Whether the operator has shut it out, or a device that could have linked it.
+    #[serde(default)]
+    pub shut_out: bool,
 }
 
 /// Which accounts to list.
@@ -162,6 +185,10 @@ pub struct AccountExport {
     pub wakes: Vec<String>,
     /// Who has signed in for the account: provider, and id there.
     pub sign_ins: Vec<String>,
+    /// The id of the person at the provider, according to SCIM.
+    pub external_id: Option<String>,
+    /// The attributes that SCIM has sent, as JSON.
+    pub scim: Option<String>,
     /// What the account has reported.
     pub reports: Vec<ExportedReport>,
 }
@@ -218,7 +245,7 @@ pub struct ExportedFile {
 }
 
 impl AccountSummary {
-    fn new(admin: &Administration, count: AccountCount) -> Self {
+    fn new(admin: &Administration, count: AccountCount, person: Option<&Person>, teams: Vec<String>) -> Self {
         let by = |owner| if owner { "owner" } else { "operator" };
         let suspended = |Suspension { since, reason }| SuspensionInfo { since: since.0, reason };
         Self {
@@ -234,6 +261,10 @@ impl AccountSummary {
             suspended: count.suspended.map(suspended),
             moved_to: count.moved_to,
             deleted: count.deleted.map(|(at, owner)| DeletionInfo { at: at.0, by: by(owner).to_owned() }),
+            full_name: person.map(|person| person.full_name.clone()).unwrap_or_default(),
+            sign_in: person.and_then(|person| person.sign_in.clone()),
+            teams,
+            guest_until: person.and_then(|person| person.guest_until).map(|end| end.0),
         }
     }
 }
@@ -255,15 +286,17 @@ impl Administration {
             Ok(alias) if alias.domain == *self.store.domain() => Some(alias.name),
             _ => wanted.parse::<AliasName>().ok(),
         };
-        let mut account = None;
-        if let Some(name) = name {
-            account = self.store.by_alias(&name).await.map_err(ControlFailure::failed)?;
-        }
-        let account = account.or_else(|| AccountId::from_slice(&hex::decode(&wanted).ok()?));
-        let found = match account {
-            Some(account) => self.summary(account).await.map_err(ControlFailure::failed)?,
-            None => None,
+        // The id comes first, because anybody can register it as a name.
+        let mut found = match wanted.parse() {
+            Ok(account) => self.summary(account).await?,
+            Err(_) => None,
         };
+        if found.is_none()
+            && let Some(name) = name
+            && let Some(account) = self.store.by_alias(&name).await?
+        {
+            found = self.summary(account).await?;
+        }
         found.ok_or_else(|| {
             let why = format!("this relay has no account {which}; `posthouse-relay accounts list` lists all");
             ControlFailure::unknown(why)
@@ -272,8 +305,53 @@ impl Administration {
 
     async fn summary(&self, account: AccountId) -> Result<Option<(AccountId, AccountSummary)>, StoreError> {
         let filter = AccountFilter { account: Some(account), ..AccountFilter::default() };
-        let found = self.store.count_accounts(&filter).await?.pop();
-        Ok(found.map(|count| (account, AccountSummary::new(self, count))))
+        Ok(Box::pin(self.summaries(&filter)).await?.pop().map(|entry| (account, entry)))
+    }
+
+    async fn summaries(&self, filter: &AccountFilter) -> Result<Vec<AccountSummary>, StoreError> {
+        let counted = self.store.count_accounts(filter).await?;
+        let (Some(first), Some(last)) = (counted.first(), counted.last()) else { return Ok(Vec::new()) };
+        let mut teams = self.store.teams_of_people(&first.name, &last.name).await?;
+        let mut people = Vec::new();
+        if counted.len() > MAX_SINGLE_READS {
+            people = self.store.people(&PeopleFilter::default()).await?;
+        } else {
+            for count in &counted {
+                people.extend(self.store.person(PersonKey::Account(&count.account)).await?);
+            }
+        }
+        let people: HashMap<_, _> =
+            people.iter().filter_map(|person| Some((person.account?, person))).collect();
+        let summary = |count: AccountCount| {
+            let person = people.get(&count.account).copied();
+            let teams = person.and_then(|person| teams.remove(&person.id)).unwrap_or_default();
+            AccountSummary::new(self, count, person, teams)
+        };
+        Ok(counted.into_iter().map(summary).collect())
+    }
+
+    /// Finds an account with its devices.
+    pub(super) async fn account_detail(&self, which: &str) -> Result<AccountDetail, ControlFailure> {
+        let (account, entry) = self.account(which).await?;
+        let connected = self.sessions.as_ref().map(|live| live.devices_of(&account)).unwrap_or_default();
+        let shut_out = self.store.shut_devices(&account).await?;
+        let each = self.store.count_devices(&account).await?.into_iter().map(|count| DeviceSummary {
+            device: count.device.to_string(),
+            waiting: count.waiting,
+            bytes: count.bytes,
+            connected: connected.contains(&count.device),
+            shut_out: shut_out.contains(&count.device),
+        });
+        Ok(AccountDetail { entry, each: each.collect() })
+    }
+
+    /// Deletes the files of a deleted account. A stopped relay does that when it starts.
+    pub(super) async fn delete_files_of(&self, account: AccountId) -> Result<(), ControlFailure> {
+        if let Some(blobs) = &self.blobs {
+            blobs.delete_files_of(account).await.map_err(ControlFailure::failed)?;
+            self.store.checkpoint().await;
+        }
+        Ok(())
     }
 
     /// Finds an account that is not deleted.
@@ -307,8 +385,7 @@ async fn list(
 ) -> Reply<Vec<AccountSummary>> {
     let AccountQuery { search, after, limit } = query;
     let filter = AccountFilter { account: None, search: search.to_lowercase(), after, limit };
-    let counted = admin.store.count_accounts(&filter).await.map_err(ControlFailure::failed)?;
-    Ok(Json(counted.into_iter().map(|count| AccountSummary::new(&admin, count)).collect()))
+    Ok(Json(admin.summaries(&filter).await?))
 }
 
 /// Shows an account with its devices.
@@ -318,21 +395,12 @@ async fn list(
     responses((status = 200, description = "The account.", body = AccountDetail))
 )]
 async fn show(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountDetail> {
-    let (account, entry) = admin.account(&name).await?;
-    let connected = admin.sessions.as_ref().map(|live| live.devices_of(&account)).unwrap_or_default();
-    let devices = admin.store.count_devices(&account).await.map_err(ControlFailure::failed)?.into_iter();
-    let each = devices.map(|count| DeviceSummary {
-        device: count.device.to_string(),
-        waiting: count.waiting,
-        bytes: count.bytes,
-        connected: connected.contains(&count.device),
-    });
-    Ok(Json(AccountDetail { entry, each: each.collect() }))
+    admin.account_detail(&name).await.map(Json)
 }
 
 /// Deletes an account and everything that the relay stores for it. This cannot be undone.
 ///
-/// The name is never given out again. For an account that its owner has deleted, this deletes the remaining files and
+/// The name stays taken until it is released. For an account that its owner has deleted, this deletes the remaining files and
 /// reports.
 #[utoipa::path(
     delete, path = "/accounts/{name}", operation_id = "deleteAccount",
@@ -348,11 +416,7 @@ async fn delete(State(admin): State<Administration>, Path(name): Path<String>) -
     {
         tracing::info!(?account, "an account was deleted by the operator");
     }
-    // A stopped relay deletes them when it starts.
-    if let Some(blobs) = &admin.blobs {
-        blobs.delete_files_of(account).await.map_err(ControlFailure::failed)?;
-        admin.store.checkpoint().await;
-    }
+    admin.delete_files_of(account).await?;
     let Json(entry) = admin.changed(account).await?;
     Ok(Json(DeletionResult { entry, copies: copies_of_store(admin.store.folder()) }))
 }
@@ -393,7 +457,9 @@ async fn suspend(
     admin.changed(account).await
 }
 
-/// Ends the suspension of an account.
+/// Ends the suspension of an account, and the deactivation of its person.
+///
+/// A guest whose stay is over gets 7 more days.
 #[utoipa::path(
     delete, path = "/accounts/{name}/suspension", operation_id = "restoreAccount",
     params(("name" = String, Path, description = "the name, the alias or the id")),
@@ -401,6 +467,15 @@ async fn suspend(
 )]
 async fn restore(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountSummary> {
     let account = admin.living(&name).await?;
+    if let Some(person) = admin.store.person(PersonKey::Account(&account)).await? {
+        let now = (admin.clock)();
+        let later = fields::end_of_stay(now, RESTORED_GUEST_DAYS)?;
+        let edit = move |person: &mut Person| {
+            people::activate(person);
+            person.guest_until = person.guest_until.map(|end| if end <= now { later } else { end });
+        };
+        admin.store.edit_person(&person.id, edit).await??;
+    }
     admin.store.restore_account(&account).await.map_err(ControlFailure::failed)?;
     admin.changed(account).await
 }
@@ -434,12 +509,16 @@ async fn set_quota(
 async fn export(State(admin): State<Administration>, Path(name): Path<String>) -> Reply<AccountExport> {
     let (account, entry) = admin.account(&name).await?;
     let data = admin.store.account_data(&account).await.map_err(ControlFailure::failed)?;
+    let person = admin.store.person(PersonKey::Account(&account)).await?;
+    let (external_id, scim) = person.map(|person| (person.external_id, person.scim)).unwrap_or_default();
     let sessions = |device| {
         let own = data.sessions.iter().filter(|(of, _)| *of == device);
         own.map(|(_, Millis(end))| *end).collect()
     };
     Ok(Json(AccountExport {
         entry,
+        external_id,
+        scim,
         events: data.events.iter().map(|event| URL_SAFE_NO_PAD.encode(event)).collect(),
         all_devices: data
             .devices

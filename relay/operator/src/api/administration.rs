@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use posthouse_relay_config::{DirectorySettings, SignInSettings};
 use posthouse_relay_services::app::Clock;
 use posthouse_relay_services::blobs::Blobs;
 use posthouse_relay_services::network::Network;
@@ -29,4 +30,8 @@ pub struct Administration {
     pub client_url: Arc<str>,
     /// Bytes of files that an account may keep, unless it has a limit of its own.
     pub files_quota: u64,
+    /// The directory.
+    pub directory: DirectorySettings,
+    /// Single sign-on, if the relay has a provider.
+    pub sign_in: Option<Arc<SignInSettings>>,
 }

@@ -5,8 +5,9 @@ use axum::extract::State;
 use posthouse_relay_config::PemPair;
 use posthouse_relay_services::acme::standing;
 use posthouse_relay_services::blobs::Tenure;
-use posthouse_relay_store::Upkeep;
 use posthouse_relay_store::outages::Outage;
+use posthouse_relay_store::people::PeopleFilter;
+use posthouse_relay_store::{Store, StoreError, Upkeep};
 use posthouse_spec::Millis;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -93,6 +94,7 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
     alarms.extend(backup(&relay, &upkeep, now));
     alarms.extend(files(&relay, &upkeep, now));
     alarms.extend(outages(&relay));
+    alarms.extend(people(store).await?);
     for obstacle in relay.app.network.federation().iter().flat_map(obstacles) {
         alarms.push(Alarm::new(
             format!("Federation: {}.", obstacle.what),
@@ -127,6 +129,37 @@ async fn database(relay: &ControlState) -> Vec<Alarm> {
         urgent.map(|finding| Alarm::of_clauses(&format!("the database: {}", finding.what), finding.fix));
     let nodes = health.node_problems().into_iter().filter(|_| relay.is_cluster);
     urgent.chain(nodes.map(|(what, fix)| Alarm::of_clauses(&what, fix))).collect()
+}
+
+async fn people(store: &Store) -> Result<Vec<Alarm>, StoreError> {
+    let mut alarms = Vec::new();
+    let held = store.count_people(&PeopleFilter { held: true, ..PeopleFilter::default() }).await?;
+    if held > 0 {
+        let what = format!(
+            "The provider has deactivated unusually many people. For {held} of them this is held: their accounts still work."
+        );
+        alarms.push(Alarm::new(
+            what,
+            "Confirm or discard it under People, or with `posthouse-relay people held`.",
+        ));
+    }
+    if store.count_people(&PeopleFilter { scim: true, ..PeopleFilter::default() }).await? == 0 {
+        return Ok(alarms);
+    }
+    let mut unknown = store.people(&PeopleFilter::default()).await?;
+    unknown.retain(|person| person.account.is_some() && person.listed && person.guest_until.is_none());
+    unknown.retain(|person| person.scim.is_none() && person.sign_in.is_none());
+    if let Some(first) = unknown.first() {
+        let what = format!(
+            "SCIM cannot deactivate {} of the listed accounts, such as {}: they have no sign-in.",
+            unknown.len(),
+            first.name
+        );
+        let fix =
+            "Find out whose they are. Delete them, or enter a sign-in with `posthouse-relay people set`.";
+        alarms.push(Alarm::new(what, fix));
+    }
+    Ok(alarms)
 }
 
 fn certificate(relay: &ControlState, now: Millis) -> Vec<Alarm> {

@@ -1,9 +1,10 @@
 //! Records every request that may change something, or exports an account.
 
+use axum::Extension;
 use axum::extract::{Request, State};
 use axum::http::{Method, StatusCode};
 use axum::middleware::Next;
-use axum::response::{IntoResponse as _, Response};
+use axum::response::{IntoResponse, Response};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use posthouse_relay_store::AuditEntry;
 
@@ -30,7 +31,7 @@ pub(crate) fn is_privileged(request: &Request) -> bool {
 
 /// Records a privileged request, runs it, and adds the result. The entry comes first, because a request is cancelled at any
 /// point if its client disconnects.
-pub(super) async fn record(State(admin): State<Administration>, request: Request, next: Next) -> Response {
+pub(crate) async fn record(State(admin): State<Administration>, request: Request, next: Next) -> Response {
     if !is_privileged(&request) {
         return next.run(request).await;
     }
@@ -65,6 +66,11 @@ pub(super) async fn record(State(admin): State<Administration>, request: Request
     response
 }
 
+/// Adds to an answer what its entry says after the path. That must not name a person.
+pub(crate) fn with_detail(detail: String, answer: impl IntoResponse) -> Response {
+    (Extension(LogDetail(detail)), answer).into_response()
+}
+
 /// Returns a path in one spelling, however the request has spelt it. An account stands there with its name.
 async fn plain_path(admin: &Administration, path: &str) -> String {
     let mut segments: Vec<String> =
@@ -75,6 +81,13 @@ async fn plain_path(admin: &Administration, path: &str) -> String {
         && let Some((name, _)) = account.alias.split_once('@')
     {
         *which = name.to_owned();
+    }
+    // A provider may send a name in place of an id.
+    if let [_, folder, _, _, id] = &mut segments[..]
+        && folder == "scim"
+        && !hex::decode(&*id).is_ok_and(|id| id.len() == size_of::<u128>())
+    {
+        "unknown".clone_into(id);
     }
     segments.iter().map(|part| utf8_percent_encode(part, ENCODED).to_string()).collect::<Vec<_>>().join("/")
 }
@@ -87,6 +100,7 @@ mod tests {
     use axum::middleware::from_fn_with_state;
     use axum::routing::post;
     use posthouse_federation::Policy;
+    use posthouse_relay_config::DirectorySettings;
     use posthouse_relay_store::{Store, StoreCallbacks};
     use posthouse_spec::Millis;
     use tokio_util::sync::CancellationToken;
@@ -108,6 +122,8 @@ mod tests {
             blobs: None,
             client_url: "https://a.example".into(),
             files_quota: 0,
+            directory: DirectorySettings::default(),
+            sign_in: None,
         };
         let disconnected = CancellationToken::new();
         let disconnect = disconnected.clone();

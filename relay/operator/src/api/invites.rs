@@ -1,11 +1,14 @@
 //! `/invites`: tokens with which new people register.
 
+use std::collections::HashMap;
+
 use axum::Json;
 use axum::extract::{Path, State};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use posthouse_crypto::sha256;
 use posthouse_relay_store::InviteRow;
+use posthouse_relay_store::people::PeopleFilter;
 use posthouse_spec::registration_link::RegistrationLink;
 use rand::Rng;
 use serde::{Deserialize, Serialize};
@@ -14,8 +17,11 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::administration::Administration;
+use super::fields;
 use super::reply::{ControlFailure, Logged, Reply, logged};
 
+/// Lifetime of the invite for one person, days.
+pub(crate) const PERSONAL_LINK_DAYS: u64 = 30;
 /// Length of a token before encoding, bytes.
 const TOKEN: usize = 20;
 /// A day, milliseconds.
@@ -37,11 +43,17 @@ pub struct NewInviteRequest {
     pub expires_days: u32,
     /// A remark for the list of invites.
     pub note: Option<String>,
+    /// Names of the teams that its users join. A missing team is created when the first one does.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub teams: Vec<String>,
+    /// Makes its users guests, who stay for so many days.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub guest_days: Option<u32>,
 }
 
 impl Default for NewInviteRequest {
     fn default() -> Self {
-        Self { uses: 1, expires_days: 7, note: None }
+        Self { uses: 1, expires_days: 7, note: None, teams: Vec::new(), guest_days: None }
     }
 }
 
@@ -70,6 +82,13 @@ pub struct InviteSummary {
     pub created: u64,
     /// Time at which it expires, milliseconds since 1970.
     pub expires: u64,
+    /// In the list, the name of the only person who can use it.
+    pub person: Option<String>,
+    /// Names of the teams that its users join.
+    #[serde(default)]
+    pub teams: Vec<String>,
+    /// Days for which its users stay, if they are guests.
+    pub guest_days: Option<u32>,
 }
 
 impl From<&InviteRow> for InviteSummary {
@@ -80,12 +99,39 @@ impl From<&InviteRow> for InviteSummary {
             uses_left: row.uses_left,
             created: row.created.0,
             expires: row.expires.0,
+            person: None,
+            teams: row.teams.clone(),
+            guest_days: row.guest_days,
         }
     }
 }
 
 pub(super) fn routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default().routes(routes!(list, create)).routes(routes!(withdraw))
+}
+
+impl Administration {
+    /// Makes the invite for one person, which replaces their earlier one. Returns its link.
+    pub(super) async fn personal_link(&self, id: &str) -> Result<String, ControlFailure> {
+        let row = InviteRow { uses_left: 1, person: Some(id.to_owned()), ..InviteRow::default() };
+        Ok(self.add_invite(row, PERSONAL_LINK_DAYS).await?.link)
+    }
+
+    /// Gives an invite its token and its times, and stores it.
+    async fn add_invite(&self, row: InviteRow, days: u64) -> Result<NewInvite, ControlFailure> {
+        let (created, token) = ((self.clock)(), token(&mut rand::rng()));
+        let row = InviteRow {
+            token_hash: sha256(token.as_bytes()),
+            created,
+            expires: created.after(days * DAY_MS),
+            ..row
+        };
+        let summary = InviteSummary::from(&row);
+        self.store.add_invite(row).await?;
+        let (relay_url, domain) = (self.client_url.to_string(), self.store.domain().clone());
+        let link = RegistrationLink { relay_url, domain, token: token.clone() }.to_string();
+        Ok(NewInvite { token, link, summary })
+    }
 }
 
 /// Lists the invites that can still be used, newest first.
@@ -95,7 +141,16 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
 )]
 async fn list(State(admin): State<Administration>) -> Reply<Vec<InviteSummary>> {
     let rows = admin.store.invites((admin.clock)()).await.map_err(ControlFailure::failed)?;
-    Ok(Json(rows.iter().map(InviteSummary::from).collect()))
+    let mut names = HashMap::new();
+    if rows.iter().any(|row| row.person.is_some()) {
+        let people = admin.store.people(&PeopleFilter::default()).await?;
+        names.extend(people.into_iter().map(|person| (person.id, person.name.to_string())));
+    }
+    let summary = |row: &InviteRow| InviteSummary {
+        person: row.person.as_ref().and_then(|id| names.remove(id)),
+        ..row.into()
+    };
+    Ok(Json(rows.iter().map(summary).collect()))
 }
 
 /// Makes an invite.
@@ -114,20 +169,19 @@ async fn create(
     if request.note.as_ref().is_some_and(|note| note.len() > MAX_NOTE) {
         return Err(ControlFailure::refused(format!("the remark may have at most {MAX_NOTE} bytes")));
     }
-    let (now, token) = ((admin.clock)(), token(&mut rand::rng()));
-    let row = InviteRow {
-        token_hash: sha256(token.as_bytes()),
-        uses_left: request.uses.into(),
-        expires: now.after(u64::from(request.expires_days) * DAY_MS),
-        created: now,
-        note: request.note.filter(|note| !note.trim().is_empty()),
-    };
-    let summary = InviteSummary::from(&row);
-    admin.store.add_invite(row).await.map_err(ControlFailure::failed)?;
-    let (relay_url, domain) = (admin.client_url.to_string(), admin.store.domain().clone());
-    let link = RegistrationLink { relay_url, domain, token: token.clone() }.to_string();
-    let detail = format!("invite {}, uses {}, days {}", summary.id, request.uses, request.expires_days);
-    Ok(logged(detail, NewInvite { token, link, summary }))
+    let NewInviteRequest { uses, expires_days, note, teams, guest_days } = request;
+    let (teams, mut terms) = (fields::team_names(&teams)?, format!("uses {uses}, days {expires_days}"));
+    if let Some(days) = guest_days {
+        fields::end_of_stay((admin.clock)(), days)?;
+        terms = format!("{terms}, guest days {days}");
+    }
+    if !teams.is_empty() {
+        terms = format!("{terms}, teams {}", teams.join(", "));
+    }
+    let note = note.filter(|note| !note.trim().is_empty());
+    let row = InviteRow { uses_left: uses.into(), note, teams, guest_days, ..InviteRow::default() };
+    let made = admin.add_invite(row, expires_days.into()).await?;
+    Ok(logged(format!("invite {}, {terms}", made.summary.id), made))
 }
 
 /// Withdraws an invite. Accounts that were registered with it stay.

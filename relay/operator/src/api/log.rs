@@ -2,17 +2,21 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
+use posthouse_relay_store::people::PersonKey;
+use posthouse_relay_store::{Store, StoreError};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::administration::Administration;
-use super::reply::{ControlFailure, Reply};
+use super::reply::Reply;
 
 /// Number of entries if the request names none, and the maximum.
 const ENTRIES: u32 = 100;
 const MAX_ENTRIES: u32 = 10_000;
+/// Length of the id of a person, characters.
+const PERSON_ID: usize = 32;
 
 /// A request to change something, or to export an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -52,14 +56,33 @@ pub(super) fn routes() -> OpenApiRouter<Administration> {
 )]
 async fn log(State(admin): State<Administration>, Query(query): Query<LogQuery>) -> Reply<Vec<LogEntry>> {
     let limit = query.limit.unwrap_or(ENTRIES).min(MAX_ENTRIES);
-    let entries = admin.store.audit_entries(limit).await.map_err(ControlFailure::failed)?;
-    let entry = |entry: posthouse_relay_store::AuditEntry| LogEntry {
-        at: entry.at.0,
-        who: entry.who,
-        request: format!("{} {}", entry.method, entry.path),
-        detail: entry.detail,
-        done: entry.status.is_some_and(|status| (200..300).contains(&status)),
-        unfinished: entry.status.is_none(),
-    };
-    Ok(Json(entries.into_iter().map(entry).collect()))
+    let mut entries = Vec::new();
+    for entry in admin.store.audit_entries(limit).await? {
+        let detail = match entry.detail {
+            Some(detail) => Some(with_names(&admin.store, &detail).await?),
+            None => None,
+        };
+        entries.push(LogEntry {
+            at: entry.at.0,
+            who: entry.who,
+            request: format!("{} {}", entry.method, with_names(&admin.store, &entry.path).await?),
+            detail,
+            done: entry.status.is_some_and(|status| (200..300).contains(&status)),
+            unfinished: entry.status.is_none(),
+        });
+    }
+    Ok(Json(entries))
+}
+
+/// Replaces the ids of people by their names. The log stores only ids, so a name ends with its person.
+async fn with_names(store: &Store, text: &str) -> Result<String, StoreError> {
+    let mut named = text.to_owned();
+    for word in text.split(['/', ' ', ',']) {
+        if word.len() == PERSON_ID
+            && let Some(person) = store.person(PersonKey::Id(word)).await?
+        {
+            named = named.replace(word, person.name.as_str());
+        }
+    }
+    Ok(named)
 }

@@ -4,6 +4,8 @@ use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use posthouse_relay_store::StoreError;
+use posthouse_relay_store::people::PersonConflict;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -16,7 +18,7 @@ pub type Reply<T> = Result<Json<T>, ControlFailure>;
 /// The result of a handler that tells the log of administration what the path does not.
 pub(super) type Logged<T> = Result<(Extension<LogDetail>, Json<T>), ControlFailure>;
 
-/// What a request has set or made. It contains no secret, and nothing about a person: that would outlive their account.
+/// What a request has set or made. It contains no secret, and of a person only the id: a name would outlive their account.
 #[derive(Debug, Clone)]
 pub(super) struct LogDetail(pub(super) String);
 
@@ -53,6 +55,24 @@ impl ControlFailure {
     /// The token is missing or wrong, or may not do this.
     pub fn denied(status: StatusCode, why: impl std::fmt::Display) -> Self {
         Self { error: why.to_string(), status }
+    }
+}
+
+impl From<StoreError> for ControlFailure {
+    fn from(error: StoreError) -> Self {
+        Self::failed(error)
+    }
+}
+
+impl From<PersonConflict> for ControlFailure {
+    fn from(conflict: PersonConflict) -> Self {
+        let fix = match conflict {
+            PersonConflict::Unknown => return Self::unknown(conflict),
+            PersonConflict::Name(_) => "choose another one, or release it if its account is deleted",
+            PersonConflict::SignIn(_) => "change it there first",
+            PersonConflict::Registered => "change the full name instead",
+        };
+        Self::refused(format!("{conflict}; {fix}"))
     }
 }
 

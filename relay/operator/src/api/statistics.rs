@@ -46,6 +46,9 @@ pub struct Statistics {
     pub free_bytes: Option<u64>,
     /// Time of the last backup by `backup create`, milliseconds since 1970.
     pub last_backup: Option<u64>,
+    /// Whether the directory is switched on.
+    #[serde(default)]
+    pub directory: bool,
 }
 
 pub(super) fn routes() -> OpenApiRouter<Administration> {
@@ -76,6 +79,7 @@ async fn statistics(State(admin): State<Administration>) -> Reply<Statistics> {
         files_bytes: files.kept,
         cached_bytes: files.cached,
         files_quota: admin.files_quota,
+        directory: admin.directory.enabled,
         free_bytes: disk.map(|disk| disk.f_bavail.saturating_mul(disk.f_frsize)),
         last_backup: last_backup(&admin.store).await.map_err(ControlFailure::failed)?.map(|at| at.0),
     }))

@@ -11,8 +11,8 @@ use super::config::ConfigSlot;
 use super::reply::{ControlFailure, unify_errors};
 use super::state::ControlState;
 use super::{
-    accounts, alarms, audit, codes, config, doctor, invites, keys, log, media, metrics, notices, peers,
-    reach, rooms, statistics, status, storage, store, tokens,
+    accounts, alarms, audit, codes, config, doctor, help_desk, import, invites, keys, log, media, metrics,
+    notices, peers, people, reach, rooms, statistics, status, storage, store, teams, tokens,
 };
 
 /// Maximum size of a request body, bytes.
@@ -22,6 +22,10 @@ const MAX_BODY: usize = 64 * 1024;
 fn stored_routes() -> OpenApiRouter<Administration> {
     OpenApiRouter::default()
         .merge(accounts::routes())
+        .merge(help_desk::routes())
+        .merge(people::routes())
+        .merge(teams::routes())
+        .merge(import::routes())
         .merge(invites::routes())
         .merge(codes::routes())
         .merge(statistics::routes())

@@ -21,6 +21,9 @@ const PREFIX: &str = "posthouse-admin-";
 const MAX_NAME: usize = 64;
 /// A day, milliseconds.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+/// The warning for a token for SCIM at a relay whose people choose their names.
+const UNCONNECTED: &str = "sign_in.name_claim is not set, so people can register accounts that the provider cannot \
+    suspend; set it, or admit people only by the links of `posthouse-relay people invite`";
 
 /// What a token permits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema, clap::ValueEnum)]
@@ -30,6 +33,19 @@ pub enum Scope {
     Read,
     /// Changing it, too.
     Write,
+    /// Only SCIM, by which a provider manages people and teams.
+    Scim,
+}
+
+impl Scope {
+    /// Returns its name, as in JSON.
+    pub(crate) fn as_str(self) -> &'static str {
+        match self {
+            Self::Read => "read",
+            Self::Write => "write",
+            Self::Scim => "scim",
+        }
+    }
 }
 
 /// The request to make a token.
@@ -52,6 +68,9 @@ pub struct NewToken {
     /// The token in the list.
     #[serde(flatten)]
     pub summary: TokenSummary,
+    /// What to know before it is used.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
 }
 
 /// A token for administration.
@@ -71,7 +90,11 @@ impl From<AdminToken> for TokenSummary {
     fn from(token: AdminToken) -> Self {
         Self {
             name: token.name,
-            scope: if token.may_write { Scope::Write } else { Scope::Read },
+            scope: match (token.scim, token.may_write) {
+                (true, _) => Scope::Scim,
+                (false, true) => Scope::Write,
+                (false, false) => Scope::Read,
+            },
             created: token.created.0,
             expires: token.expires.map(|at| at.0),
         }
@@ -115,6 +138,7 @@ async fn create(
     let new = AdminToken {
         name,
         may_write: request.scope == Scope::Write,
+        scim: request.scope == Scope::Scim,
         created: now,
         expires: request.expires_days.map(|days| now.after(u64::from(days) * DAY_MS)),
     };
@@ -125,8 +149,10 @@ async fn create(
             format!("there is a token {} already: withdraw it first, or choose another name", summary.name);
         return Err(ControlFailure::refused(why));
     }
-    let scope = if summary.scope == Scope::Write { "write" } else { "read" };
-    Ok(logged(format!("token {}, scope {scope}", summary.name), NewToken { token, summary }))
+    let has_name_claim = admin.sign_in.as_ref().is_some_and(|settings| settings.name_claim.is_some());
+    let warning = (summary.scope == Scope::Scim && !has_name_claim).then(|| UNCONNECTED.to_owned());
+    let scope = summary.scope.as_str();
+    Ok(logged(format!("token {}, scope {scope}", summary.name), NewToken { token, summary, warning }))
 }
 
 /// Withdraws a token. It is refused from now on.

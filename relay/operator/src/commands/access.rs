@@ -46,8 +46,13 @@ fn connect(common: &OutputOptions) -> LocalBoxFuture<'_, anyhow::Result<AdminCli
 pub(super) fn path(folder: &str, name: &str) -> String {
     let plain = |c: &char| c.is_alphanumeric() || ['.', '_', '-', '@'].contains(c);
     let name: String = name.trim().chars().filter(plain).collect();
-    let name: String = url::form_urlencoded::byte_serialize(name.as_bytes()).collect();
+    let name = encoded(&name);
     format!("/{folder}/{}", if name.is_empty() { "-" } else { &name })
+}
+
+/// Returns a text as a value in the query of a URL.
+pub(super) fn encoded(text: &str) -> String {
+    url::form_urlencoded::byte_serialize(text.as_bytes()).collect()
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
-//! `posthouse-relay accounts`: lists, shows, suspends and deletes accounts.
+//! `posthouse-relay accounts`: lists, shows, suspends and deletes accounts, and helps those who have lost devices.
 
 use std::fmt::Write as _;
 use std::process::ExitCode;
 
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 use posthouse_relay_services::printable;
 use posthouse_relay_store::{FORMER_STORE, KEEP_FORMER_DAYS};
 use reqwest::Method;
@@ -11,11 +11,13 @@ use reqwest::Method;
 use super::access::{path, with_relay};
 use super::options::OutputOptions;
 use super::peers::when::{date, utc};
-use super::{access, bytes, terminal};
+use super::{access, bytes, listing, terminal};
 use crate::api::accounts::{
     AccountDetail, AccountExport, AccountSummary, DeletionInfo, DeletionResult, QuotaRequest,
     SuspensionRequest,
 };
+use crate::api::help_desk::DeviceAccess;
+use crate::api::people::PersonSummary;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum AccountsCommand {
@@ -46,7 +48,7 @@ pub(super) enum AccountsCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Restore a suspended account.
+    /// Restore a suspended or deactivated account. A guest whose stay is over gets 7 more days.
     Restore {
         /// The account: its name, its alias or its id.
         #[arg(value_name = "NAME")]
@@ -73,8 +75,8 @@ pub(super) enum AccountsCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
-    /// Delete an account and everything that the relay stores for it. This cannot be undone, and no
-    /// other account can get the name. Works whether the relay runs or not.
+    /// Delete an account and everything that the relay stores for it. This cannot be undone, and the
+    /// name stays taken until you release it. Works whether the relay runs or not.
     Delete {
         /// The account: its name, its alias or its id.
         #[arg(value_name = "NAME")]
@@ -85,16 +87,42 @@ pub(super) enum AccountsCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
+    /// Delete an account whose devices and 24 words are lost, and print an invitation for a new one with the same name
+    /// and teams. This also frees the name of a deleted account.
+    Release {
+        /// The account: its name, its alias or its id.
+        #[arg(value_name = "NAME")]
+        name: String,
+        /// Release without asking for confirmation.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Shut a lost or stolen device out of the relay. A notice asks its owner to revoke it.
+    ShutOut(DeviceArgs),
+    /// Let a device in again that was shut out.
+    LetIn(DeviceArgs),
+}
+
+#[derive(Debug, Args)]
+pub(super) struct DeviceArgs {
+    /// The account: its name, its alias or its id.
+    #[arg(value_name = "NAME")]
+    name: String,
+    /// The id of the device as in `accounts show`, or the start of it.
+    #[arg(value_name = "DEVICE")]
+    device: String,
+    #[command(flatten)]
+    common: OutputOptions,
 }
 
 /// Runs the command.
 pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
     match command {
         AccountsCommand::List { search, common } => {
-            let query: String = search.iter().fold("/accounts".to_owned(), |path, search| {
-                let search: String = url::form_urlencoded::byte_serialize(search.as_bytes()).collect();
-                format!("{path}?search={search}")
-            });
+            let query =
+                format!("/accounts?search={}", access::encoded(search.as_deref().unwrap_or_default()));
             let found: Vec<AccountSummary> = access::get(&common, &query).await?;
             common.print(&found, |found| table(found, search.as_deref()))
         }
@@ -116,7 +144,12 @@ pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
         AccountsCommand::Restore { name, common } => {
             let entry = change(&common, Method::DELETE, &name, "/suspension", &()).await?;
             common.print(&entry, |entry| {
-                format!("{} is not suspended; its devices connect by themselves", entry.alias)
+                let stay = entry.guest_until.map(|end| format!(", and is a guest until {}", date(end)));
+                format!(
+                    "{} is not suspended{}; its devices connect by themselves",
+                    entry.alias,
+                    stay.unwrap_or_default()
+                )
             })
         }
         AccountsCommand::Quota { name, size, common } => {
@@ -144,6 +177,9 @@ pub(super) async fn run(command: AccountsCommand) -> anyhow::Result<ExitCode> {
             common.print(&data, |data| serde_json::to_string_pretty(data).unwrap_or_default())
         }
         AccountsCommand::Delete { name, yes, common } => delete(&name, yes, &common).await,
+        AccountsCommand::Release { name, yes, common } => release(&name, yes, &common).await,
+        AccountsCommand::ShutOut(args) => set_access(args, true).await,
+        AccountsCommand::LetIn(args) => set_access(args, false).await,
     }
 }
 
@@ -166,22 +202,59 @@ async fn delete(name: &str, yes: bool, common: &OutputOptions) -> anyhow::Result
     let (result, running) = with_relay(common, async |relay| {
         let found: AccountDetail = relay.get(&account(name)).await?;
         if found.entry.deleted.is_none() && !yes {
-            confirm(&found.entry)?;
+            confirm(&found.entry, "The name stays taken until you release it.")?;
         }
-        // Exactly the confirmed account: no other can get its alias.
-        let deleted: DeletionResult = relay.call(Method::DELETE, &account(&found.entry.alias), &()).await?;
+        // Exactly the confirmed account: its name may have been released meanwhile.
+        let deleted: DeletionResult = relay.call(Method::DELETE, &account(&found.entry.account), &()).await?;
         Ok((deleted, relay.is_running()))
     })
     .await?;
     common.print(&result, |result| deletion_text(result, running))
 }
 
+async fn release(name: &str, yes: bool, common: &OutputOptions) -> anyhow::Result<ExitCode> {
+    let AccountDetail { entry, .. } = access::get(common, &account(name)).await?;
+    if !yes {
+        confirm(&entry, "A new account gets its name and its teams.")?;
+    }
+    let path = format!("{}/release", account(&entry.account));
+    let person: PersonSummary = access::call(common, Method::POST, &path, &()).await?;
+    common.print(&person, |person| format!("The old account is deleted.\n{}", listing::invitation(person)))
+}
+
+async fn set_access(
+    DeviceArgs { name, device, common }: DeviceArgs,
+    shut_out: bool,
+) -> anyhow::Result<ExitCode> {
+    let path = format!("{}/devices", account(&name));
+    let detail: AccountDetail =
+        access::call(&common, Method::PATCH, &path, &DeviceAccess { device, shut_out }).await?;
+    let end = match shut_out {
+        true => {
+            "A notice asks the owner to revoke the device. Until then, new devices of the account are shut out too."
+        }
+        false => "The device can connect again.",
+    };
+    common.print(&detail, |detail| format!("{}\n{end}", format_text(detail)))
+}
+
+/// Returns what the organisation knows about the owner of an account, with labels.
+fn owner(entry: &AccountSummary) -> impl Iterator<Item = (&'static str, String)> {
+    let facts = [
+        ("name", entry.full_name.clone()),
+        ("sign-in", printable::line(entry.sign_in.as_deref().unwrap_or_default())),
+        ("teams", entry.teams.join(", ")),
+        ("guest", entry.guest_until.map(|end| format!("until {}", date(end))).unwrap_or_default()),
+    ];
+    facts.into_iter().filter(|(_, value)| !value.is_empty())
+}
+
 /// Asks the operator to type the alias of the account.
-fn confirm(entry: &AccountSummary) -> anyhow::Result<()> {
+fn confirm(entry: &AccountSummary, afterwards: &str) -> anyhow::Result<()> {
     let AccountSummary { alias, devices, waiting, .. } = entry;
     let what = format!(
         "{alias} has {devices} devices, for which {waiting} items wait. All of this is deleted permanently, with its files \
-         and the reports about it, and no other account can get the name."
+         and the reports about it. {afterwards}"
     );
     terminal::confirm(&what, alias)
 }
@@ -200,7 +273,9 @@ fn table(all: &[AccountSummary], search: Option<&str>) -> String {
             }
         };
     }
-    let width = all.iter().map(|entry| entry.alias.len()).max().unwrap_or_default();
+    // An account whose name was released has its long id as its name.
+    let named = all.iter().filter(|entry| !entry.alias.starts_with(&entry.account));
+    let width = named.map(|entry| entry.alias.len()).max().unwrap_or_default();
     let line = |entry: &AccountSummary| {
         let since = match (&entry.deleted, &entry.moved_to, &entry.suspended) {
             (Some(deleted), ..) => by(deleted),
@@ -210,7 +285,11 @@ fn table(all: &[AccountSummary], search: Option<&str>) -> String {
         };
         let AccountSummary { alias, devices, waiting, rooms, .. } = entry;
         let (files, active) = (bytes::text(entry.files_bytes), entry.active.map_or("never".to_owned(), date));
-        format!("{alias:width$}  {devices:>7}  {waiting:>7}  {rooms:>5}  {files:>10}  {active:10}  {since}")
+        let owner: Vec<_> = owner(entry).map(|(label, value)| format!("  {label}: {value}")).collect();
+        format!(
+            "{alias:width$}  {devices:>7}  {waiting:>7}  {rooms:>5}  {files:>10}  {active:10}  {since}{}",
+            owner.concat()
+        )
     };
     let head = format!(
         "{:width$}  {:>7}  {:>7}  {:>5}  {:>10}  {:10}  SINCE",
@@ -233,6 +312,9 @@ fn format_text(detail: &AccountDetail) -> String {
         bytes::text(entry.files_bytes),
     );
     // Writing to a `String` cannot fail.
+    for (label, value) in owner(entry) {
+        let _ = write!(text, "\n  {label:7}  {value}");
+    }
     if let Some(suspended) = &entry.suspended {
         let reason = suspended
             .reason
@@ -248,10 +330,11 @@ fn format_text(detail: &AccountDetail) -> String {
         let _ = write!(text, "\n  {}", by(deleted));
     }
     for device in &detail.each {
+        let shut_out = if device.shut_out { "shut out, " } else { "" };
         let connected = if device.connected { "connected, " } else { "" };
         let _ = write!(
             text,
-            "\n  device   {} ({connected}{} waiting items, {} bytes)",
+            "\n  device   {} ({shut_out}{connected}{} waiting items, {} bytes)",
             device.device, device.waiting, device.bytes
         );
     }
@@ -267,7 +350,7 @@ fn deletion_text(DeletionResult { entry, copies }: &DeletionResult, running: boo
         "everybody who shares a room with it is notified, and its files are deleted, when the relay runs again"
     };
     let mut text = format!(
-        "{} was {how}; {told}.\nThe name remains taken. Your backups still contain its data, and other \
+        "{} was {how}; {told}.\nThe name remains taken until you release it. Your backups still contain its data, and other \
          people keep their history.",
         entry.alias
     );
@@ -303,6 +386,10 @@ mod tests {
             suspended: None,
             moved_to: None,
             deleted: None,
+            full_name: String::new(),
+            sign_in: None,
+            teams: Vec::new(),
+            guest_until: None,
         }
     }
 

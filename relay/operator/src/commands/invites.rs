@@ -26,6 +26,12 @@ pub(super) struct InviteArgs {
     /// A remark for `invites list`, such as whom it is for.
     #[arg(long, value_name = "TEXT")]
     note: Option<String>,
+    /// A team that its users join. It is created if it is missing. Can be repeated.
+    #[arg(long = "team", value_name = "TEAM")]
+    teams: Vec<String>,
+    /// Make its users guests: they do not see the directory, and are suspended after so many days.
+    #[arg(long, value_name = "N")]
+    guest_days: Option<u32>,
     /// Print a link with the relay and the token, which a new person can open.
     #[arg(long)]
     link: bool,
@@ -55,7 +61,13 @@ pub(super) enum InvitesCommand {
 
 /// Runs `invite`.
 pub(super) async fn invite(args: InviteArgs) -> anyhow::Result<ExitCode> {
-    let request = NewInviteRequest { uses: args.uses, expires_days: args.expires_days, note: args.note };
+    let request = NewInviteRequest {
+        uses: args.uses,
+        expires_days: args.expires_days,
+        note: args.note,
+        teams: args.teams,
+        guest_days: args.guest_days,
+    };
     let made: NewInvite = access::call(&args.common, Method::POST, "/invites", &request).await?;
     args.common.print(&made, |made| match (args.link, args.qr) {
         (_, true) => format!("{}\n{}", code(&made.link), made.link),
@@ -92,7 +104,13 @@ fn table(all: &[InviteSummary]) -> String {
         return "no invite is open; `posthouse-relay invite --link` makes one".to_owned();
     }
     let line = |invite: &InviteSummary| {
-        let note = printable::line(invite.note.as_deref().unwrap_or_default());
+        let parts = [
+            invite.note.clone(),
+            invite.person.as_ref().map(|name| format!("only for {name}")),
+            invite.guest_days.map(|days| format!("guests for {days} days")),
+            (!invite.teams.is_empty()).then(|| format!("teams: {}", invite.teams.join(", "))),
+        ];
+        let note = printable::line(&parts.into_iter().flatten().collect::<Vec<_>>().join("; "));
         format!("{:12}  {:>4}  {}  {note}", invite.id, invite.uses_left, utc(invite.expires))
     };
     let head = format!("{:12}  {:>4}  {:20}  NOTE", "ID", "USES", "EXPIRES");

@@ -6,19 +6,23 @@ mod backup;
 mod bytes;
 mod configuration;
 mod generated;
+mod import;
 mod invites;
 mod keys;
+mod listing;
 mod media;
 mod metrics;
 mod migrate;
 mod notices;
 mod options;
 mod peers;
+mod people;
 mod reach;
 #[cfg(test)]
 mod reference;
 mod rooms;
 mod status;
+mod teams;
 pub mod terminal;
 mod tokens;
 
@@ -69,7 +73,7 @@ enum Command {
         #[command(flatten)]
         options: Options,
     },
-    /// Print an invite token, for a relay with registration = "invite". Works whether the relay
+    /// Print an invite token, with which people register. Works whether the relay
     /// runs or not.
     Invite(invites::InviteArgs),
     /// List or withdraw invites.
@@ -114,9 +118,15 @@ enum Command {
     /// List or replace the relay's own keys.
     #[command(subcommand)]
     Keys(keys::KeysCommand),
-    /// List, show, suspend or delete accounts.
+    /// List, show, suspend or delete accounts. Release a name, or shut a device out.
     #[command(subcommand, visible_alias = "users")]
     Accounts(accounts::AccountsCommand),
+    /// List, add, change or import the people of your organisation.
+    #[command(subcommand)]
+    People(people::PeopleCommand),
+    /// List, create or change teams, which groups can follow.
+    #[command(subcommand)]
+    Teams(teams::TeamsCommand),
     /// List how much people keep in files. Delete files, or refuse them for ever.
     #[command(subcommand)]
     Media(media::MediaCommand),
@@ -128,7 +138,7 @@ enum Command {
     /// List other relays, allow or deny them, or diagnose a connection.
     #[command(subcommand)]
     Peers(peers::PeersCommand),
-    /// List the rooms of this relay, and show whether relays disagree about one.
+    /// List the rooms of this relay, and show whether relays disagree about one. Close a room.
     #[command(subcommand)]
     Rooms(rooms::RoomsCommand),
     /// Show how other relays can reach this one: which addresses they have tried, and the circuits.
@@ -194,6 +204,8 @@ async fn dispatch(command: Command) -> anyhow::Result<Next> {
         Command::Tokens(command) => tokens::run(command).await,
         Command::Keys(command) => keys::run(command).await,
         Command::Accounts(command) => accounts::run(command).await,
+        Command::People(command) => people::run(command).await,
+        Command::Teams(command) => teams::run(command).await,
         Command::Media(command) => media::run(command).await,
         Command::Backup(command) => backup::run(command).await,
         Command::Migrate(args) => migrate::run(args).await,

@@ -48,7 +48,7 @@ pub(super) struct OutputOptions {
     options: Options,
     /// Print JSON instead of text.
     #[arg(long)]
-    json: bool,
+    pub(super) json: bool,
 }
 
 impl OutputOptions {

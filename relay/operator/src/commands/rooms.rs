@@ -1,9 +1,11 @@
-//! `posthouse-relay rooms`: shows the state of the rooms, and rooms about which relays disagree.
+//! `posthouse-relay rooms`: shows the state of the rooms, and rooms about which relays disagree. Closes rooms.
 
 use std::fmt::Write as _;
 use std::process::ExitCode;
 
 use clap::Subcommand;
+use clap::builder::NonEmptyStringValueParser;
+use reqwest::Method;
 
 use super::access;
 use super::options::OutputOptions;
@@ -26,6 +28,22 @@ pub(super) enum RoomsCommand {
         #[command(flatten)]
         common: OutputOptions,
     },
+    /// Close a room: the users of this relay neither send nor get messages in it.
+    Close {
+        /// The room's id, or the start of it.
+        #[arg(value_name = "ROOM", value_parser = NonEmptyStringValueParser::new())]
+        room: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Open a closed room again.
+    Open {
+        /// The room's id, or the start of it.
+        #[arg(value_name = "ROOM", value_parser = NonEmptyStringValueParser::new())]
+        room: String,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
 }
 
 /// Runs the command.
@@ -33,7 +51,18 @@ pub(super) async fn run(command: RoomsCommand) -> anyhow::Result<ExitCode> {
     match command {
         RoomsCommand::List { common } => common.print(&all(&common).await?, |all| table(all)),
         RoomsCommand::Show { room, common } => common.print(one(&all(&common).await?, &room)?, format_text),
+        RoomsCommand::Close { room, common } => set_closed(&common, &room, true).await,
+        RoomsCommand::Open { room, common } => set_closed(&common, &room, false).await,
     }
+}
+
+async fn set_closed(common: &OutputOptions, id: &str, closed: bool) -> anyhow::Result<ExitCode> {
+    let room = RoomSummary { closed, ..one(&all(common).await?, id)?.clone() };
+    let method = if closed { Method::PUT } else { Method::DELETE };
+    access::call::<()>(common, method, &format!("/rooms/{}/closure", room.room), &()).await?;
+    common.print(&room, |room| {
+        format!("{} is {} for the users of this relay", room.room, if closed { "closed" } else { "open" })
+    })
 }
 
 async fn all(common: &OutputOptions) -> anyhow::Result<Vec<RoomSummary>> {
@@ -61,8 +90,12 @@ fn table(all: &[RoomSummary]) -> String {
             [] => String::new(),
             forks => format!("  FORK: {} has diverged", forks[0].relay),
         };
+        let closed = if room.closed { "  closed" } else { "" };
         let (kind, epoch, devices, relays) = (&room.kind, room.epoch, room.devices, room.relays.len());
-        format!("{}  {kind:12}  {epoch:>6}  {devices:>7}  {relays:>6}  {}{trouble}", room.room, room.hub)
+        format!(
+            "{}  {kind:12}  {epoch:>6}  {devices:>7}  {relays:>6}  {}{closed}{trouble}",
+            room.room, room.hub
+        )
     };
     let head =
         format!("{:64}  {:12}  {:>6}  {:>7}  {:>6}  HUB", "ROOM", "KIND", "EPOCH", "DEVICES", "RELAYS");
@@ -79,6 +112,9 @@ fn format_text(room: &RoomSummary) -> String {
         room.relays.join(", "),
         room.devices
     );
+    if room.closed {
+        text.push_str("\n  closed   for the users of this relay");
+    }
     // Writing to a `String` cannot fail.
     for fork in &room.forks {
         let proof = match fork.proven {
@@ -119,6 +155,7 @@ mod tests {
             relays: vec!["a.example".into(), "b.example".into()],
             devices: 3,
             forks,
+            closed: false,
         }
     }
 

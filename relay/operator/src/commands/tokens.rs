@@ -1,5 +1,6 @@
 //! `posthouse-relay tokens`: tokens for administration over the network.
 
+use std::io::Write as _;
 use std::process::ExitCode;
 
 use clap::Subcommand;
@@ -48,6 +49,10 @@ pub(super) async fn run(command: TokensCommand) -> anyhow::Result<ExitCode> {
         TokensCommand::Create { name, scope, expires_days, common } => {
             let request = NewTokenRequest { name, scope, expires_days };
             let made: NewToken = access::call(&common, Method::POST, "/tokens", &request).await?;
+            if let Some(warning) = &made.warning {
+                // The token is shown only once, so a closed standard error must not end the command.
+                drop(writeln!(std::io::stderr(), "warning: {warning}"));
+            }
             common.print(&made, |made| made.token.clone())
         }
         TokensCommand::List { common } => {
@@ -68,10 +73,7 @@ fn table(all: &[TokenSummary]) -> String {
     }
     let width = all.iter().map(|token| token.name.chars().count()).max().unwrap_or_default();
     let line = |token: &TokenSummary| {
-        let scope = match token.scope {
-            Scope::Read => "read",
-            Scope::Write => "write",
-        };
+        let scope = token.scope.as_str();
         let expires = token.expires.map_or_else(|| "never".to_owned(), utc);
         format!("{:width$}  {scope:5}  {}  {expires}", token.name, utc(token.created))
     };

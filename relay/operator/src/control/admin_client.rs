@@ -1,5 +1,6 @@
 //! Sends the operator's requests to the running relay, or answers them from the store of a stopped one.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
@@ -85,6 +86,8 @@ impl AdminClient {
             blobs: None,
             client_url,
             files_quota,
+            directory: settings.directory.clone(),
+            sign_in: settings.sign_in.clone().map(Arc::new),
         };
         Ok(Self(Relay::Stopped(StoppedRelay { store, router: table::stopped(admin) })))
     }

@@ -1,5 +1,5 @@
-//! Administration over the network: the table of routes below `/api`, for whoever has a token, and the web
-//! page that uses them.
+//! Administration over the network: the table of routes below `/api`, for whoever has a token, the web
+//! page that uses them, and SCIM.
 
 use std::sync::Arc;
 
@@ -17,8 +17,9 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use crate::api::reply::ControlFailure;
-use crate::api::tokens::TokenSummary;
+use crate::api::tokens::{Scope, TokenSummary};
 use crate::api::{AdminName, Administration, ControlState, is_privileged, table};
+use crate::scim;
 
 /// Where the routes are.
 const PREFIX: &str = "/api";
@@ -45,21 +46,32 @@ const PAGE: &[(&str, &str, &str)] = &[
     ("/controls.js", SCRIPT, include_str!("../../../admin/controls.js")),
     ("/dom.js", SCRIPT, include_str!("../../../admin/dom.js")),
     ("/format.js", SCRIPT, include_str!("../../../admin/format.js")),
+    ("/notes.js", SCRIPT, include_str!("../../../admin/notes.js")),
     ("/view.js", SCRIPT, include_str!("../../../admin/view.js")),
+    ("/pages/account.js", SCRIPT, include_str!("../../../admin/pages/account.js")),
+    ("/pages/accounts.js", SCRIPT, include_str!("../../../admin/pages/accounts.js")),
+    ("/pages/import.js", SCRIPT, include_str!("../../../admin/pages/import.js")),
     ("/pages/invites.js", SCRIPT, include_str!("../../../admin/pages/invites.js")),
     ("/pages/log.js", SCRIPT, include_str!("../../../admin/pages/log.js")),
     ("/pages/messages.js", SCRIPT, include_str!("../../../admin/pages/messages.js")),
     ("/pages/overview.js", SCRIPT, include_str!("../../../admin/pages/overview.js")),
     ("/pages/people.js", SCRIPT, include_str!("../../../admin/pages/people.js")),
+    ("/pages/person.js", SCRIPT, include_str!("../../../admin/pages/person.js")),
     ("/pages/relays.js", SCRIPT, include_str!("../../../admin/pages/relays.js")),
+    ("/pages/rooms.js", SCRIPT, include_str!("../../../admin/pages/rooms.js")),
+    ("/pages/teams.js", SCRIPT, include_str!("../../../admin/pages/teams.js")),
     ("/admin.css", "text/css; charset=utf-8", include_str!("../../../admin/admin.css")),
     ("/icon.svg", "image/svg+xml", include_str!("../../../admin/icon.svg")),
 ];
 
 /// Returns the router of the port for administration.
 pub fn router(relay: ControlState) -> Router {
-    let authorization = from_fn_with_state(relay.administration.clone(), authorize);
-    let api = table::running(relay, routes()).layer(authorization);
+    let admin = relay.administration.clone();
+    let authorization = |least| from_fn_with_state((admin.clone(), least), authorize);
+    let scim = scim::router(admin.clone())
+        .route_layer(authorization(Scope::Scim))
+        .route_layer(map_response(scim::unify_errors));
+    let api = table::running(relay, routes()).layer(authorization(Scope::Read));
     // Encoded once, because the document does not change.
     let document: Arc<str> = document().to_json().unwrap_or_default().into();
     let mut page = Router::new().route(
@@ -69,7 +81,7 @@ pub fn router(relay: ControlState) -> Router {
     for (path, media_type, content) in PAGE {
         page = page.route(path, get(|| async { ([(CONTENT_TYPE, *media_type)], *content) }));
     }
-    page.nest(PREFIX, api).layer(map_response(add_headers))
+    page.nest(PREFIX, api).merge(scim).layer(map_response(add_headers))
 }
 
 /// Returns the OpenAPI document.
@@ -115,11 +127,15 @@ async fn add_headers(mut response: Response) -> Response {
     response
 }
 
-/// Admits requests with a valid token whose scope permits them.
-async fn authorize(State(admin): State<Administration>, mut request: Request, next: Next) -> Response {
+/// Admits requests with a valid token whose scope permits them. `least` is the scope that reading needs.
+async fn authorize(
+    State((admin, least)): State<(Administration, Scope)>,
+    mut request: Request,
+    next: Next,
+) -> Response {
     let token = bearer(&request).map(str::to_owned);
-    let writes = is_privileged(&request);
-    match permit(&admin, token.as_deref(), writes).await {
+    let needed = if least == Scope::Read && is_privileged(&request) { Scope::Write } else { least };
+    match permit(&admin, token.as_deref(), needed).await {
         Ok(token) => {
             request.extensions_mut().insert(AdminName(token.name.clone()));
             request.extensions_mut().insert(token);
@@ -146,7 +162,7 @@ fn bearer(request: &Request) -> Option<&str> {
 async fn permit(
     admin: &Administration,
     token: Option<&str>,
-    writes: bool,
+    needed: Scope,
 ) -> Result<TokenSummary, ControlFailure> {
     let unauthorized = |why: &str| ControlFailure::denied(StatusCode::UNAUTHORIZED, why);
     let token = token.ok_or_else(|| {
@@ -162,9 +178,16 @@ async fn permit(
             "the token has expired: make another one with `posthouse-relay tokens create`",
         ));
     }
-    if writes && !token.may_write {
-        let why = "this token may neither change nor export anything; make one with `--scope write`";
-        return Err(ControlFailure::denied(StatusCode::FORBIDDEN, why));
-    }
-    Ok(token.into())
+    let token = TokenSummary::from(token);
+    let why = match (token.scope, needed) {
+        (Scope::Scim, Scope::Scim)
+        | (Scope::Read | Scope::Write, Scope::Read)
+        | (Scope::Write, Scope::Write) => return Ok(token),
+        (Scope::Scim, _) => "this token is only for SCIM; make one with `--scope read` or `--scope write`",
+        (_, Scope::Scim) => "this token is not for SCIM; make one with `--scope scim`",
+        (Scope::Read, Scope::Write) => {
+            "this token may neither change nor export anything; make one with `--scope write`"
+        }
+    };
+    Err(ControlFailure::denied(StatusCode::FORBIDDEN, why))
 }

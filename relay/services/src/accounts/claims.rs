@@ -23,10 +23,11 @@ impl Accounts {
     /// # Errors
     /// The claim is invalid, or the other relay refuses it.
     pub async fn claim(&self, who: MailboxKey, request: &ClaimRequest) -> ApiResult<ClaimedKeyPackages> {
-        self.limit_claims(&who.account)?;
-        self.ensure_at_home(&who.account).await?;
         let signed: Signed<KeyClaim> =
             request.claim.read().map_err(|fault| ApiError::malformed("the key claim", fault))?;
+        let at = signed.peek().map_err(|fault| ApiError::malformed("the key claim", fault))?.domain;
+        self.limit_claims_at(&who.account, &at).await?;
+        self.ensure_at_home(&who.account).await?;
         let account = self
             .0
             .store

@@ -1,5 +1,5 @@
-//! Permanent deletion of an account by its owner or by the operator. Its name is never given to
-//! another account.
+//! Permanent deletion of an account by its owner or by the operator. Only the operator can give its name
+//! to another account.
 
 use std::fmt::Display;
 
@@ -81,10 +81,7 @@ impl Accounts {
         let deletion = self.0.store.deletion(account).await.map_err(store_failed("looking up an account"))?;
         let Some(deletion) = deletion else { return Ok(()) };
         let by = if deletion.wish.is_some() { "its owner" } else { "the operator of its relay" };
-        let why = format!(
-            "{whom} was deleted by {by}: messages to it are no longer read, and no other account can get \
-             its name"
-        );
+        let why = format!("{whom} was deleted by {by}: messages to it are no longer read");
         Err(ApiError::new(Refusal::AccountDeleted, why))
     }
 

@@ -137,6 +137,21 @@ impl Accounts {
             // The device was revoked, or its account suspended, after the account was read.
             self.ensure_active(who).await?;
             self.ensure_at_home(&who.account).await?;
+            if self
+                .0
+                .store
+                .shut_devices(&who.account)
+                .await
+                .map_err(store_failed("opening a session"))?
+                .contains(&who.device)
+            {
+                let why = format!(
+                    "the operator of {} has shut this device out, or a lost one of this account; \
+                     new devices work when the lost one is revoked with the 24 words",
+                    self.domain()
+                );
+                return Err(ApiError::new(Refusal::Policy, why));
+            }
             return Err(ApiError::new(Refusal::DeviceRevoked, DEVICE_REVOKED));
         }
         let notices = self.has_notices(&who).await?;

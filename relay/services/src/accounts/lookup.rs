@@ -5,7 +5,7 @@ use posthouse_spec::account::AccountRecord;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::peer::{KeysRequest, KeysResponse};
-use posthouse_spec::{AccountId, Alias, AliasName, DeviceId, Domain, Malformed, ManifestSeq};
+use posthouse_spec::{AccountId, Alias, AliasName, DeviceId, Domain, Malformed, ManifestSeq, Millis};
 
 use super::service::{Accounts, store_failed};
 use crate::error::{ApiError, ApiResult};
@@ -51,7 +51,7 @@ impl Accounts {
         account: &AccountId,
         home: &Domain,
     ) -> ApiResult<FoundAccount> {
-        self.limit_claims(by)?;
+        self.limit_claims_at(by, home).await?;
         if home == self.domain() {
             let manifest = self.0.network.manifest(home).await?;
             return Ok(FoundAccount { record: self.record(account).await?, manifest });
@@ -118,7 +118,25 @@ impl Accounts {
                 format!("no account has the name {name}@{}; check the spelling", self.domain()),
             )
         })?;
-        self.with_current_binding(record)
+        let suspended = match account {
+            Some(account) => self.suspended_since(&account).await?,
+            None => None,
+        };
+        self.with_current_binding(AccountRecord { suspended, ..record })
+    }
+
+    /// Returns since when an account is suspended, if the relay tells that.
+    async fn suspended_since(&self, account: &AccountId) -> ApiResult<Option<Millis>> {
+        if !self.0.directory.enabled {
+            return Ok(None);
+        }
+        Ok(self
+            .0
+            .store
+            .suspension(account)
+            .await
+            .map_err(store_failed("looking up an account"))?
+            .map(|suspension| suspension.since))
     }
 
     /// Returns the record of a local account by id. For a deleted account, the record contains a
@@ -132,7 +150,11 @@ impl Accounts {
             ApiError::new(Refusal::UnknownAccount, format!("no such account at {}", self.domain()))
         })?;
         let deleted = self.deletion_notice(account).await?;
-        Ok(AccountRecord { deleted, ..self.with_current_binding(record)? })
+        Ok(AccountRecord {
+            deleted,
+            suspended: self.suspended_since(account).await?,
+            ..self.with_current_binding(record)?
+        })
     }
 
     /// Returns the active devices of a local account.
@@ -144,6 +166,19 @@ impl Accounts {
         account.map(|account| account.devices().iter().map(|keys| keys.device).collect()).ok_or_else(|| {
             ApiError::new(Refusal::UnknownAccount, format!("no such account at {}", self.domain()))
         })
+    }
+
+    /// Counts a request about an account of the relay `at`. Within an organisation and its partners, the limit is higher.
+    pub(super) async fn limit_claims_at(&self, by: &AccountId, at: &Domain) -> ApiResult<()> {
+        let directory = &self.0.directory;
+        if directory.enabled
+            && (at == self.domain() || directory.partners.contains(at))
+            && self.0.limits.colleague_claims.take(*by, self.now()).is_ok()
+            && self.0.store.is_colleague(by).await.map_err(store_failed("looking up an account"))?
+        {
+            return Ok(());
+        }
+        self.limit_claims(by)
     }
 
     pub(super) fn limit_claims(&self, by: &AccountId) -> ApiResult<()> {

@@ -25,6 +25,9 @@ impl KeysService for Accounts {
                     self.record(&account).await.map(|record| KeysResponse::Chain(record.chain))
                 }
                 KeysRequest::Record(account) => self.record(&account).await.map(KeysResponse::Account),
+                KeysRequest::Directory(request) => {
+                    self.answer_partner(from, request).await.map(KeysResponse::Directory)
+                }
                 KeysRequest::Claim(request) => {
                     self.claim_from_peer(from, request).await.map(KeysResponse::KeyPackages)
                 }

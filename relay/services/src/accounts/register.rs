@@ -2,11 +2,12 @@
 
 use posthouse_crypto::{Account, account_id, sha256, verify_any};
 use posthouse_relay_config::Registration;
-use posthouse_relay_store::{Entry, RegisterOutcome, SHORT_CHAIN};
+use posthouse_relay_store::people::PersonKey;
+use posthouse_relay_store::{Entry, InviteRow, RegisterOutcome, SHORT_CHAIN};
 use posthouse_spec::account::{AliasBinding, AliasClaim};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::RegisterRequest;
-use posthouse_spec::{AccountId, DeviceId, Signed};
+use posthouse_spec::{AccountId, Alias, AliasName, DeviceId, Domain, Signed};
 
 use super::chains::read_chain;
 use super::service::{Accounts, limit_by_address, store_failed};
@@ -63,6 +64,10 @@ impl Accounts {
                     format!("{} is taken; choose another name", claim.alias),
                 ))
             }
+            RegisterOutcome::HasAccount(name) => {
+                Err(ApiError::new(Refusal::Policy, has_account(&name, self.domain())))
+            }
+            RegisterOutcome::Deactivated => Err(deactivated()),
             RegisterOutcome::InvalidInvite => Err(bad_invite()),
             RegisterOutcome::NotAdmitted => Err(self.proof_required()),
             RegisterOutcome::OtherName(name) => {
@@ -81,12 +86,27 @@ impl Accounts {
         if entry.admission && !store.is_admitted(now, account).await.map_err(store_failed(doing))? {
             return Err(self.proof_required());
         }
-        match entry.invite {
-            Some(token) if !store.is_invite_valid(now, token).await.map_err(store_failed(doing))? => {
-                Err(bad_invite())
-            }
-            _ => Ok(()),
-        }
+        Ok(())
+    }
+
+    /// Returns the only alias that an invite token registers, if it is for one person.
+    ///
+    /// # Errors
+    /// The token is invalid, or too many requests come from one address.
+    pub async fn invited(&self, token: &str, from: AddressBlock) -> ApiResult<Option<Alias>> {
+        limit_by_address(&self.0.limits.lookups, "look-ups", from, self.now())?;
+        let Some(id) = self.invite(token).await?.ok_or_else(bad_invite)?.person else { return Ok(None) };
+        let person =
+            self.0.store.person(PersonKey::Id(&id)).await.map_err(store_failed("checking an invite"))?;
+        Ok(person.map(|person| Alias { name: person.name, domain: self.domain().clone() }))
+    }
+
+    async fn invite(&self, token: &str) -> ApiResult<Option<InviteRow>> {
+        self.0
+            .store
+            .find_invite(self.now(), sha256(token.trim().as_bytes()))
+            .await
+            .map_err(store_failed("checking an invite"))
     }
 
     async fn own_account(&self, request: &RegisterRequest) -> ApiResult<Account> {
@@ -139,7 +159,7 @@ impl Accounts {
 
     /// Returns what the registration needs.
     async fn entry(&self, token: Option<&str>, account: &AccountId) -> ApiResult<Entry> {
-        if self.0.registration == Registration::Open {
+        if self.0.registration == Registration::Open && token.is_none() {
             return Ok(Entry::default());
         }
         // A registered account gets the earlier answer, even if registration was closed since.
@@ -147,14 +167,21 @@ impl Accounts {
         if known.is_some() {
             return Ok(Entry::default());
         }
-        let invite = || token.map(|token| Some(sha256(token.trim().as_bytes()))).ok_or_else(bad_invite);
+        let found = match token {
+            Some(token) => self.invite(token).await?,
+            None => None,
+        };
+        let invite = found.as_ref().map(|invite| invite.token_hash);
+        if found.as_ref().is_some_and(|invite| invite.person.is_some() || invite.guest_days.is_some()) {
+            return Ok(Entry { invite, admission: false });
+        }
         match self.0.registration {
-            Registration::Open => Ok(Entry::default()),
-            Registration::Invite => Ok(Entry { invite: invite()?, admission: false }),
-            Registration::Code | Registration::SignIn if self.0.proof_needs_invite => {
-                Ok(Entry { invite: invite()?, admission: true })
-            }
-            Registration::Code | Registration::SignIn => Ok(Entry { invite: None, admission: true }),
+            _ if self.0.proof_needs_invite && invite.is_none() => Err(bad_invite()),
+            Registration::Open | Registration::Invite => Ok(Entry { invite, admission: false }),
+            Registration::Code | Registration::SignIn => Ok(Entry {
+                invite,
+                admission: self.0.proof_needs_invite || found.is_none_or(|invite| invite.is_old),
+            }),
             Registration::Closed => Err(ApiError::new(
                 Refusal::RegistrationClosed,
                 "this relay does not accept registrations; ask its operator",
@@ -181,4 +208,17 @@ pub(crate) fn bad_invite() -> ApiError {
         "this relay requires an invite token, and yours is missing, wrong, expired or used up; ask its \
          operator for one",
     )
+}
+
+/// Returns the text for a person who has an account already.
+pub(crate) fn has_account(name: &AliasName, domain: &Domain) -> String {
+    format!(
+        "you have the account {name}@{domain} already; add this device to it with `posthouse link {name}@{domain}`, \
+         or ask the operator to release the name if all devices and the 24 words are lost"
+    )
+}
+
+/// Returns the error for a person who has left the organisation.
+pub(crate) fn deactivated() -> ApiError {
+    ApiError::new(Refusal::Policy, "you are not active in this organisation; ask the operator of the relay")
 }

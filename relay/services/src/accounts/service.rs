@@ -1,12 +1,14 @@
 //! The shared state of the account service. The operations are implemented in the other files of
 //! this folder.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
+use parking_lot::Mutex;
 use posthouse_federation::Clock;
 use posthouse_federation::rate_limit::Rate;
 use posthouse_relay_config::identity::keys::OrderingKey;
-use posthouse_relay_config::{Rates, Registration};
+use posthouse_relay_config::{DirectorySettings, Registration, Settings};
 use posthouse_relay_store::{Store, StoreError};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::{AccountId, Domain, Millis};
@@ -14,6 +16,7 @@ use tokio::sync::Semaphore;
 
 use super::challenges::Challenges;
 use super::link_relay::LinkRelay;
+use super::team_cache::TeamCache;
 use crate::budget::rate_limit::SharedRateLimiter;
 use crate::client_address::AddressBlock;
 use crate::error::{ApiError, ApiResult};
@@ -31,6 +34,11 @@ const LINK_MESSAGES_FACTOR: u32 = 50;
 /// Maximum number of events that the devices of an account may append to its chain in an hour. The
 /// recovery key has no limit.
 const DEVICE_EVENTS_PER_HOUR: u32 = 20;
+
+/// Rate of look-ups and claims among colleagues, as a multiple of the usual one: a whole team may join a group at once.
+const COLLEAGUE_CLAIMS_FACTOR: u64 = 20;
+/// Rate of questions to the directory, as a multiple of that of claims.
+const DIRECTORY_FACTOR: u64 = 10;
 
 /// Maximum number of reports of one account in an hour.
 const REPORTS_PER_HOUR: u64 = 10;
@@ -52,6 +60,10 @@ pub(super) struct Inner {
     pub(super) link_relay: LinkRelay,
     /// Permit to verify a long chain of an account at another relay.
     pub(super) long_chains: Semaphore,
+    pub(super) directory: DirectorySettings,
+    pub(super) teams: TeamCache,
+    /// Partners whose directories are not asked until a time.
+    pub(super) paused_partners: Mutex<HashMap<Domain, Millis>>,
 }
 
 /// Rate limits for requests, by address, account or relay.
@@ -64,6 +76,8 @@ pub(super) struct Limits {
     pub(super) linkings: SharedRateLimiter<AddressBlock>,
     pub(super) link_messages: SharedRateLimiter<AddressBlock>,
     pub(super) claims: SharedRateLimiter<AccountId>,
+    pub(super) colleague_claims: SharedRateLimiter<AccountId>,
+    pub(super) directory: SharedRateLimiter<AccountId>,
     pub(super) new_rooms: SharedRateLimiter<AccountId>,
     pub(super) reports: SharedRateLimiter<AccountId>,
     /// Events that were signed by a device of the account.
@@ -102,11 +116,10 @@ impl Accounts {
         store: Store,
         network: Network,
         ordering: OrderingKey,
-        registration: Registration,
-        proof_needs_invite: bool,
-        rates: Rates,
+        settings: &Settings,
         clock: Clock,
     ) -> Self {
+        let rates = settings.rates;
         let limits = Limits {
             registrations: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.registrations))),
             logins: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.logins))),
@@ -117,7 +130,14 @@ impl Accounts {
                 rates.logins.saturating_mul(LINK_MESSAGES_FACTOR),
             ))),
             claims: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.claims))),
-            new_rooms: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.claims))),
+            colleague_claims: SharedRateLimiter::new(Rate::per_minute(
+                u64::from(rates.claims) * COLLEAGUE_CLAIMS_FACTOR,
+            )),
+            directory: SharedRateLimiter::new(Rate::per_minute(u64::from(rates.claims) * DIRECTORY_FACTOR)),
+            new_rooms: SharedRateLimiter::new(match rates.new_rooms_per_hour {
+                0 => Rate::per_minute(rates.claims.into()),
+                limit => Rate::per_hour(limit.into()),
+            }),
             reports: SharedRateLimiter::new(Rate::per_hour(REPORTS_PER_HOUR)),
             device_events: SharedRateLimiter::new(Rate::per_hour(u64::from(DEVICE_EVENTS_PER_HOUR))),
             peers: SharedRateLimiter::new(Rate::per_minute(u64::from(
@@ -131,8 +151,11 @@ impl Accounts {
             store,
             network,
             ordering,
-            registration,
-            proof_needs_invite,
+            registration: settings.registration,
+            proof_needs_invite: settings.needs_invite(),
+            directory: settings.directory.clone(),
+            teams: TeamCache::default(),
+            paused_partners: Mutex::default(),
             clock,
             challenges,
             limits,

@@ -144,6 +144,13 @@ impl Owner {
 /// Replaces what belongs to the client's connection by what the owner must know of it.
 fn for_owner(port: Port, request: Request) -> Option<Request> {
     let (mut parts, body) = request.into_parts();
+    // SCIM answers with absolute URLs.
+    if matches!(port, Port::Admin)
+        && let Some(host) =
+            parts.headers.get(HOST).cloned().or_else(|| parts.uri.authority()?.as_str().parse().ok())
+    {
+        parts.headers.entry("x-forwarded-host").or_insert(host);
+    }
     for name in [CLIENT, CONNECTION.as_str(), HOST.as_str(), EXPECT.as_str()] {
         parts.headers.remove(name);
     }

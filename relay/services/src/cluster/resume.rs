@@ -244,6 +244,7 @@ mod tests {
             now: Millis(0),
             head,
             slots: None,
+            colleagues: None,
         })
     }
 

@@ -11,6 +11,7 @@ mod body;
 mod cards;
 mod client_address;
 mod deadline;
+mod directory;
 mod join;
 mod key_packages;
 mod linking;
@@ -76,6 +77,7 @@ fn endpoints() -> OpenApiRouter<App> {
     let open = OpenApiRouter::with_openapi(openapi::head())
         .routes(routes!(accounts::register))
         .routes(routes!(registration::rules))
+        .routes(routes!(registration::invited))
         .routes(routes!(registration::send_code, registration::enter_code))
         .routes(routes!(registration::begin_sign_in, registration::sign_in_status))
         .routes(routes!(sessions::challenge))
@@ -96,6 +98,8 @@ fn endpoints() -> OpenApiRouter<App> {
         .routes(routes!(key_packages::claim))
         .routes(routes!(cards::leave))
         .routes(routes!(accounts::block, accounts::unblock))
+        .routes(routes!(directory::ask))
+        .routes(routes!(directory::set_listing))
         .routes(routes!(notices::list))
         .routes(routes!(wake::show, wake::set, wake::forget))
         .routes(routes!(wake::test))

@@ -56,6 +56,9 @@ fn specific_refusals(operation: &str) -> &'static [&'static [Refusal]] {
         "claimKeyPackages" => {
             &[PEER_ERRORS, &[RateLimited, UnknownAccount, InvalidSignature, ClockSkew, Policy]]
         }
+        "invited" => &[&[RateLimited, InvalidInvite]],
+        "askDirectory" => &[PEER_ERRORS, &[Policy, NotFound]],
+        "setListing" => &[&[Policy]],
         "block" => &[&[Quota]],
         "report" => &[&[RateLimited, Quota]],
         "setWake" => &[&[TooLarge, RateLimited]],

@@ -5,11 +5,13 @@ use axum::extract::State;
 use posthouse_spec::AccountId;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{
-    CodeEntered, CodeEntry, CodeRequest, CodeResponse, RegistrationRules, SignInResponse, SignInStatus,
+    CodeEntered, CodeEntry, CodeRequest, CodeResponse, InvitationRequest, InvitationResponse,
+    RegistrationRules, SignInResponse, SignInStatus,
 };
 
 use super::body::{AnonymousBody, MAX_LOGIN_BODY, PathParam};
 use super::client_address::RemoteAddress;
+use crate::accounts::Accounts;
 use crate::error::{ApiError, ApiResult};
 use crate::registration::{Codes, Registrar, SignIn};
 
@@ -24,6 +26,19 @@ pub(super) async fn rules(State(registrar): State<Registrar>) -> Json<Registrati
         invite: registrar.invite,
         channels: registrar.codes.as_ref().map(Codes::channels).unwrap_or_default(),
     })
+}
+
+/// Says whom an invite token is for.
+#[utoipa::path(
+    post, path = "/v1/invitations", operation_id = "invited", request_body = InvitationRequest,
+    responses((status = 200, description = "The token is valid.", body = InvitationResponse))
+)]
+pub(super) async fn invited(
+    State(accounts): State<Accounts>,
+    RemoteAddress(from): RemoteAddress,
+    AnonymousBody(request): AnonymousBody<InvitationRequest, MAX_LOGIN_BODY>,
+) -> ApiResult<Json<InvitationResponse>> {
+    Ok(Json(InvitationResponse { alias: accounts.invited(&request.invite, from.block()).await? }))
 }
 
 fn codes(registrar: &Registrar) -> ApiResult<&Codes> {

@@ -47,6 +47,7 @@ impl Claims {
         let required = settings.required_claims.iter().map(|claim| &claim.name);
         required
             .chain(&settings.name_claim)
+            .chain(&settings.groups_claim)
             .all(|name| self.all.get(name).is_some_and(|value| !value.is_null()))
     }
 
@@ -62,6 +63,13 @@ impl Claims {
     /// Checks whether the person has a claim.
     pub(super) fn fulfil(&self, required: &RequiredClaim) -> bool {
         self.all.get(&required.name).is_some_and(|value| has(value, &required.value))
+    }
+
+    /// Returns the texts of a claim that is one, or a list of them.
+    pub(super) fn texts(&self, name: &str) -> Vec<String> {
+        let Some(claim) = self.all.get(name) else { return Vec::new() };
+        let all = claim.as_array().map_or(std::slice::from_ref(claim), Vec::as_slice);
+        all.iter().filter_map(Value::as_str).map(str::to_owned).collect()
     }
 
     /// Returns a claim that is a text.

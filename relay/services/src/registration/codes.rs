@@ -1,5 +1,5 @@
 //! One-time codes: a new person names an e-mail address or a phone number, and enters the code that arrives
-//! there. The code only guards the door: it is no identity, and the relay forgets the address after a day.
+//! there. The code only guards the door: the relay forgets the address after a day, unless `codes.remember` is set.
 
 use std::sync::Arc;
 
@@ -123,8 +123,8 @@ impl Codes {
         // First, so that nobody without an invite can have mails sent.
         if settings.invite {
             let token = request.invite.as_deref().unwrap_or_default();
-            let valid = store.is_invite_valid(now, sha256(token.trim().as_bytes())).await;
-            if !valid.map_err(store_failed("checking an invite"))? {
+            let valid = store.find_invite(now, sha256(token.trim().as_bytes())).await;
+            if valid.map_err(store_failed("checking an invite"))?.is_none() {
                 return Err(crate::accounts::bad_invite());
             }
         }
@@ -144,6 +144,7 @@ impl Codes {
             prefix,
             code: keyed(&key, &[b"code", account.as_bytes(), code.as_bytes()]),
             phone_per_day: settings.phone_per_day,
+            remembered: settings.remember.then(|| target.text().to_owned()),
         };
         let added = match &target {
             Target::Phone(_) => store.add_code(now, new).await,

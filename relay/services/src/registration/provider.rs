@@ -114,6 +114,10 @@ pub enum SignInState {
         subject: String,
         /// The value of the claim that names them.
         name: Option<String>,
+        /// The claim `name`; empty without it.
+        full_name: String,
+        /// The values of the claim that names their teams.
+        teams: Vec<String>,
     },
 }
 
@@ -262,7 +266,9 @@ impl Provider {
             );
             claims.text(claim).map(str::to_owned).ok_or_else(|| self.unusable(why))
         });
-        Ok(SignInState::Done { name: name.transpose()?, subject: claims.subject })
+        let teams = settings.groups_claim.as_deref().map(|claim| claims.texts(claim)).unwrap_or_default();
+        let full_name = claims.text("name").unwrap_or_default().to_owned();
+        Ok(SignInState::Done { name: name.transpose()?, full_name, teams, subject: claims.subject })
     }
 
     /// Refuses plain HTTP, unless the provider is on this machine.
@@ -390,6 +396,7 @@ mod tests {
             auth_in_form: false,
             scope: "openid".into(),
             name_claim: None,
+            groups_claim: None,
             name_domains: Vec::new(),
             required_claims: Vec::new(),
         })

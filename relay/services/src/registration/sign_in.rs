@@ -8,14 +8,15 @@ use parking_lot::Mutex;
 use posthouse_federation::Clock;
 use posthouse_federation::rate_limit::Rate;
 use posthouse_relay_config::SignInSettings;
-use posthouse_relay_store::{SignedIn, Store};
+use posthouse_relay_store::people::{Person, PersonKey, names};
+use posthouse_relay_store::{SignedIn, Store, StoreError};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{SignInResponse, SignInStatus};
 use posthouse_spec::{AccountId, AliasName, Domain, Millis};
 
 use super::provider::{Provider, ProviderError, SignInState};
 use crate::accounts::service::limit_by_address;
-use crate::accounts::store_failed;
+use crate::accounts::{deactivated, has_account, store_failed};
 use crate::budget::rate_limit::SharedRateLimiter;
 use crate::client_address::AddressBlock;
 use crate::error::{ApiError, ApiResult};
@@ -35,6 +36,8 @@ struct Inner {
     issuer: String,
     /// Domains that may follow an `@` in a name, the relay's own included.
     name_domains: Vec<Domain>,
+    /// Whether the full names of people are stored.
+    has_directory: bool,
     clock: Clock,
     requests: SharedRateLimiter<AddressBlock>,
     pending: Mutex<HashMap<AccountId, Pending>>,
@@ -53,7 +56,12 @@ impl SignIn {
     ///
     /// # Errors
     /// The TLS library cannot be used.
-    pub fn new(store: Store, settings: SignInSettings, clock: Clock) -> Result<Self, ProviderError> {
+    pub fn new(
+        store: Store,
+        settings: SignInSettings,
+        has_directory: bool,
+        clock: Clock,
+    ) -> Result<Self, ProviderError> {
         let name_domains = settings.name_domains.iter().chain([store.domain()]).cloned().collect();
         let (issuer, provider) = (settings.issuer.clone(), Provider::new(settings)?);
         let requests = SharedRateLimiter::new(Rate::per_hour(SIGN_INS_PER_HOUR));
@@ -62,6 +70,7 @@ impl SignIn {
             provider,
             issuer,
             name_domains,
+            has_directory,
             clock,
             requests,
             pending: Mutex::default(),
@@ -127,7 +136,7 @@ impl SignIn {
         if early {
             return Ok(SignInStatus { signed_in: false });
         }
-        let (subject, name) = match provider.result(&open.device_code, now).await {
+        let mut person = match provider.result(&open.device_code, now).await {
             Ok(SignInState::Waiting) => return Ok(SignInStatus { signed_in: false }),
             Ok(SignInState::SlowDown) => {
                 if let Some(pending) = pending.lock().get_mut(&account) {
@@ -135,7 +144,17 @@ impl SignIn {
                 }
                 return Ok(SignInStatus { signed_in: false });
             }
-            Ok(SignInState::Done { subject, name }) => (subject, name),
+            Ok(SignInState::Done { subject, name, full_name, teams }) => {
+                let full_name = if self.0.has_directory { full_name } else { String::new() };
+                SignedIn {
+                    issuer: issuer.clone(),
+                    subject,
+                    sign_in: name,
+                    full_name,
+                    teams,
+                    ..SignedIn::default()
+                }
+            }
             Err(error) => {
                 if error.ends_the_sign_in() {
                     pending.lock().remove(&account);
@@ -151,36 +170,90 @@ impl SignIn {
         };
         store.outages().sign_in.succeeded();
         pending.lock().remove(&account);
-        let name = name.map(|name| own_name(&name, &self.0.name_domains)).transpose()?;
-        let person = SignedIn { issuer: issuer.clone(), subject, name };
+        self.find_name(account, &mut person).await?;
         let known = store.admit_person(now, account, person).await;
         match known.map_err(store_failed("storing a sign-in"))? {
             None => Ok(SignInStatus { signed_in: true }),
-            Some(name) => {
-                let domain = store.domain();
-                let why = format!(
-                    "you have the account {name}@{domain} already; add this device to it with `posthouse link {name}@{domain}`"
-                );
-                Err(ApiError::new(Refusal::Conflict, why))
-            }
+            Some(name) => Err(ApiError::new(Refusal::Conflict, has_account(&name, store.domain()))),
         }
     }
+
+    /// Sets the name of somebody who has signed in: the one that is reserved for them, or else one by rule.
+    async fn find_name(&self, account: AccountId, signed_in: &mut SignedIn) -> ApiResult<()> {
+        let store = &self.0.store;
+        if let Some(person) = self.known_person(signed_in).await.map_err(store_failed("finding a person"))? {
+            if person.deactivated.is_some() {
+                return Err(deactivated());
+            }
+            if person.account.is_some_and(|theirs| theirs != account) {
+                return Err(ApiError::new(Refusal::Conflict, has_account(&person.name, store.domain())));
+            }
+            (signed_in.name, signed_in.person) = (Some(person.name), Some(person.id));
+        } else if let Some(written) = &signed_in.sign_in {
+            let plain = own_name(written, &self.0.name_domains)?;
+            let numbered = (2..=u16::MAX).filter_map(|number| names::numbered(&plain, number));
+            // The name of a deleted account is not skipped: its person would be back at once.
+            for name in std::iter::once(plain.clone()).chain(numbered) {
+                let holder = store
+                    .person(PersonKey::Name(name.as_str()))
+                    .await
+                    .map_err(store_failed("finding a person"))?;
+                signed_in.name = Some(name);
+                if holder.is_none() {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the person whom SCIM or the operator has entered for a sign-in.
+    async fn known_person(&self, signed_in: &SignedIn) -> Result<Option<Person>, StoreError> {
+        let Inner { store, name_domains, .. } = &*self.0;
+        if let Some(person) = store.person(PersonKey::ExternalId(&signed_in.subject)).await? {
+            return Ok(Some(person));
+        }
+        let Some(written) = &signed_in.sign_in else { return Ok(None) };
+        for spelling in spellings(written, name_domains) {
+            if let Some(person) = store.person(PersonKey::SignIn(&spelling)).await? {
+                return Ok(Some(person));
+            }
+        }
+        // Only the exact name: `jürgen` must not get what is reserved for `juergen`.
+        let Some(name) = without_domain(written, name_domains) else { return Ok(None) };
+        let person = store.person(PersonKey::Name(&name.to_ascii_lowercase())).await?;
+        Ok(person.filter(|person| person.sign_in.is_none() && person.guest_until.is_none()))
+    }
+}
+
+/// Returns a name at the provider, and the same one with and without each of the organisation's domains.
+#[must_use]
+pub fn spellings(written: &str, domains: &[Domain]) -> Vec<String> {
+    let mut all = vec![written.to_owned()];
+    if let Some(name) = without_domain(written, domains) {
+        // With two domains, `anna` may be another person in each.
+        if name == written {
+            all.extend(domains.iter().map(|domain| format!("{name}@{domain}")));
+        } else {
+            all.push(name.to_owned());
+        }
+    }
+    all
+}
+
+/// Some providers name people by an e-mail address. Returns `None` for one of another domain: a guest must not get the name of a member.
+fn without_domain<'a>(written: &'a str, domains: &[Domain]) -> Option<&'a str> {
+    let Some((name, domain)) = written.split_once('@') else { return Some(written) };
+    Domain::written(domain).is_ok_and(|domain| domains.contains(&domain)).then_some(name)
 }
 
 /// Turns the name of a person at the provider into one of this relay.
 fn own_name(written: &str, domains: &[Domain]) -> ApiResult<AliasName> {
-    // Some providers have an e-mail address there. A guest must not get the name of a member.
-    let name = match written.split_once('@') {
-        Some((name, domain)) if Domain::written(domain).is_ok_and(|domain| domains.contains(&domain)) => name,
-        Some(_) => {
-            let why = format!(
-                "your name `{written}` belongs to another domain; ask the operator of the relay to add it to sign_in.name_domains"
-            );
-            return Err(ApiError::new(Refusal::Policy, why));
-        }
-        None => written,
-    };
-    name.to_ascii_lowercase().parse().map_err(|_| {
+    let name = without_domain(written, domains).ok_or_else(|| {
+let why = format!("your name `{written}` belongs to another domain; ask the operator of the relay to add it to sign_in.name_domains");
+ApiError::new(Refusal::Policy, why)
+})?;
+    names::alias_for(name).ok_or_else(|| {
         let why = format!("your name `{written}` cannot be a name here; ask the operator of the relay");
         ApiError::new(Refusal::Policy, why)
     })

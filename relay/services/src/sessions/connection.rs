@@ -138,7 +138,14 @@ async fn handshake(
     let now = (context.clock)();
     let outcome = context.store.hello(who, &hello).await.map_err(|error| failed(&error))?;
     // It may have begun since the session was checked.
-    if context.store.suspension(&who.account).await.map_err(|error| failed(&error))?.is_some() {
+    if context.store.suspension(&who.account).await.map_err(|error| failed(&error))?.is_some()
+        || context
+            .store
+            .shut_devices(&who.account)
+            .await
+            .map_err(|error| failed(&error))?
+            .contains(&who.device)
+    {
         return Err(Disconnect::suspended());
     }
     let slots = match hello.slots {
@@ -148,7 +155,7 @@ async fn handshake(
     let ready = match outcome {
         HelloOutcome::Ready { accepted, acked, head } => {
             let (domain, submit_window) = (context.domain.clone(), SUBMIT_WINDOW);
-            Ready { domain, accepted, submit_window, acked, now, head, slots }
+            Ready { domain, accepted, submit_window, acked, now, head, slots, colleagues: context.colleagues }
         }
         HelloOutcome::RolledBack(why) => return Err(Disconnect::Refused(Refusal::RolledBack, why)),
         HelloOutcome::UnknownDevice => return Err(without_mailbox(context, &who).await),

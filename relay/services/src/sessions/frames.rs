@@ -46,7 +46,10 @@ impl Disconnect {
     }
 
     pub(crate) fn suspended() -> Self {
-        Self::Refused(Refusal::Policy, "the operator of this relay has suspended the account".into())
+        Self::Refused(
+            Refusal::Policy,
+            "the operator of this relay has suspended the account, or this device".into(),
+        )
     }
 
     fn superseded() -> Self {

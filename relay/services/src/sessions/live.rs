@@ -217,6 +217,13 @@ impl Sessions {
         }
     }
 
+    /// Closes the connection of a device that the operator has shut out.
+    pub fn shut_device(&self, who: &MailboxKey) {
+        if let Some(live) = self.0.live.lock().get(who) {
+            live.signals.end(CloseReason::Suspended);
+        }
+    }
+
     /// Returns the connected devices of an account.
     #[must_use]
     pub fn devices_of(&self, account: &AccountId) -> Vec<DeviceId> {

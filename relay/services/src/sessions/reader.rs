@@ -149,8 +149,13 @@ impl PendingSubmits {
 
     /// Passes a batch to the store. The next frames are read only when the store has it, so submits
     /// keep their order.
-    async fn take(&mut self, shared: &SharedState, run: Vec<Submit>) {
+    async fn take(&mut self, shared: &SharedState, mut run: Vec<Submit>) {
         self.count += run.len();
+        let too_many = shared.context.message_rate.as_ref().map_or_else(Vec::new, |rate| {
+            let now = (shared.context.clock)();
+            let permitted = run.iter().take_while(|_| rate.take(shared.who.account, now).is_ok()).count();
+            run.split_off(permitted)
+        });
         let numbers: Vec<Number> = run.iter().map(|submit| submit.number).collect();
         let taken = shared.context.store.submit_all((shared.context.clock)(), shared.who, run).await;
         self.runs.push_back(Box::pin(async move {
@@ -161,6 +166,17 @@ impl PendingSubmits {
                 Err(error) => numbers.into_iter().map(|number| answer(number, Err(error.clone()))).collect(),
             }
         }));
+        if !too_many.is_empty() {
+            let refused = || {
+                Ok(SubmitOutcome::Refused(
+                    Refusal::RateLimited,
+                    "this account sends too many messages; send it again later".into(),
+                ))
+            };
+            let answers: Vec<Answer> =
+                too_many.iter().map(|submit| answer(submit.number, refused())).collect();
+            self.runs.push_back(Box::pin(std::future::ready(answers)));
+        }
     }
 
     /// Returns the answers to the oldest batch.

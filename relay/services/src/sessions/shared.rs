@@ -8,12 +8,13 @@ use axum::extract::ws::Message;
 use posthouse_federation::Clock;
 use posthouse_relay_rules::mailbox::MailboxKey;
 use posthouse_relay_store::Store;
-use posthouse_spec::{Domain, MailboxSeq, SlotChange};
+use posthouse_spec::{AccountId, Domain, MailboxSeq, SlotChange};
 use tokio::time::Instant;
 
 use super::answers::Answers;
 use super::ephemerals::Ephemerals;
 use super::live::{ConnectedDevice, Sessions};
+use crate::budget::rate_limit::SharedRateLimiter;
 
 /// The parts of the relay that all connections use.
 pub struct SessionContext {
@@ -27,6 +28,10 @@ pub struct SessionContext {
     pub sessions: Sessions,
     /// The delivery of ephemerals.
     pub ephemerals: Ephemerals,
+    /// Whether colleagues need not accept each other, if the relay has a directory.
+    pub colleagues: Option<bool>,
+    /// The operator's limit for the messages of each account.
+    pub message_rate: Option<SharedRateLimiter<AccountId>>,
 }
 
 /// The receiving half of a WebSocket, or of a tunnel from another node.

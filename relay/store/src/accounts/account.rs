@@ -159,7 +159,7 @@ impl Store {
         let damaged = |e: posthouse_spec::Malformed| StoreError::damaged(e.to_string());
         let binding = Signed::from_bytes(row.blob(0)?.into()).map_err(damaged)?;
         let chain = List::new(self.chain(account).await?).map_err(damaged)?;
-        Ok(Some(AccountRecord { binding, chain, deleted: None }))
+        Ok(Some(AccountRecord { binding, chain, deleted: None, suspended: None }))
     }
 
     /// Appends an event to an account's chain, if it extends the stored head. In the same
@@ -242,13 +242,15 @@ impl Tx {
                 Signed::from_bytes(row.blob(2)?.into()).map_err(|e| StoreError::damaged(e.to_string()))?;
             return Ok(RegisterOutcome::Same(binding));
         }
-        if let Err(refusal) = self.check_entry(now, &id, name, entry).await? {
-            return Ok(match refusal {
-                EntryRefusal::Invite => RegisterOutcome::InvalidInvite,
-                EntryRefusal::Admission => RegisterOutcome::NotAdmitted,
-                EntryRefusal::Name(only) => RegisterOutcome::OtherName(only),
-            });
-        }
+        let newcomer = match self.check_entry(now, &id, name, entry).await? {
+            Ok(newcomer) => newcomer,
+            Err(EntryRefusal::Invite) => return Ok(RegisterOutcome::InvalidInvite),
+            Err(EntryRefusal::Admission) => return Ok(RegisterOutcome::NotAdmitted),
+            Err(EntryRefusal::Name(only)) => return Ok(RegisterOutcome::OtherName(only)),
+            Err(EntryRefusal::Reserved) => return Ok(RegisterOutcome::AliasTaken),
+            Err(EntryRefusal::Registered(name)) => return Ok(RegisterOutcome::HasAccount(name)),
+            Err(EntryRefusal::Deactivated) => return Ok(RegisterOutcome::Deactivated),
+        };
         Query::new("INSERT INTO accounts (account, head, seq, created) VALUES (?,?,?,?)")
             .bind(id.as_bytes().as_slice())
             .bind(account.head().as_bytes().as_slice())
@@ -266,6 +268,7 @@ impl Tx {
             .await
             .map_err(StoreError::sql("bind an alias"))?;
         self.sync_devices(account).await?;
+        self.welcome_newcomer(now, id, name, newcomer).await?;
         if entry.admission {
             self.finish_entry(&id).await?;
         }
@@ -300,6 +303,9 @@ impl Tx {
         events: &[Signed<Event>],
     ) -> Result<bool, StoreError> {
         let id = account.id();
+        if self.has_shut_signer(&id, events).await? {
+            return Ok(false);
+        }
         let moved = Query::new(
             "UPDATE accounts SET head = ?, seq = ? WHERE account = ? AND head = ? \
              AND account NOT IN (SELECT account FROM deletions)",
@@ -322,6 +328,24 @@ impl Tx {
             .map_err(StoreError::sql("delete a losing branch"))?;
         self.write_events(account, events).await?;
         Ok(true)
+    }
+
+    /// Checks whether a device that is shut out has signed an event. By revoking itself it would let in a device that it has added.
+    async fn has_shut_signer(
+        &mut self,
+        id: &AccountId,
+        events: &[Signed<Event>],
+    ) -> Result<bool, StoreError> {
+        let query =
+            Query::new("SELECT device FROM devices WHERE account = ? AND active = 1 AND shut IS NOT NULL")
+                .bind(id.as_bytes().as_slice());
+        for row in self.rows("list the devices that are shut out", query).await? {
+            let device = row.fixed(0, DeviceId::from_slice)?;
+            if events.iter().any(|event| event.kid().as_bytes() == device.as_bytes()) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Stores the last events of a chain.

@@ -7,6 +7,7 @@ use crate::engine::error::StoreError;
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
+use crate::people::{Newcomer, PersonKey, names};
 
 /// A day, milliseconds.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -37,6 +38,8 @@ pub struct NewCode {
     pub code: [u8; 32],
     /// Maximum number of codes to phone numbers in a day.
     pub phone_per_day: u64,
+    /// The address itself, if it becomes the sign-in of the account.
+    pub remembered: Option<String>,
 }
 
 /// Result of adding a code.
@@ -76,7 +79,7 @@ pub enum EntryOutcome {
 }
 
 /// A person who has signed in.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SignedIn {
     /// The provider's URL.
     pub issuer: String,
@@ -84,6 +87,14 @@ pub struct SignedIn {
     pub subject: String,
     /// The only name that the person may take.
     pub name: Option<AliasName>,
+    /// Id of the person for whom that name is reserved.
+    pub person: Option<String>,
+    /// Their name at the provider.
+    pub sign_in: Option<String>,
+    /// Their name for the directory.
+    pub full_name: String,
+    /// Names of their teams.
+    pub teams: Vec<String>,
 }
 
 /// Codes for phone numbers with one beginning, on one day.
@@ -116,6 +127,11 @@ pub(crate) enum EntryRefusal {
     Invite,
     Admission,
     Name(String),
+    /// The name is reserved for another person.
+    Reserved,
+    /// The person has an account with this name.
+    Registered(AliasName),
+    Deactivated,
 }
 
 fn is_closed(sent: u64, entered: u64) -> bool {
@@ -237,7 +253,7 @@ impl Store {
                     let name = row.text_or_null(0)?.and_then(|name| name.parse().ok());
                     return name.map(Some).ok_or_else(|| StoreError::damaged("an invalid alias"));
                 }
-                tx.admit(now, account, Some(person)).await?;
+                tx.admit(now, account, person).await?;
                 Ok(None)
             })
         })
@@ -321,12 +337,12 @@ impl Tx {
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
-        Query::new("INSERT INTO codes (account, created, address, prefix, code, tries) VALUES (?,?,?,?,?,0)")
+        Query::new("INSERT INTO codes (account, created, address, prefix, code, remembered, tries) VALUES (?,?,?,?,?,?,0)")
             .bind(new.account.as_bytes().as_slice())
             .bind(sql(created.0))
             .bind(new.address.to_vec())
             .bind(new.prefix)
-            .bind(new.code.to_vec())
+            .bind(new.code.to_vec()).bind(new.remembered)
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
@@ -385,7 +401,7 @@ impl Tx {
     ) -> Result<EntryOutcome, StoreError> {
         let doing = "check a code";
         let row = Query::new(
-            "SELECT created, code, tries, prefix FROM codes \
+            "SELECT created, code, tries, prefix, remembered FROM codes \
              WHERE account = ? AND code IS NOT NULL AND created > ? AND tries < ? ORDER BY created DESC LIMIT 1",
         )
         .bind(account.as_bytes().as_slice())
@@ -419,47 +435,40 @@ impl Tx {
                 .await
                 .map_err(StoreError::sql(doing))?;
         }
-        self.admit(now, account, None).await.map(EntryOutcome::Right)
+        let sign_in = row.text_or_null(4)?;
+        self.admit(now, account, SignedIn { sign_in, ..SignedIn::default() }).await.map(EntryOutcome::Right)
     }
 
     async fn admit(
         &mut self,
         now: Millis,
         account: AccountId,
-        person: Option<SignedIn>,
+        person: SignedIn,
     ) -> Result<Millis, StoreError> {
         let expires = now.after(ADMISSION_LIFETIME_MS);
-        let (issuer, subject, name) = match person {
-            Some(person) => (Some(person.issuer), Some(person.subject), person.name),
-            None => (None, None, None),
-        };
-        Query::new(
-            "INSERT INTO admissions (account, expires, issuer, subject, name) VALUES (?,?,?,?,?) \
-             ON CONFLICT (account) DO UPDATE SET expires = excluded.expires, issuer = excluded.issuer, \
-             subject = excluded.subject, name = excluded.name",
-        )
-        .bind(account.as_bytes().as_slice())
-        .bind(sql(expires.0))
-        .bind(issuer)
-        .bind(subject)
-        .bind(name.map(|name| name.to_string()))
+        Query::new("INSERT INTO admissions (account, expires, issuer, subject, name, person, teams, sign_in, full_name) \
+             VALUES (?1,?2,nullif(?3, ''),?4,?5,?6,?7,?8,?9) ON CONFLICT (account) DO UPDATE SET expires = ?2, \
+             issuer = excluded.issuer, subject = ?4, name = ?5, person = ?6, teams = ?7, sign_in = ?8, full_name = ?9")
+.bind(account.as_bytes().as_slice()).bind(sql(expires.0)).bind(person.issuer).bind(person.subject).bind(person.name.map(|name| name.to_string()))
+.bind(person.person).bind(names::to_lines(&person.teams)).bind(person.sign_in).bind(person.full_name)
         .execute(self.conn.tx().await?)
         .await
         .map_err(StoreError::sql("admit an account"))?;
         Ok(expires)
     }
 
-    /// Checks that a new account may be registered, before it is stored. Uses nothing up.
+    /// Checks that a new account may be registered, before it is stored. If so, uses up its invite token.
     pub(crate) async fn check_entry(
         &mut self,
         now: Millis,
         account: &AccountId,
         name: &AliasName,
         entry: Entry,
-    ) -> Result<Result<(), EntryRefusal>, StoreError> {
+    ) -> Result<Result<Newcomer, EntryRefusal>, StoreError> {
+        let mut new = Newcomer::default();
         if entry.admission {
             // A person who has signed in on two devices registers only one account.
-            let text = "SELECT name FROM admissions a WHERE account = ? AND expires > ? AND NOT EXISTS \
+            let text = "SELECT name, person, teams, sign_in, full_name FROM admissions a WHERE account = ? AND expires > ? AND NOT EXISTS \
                         (SELECT 1 FROM identities i WHERE i.issuer = a.issuer AND i.subject = a.subject)";
             let row = Query::new(text)
                 .bind(account.as_bytes().as_slice())
@@ -471,10 +480,41 @@ impl Tx {
             if let Some(only) = row.text_or_null(0)?.filter(|only| only != name.as_str()) {
                 return Ok(Err(EntryRefusal::Name(only)));
             }
+            (new.teams, new.sign_in) = (names::from_lines(row.text_or_null(2)?), row.text_or_null(3)?);
+            new.full_name = row.text_or_null(4)?.unwrap_or_default();
+            let id = row.text_or_null(1)?;
+            if let Some(key) =
+                id.as_deref().map(PersonKey::Id).or(new.sign_in.as_deref().map(PersonKey::SignIn))
+            {
+                new.person = self.person(key).await?;
+            }
+        }
+        if let Some(token) = entry.invite {
+            let Some(invite) = self.find_invite(now, token).await? else {
+                return Ok(Err(EntryRefusal::Invite));
+            };
+            if let Some(id) = &invite.person {
+                new.person = self.person(PersonKey::Id(id)).await?;
+            }
+            new.teams.extend(invite.teams);
+            new.guest_days = invite.guest_days;
+        }
+        match &new.person {
+            Some(person) if person.deactivated.is_some() => return Ok(Err(EntryRefusal::Deactivated)),
+            Some(person) if person.account.is_some() => {
+                return Ok(Err(EntryRefusal::Registered(person.name.clone())));
+            }
+            Some(person) if person.name != *name => {
+                return Ok(Err(EntryRefusal::Name(person.name.to_string())));
+            }
+            None if self.person(PersonKey::Name(name.as_str())).await?.is_some() => {
+                return Ok(Err(EntryRefusal::Reserved));
+            }
+            _ => {}
         }
         match entry.invite {
             Some(token) if !self.use_invite(now, token).await? => Ok(Err(EntryRefusal::Invite)),
-            _ => Ok(Ok(())),
+            _ => Ok(Ok(new)),
         }
     }
 

@@ -84,9 +84,9 @@ impl Tx {
         self.notify_all(now, account, seq, known).await
     }
 
-    /// Announces that an account was deleted, as if its chain had another event. Receivers then
+    /// Announces that an account was deleted or suspended, as if its chain had another event. Receivers then
     /// fetch the account. Older programs that do not know deletions find its devices revoked.
-    pub(crate) async fn announce_deletion(
+    pub(crate) async fn announce_state(
         &mut self,
         now: Millis,
         account: &AccountId,

@@ -19,6 +19,7 @@ use crate::engine::error::StoreError;
 use crate::engine::query::Query;
 use crate::engine::tx::Tx;
 use crate::handle::Store;
+use crate::people::PersonKey;
 
 /// SQL condition: a column contains the row id of a device of the account.
 macro_rules! devices_of_account {
@@ -207,7 +208,7 @@ impl Tx {
         Ok(!accounts.is_empty())
     }
 
-    async fn delete_account(
+    pub(crate) async fn delete_account(
         &mut self,
         now: Millis,
         account: &Account,
@@ -230,6 +231,10 @@ impl Tx {
         }
         self.close_mailboxes(&id, |_| true).await?;
         self.forget_claims(&id).await?;
+        if let Some(person) = self.person(PersonKey::Account(&id)).await? {
+            self.forget_person(&person.id).await?;
+        }
+        self.run_with_id("DELETE FROM listings WHERE account = ?1".to_owned(), id.as_bytes(), doing).await?;
         for (table, which) in ROWS_OF_ACCOUNT {
             self.run_with_id(format!("DELETE FROM {table} WHERE {which}"), id.as_bytes(), doing).await?;
         }
@@ -255,7 +260,7 @@ impl Tx {
             .execute(self.conn.tx().await?)
             .await
             .map_err(StoreError::sql(doing))?;
-        self.announce_deletion(now, &id).await?;
+        self.announce_state(now, &id).await?;
         Ok(DeletedAccount { at: now, wish })
     }
 

@@ -12,6 +12,7 @@ pub(crate) mod deletions;
 pub(crate) mod devices;
 pub(crate) mod invites;
 pub(crate) mod key_packages;
+pub(crate) mod leaving;
 pub(crate) mod moves;
 pub(crate) mod notices;
 pub(crate) mod sessions;

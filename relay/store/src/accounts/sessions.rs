@@ -13,6 +13,14 @@ use crate::engine::tx::Tx;
 use crate::handle::Store;
 use crate::types::{Session, SessionOutcome};
 
+/// SQL condition: the operator has shut out the device `d`, or another one that could have linked it since.
+macro_rules! is_shut {
+    () => {
+        "EXISTS (SELECT 1 FROM devices s WHERE s.account = d.account AND s.active = 1 AND s.shut IS NOT NULL \
+         AND (s.id = d.id OR d.id > s.shut))"
+    };
+}
+
 const SESSIONS: LookupStatement<[u8; 32], Session> = LookupStatement {
     batch: Batch {
         head: "SELECT token_hash, account, device, expires FROM sessions WHERE token_hash IN (",
@@ -54,6 +62,31 @@ impl Store {
         Ok(session.filter(|session| session.expires > now))
     }
 
+    /// Shuts a device out until it is revoked, or lets it in again. The caller closes its connection.
+    pub async fn shut_device(&self, who: MailboxKey, shut: bool) -> Result<(), StoreError> {
+        let query = Query::new("UPDATE devices SET shut = CASE WHEN ? = 1 THEN coalesce(shut, (SELECT max(id) FROM devices)) END \
+             WHERE account = ? AND device = ?").bind(shut).bind(who.account.as_bytes().as_slice()).bind(who.device.as_bytes().as_slice());
+        self.write(move |tx| {
+            Box::pin(async move {
+                tx.rows("shut a device out", query).await?;
+                tx.end_sessions(who).await
+            })
+        })
+        .await
+    }
+
+    /// Returns the devices of an account that are shut out. Those that were added since are among them.
+    pub async fn shut_devices(&self, account: &AccountId) -> Result<Vec<DeviceId>, StoreError> {
+        let query = Query::new(concat!(
+            "SELECT device FROM devices d WHERE account = ? AND active = 1 AND ",
+            is_shut!()
+        ));
+        let rows = self
+            .rows("list the devices that are shut out", query.bind(account.as_bytes().as_slice()))
+            .await?;
+        rows.iter().map(|row| row.fixed(0, DeviceId::from_slice)).collect()
+    }
+
     /// Ends all sessions of a device.
     ///
     /// # Errors
@@ -70,11 +103,12 @@ impl Tx {
         who: MailboxKey,
         expires: Millis,
     ) -> Result<SessionOutcome, StoreError> {
-        let kept = Query::new(
+        let kept = Query::new(concat!(
             "INSERT INTO sessions (token_hash, account, device, expires) \
-             SELECT ?, account, device, ? FROM devices WHERE account = ? AND device = ? AND active = 1 \
-             AND account NOT IN (SELECT account FROM suspensions)",
-        )
+             SELECT ?, account, device, ? FROM devices d WHERE account = ? AND device = ? AND active = 1 \
+             AND account NOT IN (SELECT account FROM suspensions) AND NOT ",
+            is_shut!()
+        ))
         .bind(token_hash.to_vec())
         .bind(sql(expires.0))
         .bind(who.account.as_bytes().as_slice())

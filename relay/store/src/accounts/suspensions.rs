@@ -7,6 +7,7 @@ use crate::engine::error::StoreError;
 use crate::engine::lookup::LookupStatement;
 use crate::engine::query::Query;
 use crate::engine::rows::Batch;
+use crate::engine::tx::Tx;
 use crate::handle::Store;
 
 const SUSPENSIONS: LookupStatement<AccountId, (Millis, Option<String>)> = LookupStatement {
@@ -41,26 +42,14 @@ impl Store {
         account: &AccountId,
         reason: Option<String>,
     ) -> Result<(), StoreError> {
-        let account = account.as_bytes().to_vec();
+        let account = *account;
         self.write(move |tx| {
             Box::pin(async move {
-                Query::new(
-                    "INSERT INTO suspensions (account, since, reason) \
-                     SELECT ?1, ?2, ?3 WHERE NOT EXISTS (SELECT 1 FROM deletions WHERE account = ?1) \
-                     ON CONFLICT (account) DO UPDATE SET reason = excluded.reason",
-                )
-                .bind(account.clone())
-                .bind(sql(now.0))
-                .bind(reason)
-                .execute(tx.conn.tx().await?)
-                .await
-                .map_err(StoreError::sql("suspend an account"))?;
-                Query::new("DELETE FROM sessions WHERE account = ?")
-                    .bind(account)
-                    .execute(tx.conn.tx().await?)
-                    .await
-                    .map_err(StoreError::sql("end the sessions of an account"))?;
-                Ok(())
+                tx.suspend(now, &account, None).await?;
+                let query = Query::new("UPDATE suspensions SET reason = ? WHERE account = ?")
+                    .bind(reason)
+                    .bind(account.as_bytes().as_slice());
+                tx.rows("suspend an account", query).await.map(drop)
             })
         })
         .await
@@ -133,5 +122,26 @@ impl Store {
             .await
             .map_err(StoreError::sql("read a quota"))?;
         row.map(|row| row.number(0)).transpose()
+    }
+}
+
+impl Tx {
+    /// Suspends an account, unless it is suspended or deleted, and lets all who share a room with it look it up again.
+    pub(crate) async fn suspend(
+        &mut self,
+        now: Millis,
+        account: &AccountId,
+        reason: Option<&str>,
+    ) -> Result<(), StoreError> {
+        let (doing, id) = ("suspend an account", account.as_bytes().as_slice());
+        let query = Query::new(
+            "INSERT INTO suspensions (account, since, reason) \
+             SELECT ?1, ?2, ?3 WHERE NOT EXISTS (SELECT 1 FROM deletions WHERE account = ?1) ON CONFLICT DO NOTHING RETURNING since",
+        );
+        if self.rows(doing, query.bind(id).bind(sql(now.0)).bind(reason)).await?.is_empty() {
+            return Ok(());
+        }
+        self.rows(doing, Query::new("DELETE FROM sessions WHERE account = ?").bind(id)).await?;
+        self.announce_state(now, account).await
     }
 }

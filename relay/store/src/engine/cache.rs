@@ -100,6 +100,8 @@ pub(crate) struct RoomEntry {
     pub(crate) epoch: Epoch,
     pub(crate) context: RoomContext,
     pub(crate) active: bool,
+    /// Whether the operator has closed the room at this relay.
+    pub(crate) closed: bool,
     pub(crate) roster: Arc<Roster>,
     /// Local accounts that have blocked the other member of a direct chat.
     pub(crate) muted: HashSet<AccountId>,
@@ -118,12 +120,22 @@ impl RoomEntry {
         excluded: HashSet<MailboxKey>,
     ) -> Self {
         let roster = Arc::new(roster);
-        Self { hub, epoch, context, active, roster, muted: HashSet::new(), excluded, past: HashMap::new() }
+        Self {
+            hub,
+            epoch,
+            context,
+            active,
+            closed: false,
+            roster,
+            muted: HashSet::new(),
+            excluded,
+            past: HashMap::new(),
+        }
     }
 
     /// Checks whether a local device receives the messages of the room.
     pub(crate) fn delivers_to(&self, who: &MailboxKey) -> bool {
-        !self.muted.contains(&who.account) && !self.excluded.contains(who)
+        !self.closed && !self.muted.contains(&who.account) && !self.excluded.contains(who)
     }
 
     /// Returns the roster of an epoch, if it is cached.

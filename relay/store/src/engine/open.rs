@@ -60,6 +60,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (25, "upkeep", include_str!("../../../migrations/0025_upkeep.sql")),
     (27, "store keys", include_str!("../../../migrations/0027_store_keys.sql")),
     (28, "moves", include_str!("../../../migrations/0028_moves.sql")),
+    (29, "people", include_str!("../../../migrations/0029_people.sql")),
 ];
 
 /// An open store.

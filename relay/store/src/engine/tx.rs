@@ -17,6 +17,7 @@ use posthouse_spec::{Domain, Epoch, Incarnation, LaneSeq, MailboxSeq, Millis, Ro
 
 use super::acks::PendingAcks;
 use super::cache::{Caches, Missing};
+use super::columns::Row;
 use super::conn::Conn;
 use super::error::StoreError;
 use super::items::{ItemKind, NewItem};
@@ -84,6 +85,11 @@ impl Tx {
     pub(crate) async fn run(&mut self, text: &'static str, doing: &'static str) -> Result<(), StoreError> {
         Query::new(text).execute(self.conn.tx().await?).await.map_err(StoreError::sql(doing))?;
         Ok(())
+    }
+
+    /// Runs a statement, and returns its rows.
+    pub(crate) async fn rows(&mut self, doing: &'static str, query: Query) -> Result<Vec<Row>, StoreError> {
+        query.fetch_all(self.conn.tx().await?).await.map_err(StoreError::sql(doing))
     }
 
     /// Prepares the first job. After a start or a failed transaction the caches are empty; then the

@@ -222,6 +222,9 @@ fn check_submit(
     if !room.roster.has(who, own) {
         return Err((Refusal::NotMember, format!("this device is not in room {}", submit.room)));
     }
+    if room.closed {
+        return Err((Refusal::Policy, format!("the operator of {own} has closed this chat")));
+    }
     if submit.epoch != room.epoch {
         let why = format!(
             "the message is of epoch {}, but the room is in epoch {}: catch up, then encrypt and send it \

@@ -1,5 +1,6 @@
 //! Rooms: rosters, epochs, commits, invitations, and evidence against hubs.
 
+mod closed;
 pub(crate) mod commits;
 pub(crate) mod digests;
 pub(crate) mod forks;

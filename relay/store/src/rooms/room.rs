@@ -130,7 +130,7 @@ const FIND_ROSTER: &str = "SELECT account, device, home FROM members \
      WHERE room = ?1 AND from_epoch <= ?2 AND (to_epoch IS NULL OR to_epoch > ?2)";
 
 const ROOMS: Batch = Batch {
-    head: "SELECT hub, epoch, suite, context, founded, active, room FROM rooms WHERE room IN (",
+    head: "SELECT hub, epoch, suite, context, founded, active, room, closed FROM rooms WHERE room IN (",
     row: "?",
     tail: ")",
     doing: "find rooms",
@@ -324,7 +324,7 @@ impl Tx {
         let bind = |query: Query, room: &RoomId| query.bind(room.as_bytes().as_slice());
         let mut found = HashMap::new();
         for row in ROOMS.fetch(conn, &rooms, bind).await? {
-            found.insert(row.fixed(6, RoomId::from_slice)?, room_row(&row)?);
+            found.insert(row.fixed(6, RoomId::from_slice)?, (room_row(&row)?, row.number(7)? != 0));
         }
         rooms.retain(|room| found.contains_key(room));
         let mut rosters = HashMap::<_, Vec<_>>::new();
@@ -338,10 +338,11 @@ impl Tx {
             excluded.entry(row.fixed(2, RoomId::from_slice)?).or_default().insert(who);
         }
         let (mut entries, mut pairs, mut devices) = (Vec::new(), Vec::new(), Vec::new());
-        for (room, RoomRow { hub, epoch, context, active, .. }) in found {
+        for (room, (RoomRow { hub, epoch, context, active, .. }, closed)) in found {
             let roster = rosters.remove(&room).into_iter().flatten().collect();
             let excluded = excluded.remove(&room).unwrap_or_default();
-            let entry = RoomEntry::new(hub, epoch, context, active, roster, excluded);
+            let mut entry = RoomEntry::new(hub, epoch, context, active, roster, excluded);
+            entry.closed = closed;
             pairs.extend(possible_blocks(&entry, &self.own));
             entries.push((room, entry));
         }

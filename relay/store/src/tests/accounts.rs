@@ -43,6 +43,7 @@ async fn an_invite_admits_as_many_as_it_says() {
         expires: NOW.after(1_000),
         created: NOW,
         note: Some("for Carol".into()),
+        ..InviteRow::default()
     };
     world.store.add_invite(invite(token)).await.unwrap();
     assert_eq!(world.store.invites(NOW).await.unwrap(), [invite(token)]);
@@ -199,9 +200,10 @@ async fn phone_numbers_whose_codes_nobody_enters_get_no_more_on_that_day() {
     let ask = |number: u8, prefix: &str| {
         let (account, address) = (posthouse_spec::AccountId::new([number; 32]), [number; 32]);
         let prefix = Some(prefix.to_owned());
-        world
-            .store
-            .add_code(NOW, NewCode { account, address, prefix, code: [number; 32], phone_per_day: 100 })
+        world.store.add_code(
+            NOW,
+            NewCode { account, address, prefix, code: [number; 32], phone_per_day: 100, remembered: None },
+        )
     };
     let enter =
         |number: u8| world.store.enter_code(NOW, posthouse_spec::AccountId::new([number; 32]), [number; 32]);

@@ -9,7 +9,14 @@ const ACCOUNT: AccountId = AccountId::new([1; 32]);
 
 fn code(number: u8, prefix: Option<&str>) -> NewCode {
     let prefix = prefix.map(str::to_owned);
-    NewCode { account: ACCOUNT, address: [number; 32], prefix, code: [number; 32], phone_per_day: 1 }
+    NewCode {
+        account: ACCOUNT,
+        address: [number; 32],
+        prefix,
+        code: [number; 32],
+        phone_per_day: 1,
+        remembered: None,
+    }
 }
 
 fn created(outcome: CodeOutcome) -> Millis {

@@ -48,7 +48,8 @@ const TABLES_THAT_STAY: &[(&str, &str)] = &[
 ];
 
 /// Tables whose rows are deleted together with those of another table.
-const DELETED_INDIRECTLY: &[&str] = &["claims", "mailbox", "slot_outbox"];
+const DELETED_INDIRECTLY: &[&str] =
+    &["claims", "listings", "mailbox", "people", "person_words", "slot_outbox", "team_members"];
 
 /// Tables without data of accounts. Check each new table: what must be deleted with an account is
 /// listed in `deletions.rs`.
@@ -73,6 +74,7 @@ const NOT_OF_ACCOUNTS: &[&str] = &[
     "owner",
     "peer_rules",
     "pins",
+    "teams",
     "refusals",
     "refused_blobs",
     "restores",
@@ -83,7 +85,7 @@ const NOT_OF_ACCOUNTS: &[&str] = &[
 ];
 
 fn code_again(account: posthouse_spec::AccountId) -> NewCode {
-    NewCode { account, address: [3; 32], prefix: None, code: [4; 32], phone_per_day: 0 }
+    NewCode { account, address: [3; 32], prefix: None, code: [4; 32], phone_per_day: 0, remembered: None }
 }
 
 const LONELY: RoomId = RoomId::new([8; 32]);
@@ -178,9 +180,17 @@ impl World {
 
     /// Leaves what a code or a sign-in for an account may leave.
     async fn fill_admissions(&self, account: posthouse_spec::AccountId) {
-        let code = NewCode { account, address: [1; 32], prefix: None, code: [2; 32], phone_per_day: 0 };
+        let code = NewCode {
+            account,
+            address: [1; 32],
+            prefix: None,
+            code: [2; 32],
+            phone_per_day: 0,
+            remembered: None,
+        };
         self.store.add_code(NOW, code).await.unwrap();
-        let person = SignedIn { issuer: "https://id.example".into(), subject: "anna".into(), name: None };
+        let person =
+            SignedIn { issuer: "https://id.example".into(), subject: "anna".into(), ..SignedIn::default() };
         self.store.admit_person(NOW, account, person.clone()).await.unwrap();
         let finished = self.store.write(move |tx| Box::pin(async move { tx.finish_entry(&account).await }));
         finished.await.unwrap();

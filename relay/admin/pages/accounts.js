@@ -1,0 +1,50 @@
+/** The list of accounts. */
+
+/** @import {Content} from '../dom.js' */
+/** @import {AccountSummary} from '../routes.js' */
+
+import {call} from '../api.js';
+import {PAGE_SIZE, button, searchForm, table} from '../controls.js';
+import {h} from '../dom.js';
+import {formatDay, formatSize, nameOf} from '../format.js';
+import {show} from '../view.js';
+import {accountButtons, accountPage, addressCell} from './account.js';
+
+/**
+ * @param {string} [search]
+ * @param {string} [after] The last name of the previous page.
+ * @returns {Promise<Content>}
+ */
+export async function accountsPage(search = '', after = '') {
+  const accounts = await call('GET /accounts', {query: {limit: PAGE_SIZE, search, after}});
+  const reload = () => show(() => accountsPage(search, after));
+  const showNext = () => show(() => accountsPage(search, nameOf(accounts[PAGE_SIZE - 1].alias)));
+  // An account whose name was released has its id as its name. Nothing is left to do with it.
+  const named = accounts.filter(({alias, account, deleted}) => !deleted || nameOf(alias) !== account);
+  return [
+    searchForm('Name', search, accountsPage),
+    table(named, {
+      columns: [
+        {heading: 'address', cell: addressCell},
+        {heading: 'devices', cell: ({devices}) => devices, isNumber: true},
+        {heading: 'waiting', cell: ({waiting}) => waiting, isNumber: true},
+        {heading: 'files', cell: filesCell, isNumber: true},
+        {heading: 'last seen', cell: ({active}) => formatDay(active)},
+      ],
+      actions: (entry) =>
+        h(
+          'span',
+          {},
+          accountButtons(entry, reload),
+          button('Details', () => show(() => accountPage(entry.account, reload))),
+        ),
+      empty: 'No account was found. People have one when they have registered.',
+    }),
+    accounts.length === PAGE_SIZE && button('More', showNext),
+  ];
+}
+
+/** @param {AccountSummary} account */
+function filesCell({files_bytes, files_quota}) {
+  return formatSize(files_bytes) + (typeof files_quota === 'number' ? ` of ${formatSize(files_quota)}` : '');
+}

@@ -1,0 +1,134 @@
+/** The import of a spreadsheet: the file, its preview, and the links. */
+
+/** @import {Content} from '../dom.js' */
+/** @import {ImportReport, ImportedRow} from '../routes.js' */
+
+import {call} from '../api.js';
+import {button, longTable, toolbar} from '../controls.js';
+import {h, stacked, withCode} from '../dom.js';
+import {run, show} from '../view.js';
+
+/** Maximum size of a file that the relay accepts, MiB. */
+const MAX_MIB = 8;
+const OUTCOMES = ['new', 'changed', 'unchanged', 'duplicate', 'skipped'];
+const EXAMPLE = 'Name;E-mail;Teams\nAnna Berg;anna@a.example;Sales\nBen Ott;;Sales, Support';
+
+/**
+ * @param {() => Promise<void>} back
+ * @returns {Content}
+ */
+export function importPage(back) {
+  const input = h('input', {type: 'file'});
+  input.addEventListener('change', () =>
+    run(input, async () => {
+      const chosen = input.files?.[0];
+      if (!chosen) return;
+      // Otherwise choosing the corrected file would be no change.
+      input.value = '';
+      const file = await toBase64(chosen);
+      const report = await call('POST /imports', {body: {file}});
+      await show(() => previewPage(file, report, back));
+    }),
+  );
+  return [
+    h('h2', {}, 'Import a spreadsheet'),
+    h('p', {}, 'Save your list of people as CSV, with headings like these. Only the name is required.'),
+    h('pre', {}, EXAMPLE),
+    h('p', {}, 'You see a preview first. An import removes nobody, so you can repeat it with a longer list.'),
+    h('label', {}, 'CSV file', input),
+    toolbar(button('Back', back)),
+  ];
+}
+
+/**
+ * @param {string} file In base64.
+ * @param {ImportReport} report
+ * @param {() => Promise<void>} back
+ */
+function previewPage(file, report, back) {
+  const replace = h('input', {type: 'checkbox'});
+  async function apply() {
+    const done = await call('POST /imports', {body: {file, apply: true, new_links: replace.checked}});
+    // At once, because the relay does not give out the links again.
+    if (done.invited > 0) download(done.links_csv);
+    await show(() => resultPage(done, back));
+  }
+  return [
+    h('h2', {}, 'Preview'),
+    summary(report),
+    report.invited_before > 0 &&
+      h('label', {class: 'choice'}, replace, 'Replace the earlier links, which then stop working'),
+    toolbar(
+      button('Import', apply, 'main'),
+      button('Choose another file', () => show(() => importPage(back))),
+    ),
+    rowsTable(report.rows),
+  ];
+}
+
+/**
+ * @param {ImportReport} report
+ * @param {() => Promise<void>} back
+ */
+function resultPage(report, back) {
+  const text = 'The links are in your downloads, in links.csv. Send each person their own; it is valid for 30 days.';
+  return [
+    h('h2', {}, 'Imported'),
+    summary(report),
+    report.invited > 0 && h('p', {class: 'made'}, text),
+    toolbar(
+      button('Show the people', back, 'main'),
+      report.invited > 0 && button('Download again', async () => download(report.links_csv)),
+    ),
+    rowsTable(report.rows.filter(({outcome}) => outcome === 'skipped')),
+  ];
+}
+
+/** @param {ImportReport} report */
+function summary({rows, new_teams, ignored_columns, invited, invited_before}) {
+  const counts = OUTCOMES.flatMap((outcome) => {
+    const {length} = rows.filter((row) => row.outcome === outcome);
+    return length > 0 ? [`${length} ${outcome}`] : [];
+  });
+  const facts = Object.entries({
+    'Rows': counts.join(', ') || 'none',
+    'New teams': new_teams.join(', '),
+    'Ignored columns': ignored_columns.join(', '),
+    'New links': invited,
+    'Earlier links that are still valid': invited_before,
+  });
+  return h(
+    'ul',
+    {},
+    facts.filter(([, value]) => value).map(([label, value]) => h('li', {}, `${label}: ${value}`)),
+  );
+}
+
+/** @param {ImportedRow[]} rows Those with a remark are shown first. */
+function rowsTable(rows) {
+  return longTable([...rows.filter(({remark}) => remark), ...rows.filter(({remark}) => !remark)], {
+    columns: [
+      {heading: 'line', cell: ({line}) => line},
+      {heading: 'person', cell: ({full_name, alias}) => stacked(full_name, alias)},
+      {heading: 'sign-in', cell: ({sign_in}) => sign_in},
+      {heading: 'teams', cell: ({teams}) => teams.join(', ')},
+      {
+        heading: 'outcome',
+        cell: ({outcome, remark}) => (remark ? h('b', {}, withCode(`${outcome}: ${remark}`)) : outcome),
+      },
+    ],
+  });
+}
+
+/** @param {File} file The relay finds its encoding, so it gets the bytes. */
+async function toBase64(file) {
+  if (file.size > MAX_MIB * 2 ** 20) throw new Error(`A file may have at most ${MAX_MIB} MiB. Import it in parts.`);
+  return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''));
+}
+
+/** @param {string} text */
+function download(text) {
+  const href = URL.createObjectURL(new Blob([text], {type: 'text/csv'}));
+  h('a', {href, download: 'links.csv'}).click();
+  URL.revokeObjectURL(href);
+}

@@ -1,0 +1,122 @@
+//! Requests for people who have lost a device, or all access to their account.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use posthouse_relay_store::people::PersonKey;
+use posthouse_relay_store::{MailboxKey, NoticeRow};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::accounts::AccountDetail;
+use super::administration::Administration;
+use super::people::PersonSummary;
+use super::reply::{ControlFailure, Logged, logged};
+
+/// Time for which the owner's other devices get the notice about one that is shut out, milliseconds: 30 days.
+const NOTICE_MS: u64 = 30 * 24 * 60 * 60 * 1000;
+
+/// The request to shut a device out, or to let it in again.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DeviceAccess {
+    /// The id of the device, or the start of it.
+    pub device: String,
+    /// Whether it is shut out.
+    pub shut_out: bool,
+}
+
+pub(super) fn routes() -> OpenApiRouter<Administration> {
+    OpenApiRouter::default().routes(routes!(release)).routes(routes!(set_access))
+}
+
+/// Deletes an account, and reserves its name for a new one. This cannot be undone.
+///
+/// The person keeps their full name, sign-in and teams. The name of an account that was deleted before goes to a new person.
+#[utoipa::path(
+    post, path = "/accounts/{name}/release", operation_id = "releaseName",
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    responses((status = 200, description = "The person with the link for their new account.", body = PersonSummary))
+)]
+async fn release(State(admin): State<Administration>, Path(name): Path<String>) -> Logged<PersonSummary> {
+    let (account, entry) = admin.account(&name).await?;
+    if entry.deleted.is_none() && entry.suspended.is_some()
+        || admin
+            .store
+            .person(PersonKey::Account(&account))
+            .await?
+            .is_some_and(|person| person.deactivated.is_some())
+    {
+        return Err(ControlFailure::refused(format!(
+            "{} is deactivated or suspended; first restore the account, or delete it if the name is for somebody else",
+            entry.alias
+        )));
+    }
+    let person = admin.store.release_name((admin.clock)(), account).await?.ok_or_else(|| {
+        ControlFailure::refused(
+            "this name was released before; `posthouse-relay people invite NAME` makes a new link",
+        )
+    })?;
+    tracing::info!(?account, "the name of an account was released by the operator");
+    admin.delete_files_of(account).await?;
+    admin.invited(person).await
+}
+
+/// Shuts a device out of the relay until its owner revokes it, or lets it in again.
+///
+/// Devices that are added to the account meanwhile are shut out too, because a thief could have linked them.
+#[utoipa::path(
+    patch, path = "/accounts/{name}/devices", operation_id = "setDeviceAccess", request_body = DeviceAccess,
+    params(("name" = String, Path, description = "the name, the alias or the id")),
+    responses((status = 200, description = "The account.", body = AccountDetail))
+)]
+async fn set_access(
+    State(admin): State<Administration>,
+    Path(name): Path<String>,
+    Json(DeviceAccess { device, shut_out }): Json<DeviceAccess>,
+) -> Logged<AccountDetail> {
+    let (account, start) = (admin.living(&name).await?, device.trim().to_ascii_lowercase());
+    let mut devices = admin.store.count_devices(&account).await?;
+    devices.retain(|count| !start.is_empty() && count.device.to_string().starts_with(&start));
+    let [found] = &devices[..] else {
+        let why =
+            format!("no single device has the id {start}; `posthouse-relay accounts show {name}` lists all");
+        return Err(ControlFailure::unknown(why));
+    };
+    let who = MailboxKey { account, device: found.device };
+    admin.store.shut_device(who, shut_out).await?;
+    if shut_out && let Some(sessions) = &admin.sessions {
+        sessions.shut_device(&who);
+    }
+    withdraw_notice(&admin, who).await?;
+    if shut_out {
+        let (created, text) = ((admin.clock)(), notice(who));
+        let row =
+            NoticeRow { id: 0, created, expires: created.after(NOTICE_MS), account: Some(account), text };
+        admin.store.add_notice(row).await?;
+    } else if admin.store.shut_devices(&account).await?.contains(&who.device) {
+        return Err(ControlFailure::refused(
+            "this device was added after another one was shut out; it works when that one is revoked or let in",
+        ));
+    }
+    let detail = if shut_out { "a device is shut out" } else { "a device is let in" };
+    Ok(logged(detail.to_owned(), admin.account_detail(&name).await?))
+}
+
+fn notice(who: MailboxKey) -> String {
+    format!(
+        "Your device {0:.8} is shut out of this relay. If it is lost or stolen, revoke it in your list of devices, or with: \
+         posthouse device revoke {0:.8}",
+        who.device.to_string()
+    )
+}
+
+async fn withdraw_notice(admin: &Administration, who: MailboxKey) -> Result<(), ControlFailure> {
+    for row in admin.store.notices((admin.clock)()).await? {
+        if row.account == Some(who.account) && row.text == notice(who) {
+            admin.store.withdraw_notice(row.id).await?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,359 @@
+//! `/people`: everybody who has an account, or for whom a name is reserved.
+//!
+//! Requests that change a person have their id in the path, so that the log of administration keeps no name.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use futures::future::try_join_all;
+use posthouse_relay_store::people::{Membership, PeopleFilter, Person, PersonKey, TeamKey};
+use posthouse_spec::{AliasName, TeamId};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::administration::Administration;
+use super::fields;
+use super::reply::{ControlFailure, Logged, Reply, logged};
+
+/// Number of people who are written at the same time. Such writes share a transaction, and messages pass between two of them.
+pub(super) const WRITTEN_AT_ONCE: usize = 200;
+
+/// A person of the organisation.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PersonSummary {
+    /// Their id, which stays when they get a new account.
+    pub id: String,
+    /// Their alias.
+    pub alias: String,
+    /// The id of their account, once they have registered.
+    pub account: Option<String>,
+    /// The name that the organisation gives them; empty for none.
+    pub full_name: String,
+    /// Their name at the provider, or the address to which their code is sent.
+    pub sign_in: Option<String>,
+    /// The names of their teams.
+    pub teams: Vec<String>,
+    /// Whether the directory shows them. It never shows guests.
+    pub listed: bool,
+    /// For a guest, the end of their stay, milliseconds since 1970.
+    pub guest_until: Option<u64>,
+    /// Time since which they are not active, milliseconds since 1970.
+    pub deactivated: Option<u64>,
+    /// Whether that deactivation waits for the operator.
+    pub held: bool,
+    /// Whether SCIM manages them.
+    pub scim: bool,
+    /// Their personal invitation, if this request has made one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link: Option<String>,
+}
+
+/// The request to add or to change a person. What is absent stays as it is.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PersonChange {
+    /// The part of their alias before the `@`. A new person without it gets one from their full name.
+    pub name: Option<String>,
+    /// The name that the organisation gives them.
+    pub full_name: Option<String>,
+    /// Their name at the provider, or the address to which their code is sent; empty for none.
+    pub sign_in: Option<String>,
+    /// The names of all their teams. Missing teams are created.
+    pub teams: Option<Vec<String>>,
+    /// Whether the directory shows them.
+    pub listed: Option<bool>,
+    /// Days from now for which they stay as a guest. With 0 they are no guest.
+    pub guest_days: Option<u32>,
+}
+
+/// The decision about all deactivations that are held.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct HeldDecision {
+    /// `true` suspends the accounts, and `false` keeps the people active.
+    pub confirm: bool,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct PeopleQuery {
+    search: String,
+    after: String,
+    limit: Option<u32>,
+    team: Option<TeamId>,
+    held: bool,
+}
+
+pub(super) fn routes() -> OpenApiRouter<Administration> {
+    OpenApiRouter::default()
+        .routes(routes!(list, add))
+        .routes(routes!(show, change, remove))
+        .routes(routes!(invite))
+        .routes(routes!(decide))
+}
+
+impl Administration {
+    /// Finds a person by id, name or alias. The id comes first, because anybody can register it as a name.
+    pub(super) async fn person_named(&self, which: &str) -> Result<Person, ControlFailure> {
+        let mut found = self.store.person(PersonKey::Id(which)).await?;
+        if found.is_none()
+            && let Ok(name) = fields::alias_name(which, self.store.domain())
+        {
+            found = self.store.person(PersonKey::Name(name.as_str())).await?;
+        }
+        found.ok_or_else(|| {
+            ControlFailure::unknown(format!(
+                "this relay has no person {which}; `posthouse-relay people list` lists all"
+            ))
+        })
+    }
+
+    /// Makes a personal invitation, and returns the person with its link.
+    pub(super) async fn invited(&self, person: Person) -> Logged<PersonSummary> {
+        let link = Some(self.personal_link(&person.id).await?);
+        Ok(logged(format!("person {}", person.id), PersonSummary { link, ..self.described(person).await? }))
+    }
+
+    async fn person_with_id(&self, id: &str) -> Result<Person, ControlFailure> {
+        let unknown = || ControlFailure::unknown("no person has this id; the list of people has the ids");
+        self.store.person(PersonKey::Id(id)).await?.ok_or_else(unknown)
+    }
+
+    async fn described(&self, person: Person) -> Result<PersonSummary, ControlFailure> {
+        let teams = self.store.teams(TeamKey::Member(&person.id)).await?;
+        Ok(self.with_teams(person, teams.into_iter().map(|team| team.name).collect()))
+    }
+
+    /// Describes people who are sorted by alias.
+    async fn all_described(&self, people: Vec<Person>) -> Result<Vec<PersonSummary>, ControlFailure> {
+        let (Some(first), Some(last)) = (people.first(), people.last()) else { return Ok(Vec::new()) };
+        let mut teams = self.store.teams_of_people(&first.name, &last.name).await?;
+        let describe = |person: Person| {
+            let teams = teams.remove(&person.id).unwrap_or_default();
+            self.with_teams(person, teams)
+        };
+        Ok(people.into_iter().map(describe).collect())
+    }
+
+    fn with_teams(&self, person: Person, teams: Vec<String>) -> PersonSummary {
+        PersonSummary {
+            id: person.id,
+            alias: format!("{}@{}", person.name, self.store.domain()),
+            account: person.account.map(|account| account.to_string()),
+            full_name: person.full_name,
+            sign_in: person.sign_in,
+            teams,
+            listed: person.listed,
+            guest_until: person.guest_until.map(|end| end.0),
+            deactivated: person.deactivated.map(|since| since.0),
+            held: person.held,
+            scim: person.scim.is_some(),
+            link: None,
+        }
+    }
+
+    async fn set_teams(&self, id: &str, teams: Vec<String>) -> Result<(), ControlFailure> {
+        for team in self.store.teams(TeamKey::Member(id)).await? {
+            if !teams.iter().any(|name| name.to_lowercase() == team.name.to_lowercase()) {
+                self.store.put_team(team, vec![Membership::Remove(vec![id.to_owned()])]).await?;
+            }
+        }
+        Ok(self.store.join_teams(id.to_owned(), teams).await?)
+    }
+}
+
+impl PersonChange {
+    fn alias_name(&self, admin: &Administration) -> Result<Option<AliasName>, ControlFailure> {
+        self.name.as_ref().map(|name| fields::alias_name(name, admin.store.domain())).transpose()
+    }
+
+    /// Validates all but the teams, and returns the function that applies it.
+    fn edit(
+        &self,
+        admin: &Administration,
+    ) -> Result<impl FnOnce(&mut Person) + Send + use<>, ControlFailure> {
+        let (now, name, listed) = ((admin.clock)(), self.alias_name(admin)?, self.listed);
+        let full_name = self.full_name.as_deref().map(fields::full_name).transpose()?;
+        let sign_in = self.sign_in.as_deref().map(fields::sign_in).transpose()?;
+        let stay = |days| (days > 0).then(|| fields::end_of_stay(now, days)).transpose();
+        let guest_until = self.guest_days.map(stay).transpose()?;
+        Ok(move |person: &mut Person| {
+            if let Some(name) = name {
+                person.name = name;
+            }
+            if let Some(full_name) = full_name {
+                person.full_name = full_name;
+            }
+            if let Some(sign_in) = sign_in {
+                person.sign_in = sign_in;
+            }
+            person.listed = listed.unwrap_or(person.listed);
+            if let Some(until) = guest_until {
+                // Somebody who was deactivated before the end of their stay has left for another reason.
+                if person.guest_until.is_some() && person.deactivated >= person.guest_until {
+                    activate(person);
+                }
+                person.guest_until = until;
+            }
+        })
+    }
+
+    /// Says what is set, without the texts.
+    fn detail(&self) -> String {
+        let set = [
+            self.name.as_ref().map(|_| "alias".to_owned()),
+            self.full_name.as_ref().map(|_| "full name".to_owned()),
+            self.sign_in.as_ref().map(|_| "sign-in".to_owned()),
+            self.teams.as_ref().map(|teams| format!("teams {}", teams.len())),
+            self.listed.map(|listed| format!("listed {listed}")),
+            self.guest_days.map(|days| format!("guest days {days}")),
+        ];
+        set.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    }
+}
+
+/// Ends a deactivation, and the wait for the deletion.
+pub(super) fn activate(person: &mut Person) {
+    (person.deactivated, person.held, person.removed) = (None, false, None);
+}
+
+/// Lists the people, sorted by alias.
+#[utoipa::path(
+    get, path = "/people", operation_id = "listPeople",
+    params(
+        ("search" = Option<String>, Query, description = "only people with this text in a name or their sign-in"),
+        ("after" = Option<String>, Query, description = "only people whose name before the @ comes after this one"),
+        ("limit" = Option<u32>, Query, description = "the maximum number of people"),
+        ("team" = Option<String>, Query, description = "only people of the team with this id"),
+        ("held" = Option<bool>, Query, description = "only people whose deactivation is held"),
+    ),
+    responses((status = 200, description = "The people, with and without an account.", body = Vec<PersonSummary>))
+)]
+async fn list(
+    State(admin): State<Administration>,
+    Query(query): Query<PeopleQuery>,
+) -> Reply<Vec<PersonSummary>> {
+    let PeopleQuery { search, after, limit, team, held } = query;
+    let filter = PeopleFilter { search, after, limit, team, held, ..PeopleFilter::default() };
+    let people = admin.store.people(&filter).await?;
+    admin.all_described(people).await.map(Json)
+}
+
+/// Reserves a name for a person, and makes their invitation.
+#[utoipa::path(
+    post, path = "/people", operation_id = "addPerson", request_body = PersonChange,
+    responses((status = 200, description = "The person with their link.", body = PersonSummary))
+)]
+async fn add(State(admin): State<Administration>, Json(new): Json<PersonChange>) -> Logged<PersonSummary> {
+    let teams = fields::team_names(new.teams.as_deref().unwrap_or_default())?;
+    let mut person = Person::new(match new.alias_name(&admin)? {
+        Some(name) => name,
+        None => fields::alias_for(new.full_name.as_deref().unwrap_or_default())?,
+    });
+    new.edit(&admin)?(&mut person);
+    let person = admin.store.add_person(person).await??;
+    admin.set_teams(&person.id, teams).await?;
+    admin.invited(person).await
+}
+
+/// Shows a person.
+#[utoipa::path(
+    get, path = "/people/{id}", operation_id = "showPerson",
+    params(("id" = String, Path, description = "the id, the name or the alias")),
+    responses((status = 200, description = "The person.", body = PersonSummary))
+)]
+async fn show(State(admin): State<Administration>, Path(id): Path<String>) -> Reply<PersonSummary> {
+    let person = admin.person_named(&id).await?;
+    admin.described(person).await.map(Json)
+}
+
+/// Changes a person. Their alias can change only while they have no account.
+#[utoipa::path(
+    patch, path = "/people/{id}", operation_id = "changePerson", request_body = PersonChange,
+    params(("id" = String, Path, description = "the id")),
+    responses((status = 200, description = "The person.", body = PersonSummary))
+)]
+async fn change(
+    State(admin): State<Administration>,
+    Path(id): Path<String>,
+    Json(change): Json<PersonChange>,
+) -> Logged<PersonSummary> {
+    admin.person_with_id(&id).await?;
+    let teams = change.teams.as_deref().map(fields::team_names).transpose()?;
+    let person = admin.store.edit_person(&id, change.edit(&admin)?).await??;
+    if let Some(teams) = teams {
+        admin.set_teams(&id, teams).await?;
+    }
+    Ok(logged(change.detail(), admin.described(person).await?))
+}
+
+/// Removes a person who has no account. Their name is free, and their invitation ends.
+#[utoipa::path(
+    delete, path = "/people/{id}", operation_id = "removePerson",
+    params(("id" = String, Path, description = "the id")),
+    responses((status = 200, description = "The person is removed.", body = PersonSummary))
+)]
+async fn remove(State(admin): State<Administration>, Path(id): Path<String>) -> Reply<PersonSummary> {
+    let person = admin.person_with_id(&id).await?;
+    if !admin.store.delete_person(&id).await? {
+        let why =
+            format!("{0} has an account; `posthouse-relay accounts delete {0}` deletes both", person.name);
+        return Err(ControlFailure::refused(why));
+    }
+    Ok(Json(admin.with_teams(person, Vec::new())))
+}
+
+/// Makes a new invitation for a person who has no account. Their earlier one ends.
+#[utoipa::path(
+    post, path = "/people/{id}/invite", operation_id = "invitePerson",
+    params(("id" = String, Path, description = "the id")),
+    responses((status = 200, description = "The person with their link.", body = PersonSummary))
+)]
+async fn invite(State(admin): State<Administration>, Path(id): Path<String>) -> Reply<PersonSummary> {
+    let person = admin.person_with_id(&id).await?;
+    let name = &person.name;
+    if person.account.is_some() {
+        return Err(ControlFailure::refused(format!(
+            "{name} has an account; if its devices and its 24 words are lost, run `posthouse-relay accounts release {name}`"
+        )));
+    }
+    if person.deactivated.is_some() {
+        let why = format!("{name} is deactivated; activate them at your provider, or give a guest more days");
+        return Err(ControlFailure::refused(why));
+    }
+    admin.invited(person).await.map(|(_, person)| person)
+}
+
+/// Confirms or discards the deactivations that are held because a provider has sent too many.
+#[utoipa::path(
+    post, path = "/deactivations", operation_id = "decideDeactivations", request_body = HeldDecision,
+    responses((status = 200, description = "The people whom this concerns.", body = Vec<PersonSummary>))
+)]
+async fn decide(
+    State(admin): State<Administration>,
+    Json(HeldDecision { confirm }): Json<HeldDecision>,
+) -> Logged<Vec<PersonSummary>> {
+    let now = (admin.clock)();
+    let edit = move |person: &mut Person| match (person.held, confirm) {
+        (false, _) => {}
+        // The days until a deletion count from the suspension.
+        (true, true) => (person.held, person.removed) = (false, person.removed.and(Some(now))),
+        (true, false) => activate(person),
+    };
+    let held = admin.store.people(&PeopleFilter { held: true, ..PeopleFilter::default() }).await?;
+    let mut decided = Vec::new();
+    for some in held.chunks(WRITTEN_AT_ONCE) {
+        let edits: Vec<_> = some.iter().map(|person| admin.store.edit_person(&person.id, edit)).collect();
+        for person in try_join_all(edits).await?.into_iter().flatten() {
+            if let (Some(sessions), Some(account)) = (&admin.sessions, &person.account)
+                && person.has_left()
+            {
+                sessions.suspend_account(account);
+            }
+            decided.push(person);
+        }
+    }
+    let detail = format!("{} {}", if confirm { "confirmed" } else { "discarded" }, decided.len());
+    Ok(logged(detail, admin.all_described(decided).await?))
+}

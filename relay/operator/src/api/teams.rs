@@ -1,0 +1,128 @@
+//! `/teams`: named lists of people, which groups can follow. `GET /people` lists the people of one.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use posthouse_relay_store::people::{Membership, Team, TeamKey};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::administration::Administration;
+use super::fields;
+use super::reply::{ControlFailure, Logged, Reply, logged};
+
+/// Maximum number of people whose ids an entry of the log has. Of more it has the count.
+const MAX_LOGGED: usize = 10;
+
+/// A team.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct TeamSummary {
+    /// Its id, which stays when it is renamed.
+    pub id: String,
+    /// Its name.
+    pub name: String,
+    /// Number of its people, with and without an account.
+    pub size: u64,
+    /// Whether SCIM manages it.
+    pub scim: bool,
+}
+
+/// The request to create or to change a team.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default, deny_unknown_fields)]
+pub struct TeamChange {
+    /// Its name. A new team needs one.
+    pub name: Option<String>,
+    /// People who join it: names, aliases or ids.
+    pub add: Vec<String>,
+    /// People who leave it.
+    pub remove: Vec<String>,
+}
+
+impl From<Team> for TeamSummary {
+    fn from(team: Team) -> Self {
+        Self { id: team.id.to_string(), name: team.name, size: team.size, scim: team.scim.is_some() }
+    }
+}
+
+pub(super) fn routes() -> OpenApiRouter<Administration> {
+    OpenApiRouter::default().routes(routes!(list, create)).routes(routes!(change, delete))
+}
+
+/// Lists the teams, sorted by name. `everybody` always exists, and is not among them.
+#[utoipa::path(
+    get, path = "/teams", operation_id = "listTeams",
+    responses((status = 200, description = "The teams.", body = Vec<TeamSummary>))
+)]
+async fn list(State(admin): State<Administration>) -> Reply<Vec<TeamSummary>> {
+    Ok(Json(admin.store.teams(TeamKey::All).await?.into_iter().map(Into::into).collect()))
+}
+
+/// Creates a team.
+#[utoipa::path(
+    post, path = "/teams", operation_id = "createTeam", request_body = TeamChange,
+    responses((status = 200, description = "The team.", body = TeamSummary))
+)]
+async fn create(State(admin): State<Administration>, Json(new): Json<TeamChange>) -> Logged<TeamSummary> {
+    apply(&admin, Team::new(""), new).await
+}
+
+/// Renames a team, or adds and removes people. If one of them is unknown, nothing changes.
+#[utoipa::path(
+    patch, path = "/teams/{id}", operation_id = "changeTeam", request_body = TeamChange,
+    params(("id" = String, Path, description = "the id")),
+    responses((status = 200, description = "The team.", body = TeamSummary))
+)]
+async fn change(
+    State(admin): State<Administration>,
+    Path(id): Path<String>,
+    Json(change): Json<TeamChange>,
+) -> Logged<TeamSummary> {
+    apply(&admin, find(&admin, &id).await?, change).await
+}
+
+/// Deletes a team. Groups that follow it keep their members.
+#[utoipa::path(
+    delete, path = "/teams/{id}", operation_id = "deleteTeam",
+    params(("id" = String, Path, description = "the id")),
+    responses((status = 200, description = "The team is deleted.", body = TeamSummary))
+)]
+async fn delete(State(admin): State<Administration>, Path(id): Path<String>) -> Logged<TeamSummary> {
+    let team = find(&admin, &id).await?;
+    admin.store.delete_team(team.id).await?;
+    Ok(logged(format!("team {}", team.name), team.into()))
+}
+
+async fn find(admin: &Administration, id: &str) -> Result<Team, ControlFailure> {
+    let unknown = || ControlFailure::unknown("no team has this id; the list of teams has the ids");
+    let id = id.parse().map_err(|_| unknown())?;
+    admin.store.teams(TeamKey::Id(id)).await?.pop().ok_or_else(unknown)
+}
+
+async fn apply(admin: &Administration, team: Team, change: TeamChange) -> Logged<TeamSummary> {
+    let (id, name) = (team.id.to_string(), fields::team_name(change.name.as_ref().unwrap_or(&team.name))?);
+    let (add, remove) = (ids_of(admin, &change.add).await?, ids_of(admin, &change.remove).await?);
+    let detail = format!("team {name}{}{}", for_log("added", &add), for_log("removed", &remove));
+    let changes = vec![Membership::Add(add), Membership::Remove(remove)];
+    if !admin.store.put_team(Team { name: name.clone(), ..team }, changes).await? {
+        return Err(ControlFailure::refused(format!("there is a team {name} already; choose another name")));
+    }
+    Ok(logged(detail, find(admin, &id).await?.into()))
+}
+
+async fn ids_of(admin: &Administration, people: &[String]) -> Result<Vec<String>, ControlFailure> {
+    let mut ids = Vec::new();
+    for name in people {
+        ids.push(admin.person_named(name).await?.id);
+    }
+    Ok(ids)
+}
+
+fn for_log(verb: &str, ids: &[String]) -> String {
+    match ids.len() {
+        0 => String::new(),
+        1..=MAX_LOGGED => format!(", {verb} {}", ids.join(" ")),
+        count => format!(", {verb} {count} people"),
+    }
+}

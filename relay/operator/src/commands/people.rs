@@ -1,0 +1,167 @@
+//! `posthouse-relay people`: the people of the organisation, with and without an account.
+
+use std::process::ExitCode;
+
+use clap::{ArgGroup, Args, Subcommand};
+use reqwest::Method;
+
+use super::access::{self, with_relay};
+use super::import::{self, ImportArgs};
+use super::listing;
+use super::options::OutputOptions;
+use crate::api::people::{HeldDecision, PersonChange, PersonSummary};
+
+#[derive(Debug, Subcommand)]
+pub(super) enum PeopleCommand {
+    /// List the people: name, sign-in, teams, and whether they have registered.
+    List {
+        /// Only people with this text in a name or their sign-in.
+        #[arg(value_name = "SEARCH")]
+        search: Option<String>,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Reserve a name for a person, and print their invitation.
+    Add {
+        #[command(flatten)]
+        details: Details,
+        /// A team that they join. It is created if it is missing. Can be repeated.
+        #[arg(long = "team", value_name = "TEAM")]
+        teams: Vec<String>,
+        #[command(flatten)]
+        who: Who,
+    },
+    /// Change what the relay knows about a person.
+    #[command(group = ArgGroup::new("change").required(true).multiple(true)
+        .args(["full_name", "sign_in", "listed", "guest_days", "alias"]))]
+    Set {
+        #[command(flatten)]
+        details: Details,
+        /// Another name before the @, while they have no account.
+        #[arg(long, value_name = "NEW")]
+        alias: Option<String>,
+        #[command(flatten)]
+        who: Who,
+    },
+    /// Print a new invitation for a person who has no account. Their earlier one ends.
+    Invite(Who),
+    /// Remove a person who has no account. Their name is free, and their invitation ends.
+    Remove(Who),
+    /// List the deactivations that are held because the provider has sent too many, or decide on them.
+    Held {
+        /// Suspend all these accounts.
+        #[arg(long, conflicts_with = "discard")]
+        confirm: bool,
+        /// Keep all these people active.
+        #[arg(long)]
+        discard: bool,
+        #[command(flatten)]
+        common: OutputOptions,
+    },
+    /// Add the people and teams of a spreadsheet, and make their invitations. Without --yes, this is a preview.
+    Import(ImportArgs),
+}
+
+#[derive(Debug, Args)]
+pub(super) struct Who {
+    /// The person: their alias, or its part before the @.
+    #[arg(value_name = "NAME")]
+    name: String,
+    #[command(flatten)]
+    common: OutputOptions,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct Details {
+    /// The name that colleagues see.
+    #[arg(long, value_name = "TEXT")]
+    full_name: Option<String>,
+    /// Their name at the provider, or the address to which their code is sent. Empty for none.
+    #[arg(long, value_name = "TEXT")]
+    sign_in: Option<String>,
+    /// Whether the directory shows them. If not, they leave the team everybody and its groups.
+    #[arg(long, value_name = "BOOL")]
+    listed: Option<bool>,
+    /// Days from now for which they stay as a guest. With 0 they are no guest.
+    #[arg(long, value_name = "N")]
+    guest_days: Option<u32>,
+}
+
+impl From<Details> for PersonChange {
+    fn from(Details { full_name, sign_in, listed, guest_days }: Details) -> Self {
+        Self { full_name, sign_in, listed, guest_days, ..Self::default() }
+    }
+}
+
+/// Runs the command.
+pub(super) async fn run(command: PeopleCommand) -> anyhow::Result<ExitCode> {
+    match command {
+        PeopleCommand::List { search, common } => {
+            let path = format!("/people?search={}", access::encoded(&search.unwrap_or_default()));
+            let found: Vec<PersonSummary> = access::get(&common, &path).await?;
+            let empty = "nobody was found; `posthouse-relay people add` and `people import` add people";
+            common.print(&found, |found| listing::people(found, empty))?;
+            listing::note_directory(&common).await
+        }
+        PeopleCommand::Add { details, teams, who: Who { name, common } } => {
+            let new = PersonChange { name: Some(name), teams: Some(teams), ..details.into() };
+            let person: PersonSummary = access::call(&common, Method::POST, "/people", &new).await?;
+            common.print(&person, listing::invitation)?;
+            listing::note_directory(&common).await
+        }
+        PeopleCommand::Set { details, alias, who } => {
+            let note = match details.listed == Some(false) || details.guest_days > Some(0) {
+                true => {
+                    "\nThey are not in the team everybody, and leave the groups that they have joined with it."
+                }
+                false => "",
+            };
+            let person =
+                who.call(Method::PATCH, "", Some(PersonChange { name: alias, ..details.into() })).await?;
+            who.common.print(&person, |person| listing::people(std::slice::from_ref(person), "") + note)
+        }
+        PeopleCommand::Invite(who) => {
+            who.common.print(&who.call(Method::POST, "/invite", None).await?, listing::invitation)
+        }
+        PeopleCommand::Remove(who) => {
+            let person = who.call(Method::DELETE, "", None).await?;
+            who.common.print(&person, |person| format!("{} is removed, and the name is free", person.alias))
+        }
+        PeopleCommand::Held { confirm, discard, common } => {
+            held(&common, (confirm || discard).then_some(HeldDecision { confirm })).await
+        }
+        PeopleCommand::Import(args) => import::run(args).await,
+    }
+}
+
+impl Who {
+    /// Finds the person, and sends a request to the path with their id.
+    async fn call(
+        &self,
+        method: Method,
+        what: &str,
+        body: Option<PersonChange>,
+    ) -> anyhow::Result<PersonSummary> {
+        with_relay(&self.common, async |relay| {
+            let found: PersonSummary = relay.get(&access::path("people", &self.name)).await?;
+            Ok(relay.call(method, &format!("/people/{}{what}", found.id), &body).await?)
+        })
+        .await
+    }
+}
+
+async fn held(common: &OutputOptions, decision: Option<HeldDecision>) -> anyhow::Result<ExitCode> {
+    let people: Vec<PersonSummary> = match &decision {
+        Some(decision) => access::call(common, Method::POST, "/deactivations", decision).await?,
+        None => access::get(common, "/people?held=true").await?,
+    };
+    let end = match decision {
+        _ if people.is_empty() => "",
+        Some(HeldDecision { confirm: true }) => "\nTheir accounts are suspended.",
+        Some(HeldDecision { confirm: false }) => {
+            "\nThey stay active. Correct the provider, or it may deactivate them again."
+        }
+        None => "\nTheir accounts still work. --confirm suspends them all, and --discard keeps them.",
+    };
+    common.print(&people, |people| listing::people(people, "no deactivation is held") + end)
+}

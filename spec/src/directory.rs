@@ -1,0 +1,158 @@
+//! An organisation's directory: its people, teams and listed groups (spec/directory.md).
+
+use crate::cbor::{List, Text};
+use crate::ids::{AccountId, TeamDigest, TeamId};
+use crate::limits::{
+    DIRECTORY_PAGE, MAX_FOLLOWED_TEAMS, MAX_LEAVES, MAX_PERSON_NAME, MAX_ROOM_DESCRIPTION, MAX_ROOM_NAME,
+    MAX_SEARCH, MAX_TEAM_NAME, MAX_URL,
+};
+use crate::name::{AliasName, Domain};
+use crate::{choice, record};
+
+/// The team of all listed people. It exists at each relay with a directory.
+pub const EVERYBODY: TeamId = TeamId::new([0; TeamId::LEN]);
+
+record! {
+    /// A search in a directory.
+    #[derive(Default)]
+    pub struct DirectorySearch {
+        /// Words, each of which must begin a word of the name. Empty for all entries.
+        1 => text: Text<MAX_SEARCH>,
+        /// The value `next` of the previous page.
+        2 => after: Option<Text<MAX_SEARCH>>,
+    }
+}
+
+record! {
+    /// A person in a directory.
+    pub struct ListedPerson {
+        /// The part of their alias before the @.
+        1 => alias: AliasName,
+        /// Their account.
+        2 => account: AccountId,
+        /// The name that the organisation gives them; empty for none.
+        3 => name: Text<MAX_PERSON_NAME>,
+    }
+}
+
+record! {
+    /// A team in a directory.
+    pub struct ListedTeam {
+        /// Its id, which stays when it is renamed.
+        1 => id: TeamId,
+        /// Its name.
+        2 => name: Text<MAX_TEAM_NAME>,
+        /// Number of its accounts.
+        3 => size: u64,
+    }
+}
+
+record! {
+    /// A group that its owner has put into the directory.
+    pub struct ListedGroup {
+        /// Its name.
+        1 => name: Text<MAX_ROOM_NAME>,
+        /// Its description.
+        2 => description: Text<MAX_ROOM_DESCRIPTION>,
+        /// An invite link of that owner.
+        3 => link: Text<MAX_URL>,
+        /// `true` if the owner decides on each applicant.
+        4 => approve: bool,
+    }
+}
+
+record! {
+    /// Entries of a directory. Only the list that was asked for has any.
+    #[derive(Default)]
+    pub struct DirectoryPage {
+        /// People.
+        1 => people: List<ListedPerson, MAX_LEAVES>,
+        /// Teams.
+        2 => teams: List<ListedTeam, DIRECTORY_PAGE>,
+        /// Groups.
+        3 => groups: List<ListedGroup, DIRECTORY_PAGE>,
+        /// Position of the next page, if there is one.
+        4 => next: Option<Text<MAX_SEARCH>>,
+    }
+}
+
+record! {
+    /// Request for the accounts of a team.
+    pub struct TeamRequest {
+        /// The team.
+        1 => id: TeamId,
+        /// Digest of the list that the asker has.
+        2 => known: Option<TeamDigest>,
+    }
+}
+
+record! {
+    /// The accounts of a team.
+    pub struct TeamList {
+        /// The team.
+        1 => team: ListedTeam,
+        /// A value that changes with the list.
+        2 => digest: TeamDigest,
+        /// The accounts. Absent if the asker has them, or if no room can hold so many.
+        3 => members: Option<List<AccountId, MAX_LEAVES>>,
+    }
+}
+
+impl TeamList {
+    /// Takes the accounts from the list that the asker has, if that is still current.
+    #[must_use]
+    pub fn completed(self, known: Option<Self>) -> Self {
+        let known = known.filter(|known| known.digest == self.digest);
+        Self { members: self.members.or_else(|| known?.members), ..self }
+    }
+}
+
+choice! {
+    /// A question to a directory.
+    pub enum DirectoryRequest {
+        /// Searches the people.
+        1 => People(DirectorySearch),
+        /// Searches the teams.
+        2 => Teams(DirectorySearch),
+        /// Searches the listed groups.
+        3 => Groups(DirectorySearch),
+        /// Returns those of these accounts that are listed.
+        4 => Accounts(List<AccountId, MAX_LEAVES>),
+        /// Returns the accounts of a team.
+        5 => Team(TeamRequest),
+    }
+}
+
+choice! {
+    /// Response to a [`DirectoryRequest`].
+    pub enum DirectoryAnswer {
+        /// Response to all but `Team`.
+        1 => Page(DirectoryPage),
+        /// Response to `Team`.
+        2 => Team(TeamList),
+    }
+}
+
+record! {
+    /// A team that a group follows.
+    pub struct FollowedTeam {
+        /// Its relay.
+        1 => domain: Domain,
+        /// Its id.
+        2 => id: TeamId,
+        /// Its name when the group began to follow it.
+        3 => name: Text<MAX_TEAM_NAME>,
+        /// Accounts that have come into the group with this team, as far as the sender knows.
+        4 => members: List<AccountId, MAX_LEAVES>,
+    }
+}
+
+record! {
+    /// The teams that a group follows.
+    pub struct TeamRule {
+        /// Version. The highest one is valid.
+        1 => version: u64,
+        /// The teams; empty for none.
+        2 => teams: List<FollowedTeam, MAX_FOLLOWED_TEAMS>,
+    }
+}
