@@ -58,7 +58,10 @@ impl Checked {
 #[tokio::test]
 async fn every_method_returns_what_its_schema_declares() -> Result<()> {
     let mut network = Network::new()?;
-    network.start("a.localhost").await?;
+    let relay = network.add("a.localhost").await?;
+    relay.set_variable("POSTHOUSE_DIRECTORY_ENABLED", "true");
+    relay.set_variable("POSTHOUSE_DIRECTORY_COLLEAGUES", "false");
+    relay.start().await?;
     network.start("b.localhost").await?;
     let user = CliUser::new(&network, ALICE)?;
     let registered = user.ok(&["register", user.alias(), "--relay", user.relay_url()]).await?;
@@ -74,6 +77,7 @@ async fn every_method_returns_what_its_schema_declares() -> Result<()> {
     Box::pin(groups(&mut alice, &mut carol, &mut dave)).await?;
     dave.until("requests", json!({}), "/requests/0").await?;
     dave.call("reject", json!({ "all": true })).await?;
+    Box::pin(directory(&mut dave)).await?;
     bob.each(&["contact_remove", "block"], json!({ "alias": ALICE })).await?;
     Box::pin(wake_ups(&mut alice)).await?;
     let phone = CliUser::with_home(&network, user.alias(), "phone")?;
@@ -198,6 +202,16 @@ async fn groups(alice: &mut Checked, carol: &mut Checked, dave: &mut Checked) ->
     alice.call("history", json!({ "with": room })).await?;
     alice.call("room_leave", json!({ "room": room })).await?;
     alice.call("clear", json!({ "with": room, "remove": true })).await.map(drop)
+}
+
+async fn directory(dave: &mut Checked) -> Result<()> {
+    ensure!(dave.call("directory", json!({ "words": ["ali"] })).await?["people"][0]["alias"] == ALICE);
+    dave.call("directory", json!({ "teams": true })).await?;
+    let room = dave.call("room_create", json!({ "name": "Chess" })).await?["room"].take();
+    dave.each(&["room_publish", "room_teams"], json!({ "room": room })).await?;
+    ensure!(dave.call("directory", json!({ "groups": true })).await?["groups"][0]["name"] == "Chess");
+    ensure!(dave.call("audit", json!({})).await?["groups"][0]["listed"] == true);
+    Ok(())
 }
 
 async fn moves(alice: &mut Checked, carol: &mut Checked, network: &Network, words: &str) -> Result<()> {

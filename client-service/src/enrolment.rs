@@ -7,9 +7,10 @@
 use std::path::Path;
 
 use posthouse_client::{
-    Client, ClientError, HistoryError, NewDevice, OldDevices, Profile, Recovery, Report, Unlock,
+    Client, ClientError, HistoryError, LinkFault, NewDevice, OldDevices, Profile, Recovery, Report, Unlock,
 };
 use posthouse_spec::client::linking::SCHEME;
+use posthouse_spec::registration_link::RegistrationLink;
 use posthouse_spec::{Alias, DeviceId};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -99,6 +100,18 @@ impl Enrolment<'_> {
         let recovered = Box::pin(Client::recover(self.profile, unlock, how)).await?;
         Ok(Joined { client: recovered.client, revoked: recovered.revoked, restored })
     }
+}
+
+/// Returns the alias for which the link of an invitation was made, or `None` if its holder chooses one.
+///
+/// # Errors
+/// The link is not whole or not valid, or its relay cannot be reached.
+pub async fn invited_as(link: &str, relay_url: Option<&str>) -> Result<Option<Alias>, ClientError> {
+    let mut link: RegistrationLink = link.parse().map_err(|_| LinkFault::BadInvitation)?;
+    if let Some(url) = relay_url {
+        link.relay_url = url.to_owned();
+    }
+    Box::pin(Client::invited_as(&link)).await
 }
 
 /// A copy of an account's list of devices, which the 24 words alone do not yield.

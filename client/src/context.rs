@@ -185,6 +185,8 @@ pub(crate) struct Signals {
     pub(crate) history: Notify,
     /// The account moves or has moved. The sync leaves its relay.
     pub(crate) moved: Notify,
+    /// Set if the relay has a directory: whether its people need not accept each other.
+    pub(crate) colleagues: parking_lot::Mutex<Option<bool>>,
     work: Notify,
     wanted: AtomicU64,
     done: AtomicU64,

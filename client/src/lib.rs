@@ -42,6 +42,7 @@ mod client;
 mod clock;
 mod connection;
 mod context;
+mod directory;
 mod enrol;
 mod error;
 mod files;
@@ -83,6 +84,7 @@ pub use model::address::{address, new_address};
 pub use model::broadcast_list::{BroadcastList, ListFault};
 pub use model::chat::{ChangedChats, ChatRoom, UnsentInChat};
 pub use model::device::{AddedDevices, Device, RevokedDevice};
+pub use model::directory::{Colleague, DirectoryEntries, DirectoryKind, OpenGroup, RoomTeams, Team};
 pub use model::event::{
     Event, HistoryProgress, MessageUpdate, MessageUpdateKind, Notice, SyncReport, UnsentMessage, Until,
 };

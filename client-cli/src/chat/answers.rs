@@ -42,6 +42,7 @@ impl State {
             Purpose::Messages { with, load, number } => {
                 self.show_messages(&with, load, number, lines, done, now);
             }
+            Purpose::Colleagues(text) => self.show_colleagues(&text, lines),
             Purpose::Search => self.show_found(lines, done, now),
             Purpose::Receipts(about) => {
                 let receipts: Vec<String> = lines.iter().map(text::plain).collect();
@@ -115,13 +116,30 @@ impl State {
         self.keep_selection();
     }
 
+    fn show_colleagues(&mut self, text: &str, mut lines: Vec<Line>) {
+        if let Some(Line::Directory(page)) = lines.pop()
+            && self.list.colleagues.take(text, page)
+        {
+            self.keep_selection();
+            // A choice that was made with the arrows stays.
+            if self.suggestions.as_ref().is_none_or(|shown| shown.selected.is_none()) {
+                self.suggest();
+            }
+        }
+    }
+
     fn show_members(&mut self, with: &Conversation, lines: Vec<Line>) {
         let details = lines
             .into_iter()
             .find_map(|line| if let Line::RoomDetails(details) = line { Some(*details) } else { None });
         if let (Some(chat), Some(details)) = (self.chat_mut().filter(|chat| chat.with == *with), details) {
             let applicants = details.applicants.into_iter().filter_map(|person| person.peer.alias).collect();
-            chat.group = Group { description: details.description, members: details.people, applicants };
+            chat.group = Group {
+                description: details.description,
+                members: details.people,
+                applicants,
+                organisation: details.organisation,
+            };
         }
     }
 

@@ -1,9 +1,10 @@
 //! The list of chats: contact requests, and the chats that the service lists.
 
-use posthouse_client::{Conversation, Request, RoomState, address, folded_name};
+use posthouse_client::{Colleague, Conversation, Request, RoomState, address, folded_name};
 use posthouse_service::view::Chat;
 use posthouse_spec::{Alias, RoomId};
 
+use super::colleagues::Colleagues;
 use crate::output::style::clean;
 
 /// Returns what a chat is called. A narrow column could cut the address off a name that the person chose, so the address
@@ -41,6 +42,8 @@ pub(crate) enum Entry<'a> {
     /// Somebody asks to talk.
     Request(&'a Request),
     Chat(&'a Chat),
+    /// Somebody who was found in a directory.
+    Colleague(&'a Colleague),
 }
 
 /// What identifies an entry of the list, whatever its place.
@@ -55,6 +58,7 @@ impl Entry<'_> {
     pub(crate) fn key(&self) -> EntryKey {
         match self {
             Self::Request(request) => EntryKey::Request(request.room),
+            Self::Colleague(person) => EntryKey::Chat(Conversation::With(person.alias.clone())),
             Self::Chat(chat) => EntryKey::Chat(chat.with.clone()),
         }
     }
@@ -65,6 +69,7 @@ impl Entry<'_> {
 pub(crate) struct Chats {
     pub(crate) requests: Vec<Request>,
     pub(crate) chats: Vec<Chat>,
+    pub(crate) colleagues: Colleagues,
 }
 
 impl Chats {
@@ -112,8 +117,17 @@ impl Chats {
         let fits_request = fits.clone();
         let requests = self.requests.iter().filter(move |request| fits_request("", Some(&request.alias)));
         let chats = self.chats.iter().filter(move |chat| fits(title(chat), chat.alias.as_ref()));
-        requests.map(Entry::Request).chain(chats.map(Entry::Chat))
+        let (is_searched, shown) = (searched(filter) == Some(self.colleagues.text.as_str()), chats.clone());
+        let colleagues = self.colleagues.found.iter().filter(move |person| {
+            is_searched && shown.clone().all(|chat| chat.alias.as_ref() != Some(&person.alias))
+        });
+        requests.map(Entry::Request).chain(colleagues.map(Entry::Colleague)).chain(chats.map(Entry::Chat))
     }
+}
+
+/// Returns what a filter searches in the directory. That takes an `@`: other filters are names of groups, which no relay may learn.
+pub(crate) fn searched(filter: &str) -> Option<&str> {
+    filter.strip_prefix('@').map(str::trim)
 }
 
 fn shares_a_room(one: &Chat, other: &Chat) -> bool {

@@ -107,6 +107,12 @@ pub(crate) static COMMANDS: &[Command] = &[
     run("clear", "clear CHAT", "delete this chat's messages").takes("[--remove]", Words).asks("Delete all messages of {chat} on your devices? The others keep theirs.").says("the chat is cleared"),
     run("name", "contact name --", "give a person your own name").takes("WHO NAME", PersonAndText).says("the name is stored"),
     run("block", "block", "block a person").takes("WHO", People(Contacts)).asks("Block {people}? What they write from now on is lost."),
+    run("directory", "directory", "find colleagues or teams").takes("[--teams]", Words),
+    run("groups", "directory --groups --", "join a group of colleagues").takes("[WORDS]", Words),
+    run("teams", "room teams CHAT --", "let this group follow teams").takes("TEAM | TEAM", Parts).asks("Let {chat} follow {people}, and no other team? The relay of a team then decides who joins and reads along."),
+    run("noteams", "room teams CHAT --none", "follow no team").asks("Let {chat} follow no team? Its members stay.").says("the group follows no team"),
+    run("publish", "room publish CHAT", "list it in the directory").takes("[--approve]", Words).asks("List {chat}? Your relay learns its name and description. Its operator and all colleagues can join, or with --approve ask to."),
+    run("unpublish", "room publish CHAT --off", "take it out again").says("the group is not in the directory"),
     run("audit", "audit CHAT", "show which relays learn what"),
     local("quit", Effect::Quit, "leave the program"),
 ];

@@ -3,10 +3,11 @@
 use posthouse_client::{Conversation, address, folded_name};
 use posthouse_spec::{Alias, Millis};
 
-use super::chats::title;
+use super::chats::{searched, title};
 use super::commands::{self, Arguments, Circle};
 use super::state::{Mode, State};
 use super::suggestions::{Known, Suggestions};
+use super::tasks::Purpose;
 use crate::output::style::clean;
 
 /// Fewest letters behind a colon for which emoji are offered, so that `:D` and `:p` stay faces.
@@ -24,22 +25,41 @@ impl State {
         };
     }
 
+    /// Asks the directories for the name that is being typed.
+    pub(super) fn search_colleagues(&mut self, now: Millis) {
+        let text = match (&self.mode, self.chat()) {
+            (Mode::Choose { filter, .. }, _) => searched(filter.text()),
+            (Mode::Write, Some(chat)) => {
+                let word = chat.input.word();
+                let is_person =
+                    !word.starts_with('/') && typed_circle(chat.input.text(), word) == Some(Circle::Contacts);
+                is_person.then(|| word.trim_start_matches('@'))
+            }
+            _ => None,
+        };
+        let text = text.unwrap_or_default().to_owned();
+        for request in self.list.colleagues.search(&text, now) {
+            self.run(Purpose::Colleagues(text.clone()), request);
+        }
+    }
+
     fn suggestions_for_input(&self) -> Option<Suggestions> {
         let chat = self.chat()?;
         let (text, word) = (chat.input.text(), chat.input.word());
         if let Some(begun) = word.strip_prefix('/').filter(|_| word == text) {
             return Suggestions::commands(begun, |command| self.is_group() || !command.needs_group());
         }
-        let command = commands::split(text).and_then(|(name, _)| commands::find(name));
-        let circle = match command.map(|command| command.arguments) {
-            Some(Arguments::People(circle)) => Some(circle),
-            Some(Arguments::NameAndPeople | Arguments::PersonAndText) if word.starts_with('@') => {
-                Some(Circle::Contacts)
-            }
-            _ => None,
-        };
-        if let Some(circle) = circle {
+        if let Some(circle) = typed_circle(text, word) {
             let mut people = self.circle(circle);
+            for person in &self.list.colleagues.found {
+                if people.iter().all(|known| known.alias != person.alias) {
+                    let name = person
+                        .shown
+                        .as_ref()
+                        .map_or_else(|| person.alias.to_string(), |shown| shown.name.clone());
+                    people.push(Known { alias: person.alias.clone(), name });
+                }
+            }
             people.retain(|known| !text.split_whitespace().any(|word| word == known.alias.to_string()));
             return Suggestions::people(word.trim_start_matches('@'), &people, Alias::to_string);
         }
@@ -124,5 +144,16 @@ impl State {
             (None, _) => Err(format!("nobody here is called {}: write the address", clean(word))),
             _ => Err(format!("several people are called {}: write the address", clean(word))),
         }
+    }
+}
+
+/// Returns the people whom a word of a command can name.
+fn typed_circle(text: &str, word: &str) -> Option<Circle> {
+    match commands::find(commands::split(text)?.0)?.arguments {
+        Arguments::People(circle) => Some(circle),
+        Arguments::NameAndPeople | Arguments::PersonAndText if word.starts_with('@') => {
+            Some(Circle::Contacts)
+        }
+        _ => None,
     }
 }

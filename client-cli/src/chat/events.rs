@@ -7,6 +7,7 @@ use posthouse_service::output::line::Line;
 use posthouse_service::view::{MessageView, chat_key};
 use posthouse_spec::{Millis, RoomId};
 
+use super::colleagues::Colleagues;
 use super::slash::{change_news, join_news};
 use super::state::{Connection, State};
 use super::tasks::Purpose;
@@ -20,6 +21,8 @@ impl State {
             Line::CaughtUp => {
                 self.connection = Connection::Connected;
                 self.reload_all();
+                // Tells whether there is a directory.
+                self.run(Purpose::Colleagues(String::new()), Colleagues::request("", None));
             }
             Line::Disconnected { reason, .. } => {
                 if self.connection != Connection::Disconnected {
@@ -71,8 +74,8 @@ impl State {
             Line::Change(status) if matches!(status.state, ChangeState::Done | ChangeState::Refused) => {
                 if let Some(news) = change_news(&status) {
                     self.say(news, now);
+                    self.room_changed(status.room);
                 }
-                self.room_changed(status.room);
             }
             Line::Join(join) => self.say(join_news(&join), now),
             _ => {}

@@ -11,6 +11,7 @@ mod actions;
 mod answers;
 mod canvas;
 mod chats;
+mod colleagues;
 mod commands;
 mod completion;
 mod compose;
@@ -229,6 +230,7 @@ async fn show(
             }
         }
         state.on_time(now());
+        state.search_colleagues(now());
         view::settle(&mut state);
     };
     state.is_over = true;

@@ -1,6 +1,6 @@
 //! Runs the commands that begin with a slash, and shows what they answer.
 
-use posthouse_client::{ChangeState, ChangeStatus, Conversation, Join, JoinState, RoomChange};
+use posthouse_client::{ChangeState, ChangeStatus, Conversation, Join, JoinState, OpenGroup, RoomChange};
 use posthouse_service::command::Request;
 use posthouse_service::command::contact::ContactCommand;
 use posthouse_service::failure::Failure;
@@ -11,7 +11,7 @@ use posthouse_spec::Millis;
 use posthouse_spec::contact_link::ContactLink;
 
 use super::chats::{new_address, title};
-use super::commands::{Arguments, Command, Effect};
+use super::commands::{self, Arguments, Command, Effect};
 use super::editor::Editor;
 use super::question::{Deed, Question};
 use super::state::{Mode, Open, Page, State};
@@ -68,7 +68,11 @@ impl State {
                 let typed = format!("/{} {typed}", command.name).trim_end().to_owned();
                 let yes = format!("Yes: {typed}");
                 let task = Task { purpose: Purpose::Command { command, chat, typed }, request };
-                match command.question {
+                // Without its list, such a command only shows it.
+                match command
+                    .question
+                    .filter(|_| command.arguments != Arguments::Parts || !arguments.is_empty())
+                {
                     Some(question) => self.ask_before(question, &arguments, yes, task),
                     None => self.run_task(task),
                 }
@@ -99,6 +103,27 @@ impl State {
         self.mode = Mode::Ask(Question::grave(question).or(yes, Deed::Run(Box::new(task))).or_cancel());
     }
 
+    /// Asks which of the listed groups to join.
+    fn offer_groups(&mut self, groups: &[OpenGroup]) {
+        let Some(command) = commands::find("join") else { return };
+        let mut question =
+            Question::grave("Join a group? Its members see your address. /groups WORDS finds others.");
+        for group in groups {
+            let Ok(request) = command.request("room join", "", std::slice::from_ref(&group.link)) else {
+                continue;
+            };
+            let purpose = Purpose::Command { command, chat: self.open_key(), typed: String::new() };
+            let label = format!(
+                "{} {}, of {}",
+                if group.approve { "Ask to join" } else { "Join" },
+                group.name,
+                group.owner
+            );
+            question = question.or(label, Deed::Run(Box::new(Task { purpose, request })));
+        }
+        self.mode = Mode::Ask(question.or_cancel());
+    }
+
     /// Shows that a command has failed. It returns to the input of its chat, unless something stands there.
     pub(super) fn command_failed(&mut self, chat: &str, typed: String, failure: &Failure, now: Millis) {
         if let Some(open) =
@@ -121,12 +146,14 @@ impl State {
             if !done.is_empty() {
                 self.say(done, now);
             }
-        } else if let Some(audit @ Line::Audit(_)) = lines.last() {
-            self.show_page(Page::Text {
-                title: "Who learns what".to_owned(),
-                text: text::plain(audit),
-                copy: None,
-            });
+        } else if let Some(Line::Directory(found)) = lines.last()
+            && !found.groups.is_empty()
+        {
+            self.offer_groups(&found.groups);
+        } else if let Some(line) = lines.last()
+            && let Some(title) = page_title(line)
+        {
+            self.show_page(Page::Text { title: title.to_owned(), text: text::plain(line), copy: None });
         } else if let Some(Line::RoomLink(newest)) = links.last() {
             let text = links.iter().map(|line| text::plain(line)).collect::<Vec<_>>().join("\n\n");
             let (title, copy) =
@@ -149,6 +176,16 @@ impl State {
             }
             self.say(if lines.is_empty() { "there is none".to_owned() } else { said.join("; ") }, now);
         }
+    }
+}
+
+/// Returns the title of an answer that takes a page.
+fn page_title(line: &Line) -> Option<&'static str> {
+    match line {
+        Line::Audit(_) => Some("Who learns what"),
+        Line::Directory(_) => Some("Directory"),
+        Line::RoomTeams { .. } => Some("Organisation"),
+        _ => None,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use posthouse_client::{Conversation, Request as ContactRequest, RoomMember, Whoami};
+use posthouse_client::{Conversation, Request as ContactRequest, RoomMember, RoomTeams, Whoami};
 use posthouse_service::command::Request;
 use posthouse_service::command::conversation::ConversationCommand;
 use posthouse_service::command::history::HistoryCommand;
@@ -100,6 +100,7 @@ pub(crate) struct Group {
     pub(crate) members: Vec<RoomMember>,
     /// Who asks to be let in.
     pub(crate) applicants: Vec<Alias>,
+    pub(crate) organisation: RoomTeams,
 }
 
 /// A search.
@@ -501,7 +502,7 @@ impl State {
         let note = self.note.as_ref().map(|(_, shown)| shown.after(NOTE_TIME));
         let draft = self.chat().and_then(|chat| chat.changed).map(|changed| changed.after(DRAFT_DELAY));
         let typing = self.chat().into_iter().flat_map(|chat| chat.typing.iter().map(|(_, until)| *until));
-        typing.chain(note).chain(draft).chain(self.files.deadline()).min()
+        typing.chain(note).chain(draft).chain(self.files.deadline()).chain(self.list.colleagues.due).min()
     }
 
     /// Does what is due.

@@ -58,6 +58,8 @@ pub(crate) enum Purpose {
     Requests,
     /// Shows messages of a chat. The number tells a request from later ones.
     Messages { with: Conversation, load: Load, number: u64 },
+    /// Offers the colleagues that this text has found.
+    Colleagues(String),
     /// Shows found messages.
     Search,
     /// Shows who has received a message, below what is known of it.
@@ -144,6 +146,8 @@ pub(crate) struct TaskRunner {
     answers: mpsc::Sender<Answer>,
     running: TaskTracker,
     reads: Arc<Semaphore>,
+    /// Searches wait for relays, so they must not hold up the reads.
+    searches: Arc<Semaphore>,
     /// Changes that wait for the one that is running.
     changes: VecDeque<Task>,
     is_changing: bool,
@@ -167,6 +171,7 @@ impl TaskRunner {
             answers,
             running: TaskTracker::new(),
             reads: Arc::new(Semaphore::new(MAX_READS)),
+            searches: Arc::new(Semaphore::new(MAX_READS)),
             changes: VecDeque::new(),
             is_changing: false,
             profile,
@@ -184,6 +189,8 @@ impl TaskRunner {
         } else if task.purpose.changes_vault() {
             self.changes.push_back(task);
             self.start_change();
+        } else if matches!(task.purpose, Purpose::Colleagues(_)) {
+            self.spawn(task, Some(self.searches.clone()));
         } else {
             self.spawn(task, Some(self.reads.clone()));
         }

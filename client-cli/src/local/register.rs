@@ -7,7 +7,7 @@ use clap::Args;
 use parking_lot::Mutex;
 use posthouse_client::{Client, ClientError, NewPerson, Profile, Unlock, new_address};
 use posthouse_platform::hostname;
-use posthouse_service::enrolment::{Enrolment, NewAccount};
+use posthouse_service::enrolment::{Enrolment, NewAccount, invited_as};
 use posthouse_service::failure::{Exit, Failure};
 use posthouse_service::output::line::Line;
 use posthouse_spec::Alias;
@@ -31,8 +31,9 @@ Some relays first send a code to your e-mail address or phone, or let you sign i
 terminal, run it with --send-code-to, and again with --code."
 )]
 pub(crate) struct RegisterArgs {
-    /// The alias, such as alice@a.example. With the link of an invitation, the name is enough.
-    pub(crate) alias: String,
+    /// The alias, such as alice@a.example. With the link of an invitation, the name is enough; a personal one has the name.
+    #[arg(required_unless_present = "invite")]
+    pub(crate) alias: Option<String>,
     /// The relay's URL [default: https:// and the alias's domain].
     #[arg(long, value_name = "URL")]
     pub(crate) relay: Option<String>,
@@ -54,7 +55,13 @@ pub(crate) async fn run(
     output: &mut Output,
 ) -> Result<(), Failure> {
     let invite = args.invite.as_ref().map(|text| text.as_str());
-    let alias = new_address(&args.alias, invite)?;
+    let alias = match (&args.alias, invite) {
+        (Some(typed), _) => Some(new_address(typed, invite)?),
+        (None, Some(link)) if link.contains('/') => invited_as(link, args.relay.as_deref()).await?,
+        (None, _) => None,
+    };
+    let advice = "this invitation names nobody: write your address, as in `posthouse register alice@a.example --invite …`";
+    let alias = alias.ok_or_else(|| Failure::usage("usage", advice))?;
     let known = Mutex::new(None);
     if let Some(code) = &args.code {
         Box::pin(person(global, profile, &known)).await?.enter_code(code).await?;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use posthouse_client::{ChatNotice, Proof, RoomState};
+use posthouse_client::{ChatNotice, Client, Proof, RoomState, RoomSummary};
 use posthouse_spec::AccountId;
 
 use crate::failure::Failure;
@@ -10,7 +10,7 @@ use crate::output::channel::OutputSender;
 use crate::output::line::Line;
 use crate::session::resolve;
 use crate::session::vault_session::{RequestOptions, VaultSession};
-use crate::view::{Audit, AuditWarning, AuditedRelay};
+use crate::view::{Audit, AuditWarning, AuditedGroup, AuditedRelay};
 
 pub(super) async fn run(
     session: &VaultSession,
@@ -54,8 +54,28 @@ pub(super) async fn run(
     }
     let doubted = client.contacts().await?.into_iter().filter(|it| it.proof == Proof::Contradicted);
     let contradicted: BTreeSet<_> = doubted.filter_map(|person| Some(person.alias?.domain)).collect();
+    let mut groups = Vec::new();
+    for (room, _) in rooms.iter().filter(|(room, _)| room.peer.is_none()) {
+        groups.extend(group(client, room).await?);
+    }
     let relays = AuditedRelay::list(&own.domain, &rooms);
     output
-        .line(Line::Audit(Audit { relays, notices, contradicted: contradicted.into_iter().collect() }))
+        .line(Line::Audit(Audit {
+            relays,
+            notices,
+            groups,
+            contradicted: contradicted.into_iter().collect(),
+        }))
         .await
+}
+
+async fn group(client: &Client, room: &RoomSummary) -> Result<Option<AuditedGroup>, Failure> {
+    let ties = client.room_teams(&room.room).await?;
+    let relays: BTreeSet<_> = ties.teams.iter().map(|team| team.domain.clone()).collect();
+    Ok((ties.listed || !relays.is_empty()).then(|| AuditedGroup {
+        room: room.room,
+        name: resolve::label(room),
+        named_by: relays.into_iter().collect(),
+        listed: ties.listed,
+    }))
 }

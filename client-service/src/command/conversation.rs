@@ -191,7 +191,7 @@ Messages are deleted from this vault only; other people keep theirs."
     /// Shows or sets what others may know of you: receipts, typing, last seen.
     #[command(
         after_help = "Examples:\n  posthouse privacy\n  posthouse privacy --last-seen off\n  posthouse privacy bob@b.example --receipts on --last-seen on\n  posthouse privacy Garden --reset\n\n\
-Each works both ways: if you switch it off, you do not see it of others either."
+Receipts, typing and last seen work both ways: if you switch one off, you do not see it of others either."
     )]
     #[schema(title = "privacy")]
     Privacy {
@@ -211,6 +211,10 @@ Each works both ways: if you switch it off, you do not see it of others either."
         #[arg(long, value_name = "on|off", value_parser = switch, conflicts_with = "with")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
         link_previews: Option<bool>,
+        /// Whether colleagues reach you without a request, where your relay offers that.
+        #[arg(long, value_name = "on|off", value_parser = switch, conflicts_with = "with")]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        colleagues: Option<bool>,
         /// First removes the settings of the conversation, so that the general ones apply.
         #[arg(long)]
         #[serde(default)]
@@ -317,7 +321,10 @@ impl ConversationCommand {
                 let days = client.retention(&conversation).await?;
                 output.line(Line::Retention { with, days, deleted }).await
             }
-            Self::Privacy { with, receipts, typing, last_seen, link_previews, reset } => {
+            Self::Privacy { with, receipts, typing, last_seen, link_previews, colleagues, reset } => {
+                if let Some(on) = colleagues {
+                    client.set_colleagues_ask(!on).await?;
+                }
                 if let Some(on) = link_previews {
                     client.set_link_previews(on).await?;
                 }
@@ -332,7 +339,8 @@ impl ConversationCommand {
                     client.set_privacy(conversation.as_ref(), &change).await?
                 };
                 let link_previews = client.makes_link_previews().await?;
-                output.line(Line::Privacy(PrivacyLine { with, privacy, link_previews })).await
+                let colleagues = !client.colleagues_ask().await?;
+                output.line(Line::Privacy(PrivacyLine { with, privacy, link_previews, colleagues })).await
             }
             Self::Picture { with, to, offline } => {
                 session.refresh(options.offline(offline), output).await?;

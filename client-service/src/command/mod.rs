@@ -14,6 +14,7 @@ mod chats;
 pub mod contact;
 pub mod conversation;
 pub mod device;
+mod directory;
 mod duration;
 pub mod emoji;
 mod export;

@@ -92,7 +92,7 @@ pub(super) async fn finish(
     output.line(Line::Moved(Moved { alias: client.whoami().await?.alias, waiting })).await
 }
 
-/// Stays connected while a move of many chats, or of a large group, makes progress. A live sync goes on by itself.
+/// Stays connected while the invitations of a move, or of a large team, make progress. A live sync goes on by itself.
 pub(super) async fn send_backlog(
     session: &VaultSession,
     options: RequestOptions,

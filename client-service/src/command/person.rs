@@ -1,9 +1,9 @@
-//! Commands about people: `whoami`, `audit`, `requests`, `accept`, `block`, `reject`, `report`, `verify`, `presence`.
+//! Commands about people: `whoami`, `audit`, `directory`, `requests`, `accept`, `block`, `reject`, `report`, `verify`, `presence`.
 
 use clap::Subcommand;
-use posthouse_client::{ClientError, PeerRef, address};
-use posthouse_spec::Alias;
+use posthouse_client::{ClientError, DirectoryKind, PeerRef, address};
 use posthouse_spec::contact_link::ContactLink;
+use posthouse_spec::{Alias, Domain};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -40,6 +40,32 @@ pub enum PersonCommand {
         /// One conversation: a person, or a room (name, id, or the beginning of the id) [default: all].
         #[arg(value_name = "ALIAS|ROOM")]
         with: Option<String>,
+    },
+    /// Finds colleagues, teams or listed groups in the directory of your organisation.
+    #[command(
+        after_help = "Examples:\n  posthouse directory anna\n  posthouse directory --teams\n  posthouse directory --groups choir\n  posthouse directory --at b.example miller\n\n\
+The relay sees what you search for."
+    )]
+    #[schema(title = "directory")]
+    Directory {
+        /// Each must begin a word of the name [default: all entries].
+        #[serde(default)]
+        words: Vec<String>,
+        /// Finds teams.
+        #[arg(long)]
+        #[serde(default)]
+        teams: bool,
+        /// Finds groups that you can join.
+        #[arg(long, conflicts_with = "teams")]
+        #[serde(default)]
+        groups: bool,
+        /// The domain of a partner, whose directory is searched.
+        #[arg(long, value_name = "DOMAIN")]
+        #[schema(value_type = Option<String>)]
+        at: Option<Domain>,
+        /// Continues at the position that the previous page has named.
+        #[arg(long, value_name = "POS", allow_hyphen_values = true)]
+        after: Option<String>,
     },
     /// Lists who asks to talk. What they wrote is shown after you accept them.
     #[command(after_help = "Examples:\n  posthouse requests")]
@@ -152,6 +178,11 @@ impl PersonCommand {
                 output.line(Line::ContactLink { link }).await
             }
             Self::Audit { with } => audit::run(session, with.as_deref(), options.offline(true), output).await,
+            Self::Directory { words, teams, groups, at, after } => {
+                let (kind, text) = (directory_kind(teams, groups)?, words.join(" "));
+                let found = client.directory(kind, &text, at.as_ref(), after.as_deref()).await?;
+                output.line(Line::Directory(found)).await
+            }
             Self::Whoami { link: _ } => output.line(Line::Identity(client.whoami().await?)).await,
             Self::Requests { offline } => {
                 session.refresh(options.offline(offline), output).await?;
@@ -206,5 +237,14 @@ impl PersonCommand {
                 Ok(())
             }
         }
+    }
+}
+
+fn directory_kind(teams: bool, groups: bool) -> Result<DirectoryKind, Failure> {
+    match (teams, groups) {
+        (false, false) => Ok(DirectoryKind::People),
+        (true, false) => Ok(DirectoryKind::Teams),
+        (false, true) => Ok(DirectoryKind::Groups),
+        (true, true) => Err(Failure::usage("usage", "search `teams` or `groups`, not both")),
     }
 }

@@ -14,8 +14,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::invite_link::InviteLinkCommand;
-use super::moving;
 use super::values::{Person, RoleName, SuiteName, read_picture, readmitter};
+use super::{directory, moving};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, NamedPerson, RoomCreated, RoomDetails, RoomProfileLine};
@@ -250,6 +250,44 @@ pub enum GroupCommand {
         #[schema(value_type = Person)]
         member: Who,
     },
+    /// Shows or sets the teams that a group follows: who joins one is added, and who leaves it is removed.
+    #[command(
+        after_help = "Examples:\n  posthouse room teams Sales\n  posthouse room teams Sales sales 'Field service@b.example'\n  posthouse room teams Sales --none\n\n\
+The relay of a team decides who joins and reads along. The devices of admins make the changes while they are connected."
+    )]
+    #[serde(rename = "room-teams")]
+    #[schema(title = "room-teams")]
+    Teams {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// All teams to follow, each by name or id. That of a partner ends in @ and its domain.
+        #[arg(value_name = "TEAM")]
+        #[serde(default)]
+        teams: Vec<String>,
+        /// Follows no team any more. The members stay.
+        #[arg(long, conflicts_with = "teams")]
+        #[serde(default)]
+        none: bool,
+    },
+    /// Lists a group in the directory, where colleagues find it and join.
+    #[command(
+        after_help = "Examples:\n  posthouse room publish Choir\n  posthouse room publish Choir --approve\n  posthouse room publish Choir --off\n\n\
+Your relay learns the name and the description, and gets an invite link, which its operator can use too. This device lets people in."
+    )]
+    #[serde(rename = "room-publish")]
+    #[schema(title = "room-teams")]
+    Publish {
+        /// The room: its name, its id, or the first 8 digits of that or more.
+        room: String,
+        /// You decide on each person who wants to join.
+        #[arg(long)]
+        #[serde(default)]
+        approve: bool,
+        /// Takes the group out of the directory.
+        #[arg(long, conflicts_with = "approve")]
+        #[serde(default)]
+        off: bool,
+    },
     /// Continues a group at your relay, as the same chat. Its former hub is not needed.
     #[command(after_help = "Examples:\n  posthouse room move Garden\n\n\
 Members follow an owner without a question, and an admin if the hub has been silent for 72 hours. Otherwise each is asked.")]
@@ -335,6 +373,16 @@ impl GroupCommand {
                 return show(session, &room, options.offline(offline), output).await;
             }
             Self::Leave { room } => return leave(session, &room, options, output).await,
+            Self::Teams { teams, none: true, .. } if !teams.is_empty() => {
+                return Err(Failure::usage("usage", "name teams or `none`, not both"));
+            }
+            Self::Teams { room, teams, none } => {
+                let teams = (none || !teams.is_empty()).then_some(teams);
+                return directory::teams(session, &room, teams, options, output).await;
+            }
+            Self::Publish { room, approve, off } => {
+                return directory::publish(session, &room, (!off).then_some(approve), options, output).await;
+            }
             Self::Move { room } => return decide_move(session, &room, Decision::Move, options, output).await,
             Self::Follow { room, by, decline, agree } => {
                 let decision = match (decline, agree) {
@@ -379,15 +427,6 @@ impl GroupCommand {
             }
             Self::Transfer { room, member } => (room, vec![RoomChange::Transfer { member }]),
         };
-        for change in &changes {
-            let takes_away = matches!(
-                change,
-                RoomChange::Remove { .. } | RoomChange::Ban { .. } | RoomChange::Transfer { .. }
-            );
-            if takes_away {
-                options.confirm(output, format!("In {room}: {change}?")).await?;
-            }
-        }
         change(session, &room, &changes, options, output).await
     }
 }
@@ -453,6 +492,7 @@ async fn show(
         applicants: with_names(client, applicants).await?,
         people: client.members(&id).await?,
         moves: client.room_moves(&id).await?,
+        organisation: client.room_teams(&id).await?,
         changes,
         room,
     };
@@ -464,8 +504,13 @@ async fn with_names(client: &Client, people: Vec<PeerRef>) -> Result<Vec<NamedPe
     for peer in people {
         let known = client.known_person(&peer.account).await?;
         let known = known.filter(|known| known.alias.is_some() || known.name.is_some());
-        let address =
-            || peer.alias.as_ref().map(|alias| ShownName { name: alias.to_string(), address: None });
+        let address = || {
+            peer.alias.as_ref().map(|alias| ShownName {
+                name: alias.to_string(),
+                address: None,
+                colleague: false,
+            })
+        };
         named.push(NamedPerson { shown: known.and_then(|known| known.shown).or_else(address), peer });
     }
     Ok(named)
@@ -593,6 +638,15 @@ async fn change(
     options: RequestOptions,
     output: &OutputSender,
 ) -> Result<(), Failure> {
+    for change in changes {
+        let takes_away = matches!(
+            change,
+            RoomChange::Remove { .. } | RoomChange::Ban { .. } | RoomChange::Transfer { .. }
+        );
+        if takes_away {
+            options.confirm(output, format!("In {room}: {change}?")).await?;
+        }
+    }
     let room = resolve::room(session, room, options, output).await?.room;
     let watch = Watch::begin(session);
     let (mut requested, mut failed) = (Vec::new(), None);

@@ -4,10 +4,11 @@
 //! types in the lines, are the text of `docs/integrate/json-output.md` and of the page's TypeScript types.
 
 use posthouse_client::{
-    AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, HistoryProgress, Join, LinkPreview, Message,
-    MessageReceipts, MessageState, MessageUpdate, MovePlan, Notice, PeerRef, Person, PersonProfile, Presence,
-    Privacy, ReceiptUpdate, Report, Request, RevokedDevice, RoomLink, RoomMember, RoomMoves, RoomProfile,
-    RoomRules, RoomSummary, SafetyNumber, ShownName, Transfer, TypingUpdate, WaitingChat, Whoami,
+    AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, DirectoryEntries, HistoryProgress, Join,
+    LinkPreview, Message, MessageReceipts, MessageState, MessageUpdate, MovePlan, Notice, PeerRef, Person,
+    PersonProfile, Presence, Privacy, ReceiptUpdate, Report, Request, RevokedDevice, RoomLink, RoomMember,
+    RoomMoves, RoomProfile, RoomRules, RoomSummary, RoomTeams, SafetyNumber, ShownName, Transfer,
+    TypingUpdate, WaitingChat, Whoami,
 };
 use posthouse_spec::client::http::{Base64, QuietTime, WakeHop};
 use posthouse_spec::{AccountId, Alias, DeviceId, Domain, MessageId, Millis, RoomId};
@@ -134,6 +135,8 @@ pub enum Line {
         /// Their account.
         account: Option<AccountId>,
     },
+    /// A page of a search in a directory. Printed by `directory`.
+    Directory(DirectoryEntries),
     /// A person, with the name and note that this account gave them. Printed by `contact`.
     Person(Box<Person>),
     /// The profile of a person. Printed by `profile`.
@@ -173,6 +176,17 @@ pub enum Line {
         hub: Domain,
         /// The open questions.
         moves: RoomMoves,
+        /// Whether the change is only stored on this device so far.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        queued: bool,
+    },
+    /// The teams that a group follows, and whether it is in the directory. Printed by `room teams` and `room publish`.
+    RoomTeams {
+        /// The room.
+        room: RoomId,
+        /// Its teams and its listing.
+        #[serde(flatten)]
+        organisation: RoomTeams,
         /// Whether the change is only stored on this device so far.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         queued: bool,
@@ -355,6 +369,9 @@ pub struct PrivacyLine {
     /// Whether links that the user sends get a preview. It is the same in all conversations.
     #[serde(default)]
     pub link_previews: bool,
+    /// Whether colleagues need no request, where the relay offers that. It is the same in all conversations.
+    #[serde(default)]
+    pub colleagues: bool,
 }
 
 /// What was done with a backup.
@@ -504,6 +521,9 @@ pub struct RoomDetails {
     /// What moves of the group or of its members have left to decide.
     #[serde(default)]
     pub moves: RoomMoves,
+    /// The teams that it follows, and whether it is in the directory.
+    #[serde(default)]
+    pub organisation: RoomTeams,
 }
 
 /// A person with the name to show.

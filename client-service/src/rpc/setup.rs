@@ -18,7 +18,7 @@ use crate::command::Request;
 use crate::command::account::AccountCommand;
 use crate::command::person::PersonCommand;
 use crate::command::values::RecoveryWords;
-use crate::enrolment::{AccountCopy, LinkOffer};
+use crate::enrolment::{AccountCopy, LinkOffer, invited_as};
 use crate::failure::Failure;
 use crate::open_vault::interrupted;
 use crate::output::line::{Line, MoveProof, Moved};
@@ -57,6 +57,7 @@ where
 static METHODS: LazyLock<Vec<SetupMethod>> = LazyLock::new(|| {
     vec![
         step("setup.status", status, "Returns how far the profile is on its way to an open vault."),
+        step("setup.invited", invited, "Returns the alias for which an invitation was made."),
         step("setup.register", register, "Creates an account and its vault. The phase is then `words`."),
         step("setup.rules", rules, "Returns what the relay wants before it registers the account."),
         step("setup.send_code", send_code, "Lets the relay send a one-time code."),
@@ -113,6 +114,22 @@ fn alias(typed: &str, invite: Option<&str>) -> Result<Alias, Failure> {
 
 async fn status(account: Account, _: Empty) -> Result<AccountStatus, Failure> {
     Ok(account.status().await)
+}
+
+#[derive(Deserialize, ToSchema)]
+struct InvitedParams {
+    /// The link of an invitation.
+    invite: String,
+}
+
+#[derive(Serialize, ToSchema)]
+struct InvitedPerson {
+    /// The only alias that it registers; `null` if its holder chooses one.
+    alias: Option<Alias>,
+}
+
+async fn invited(_: Account, params: InvitedParams) -> Result<InvitedPerson, Failure> {
+    Ok(InvitedPerson { alias: invited_as(params.invite.trim(), None).await? })
 }
 
 #[derive(Deserialize, ToSchema)]

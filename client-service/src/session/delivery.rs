@@ -156,7 +156,8 @@ pub(crate) async fn send_and_report(
     };
     // Subscribes first, so that no event is missed.
     let live = session.live().map(|live| (live, live.events()));
-    let stored = transfers::with_progress(session.client(), output, delivery.store(actions, options)).await;
+    let stored =
+        transfers::with_progress(session.client(), output, Box::pin(delivery.store(actions, options))).await;
     if delivery.pending.is_empty() {
         return stored.and(delivery.failure.map_or(Ok(()), Err));
     }
@@ -166,8 +167,8 @@ pub(crate) async fn send_and_report(
             None => delivery.sync(options).await,
         }
     };
-    let obstacle = transfers::with_progress(session.client(), output, deliver).await?;
-    delivery.report_pending(obstacle, options).await?;
+    let obstacle = transfers::with_progress(session.client(), output, Box::pin(deliver)).await?;
+    Box::pin(delivery.report_pending(obstacle, options)).await?;
     stored?;
     delivery.failure.map_or(Ok(()), Err)
 }

@@ -247,9 +247,15 @@ async fn people(session: &VaultSession, named: &str) -> Result<Vec<Alias>, Failu
     Ok(called(&session.client().contacts().await?, named))
 }
 
-/// Returns the people to whom this account gave a name.
+/// Returns the name that this account or its organisation gave a person. A self-chosen one stands for nobody.
+fn given_name(person: &Person) -> Option<&String> {
+    let listed = person.shown.as_ref().filter(|shown| shown.colleague);
+    person.name.as_ref().or(listed.map(|shown| &shown.name))
+}
+
+/// Returns the people to whom this account or its organisation gave a name.
 pub fn called(people: &[Person], named: &str) -> Vec<Alias> {
-    let is_meant = |person: &&Person| person.name.as_ref().is_some_and(|name| is_called(name, named));
+    let is_meant = |person: &&Person| given_name(person).is_some_and(|name| is_called(name, named));
     people.iter().filter(is_meant).filter_map(|person| person.alias.clone()).collect()
 }
 
@@ -269,7 +275,7 @@ pub(crate) async fn check_unquoted(session: &VaultSession, before: &str, text: &
     let people = session.client().contacts().await?;
     let rooms = session.client().rooms().await?;
     let lists = session.client().lists().await?;
-    let named = people.iter().filter_map(|person| person.name.clone());
+    let named = people.iter().filter_map(given_name).cloned();
     let mut known = named.chain(rooms.iter().map(label)).chain(lists.into_iter().map(|list| list.name));
     match known.find(|name| goes_on(name, before, text)) {
         None => Ok(()),
@@ -292,7 +298,7 @@ fn goes_on(name: &str, before: &str, text: &str) -> bool {
 /// Returns the names of a person that can be typed.
 pub fn names_of(person: &Person) -> impl Iterator<Item = String> + use<> {
     let alias = person.alias.as_ref().map(ToString::to_string);
-    person.name.clone().into_iter().chain(alias)
+    given_name(person).cloned().into_iter().chain(alias)
 }
 
 /// Returns a question with the known name that is most like the typed one, or nothing if none is.

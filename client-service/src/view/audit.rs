@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_client::{ChatNotice, RoomMember, RoomSummary, ShownName};
-use posthouse_spec::Domain;
+use posthouse_spec::{Domain, RoomId};
 use serde::{Deserialize, Serialize};
 
 /// The relays of the current chats. A former relay may have kept what it has seen.
@@ -15,6 +15,22 @@ pub struct Audit {
     pub notices: Vec<AuditWarning>,
     /// Domains for which the own relay names other keys than they do themselves.
     pub contradicted: Vec<Domain>,
+    /// Groups that follow a team, or are in the directory.
+    #[serde(default)]
+    pub groups: Vec<AuditedGroup>,
+}
+
+/// A group into which a relay can bring people.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AuditedGroup {
+    /// The room.
+    pub room: RoomId,
+    /// Its name.
+    pub name: String,
+    /// The relays whose teams it follows. They name its members.
+    pub named_by: Vec<Domain>,
+    /// Whether this device has given its name, its description and an invite link to the own relay.
+    pub listed: bool,
 }
 
 /// A relay, and what it sees.
@@ -24,7 +40,7 @@ pub struct AuditedRelay {
     pub domain: Domain,
     /// What it is to this account.
     pub roles: Vec<RelayRole>,
-    /// The chats that it sees. It does not learn the names of groups.
+    /// The chats that it sees. It does not learn the names of groups, unless they are in its directory.
     pub chats: Vec<SeenChat>,
     /// The other people whom it sees in them: an alias, or the account's id where no alias is known.
     pub people: Vec<String>,

@@ -85,7 +85,7 @@ pub struct Chat {
     /// Number of own messages that have failed.
     #[serde(default)]
     pub failed: u64,
-    /// Whether the other person has neither accepted nor answered the first message, as far as this device knows.
+    /// Whether the other person has neither accepted nor answered the first message, as far as this device knows. Never for a colleague.
     #[serde(default)]
     pub awaits_acceptance: bool,
 }
@@ -308,12 +308,13 @@ impl Entry {
                 && last.kind == MessageKind::Text
                 && last.state != MessageState::Failed
         });
-        let is_with_another = chat.kind == RoomKind::Direct && !chat.is_self;
+        let is_colleague = chat.name.as_ref().is_some_and(|name| name.colleague);
+        let needs_consent = chat.kind == RoomKind::Direct && !chat.is_self && !is_colleague;
         // A chat that so far has only a draft is being written in.
         let is_new = chat.rooms.is_empty() && !chat.draft.is_empty();
         Chat {
             order: order(shelf, used.or(is_new.then_some(Millis(u64::MAX)))),
-            awaits_acceptance: is_with_another && chat.may_write && has_written && !answered,
+            awaits_acceptance: needs_consent && chat.may_write && has_written && !answered,
             ..chat
         }
     }
@@ -354,7 +355,7 @@ fn disabled(room: &ChatRoom) -> Vec<MessageAction> {
 
 /// Returns a name that needs no address beside it.
 fn plain(name: String) -> ShownName {
-    ShownName { name, address: None }
+    ShownName { name, address: None, colleague: false }
 }
 
 fn yes() -> bool {

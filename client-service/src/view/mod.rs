@@ -13,7 +13,7 @@ mod serde_names;
 #[cfg(test)]
 mod tests;
 
-pub use audit::{Audit, AuditWarning, AuditedRelay, RelayRole, SeenChat};
+pub use audit::{Audit, AuditWarning, AuditedGroup, AuditedRelay, RelayRole, SeenChat};
 pub use chat::{Chat, GroupRole};
 pub use formatting::{Block, BlockKind, Span, SpanMention};
 pub(crate) use link_preview::previewed_link;

@@ -16,7 +16,7 @@ use crate::vault::account::records;
 use crate::vault::messages::deferred;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
-use crate::vault::people::{contacts, person, profiles, requests};
+use crate::vault::people::{colleagues, contacts, person, profiles, requests};
 
 impl Client {
     /// Returns the open contact requests.
@@ -64,7 +64,11 @@ impl Client {
             }
         };
         let (_, standing) = contacts::alias_and_standing(tx.db()?, &account).await?;
-        if standing == Relationship::Contact && asking.is_empty() {
+        // A script that accepts colleagues keeps working when they need no request any more.
+        if standing == Relationship::Contact
+            && asking.is_empty()
+            && !colleagues::has(tx.db()?, &account).await?
+        {
             tx.commit().await?;
             return Err(ClientError::NoRequest(alias.clone()));
         }

@@ -14,6 +14,7 @@ mod contact_links;
 mod contacts;
 mod conversation_settings;
 mod devices;
+mod directory;
 mod enrolment;
 mod files;
 mod history;

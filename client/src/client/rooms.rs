@@ -2,7 +2,7 @@
 //! need no network. A sync executes them.
 
 use posthouse_spec::client::http::Base64;
-use posthouse_spec::content::Unread;
+
 use posthouse_spec::policy::PolicyRule;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, RoomId};
@@ -96,8 +96,10 @@ impl Client {
             _ => None,
         };
         let now = tx.now;
-        if let RoomChange::Remove { member } | RoomChange::Ban { member } = change {
-            remove_awaited(&mut tx, &row, member).await?;
+        if let (RoomChange::Remove { .. } | RoomChange::Ban { .. }, Some(account)) = (change, account)
+            && !removals::announce_removal(&mut tx, &row, account).await?
+        {
+            return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
         }
         let id = changes::insert(tx.vault.db()?, &row.room, change, account.as_ref(), now).await?;
         self.finish(tx).await?;
@@ -150,8 +152,14 @@ impl Client {
             let alias = if own { Some(owner.alias.clone()) } else { listed.alias };
             let (given, chosen) = (listed.given_name.as_deref(), listed.chosen_name.as_deref());
             RoomMember {
-                shown: Names { given, chosen, alias: alias.as_ref(), account: Some(&listed.row.account) }
-                    .shown(),
+                shown: Names {
+                    given,
+                    listed: listed.listed_name.as_deref(),
+                    chosen,
+                    alias: alias.as_ref(),
+                    account: Some(&listed.row.account),
+                }
+                .shown(),
                 alias,
                 account: listed.row.account,
                 name: listed.given_name.or(listed.chosen_name),
@@ -332,26 +340,6 @@ async fn check_change(tx: &mut ClientTx<'_>, room: &RoomRow, change: &RoomChange
         | RoomChange::Transfer { member } => check_member(tx, room, member).await,
         RoomChange::Policy { .. } | RoomChange::Ban { .. } | RoomChange::Unban { .. } => Ok(()),
     }
-}
-
-/// Removes a member who has not arrived in a successor yet, and tells the others.
-async fn remove_awaited(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Result<(), ClientError> {
-    let Some(account) = contacts::account_of(tx.vault.db()?, member).await? else { return Ok(()) };
-    let Some(awaited) = absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await? else {
-        return Ok(());
-    };
-    if !removals::remove_awaited(tx, room, tx.owner.account.id(), account).await? {
-        return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
-    }
-    let removed = Unread { removed: Some(account), ..Unread::default() };
-    if room::by_id(tx.vault.db()?, &awaited.room)
-        .await?
-        .is_some_and(|former| former.state == RoomState::Active)
-    {
-        // Otherwise they would go on writing there, unheard.
-        tx.tell(&awaited.room, &removed).await?;
-    }
-    tx.tell(&room.room, &removed).await
 }
 
 async fn check_newcomer(tx: &mut ClientTx<'_>, change: &RoomChange) -> Result<(), ClientError> {

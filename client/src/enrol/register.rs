@@ -12,7 +12,9 @@ use posthouse_runtime::fs;
 use posthouse_spec::account::{AliasBinding, AliasClaim, Chain, DeviceKeys};
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::client::http::{Base64, RegisterRequest, RegisterResponse};
+use posthouse_spec::client::http::{
+    Base64, InvitationRequest, InvitationResponse, RegisterRequest, RegisterResponse,
+};
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Alias, Domain, Incarnation, Signed};
 
@@ -120,6 +122,7 @@ pub(crate) async fn fetch_manifest(
 }
 
 /// Registers the account at the relay. The file `mark` exists for as long as the outcome of a request is unknown.
+/// If a sign-in or a code entitles to another alias, the account takes that.
 pub(crate) async fn confirm(
     vault: &Vault,
     relay: &Relay,
@@ -132,13 +135,23 @@ pub(crate) async fn confirm(
     }
     let doing = format!("register {}", owner.alias);
     let was_sent = fs::exists(mark);
-    let answer = submit(vault, relay, owner, &owner.claim, invite, &doing, Some(mark)).await;
-    // A refusal says nothing about an earlier request, unless it is for the name. A mark that stays only keeps the vault.
-    if matches!(&answer, Err(ClientError::Refused { reason, .. }) if !was_sent || *reason == Refusal::AliasTaken)
+    let mut answer = submit(vault, relay, owner, &owner.claim, invite, &doing, Some(mark)).await;
+    // An invitation for another name may have reached the wrong person.
+    if let Some(alias) = answer.as_ref().err().and_then(|error| prescribed(error, &owner.alias))
+        && !is_personal(relay, invite).await?
     {
+        rename(vault, owner, alias).await?;
+        answer = submit(vault, relay, owner, &owner.claim, invite, &doing, Some(mark)).await;
+    }
+    let is_for_name = answer.as_ref().is_err_and(|error| {
+        matches!(error, ClientError::Refused { reason: Refusal::AliasTaken, .. })
+            || prescribed(error, &owner.alias).is_some()
+    });
+    // A refusal says nothing about an earlier request, unless it is for the name. A mark that stays only keeps the vault.
+    if is_for_name || !was_sent && matches!(&answer, Err(ClientError::Refused { .. })) {
         let _ = fs::remove_file(mark);
     }
-    if let Err(ClientError::Refused { reason: Refusal::AliasTaken, .. }) = &answer {
+    if is_for_name {
         // The relay recognises a registration that it accepted earlier. So this one was never
         // accepted, and can be dropped in favour of another alias.
         let mut tx = vault.begin().await?;
@@ -154,6 +167,37 @@ pub(crate) async fn confirm(
     let _ = fs::remove_file(mark);
     owner.registered = Some(now);
     Ok(())
+}
+
+/// Returns the alias that a relay demands in place of another one. Only the text of its refusal has it.
+fn prescribed(error: &ClientError, asked: &Alias) -> Option<Alias> {
+    let ClientError::Refused { reason: Refusal::Policy, detail, .. } = error else { return None };
+    let (alias, _) = detail.strip_prefix("your address at this relay is ")?.split_once(',')?;
+    alias.parse::<Alias>().ok().filter(|alias| alias.domain == asked.domain)
+}
+
+/// Checks whether an invite token was made for one person.
+async fn is_personal(relay: &Relay, invite: Option<&str>) -> Result<bool, ClientError> {
+    let Some(invite) = invite else { return Ok(false) };
+    let request = InvitationRequest { invite: invite.to_owned() };
+    match relay
+        .post_unauthenticated::<InvitationResponse>("read the invitation", "/v1/invitations", &request)
+        .await
+    {
+        Err(ClientError::Refused { reason: Refusal::NotFound | Refusal::InvalidInvite, .. }) => Ok(false),
+        answer => Ok(answer?.alias.is_some()),
+    }
+}
+
+/// Changes the alias of an unfinished registration. The account stays, because the relay has admitted its id.
+async fn rename(vault: &Vault, owner: &mut Owner, alias: Alias) -> Result<(), ClientError> {
+    let (account, created) = (owner.account.id(), clock::now());
+    owner.claim = owner.device.sign(&AliasClaim { alias: alias.clone(), account, created });
+    owner.alias = alias;
+    let mut tx = vault.begin().await?;
+    owner::forget(tx.db()?).await?;
+    owner::insert(tx.db()?, owner, created).await?;
+    Ok(tx.commit().await?)
 }
 
 /// Registers an account again that its relay has lost, because it was restored from a backup. The

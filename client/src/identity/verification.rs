@@ -23,6 +23,7 @@ use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::contacts::Contact;
 use crate::vault::people::{account_news, contact_links, contacts, former_aliases, relays};
+use crate::vault::rooms::room;
 
 /// Maximum number of moves that one look-up follows.
 const MAX_MOVES: usize = 8;
@@ -119,7 +120,10 @@ pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAcc
         return Err(untrusted(contact_links::OTHER_ACCOUNT.to_owned()));
     }
     let home = match found {
-        Whereabouts::Here(known) => return Ok(*known),
+        Whereabouts::Here(known) => {
+            tell_suspension(context, id, &record, true).await?;
+            return Ok(*known);
+        }
         Whereabouts::Left(_, home) => home,
     };
     let known = find_account(context, &id, &home).await?.known;
@@ -133,6 +137,21 @@ pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAcc
     }
     tx.commit().await?;
     stored.map(|()| known)
+}
+
+/// Tells the user once that an account is suspended, if they have named it or have a direct chat with it.
+async fn tell_suspension(
+    context: &Context,
+    account: AccountId,
+    record: &AccountRecord,
+    is_named: bool,
+) -> Result<(), ClientError> {
+    let Some(since) = record.suspended else { return Ok(()) };
+    let mut tx = context.vault.begin().await?;
+    if is_named || room::direct(tx.db()?, &account).await?.is_some() {
+        account_news::warn(tx.db()?, account, ChatNotice::NotInUse { account, since }).await?;
+    }
+    Ok(tx.commit().await?)
 }
 
 /// Where an account is, by a relay's record and the best known chain.
@@ -215,6 +234,7 @@ pub(crate) async fn find_account(
             Whereabouts::Here(known) if known.account.id() == *account => {
                 let deleted = verify_deleted(&record, &known.account, &manifest.ordering)
                     .map_err(|fault| untrusted(fault.to_string()))?;
+                tell_suspension(context, *account, &record, false).await?;
                 return Ok(FoundAccount { known: *known, deleted });
             }
             _ => return Err(untrusted("it is the record of another account".to_owned())),

@@ -219,7 +219,7 @@ impl Message {
     #[must_use]
     pub fn shown_sender(&self) -> Option<ShownName> {
         let (alias, account) = (self.sender.as_ref(), self.account.as_ref());
-        let names = Names { given: None, chosen: self.sender_name.as_deref(), alias, account };
+        let names = Names { given: None, listed: None, chosen: self.sender_name.as_deref(), alias, account };
         self.sender_shown.clone().or_else(|| names.shown())
     }
 

@@ -1,6 +1,6 @@
 //! Moves of accounts and groups. The field names are stable: they appear in JSON output and in the vault.
 
-use posthouse_spec::{AccountId, Alias, Domain, RoomId};
+use posthouse_spec::{AccountId, Alias, Domain, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 
 use crate::model::person::PeerRef;
@@ -60,7 +60,7 @@ pub struct RoomMoves {
     pub admin_readmits: bool,
 }
 
-/// A line in a chat about a move, a loss or a relay's conduct.
+/// A line in a chat about a move, a team, a loss or a relay's conduct.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "notice", rename_all = "kebab-case")]
 #[non_exhaustive]
@@ -129,6 +129,43 @@ pub enum ChatNotice {
         /// The address.
         alias: Alias,
     },
+    /// The teams that the group follows were changed.
+    Teams {
+        /// The owner who changed them.
+        account: AccountId,
+        /// Their names; empty for none.
+        teams: Vec<String>,
+    },
+    /// People have joined the group because they are in a team.
+    JoinedWithTeam {
+        /// One of them.
+        account: AccountId,
+        /// Number of the others.
+        others: u64,
+        /// Name of the team.
+        team: String,
+    },
+    /// Members have left the team with which they came. An admin's device removes them.
+    LeftTeam {
+        /// One of them.
+        account: AccountId,
+        /// Number of the others.
+        others: u64,
+        /// Name of the team.
+        team: String,
+    },
+    /// The group had no owner left, and a member continues it.
+    Inherited {
+        /// The new owner.
+        account: AccountId,
+    },
+    /// The operator of a relay has suspended an account.
+    NotInUse {
+        /// The account.
+        account: AccountId,
+        /// Start of the suspension.
+        since: Millis,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -146,6 +183,11 @@ impl ChatNotice {
             | Self::Readmission { account, .. }
             | Self::Missing { account, .. }
             | Self::Withheld { account, .. }
+            | Self::Teams { account, .. }
+            | Self::JoinedWithTeam { account, .. }
+            | Self::LeftTeam { account, .. }
+            | Self::Inherited { account }
+            | Self::NotInUse { account, .. }
             | Self::Forked { account, .. } => Some(*account),
             Self::AccountMoved { .. } | Self::AddressTwice { .. } | Self::Unknown => None,
         }
@@ -155,6 +197,8 @@ impl ChatNotice {
     #[must_use]
     pub fn line(&self, who: &str) -> String {
         let devices = if who == "you" { "your devices".to_owned() } else { format!("the devices of {who}") };
+        let with =
+            |others: &u64| if *others == 0 { who.to_owned() } else { format!("{who} and {others} more") };
         match self {
             Self::AccountMoved { from, to } => format!("{from} is now {to}"),
             Self::GroupMoved { hub, .. } => format!("{who} moved this group to {hub}"),
@@ -186,6 +230,20 @@ impl ChatNotice {
             ),
             Self::AddressTwice { alias } => {
                 format!("{} has given {alias} to two accounts; compare the safety numbers", alias.domain)
+            }
+            Self::Teams { teams, .. } if teams.is_empty() => {
+                format!("{who} decided that this group follows no team; its members stay")
+            }
+            Self::Teams { teams, .. } => {
+                format!("{who} let this group follow the people of {}", teams.join(", "))
+            }
+            Self::JoinedWithTeam { others, team, .. } => {
+                format!("{} joined with the team {team}", with(others))
+            }
+            Self::LeftTeam { others, team, .. } => format!("{} left the team {team}", with(others)),
+            Self::Inherited { .. } => format!("this group had no owner left, so {who} took it over"),
+            Self::NotInUse { .. } => {
+                format!("the account of {who} is not in use at present: nobody reads messages to it")
             }
             Self::Unknown => "a notice that this version does not show".to_owned(),
         }

@@ -317,11 +317,17 @@ fn those(role: Role) -> &'static str {
     }
 }
 
+/// Maximum number of people that a line names. One commit can add a whole team.
+const MAX_NAMES: usize = 12;
+
 /// Joins names to an enumeration, for example `a, b and c`.
 fn listed(names: &[String]) -> String {
     match names {
         [] => "nobody".to_owned(),
         [one] => one.clone(),
+        _ if names.len() > MAX_NAMES => {
+            format!("{} and {} more", names[..MAX_NAMES].join(", "), names.len() - MAX_NAMES)
+        }
         [most @ .., last] => format!("{} and {last}", most.join(", ")),
     }
 }

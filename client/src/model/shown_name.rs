@@ -14,10 +14,13 @@ const MAX_CHOSEN: usize = 40;
 /// Display name of a person. Show both parts, as [`Display`](fmt::Display) does.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShownName {
-    /// The name that the user gave the person, or else the person's own, or else the address. One line, safe to display.
+    /// The name that the user gave the person, or else that in the directory, the person's own, or the address. One line, safe to display.
     pub name: String,
     /// The address, if the person has chosen `name`: the alias, or the account while that is unknown.
     pub address: Option<String>,
+    /// Whether `name` is from the directory of the own organisation.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub colleague: bool,
 }
 
 /// All names of a person.
@@ -25,6 +28,8 @@ pub struct ShownName {
 pub(crate) struct Names<'a> {
     /// The name that the user gave them.
     pub(crate) given: Option<&'a str>,
+    /// The name in the directory of the own relay.
+    pub(crate) listed: Option<&'a str>,
     /// The name in their profile.
     pub(crate) chosen: Option<&'a str>,
     pub(crate) alias: Option<&'a Alias>,
@@ -37,11 +42,14 @@ impl Names<'_> {
         let address =
             self.alias.map(ToString::to_string).or_else(|| self.account.map(ToString::to_string))?;
         if let Some(name) = self.given.map(legible_line).filter(|name| !name.trim().is_empty()) {
-            return Some(ShownName { name, address: None });
+            return Some(ShownName { name, address: None, colleague: false });
+        }
+        if let Some(name) = self.listed.and_then(harmless) {
+            return Some(ShownName { name, address: None, colleague: true });
         }
         Some(match self.chosen.and_then(harmless) {
-            Some(name) => ShownName { name, address: Some(address) },
-            None => ShownName { name: address, address: None },
+            Some(name) => ShownName { name, address: Some(address), colleague: false },
+            None => ShownName { name: address, address: None, colleague: false },
         })
     }
 }
@@ -74,7 +82,10 @@ mod tests {
 
     fn shown(given: Option<&str>, chosen: &str) -> String {
         let alias = "mallory@m.example".parse().unwrap();
-        Names { given, chosen: Some(chosen), alias: Some(&alias), account: None }.shown().unwrap().to_string()
+        Names { given, listed: None, chosen: Some(chosen), alias: Some(&alias), account: None }
+            .shown()
+            .unwrap()
+            .to_string()
     }
 
     #[test]
@@ -82,7 +93,8 @@ mod tests {
         assert_eq!(shown(None, "Bob Miller"), "Bob Miller (mallory@m.example)");
         assert_eq!(shown(Some("Mal"), "Bob Miller"), "Mal");
         let account = AccountId::from_slice(&[0xab; 32]).unwrap();
-        let unknown = Names { given: None, chosen: Some("Bob"), alias: None, account: Some(&account) };
+        let unknown =
+            Names { given: None, listed: None, chosen: Some("Bob"), alias: None, account: Some(&account) };
         assert_eq!(unknown.shown().unwrap().to_string(), format!("Bob ({account})"));
         assert_eq!(Names { account: None, ..unknown }.shown(), None);
     }

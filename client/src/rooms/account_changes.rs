@@ -7,11 +7,19 @@ use super::{device_checks, devices, room_events};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::vault::people::account_news::{self, AccountNews};
-use crate::vault::rooms::{foreign_devices, members, reentries};
+use crate::vault::rooms::{foreign_devices, members, reentries, room};
 
 /// Applies the stored news about accounts to their rooms.
 pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     for AccountNews { account, notice, stale } in account_news::take_all(tx.vault.db()?).await? {
+        if let Some(notice @ ChatNotice::NotInUse { .. }) = notice {
+            let who = room_events::name(tx, &account).await?;
+            tx.notice("not-in-use", notice.line(&who), None);
+            if let Some(room) = room::direct(tx.vault.db()?, &account).await? {
+                room_events::put_notice(tx, &room.room, notice).await?;
+            }
+            continue;
+        }
         if let Some(notice) = notice {
             if !matches!(notice, ChatNotice::AccountMoved { .. }) {
                 let who = room_events::name(tx, &account).await?;

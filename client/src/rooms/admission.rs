@@ -50,9 +50,16 @@ pub(crate) fn join_outcome(link: &LinkRow, conditions: &JoinConditions, now: Mil
     }
 }
 
-/// Decides on an applicant whose identity is verified.
-pub(crate) async fn decide(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<(), ClientError> {
-    let outcome = current_outcome(tx, &applicant).await?;
+/// Decides on an applicant whose identity is verified. With `must_wait`, the user decides even if the link needs no approval.
+pub(crate) async fn decide(
+    tx: &mut ClientTx<'_>,
+    applicant: ApplicantRow,
+    must_wait: bool,
+) -> Result<(), ClientError> {
+    let outcome = match current_outcome(tx, &applicant).await? {
+        JoinOutcome::Admitted if must_wait => JoinOutcome::Waits,
+        outcome => outcome,
+    };
     match outcome {
         JoinOutcome::Admitted => {
             let_in(tx, applicant).await?;

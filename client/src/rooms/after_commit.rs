@@ -13,7 +13,7 @@ use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::{
     closed, device_checks, devices, facts, leaving, lost_messages, profile, readmission, removals, roles,
-    room_events, slots,
+    room_events, slots, team_rule,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -181,6 +181,14 @@ pub(crate) async fn handle(
     } else if before.had_own {
         retry_own_changes(tx, &room.room).await?;
     }
+    let may_add = |account: &AccountId| after.context.role(account) >= after.context.policy.add;
+    if !may_add(&by)
+        && may_add(&tx.owner.account.id())
+        && change.adds.iter().any(|added| may_add(&added.account))
+    {
+        // The new device of an admin does not take the rule from the member who has added it.
+        team_rule::offer(tx, room).await?;
+    }
     if room.state == RoomState::Left {
         return leaving::renew_leave_claim(tx, room).await;
     }
@@ -323,12 +331,13 @@ async fn finish_own_changes(
         // If the account's new device does not remove a revoked one, an admin does.
         devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
-    if has_carried {
+    if has_carried && room.chat != room.room {
         removals::announce_awaited(tx, room).await?;
     }
     if !change.adds.is_empty() {
         profile::offer(tx, &room.chat).await?;
         readmission::offer_rule(tx, room).await?;
+        team_rule::offer(tx, room).await?;
         facts::offer(tx, room).await?;
         if room.kind == RoomKind::Own {
             records::mark_all_unsynced(tx.vault.db()?).await?;

@@ -16,7 +16,7 @@ use crate::vault::files::uploads;
 use crate::vault::messages::message;
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, members, own_commits, own_key_packages, rejoins, room};
+use crate::vault::rooms::{changes, members, own_commits, own_key_packages, rejoins, room, teams};
 
 /// Closes a room. Its history is kept.
 pub(crate) async fn close(
@@ -39,6 +39,7 @@ pub(crate) async fn close(
     if room.is_over() && room.is_current() {
         let own = tx.owner.account.id();
         members::remove(tx.vault.db()?, &id, &own).await?;
+        teams::forget(tx.vault.db()?, &room.chat).await?;
         // This device would not learn that the picture was replaced.
         large_pictures::stop_keeping(tx.vault.db()?, PictureOwner::Room(room.chat)).await?;
     }

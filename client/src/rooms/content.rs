@@ -14,7 +14,7 @@ use super::client_tx::ClientTx;
 use super::{
     authorship, chain_news, clearing, counts, device_room, device_room_history, devices, facts, introduction,
     leaving, lost_messages, message_actions, notes, profile, readmission, removals, room_events, slots,
-    timers, undecrypted,
+    team_rule, timers, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -188,6 +188,11 @@ async fn take_repair(
             && devices::is_active(tx, &message.account, &message.device).await?
         {
             removals::remove_awaited(tx, room, message.account, removed).await?;
+        }
+        if let Some(rule) = &unread.teams
+            && devices::is_active(tx, &message.account, &message.device).await?
+        {
+            team_rule::take(tx, room, message.account, rule).await?;
         }
         if let Some(rule) = &unread.readmission {
             readmission::take_rule(tx, room, message.account, rule).await?;

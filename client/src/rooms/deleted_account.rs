@@ -21,6 +21,8 @@ pub(crate) async fn take(
     if *account == tx.owner.account.id() || !deleted_accounts::put(tx.vault.db()?, account, deleted).await? {
         return Ok(());
     }
+    // They may have been the last owner of a group.
+    tx.work = true;
     let told = RoomEvent::Deleted { account: *account, by_owner: deleted.by_owner };
     let time = EventTime::At { time: order::believed(Some(deleted.at), tx.time()), id: None };
     for room in members::rooms_of(tx.vault.db()?, account).await? {

@@ -8,6 +8,7 @@
 //! - A device that can no longer follow a room (`desync`) rejoins it (`rejoin`).
 //! - Messages that are lost on their way come again (`counts`, `lost_messages`).
 //! - A group can continue at another hub (`successor`, `removals`), and a member at another relay (`moved_accounts`, `readmission`).
+//! - A group can follow teams (`team_rule`, `team_changes`), and outlives its owners (`ownerless`).
 
 pub(crate) mod account_changes;
 pub(crate) mod admission;
@@ -44,6 +45,7 @@ pub(crate) mod message_actions;
 pub(crate) mod moved_accounts;
 pub(crate) mod notes;
 pub(crate) mod own_commit;
+pub(crate) mod ownerless;
 pub(crate) mod plan;
 pub(crate) mod prepare_change;
 pub(crate) mod profile;
@@ -54,6 +56,8 @@ pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod slots;
 pub(crate) mod successor;
+pub(crate) mod team_changes;
+pub(crate) mod team_rule;
 pub(crate) mod timers;
 pub(crate) mod undecrypted;
 pub(crate) mod welcome;

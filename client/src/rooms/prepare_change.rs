@@ -28,7 +28,8 @@ use crate::vault::people::contacts;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{absent_members, changes, contexts, key_package_claims, members, movers};
+use crate::vault::rooms::teams::Tie;
+use crate::vault::rooms::{absent_members, changes, contexts, key_package_claims, members, movers, teams};
 
 /// Minimum delay of a change of devices that cannot be made yet, milliseconds.
 const MIN_DELAY_MS: u64 = 60 * 1_000;
@@ -306,7 +307,7 @@ async fn approve_move(context: &Context, room: &RoomRow, account: &Account) -> R
     Ok(is_carried)
 }
 
-/// Claims key packages of a member of the previous room. Their relay may be gone until they move, so no failure is final.
+/// Claims key packages of a member of the previous room, or of a team. Their relay may be gone until they move, so no failure is final.
 async fn prepare_carried(
     context: &Context,
     room: &RoomRow,
@@ -323,6 +324,8 @@ async fn prepare_carried(
     let mut tx = ClientTx::begin(context).await?;
     let awaited =
         absent_members::find_awaited(tx.vault.db()?, &room.chat, &id).await?.and_then(|awaited| awaited.home);
+    let of_team =
+        teams::member(tx.vault.db()?, &room.chat, &id, Tie::Wanted).await?.map(|member| member.team.0);
     let is_there = members::find(tx.vault.db()?, &room.room, &id).await?.is_some();
     let account = devices::account_of(&mut tx, &id).await?;
     let is_held = match (&account, &awaited) {
@@ -332,7 +335,18 @@ async fn prepare_carried(
         _ => false,
     };
     tx.commit().await?;
-    let Some(home) = awaited else {
+    if let Some(domain) = &of_team {
+        // A relay names only its own users.
+        if account.as_ref().is_some_and(|account| account.home() != domain)
+            && verification::refresh_member(context, &id, domain).await?.home() != domain
+        {
+            return Ok(Prepared::Refused(format!("they are no user of {domain}")));
+        }
+        if let Some(why) = first_contact::distrust_reason(context, domain, &id).await? {
+            return Ok(Prepared::Postponed(why));
+        }
+    }
+    let Some(home) = awaited.or(of_team.clone()) else {
         return Ok(if is_there {
             Prepared::Ready
         } else {
@@ -342,6 +356,7 @@ async fn prepare_carried(
     if is_held {
         return Ok(Prepared::Postponed("they have moved, and wait for an admin".to_owned()));
     }
+    let account = account.filter(|account| of_team.is_none() || *account.home() == home);
     let home = account.as_ref().map_or(&home, |account| account.home());
     let postponed = Prepared::Postponed(format!("waiting for {home}"));
     if silent.lock().contains(home) {

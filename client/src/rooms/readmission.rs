@@ -8,7 +8,7 @@ use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, MessageId, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::{removals, room_events};
+use super::{ownerless, removals, room_events};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::vault::db::sql::SqliteConnection;
@@ -17,7 +17,7 @@ use crate::vault::people::account_news::AccountNews;
 use crate::vault::rooms::facts::{FactRow, Subject};
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{absent_members, contexts, facts, movers, reentries, room, successors};
+use crate::vault::rooms::{absent_members, contexts, facts, movers, reentries, room, successors, teams};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Time for which an owner waits for the claim of another one who has moved, milliseconds.
@@ -30,16 +30,19 @@ pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Re
         .is_some_and(|fact| fact.value.is_some()))
 }
 
-/// Checks whether a member who has moved waits for an admin, and says so in the chat once. Owners never wait.
+/// Checks whether a member who has moved waits for an admin, and says so in the chat once. An owner waits only after leaving a team.
 pub(super) async fn is_held(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &Account,
 ) -> Result<bool, ClientError> {
     let (id, mut mover) = (account.id(), movers::find(tx.vault.db()?, &room.room, &account.id()).await?);
-    let held = (mover.was_deleted || needs_admin(tx.vault.db()?, room).await?)
+    let follows_teams =
+        teams::rule(tx.vault.db()?, &room.chat).await?.is_some_and(|rule| !rule.teams.is_empty());
+    let has_left = ownerless::has_left_team(tx.vault.db()?, room, &id, account.home()).await?;
+    let held = (mover.was_deleted || follows_teams || needs_admin(tx.vault.db()?, room).await?)
         && mover.approved.as_ref() != Some(account.home())
-        && tx.vault.room(&room.room)?.0.context().role(&id) != Role::Owner;
+        && (has_left || tx.vault.room(&room.room)?.0.context().role(&id) != Role::Owner);
     if held != mover.held {
         mover.held = held;
         movers::put(tx.vault.db()?, &room.room, &id, &mover).await?;

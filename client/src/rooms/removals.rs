@@ -9,11 +9,12 @@ use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Millis};
 
 use super::client_tx::ClientTx;
-use super::{closed, room_events};
+use super::{closed, room_events, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::room_change::{RoomChange, Who};
+use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts;
 use crate::vault::messages::order::EventTime;
@@ -46,6 +47,7 @@ pub(crate) async fn note(
     if !is_repeated {
         absent_members::put_removal(tx.vault.db()?, &room.chat, account, by).await?;
     }
+    team_rule::went(tx, room, account).await?;
     end_audience(tx, room, account).await?;
     movers::remove(tx.vault.db()?, &room.current, account).await?;
     if changes::remove_carried(tx.vault.db()?, &room.current, account).await? {
@@ -92,8 +94,10 @@ pub(super) async fn after_commit(
             .await?
             .into_iter()
             .find(|removal| removal.is_back && removal.account == *by);
+        let mut new = Vec::new();
         for account in came {
             let was_awaited = absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
+            new.extend((!was_awaited).then_some(*account));
             if let Some(removal) = intruder.as_ref().filter(|_| !was_awaited) {
                 // Whom a removed person brings along goes with them.
                 note(tx, room, account, &removal.by).await?;
@@ -102,6 +106,7 @@ pub(super) async fn after_commit(
                 absent_members::lift_removal(tx.vault.db()?, &room.chat, account).await?;
             }
         }
+        team_rule::came(tx, room, &new).await?;
     }
     enforce(tx, room).await
 }
@@ -180,6 +185,29 @@ pub(crate) async fn remove_awaited(
         enforce(tx, room).await?;
     }
     Ok(true)
+}
+
+/// Removes a member if they have not arrived in a successor yet, and tells the others. Returns `false` if this account may not.
+pub(crate) async fn announce_removal(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: AccountId,
+) -> Result<bool, ClientError> {
+    let Some(awaited) = absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await? else {
+        return Ok(true);
+    };
+    if !remove_awaited(tx, room, tx.owner.account.id(), account).await? {
+        return Ok(false);
+    }
+    let removed = Unread { removed: Some(account), ..Unread::default() };
+    if room::by_id(tx.vault.db()?, &awaited.room)
+        .await?
+        .is_some_and(|former| former.state == RoomState::Active)
+    {
+        // Otherwise they would go on writing there, unheard.
+        tx.tell(&awaited.room, &removed).await?;
+    }
+    tx.tell(&room.room, &removed).await.map(|()| true)
 }
 
 /// Stops awaiting those whom the founder is not going to invite, and tells the founder of removals that they have missed.

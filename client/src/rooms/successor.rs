@@ -12,7 +12,8 @@ use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::own_commit::failed;
 use super::{
-    after_commit, create, decisions, devices, lost_messages, moved_accounts, removals, room_events, welcome,
+    after_commit, create, decisions, devices, lost_messages, moved_accounts, ownerless, removals,
+    room_events, welcome,
 };
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
@@ -21,7 +22,7 @@ use crate::model::room_summary::RoomState;
 use crate::vault::delivery::sent_counts;
 use crate::vault::messages::system_messages;
 use crate::vault::people::requests::{Answer, RequestRow};
-use crate::vault::people::{contacts, deleted_accounts, requests};
+use crate::vault::people::{contacts, deleted_accounts, requests, wanted_chains};
 use crate::vault::rooms::absent_members::AwaitedMember;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
@@ -32,6 +33,9 @@ use crate::vault::rooms::{
 /// Time for which a hub must have been silent before an admin's successor is followed without a question, milliseconds.
 pub(crate) const HUB_SILENCE_MS: u64 = 72 * 60 * 60 * 1_000;
 
+/// Time in which a second heir's successor competes with the first, milliseconds. Later it would be a takeover.
+const RIVAL_HEIR_MS: u64 = 72 * 60 * 60 * 1_000;
+
 /// Founds a successor of a group's current room at the own relay, and queues the invitations.
 pub(crate) async fn found(tx: &mut ClientTx<'_>, previous: &RoomRow) -> Result<(), ClientError> {
     let (own, hub) = (tx.owner.account.id(), tx.owner.alias.domain.clone());
@@ -41,8 +45,13 @@ pub(crate) async fn found(tx: &mut ClientTx<'_>, previous: &RoomRow) -> Result<(
         failed(doing, &"this device does not know its members: ask another member to move it")
     })?;
     let role = context.role(&own);
+    let gone = gone_owners(tx, previous).await?;
     let others = |accounts: &[AccountId]| {
-        accounts.iter().copied().filter(|account| *account != own).collect::<Vec<_>>()
+        accounts
+            .iter()
+            .copied()
+            .filter(|account| *account != own && !gone.contains(account))
+            .collect::<Vec<_>>()
     };
     let owners =
         List::new([others(&context.owners), vec![own]].concat()).map_err(|fault| failed(doing, &fault))?;
@@ -81,6 +90,22 @@ pub(crate) async fn found(tx: &mut ClientTx<'_>, previous: &RoomRow) -> Result<(
     devices::reconcile(tx, &id, &own, Urgency::Now).await
 }
 
+/// Returns the other owners of a room who are gone. No successor takes them along.
+async fn gone_owners(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Vec<AccountId>, ClientError> {
+    let mut gone = Vec::new();
+    for owner in contexts::newest(tx.vault.db()?, &room.room)
+        .await?
+        .map_or_else(Vec::new, |context| context.owners.into_vec())
+    {
+        if owner != tx.owner.account.id()
+            && ownerless::gone_since(tx.vault.db()?, room, &owner).await?.is_some()
+        {
+            gone.push(owner);
+        }
+    }
+    Ok(gone)
+}
+
 /// Determines the current room of a group again, after a successor was joined or its record has changed.
 pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
     let before = room::current(tx.vault.db()?, room).await?;
@@ -104,6 +129,15 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     }
     changes::move_to(tx.vault.db()?, &from.room, &to.room, has_lost && !is_withdrawn).await?;
     let context = contexts::newest(tx.vault.db()?, &to.room).await?;
+    let is_inherited =
+        !has_lost && ownerless::find(tx.vault.db()?, from, &from.room, tx.now).await?.is_some();
+    for owner in gone_owners(tx, from).await? {
+        if context.as_ref().is_some_and(|context| context.role(&owner) < Role::Owner)
+            && members::find(tx.vault.db()?, &to.room, &owner).await?.is_none()
+        {
+            removals::note(tx, to, &owner, &owner).await?;
+        }
+    }
     // Founding a room that loses gives no right to remove anybody.
     if let (Some(left), Some(context)) = (left.filter(|left| has_lost && left.role < Role::Owner), &context) {
         for removal in absent_members::removals(tx.vault.db()?, &to.chat).await? {
@@ -136,8 +170,13 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     invite_links::revoke_all(tx.vault.db()?, &from.room).await?;
     reentries::remove(tx.vault.db()?, &to.room).await?;
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
-    room_events::put_notice(tx, &to.room, ChatNotice::GroupMoved { account: by, hub: to.hub.clone() })
-        .await?;
+    if is_inherited {
+        room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account: by }).await?;
+    }
+    if !is_inherited || from.hub != to.hub {
+        room_events::put_notice(tx, &to.room, ChatNotice::GroupMoved { account: by, hub: to.hub.clone() })
+            .await?;
+    }
     after_commit::report_differences(tx, from, to, by).await?;
     removals::enforce(tx, to).await?;
     for awaited in absent_members::awaited(tx.vault.db()?, &to.chat).await? {
@@ -209,7 +248,39 @@ pub(crate) async fn judge(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result
     if is_own && is_active {
         return Ok(Verdict::Follow(succession));
     }
+    if ownerless::has_left_team(tx.vault.db()?, &current, &founder, &request.alias.domain).await? {
+        return Ok(Verdict::Ask(succession));
+    }
+    if is_active && is_heir(tx, request, &current, &succession).await? {
+        return Ok(Verdict::Follow(succession));
+    }
+    if role < Role::Owner
+        && (!tx.is_live() || wanted_chains::has_owner_of(tx.vault.db()?, &current.room).await?)
+        && *room.context().owners == [founder]
+    {
+        // The news that the owner is gone may be next.
+        return Ok(Verdict::Later);
+    }
     judge_by_role(tx, request, &current, (role, &device), succession).await
+}
+
+/// Checks whether the inviter may continue a group because it has no owner left.
+async fn is_heir(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    current: &RoomRow,
+    succession: &Succession,
+) -> Result<bool, ClientError> {
+    let now = tx.now;
+    let Some(group) = ownerless::find(tx.vault.db()?, current, &succession.previous, now).await? else {
+        return Ok(false);
+    };
+    Ok(group.open_to(succession.role) <= now
+        && succession.skipped.is_empty()
+        && successors::rank(&request.room) <= succession.role
+        && ownerless::gone_since(tx.vault.db()?, current, &succession.founder).await?.is_none()
+        && (current.room == succession.previous
+            || tx.now < room::created(tx.vault.db()?, &current.room).await?.after(RIVAL_HEIR_MS)))
 }
 
 async fn later_if_invited(tx: &mut ClientTx<'_>, rooms: &[RoomId]) -> Result<Verdict, ClientError> {

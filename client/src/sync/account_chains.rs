@@ -12,7 +12,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::devices::Urgency;
 use crate::rooms::{chain_news, content, deleted_account, device_checks, devices};
 use crate::vault::people::wanted_chains::WantedChain;
-use crate::vault::people::{account_news, contacts, deleted_accounts, wanted_chains};
+use crate::vault::people::{account_news, contacts, deleted_accounts, requests, wanted_chains};
 use crate::vault::rooms::foreign_devices;
 
 /// Number of accounts that are fetched concurrently.
@@ -107,6 +107,8 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
             retry
         }
     };
+    // The judgement of an heir's invitation may have waited for this.
+    tx.work |= !retry && !requests::to_successors(tx.vault.db()?).await?.is_empty();
     let (events, work) = tx.commit().await?;
     if work {
         context.signals.want_work();

@@ -14,6 +14,7 @@ use reqwest::Method;
 use super::emitter::Emitter;
 use super::pending::PassOutcome;
 use crate::context::Context;
+use crate::directory;
 use crate::error::ClientError;
 use crate::identity::verification;
 use crate::model::event::Event;
@@ -24,7 +25,7 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::own_commit::failed;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::joins::JoinRow;
-use crate::vault::rooms::{applicants, cards, changes, joins};
+use crate::vault::rooms::{applicants, cards, changes, invite_links, joins};
 
 /// Number of people who are looked up concurrently.
 const AT_ONCE: usize = 8;
@@ -131,6 +132,10 @@ async fn check(context: &Context, emitter: &Emitter, applicant: ApplicantRow) ->
         Err(error) if error.is_temporary() || matches!(error, ClientError::Vault(_)) => return Err(error),
         found => found.ok(),
     };
+    // Whoever has ever seen the directory may have a listed link.
+    let listed = invite_links::listed(context.vault.read().await?.db()?).await?;
+    let is_outsider = listed.iter().any(|(link, _)| link.id == applicant.link)
+        && directory::listed(context, &context.owner.alias.domain, vec![applicant.account]).await?.is_empty();
     let mut tx = ClientTx::begin(context).await?;
     let now = applicants::find(tx.vault.db()?, &applicant.room, &applicant.account).await?;
     // The applicant may have asked again meanwhile.
@@ -140,7 +145,7 @@ async fn check(context: &Context, emitter: &Emitter, applicant: ApplicantRow) ->
     });
     match (now, theirs) {
         (Some(now), Some(known)) => match verification::update_contact(tx.vault.db()?, &known).await {
-            Ok(()) => admission::decide(&mut tx, now).await?,
+            Ok(()) => admission::decide(&mut tx, now, is_outsider).await?,
             Err(error @ ClientError::Vault(_)) => return Err(error),
             Err(error) => {
                 tx.notice("account-changed", error.to_string(), Some(now.room));

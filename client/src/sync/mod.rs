@@ -14,10 +14,12 @@
 mod account_chains;
 mod backoff;
 mod cards;
+mod colleagues;
 mod device_room;
 mod emitter;
 mod expiry;
 mod file_probe;
+mod heirs;
 mod history;
 mod key_packages;
 mod large_pictures;
@@ -32,6 +34,7 @@ mod session;
 mod slots;
 mod submit;
 mod successors;
+mod teams;
 #[cfg(test)]
 pub(crate) mod testing;
 mod upload_wait;

@@ -9,11 +9,12 @@ use posthouse_crypto::room::Observer;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::client::http::BlockResponse;
+use posthouse_spec::room::RoomKind;
 use posthouse_spec::{Domain, RoomId};
 use reqwest::Method;
 
 use super::emitter::Emitter;
-use super::successors;
+use super::{colleagues, successors};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -194,6 +195,7 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
         contact.alias.is_some_and(|alias| is_theirs(&alias, &contact.account, request, &welcome))
     });
     let known = if pinned { None } else { Some(verification::look_up(context, &request.alias).await) };
+    let is_welcome = colleagues::is_welcome(context, request).await?;
     let mut tx = context.vault.begin().await?;
     let theirs = match known {
         None => true,
@@ -221,6 +223,17 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
     };
     if theirs {
         requests::set_verified(tx.db()?, &request.room).await?;
+        // The user may have blocked or rejected them meanwhile.
+        if is_welcome
+            && requests::by_room(tx.db()?, &request.room)
+                .await?
+                .is_some_and(|now| now.answer == Answer::Asking)
+        {
+            requests::set_continues(tx.db()?, &request.room, None, Answer::Accepted).await?;
+            if request.kind == RoomKind::Direct {
+                contacts::consent(tx.db()?, &request.account).await?;
+            }
+        }
         // The user has written to this person, so they are a contact, even if the room came from
         // their side.
         if !outbox::intents_for(tx.db()?, &request.alias).await?.is_empty() {

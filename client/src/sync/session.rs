@@ -63,6 +63,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         () = stop.cancelled() => return Ok(()),
         connected = connecting => connected?,
     };
+    *context.signals.colleagues.lock() = ready.colleagues;
     tell_connected(context, emitter).await;
     let once = matches!(mode, Mode::Once(_));
     let submitter = Submitter::resume(context, emitter, ready.accepted, ready.submit_window).await?;

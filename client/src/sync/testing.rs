@@ -125,6 +125,7 @@ impl<'a> SlotConnection<'a> {
             now: Millis(1),
             head: MailboxSeq(0),
             slots: Some(SlotChange(0)),
+            colleagues: None,
         };
         let slots = Slots::resume(context, &ready, true).await?;
         let (out, frames) = mpsc::channel(64);

@@ -14,8 +14,9 @@ use posthouse_spec::{Domain, Millis};
 use super::backoff::{Backoff, is_final};
 use super::emitter::Emitter;
 use super::notices::Notices;
+use super::teams::TeamWatch;
 use super::{account_chains, cards, device_room, key_packages, pending, people};
-use super::{reentry, rejoin, room_changes};
+use super::{colleagues, heirs, reentry, rejoin, room_changes};
 use crate::clock;
 use crate::context::Context;
 use crate::enrol::account_chain;
@@ -49,6 +50,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Res
         compare_for,
         warned: BTreeSet::new(),
         notices: Notices::new(context, live),
+        teams: TeamWatch::default(),
         due: None,
     };
     let mut backoff = Backoff::work();
@@ -73,6 +75,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Res
             .chain(due.into_iter().flatten())
             .chain(worker.device_sync.due())
             .chain(worker.notices.due())
+            .chain(worker.teams.due())
             .min();
         tokio::select! {
             () = context.signals.wait_for_work() => {}
@@ -120,7 +123,8 @@ struct Worker<'a> {
     /// Contradicting domains that were already reported on this connection.
     warned: BTreeSet<Domain>,
     notices: Notices,
-    /// Time of the next attempt to enter a chat again, or to request lost messages.
+    teams: TeamWatch,
+    /// Time of the next attempt to enter a chat again, to continue a group, or to request lost messages.
     due: Option<Millis>,
 }
 
@@ -172,6 +176,7 @@ impl Worker<'_> {
             retry |= self.handle_error(error).await?;
         }
         self.repair().await?;
+        Box::pin(self.teams.check(context, emitter)).await?;
         let (reentered, healed, seen, drained, resumed, provided, changed, met, carded, compared) = tokio::join!(
             Box::pin(reentry::process(context, emitter)),
             Box::pin(rejoin::rejoin_due(context, emitter)),
@@ -190,7 +195,9 @@ impl Worker<'_> {
         }
         healed?;
         rejoin::ask(context).await?;
-        self.due = reentered?.into_iter().chain(self.repair().await?).min();
+        let named = Box::pin(colleagues::update(context)).await;
+        let turn = Box::pin(heirs::process(context, emitter, &self.teams.lists)).await?;
+        self.due = reentered?.into_iter().chain(turn).chain(self.repair().await?).min();
         let seen = seen?;
         // Joining a room consumes a key package.
         self.stocked &= !seen.joined;
@@ -205,6 +212,7 @@ impl Worker<'_> {
             changed.error,
             met.error,
             carded.error,
+            named.err(),
         ];
         for error in errors.into_iter().flatten() {
             retry |= self.handle_error(error).await?;

@@ -122,6 +122,7 @@ fn ready() -> Ready {
         now: clock::now(),
         head: MailboxSeq(0),
         slots: None,
+        colleagues: None,
     }
 }
 

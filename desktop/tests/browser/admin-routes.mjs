@@ -35,7 +35,7 @@ function declarations({paths, components}) {
 function calledRoutes() {
   const files = readdirSync(PAGE, {recursive: true}).filter((file) => file.endsWith('.js'));
   const source = files.map((file) => readFileSync(new URL(file, PAGE), 'utf8')).join('');
-  return [...new Set(source.match(/(?<=')(GET|PUT|POST|DELETE) \/[^']*/g))].sort();
+  return [...new Set(source.match(/(?<=')(GET|PUT|PATCH|POST|DELETE) \/[^']*/g))].sort();
 }
 
 const jsonSchema = (body) => body?.content?.['application/json']?.schema;

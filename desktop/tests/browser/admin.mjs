@@ -6,14 +6,20 @@ import {once} from 'node:events';
 import {readFileSync} from 'node:fs';
 import {createServer, request} from 'node:http';
 import {join} from 'node:path';
+import {bringOrganisation, helpDesk} from './admin-organisation.mjs';
 import {checkRouteTypes} from './admin-routes.mjs';
 import {browser, does, picture, play, setup} from './stage.mjs';
 
-const PAGES = ['Overview', 'People', 'Invitations', 'Messages', 'Relays', 'Log'];
+const PAGES = ['Overview', 'People', 'Teams', 'Accounts', 'Invitations', 'Messages', 'Rooms', 'Relays', 'Log'];
+const SCREENS = [
+  {width: 390, height: 844},
+  {width: 1280, height: 720},
+];
 const env = {
   ...process.env,
   POSTHOUSE_DOMAIN: 'a.localhost',
   POSTHOUSE_DATA: join(setup.folder, 'data'),
+  POSTHOUSE_DIRECTORY_ENABLED: 'true',
   POSTHOUSE_ADMIN_LISTEN: '127.0.0.1:0',
 };
 const command = (...args) => execFileSync(setup.relay, args, {env, encoding: 'utf8'}).trim();
@@ -82,16 +88,9 @@ const misfits = (page) =>
 await play(async (cast) => {
   const ready = await startRelay(cast);
   await checkRouteTypes(await (await fetch(`${ready.admin}/openapi.json`)).json());
-  await Promise.all(
-    ['bob', 'carol'].map((name) => does(name, 'register', `${name}@a.localhost`, '--relay', ready.http)),
-  );
-  await does('carol', 'send', 'bob@a.localhost', 'buy my roses');
-  await does('bob', 'accept', 'carol@a.localhost');
-  await does('bob', 'report', 'carol@a.localhost', '--why', '<b>spam</b>', '--send');
-  command('peers', 'deny', 'b.localhost');
   const proxy = await startProxy(ready.admin);
   const context = await browser.newContext({
-    viewport: {width: 1100, height: 620},
+    viewport: SCREENS.at(-1),
     locale: 'en-GB',
     permissions: ['clipboard-read', 'clipboard-write'],
   });
@@ -101,9 +100,9 @@ await play(async (cast) => {
   page.setDefaultTimeout(20_000);
   const button = (name, within = page) => within.getByRole('button', {name, exact: true});
   const row = (text) => page.locator('tr', {hasText: text});
-  const open = async (name) => {
+  const open = async (name, within) => {
     const before = await page.locator('main > *').first().elementHandle();
-    await button(name).click();
+    await button(name, within).click();
     await before.waitForElementState('hidden');
   };
   const signIn = async (token) => {
@@ -114,18 +113,35 @@ await play(async (cast) => {
     page.once('dialog', (dialog) => dialog.accept(text));
     await pressed.click();
   };
+  const look = async (name) => {
+    for (const screen of SCREENS) {
+      await page.setViewportSize(screen);
+      await picture(page, `admin ${screen.width} ${name}`);
+      assert.deepEqual(await misfits(page), [], `${name} at ${screen.width} pixels`);
+    }
+  };
+  const admin = {page, button, row, open, answers, look};
 
   console.log('sign in');
   await page.goto(proxy.url);
   await signIn('wrong');
   await page.getByRole('alert').filter({hasText: 'the token is wrong'}).waitFor();
   await signIn(command('tokens', 'create', 'anna', '--scope', 'write'));
+
+  console.log('from an empty relay to 30 people in three teams');
+  const links = await bringOrganisation(admin);
+  await Promise.all(['bob', 'carol'].map((name) => does(name, 'register', name, '--invite', links.get(name))));
+  await does('carol', 'send', 'bob@a.localhost', 'buy my roses');
+  await does('bob', 'report', 'carol@a.localhost', '--why', '<b>spam</b>', '--send');
+  command('peers', 'deny', 'b.localhost');
+  await open('Overview');
   await page.locator('.alarm code').first().waitFor();
   assert.doesNotMatch(await page.locator('main').textContent(), /`/);
 
   console.log('a form is sent once, whether the relay is slow or fast');
   await open('Messages');
   await row('<b>spam</b>').waitFor();
+  proxy.changes = 0;
   const slow = {};
   proxy.held = new Promise((resolve) => (slow.answer = resolve));
   await page.getByLabel('Text').fill('Maintenance at ten');
@@ -146,11 +162,12 @@ await play(async (cast) => {
     await page.evaluate(() => navigator.clipboard.readText()),
     await page.locator('.made code').textContent(),
   );
-  assert.deepEqual([proxy.changes, listed('notices', 'list').length, listed('invites', 'list').length], [2, 1, 1]);
+  const invites = listed('invites', 'list').filter(({person}) => !person);
+  assert.deepEqual([proxy.changes, listed('notices', 'list').length, invites.length], [2, 1, 1]);
   await picture(page, 'admin new link');
 
-  console.log('people');
-  await open('People');
+  console.log('accounts');
+  await open('Accounts');
   await answers(button('Files', row('bob@')), '1,5');
   await row('0 bytes of 1.5 GiB').waitFor();
   await answers(button('Suspend', row('carol@')), 'Left the company');
@@ -163,23 +180,19 @@ await play(async (cast) => {
   for (const entry of [
     'PUT /accounts/bob/quota 1610612736 bytes',
     'POST /tokens token anna, scope write',
-    `POST /invites invite ${listed('invites', 'list')[0].id}`,
+    `POST /invites invite ${invites[0].id}`,
   ])
     await row(entry).waitFor();
 
   console.log('every page fits');
-  for (const [width, height] of [
-    [1100, 620],
-    [390, 844],
-  ]) {
-    await page.setViewportSize({width, height});
-    for (const name of PAGES) {
-      await open(name);
-      await picture(page, `admin ${width} ${name}`);
-      assert.deepEqual(await misfits(page), [], `${name} at ${width} pixels`);
-    }
+  for (const name of PAGES) {
+    await open(name);
+    await look(name);
   }
-  await open('People');
+
+  console.log('the help desk');
+  await helpDesk(admin);
+  await open('Accounts');
   await answers(button('Delete', row('carol@')), 'Carol@a.localhost');
   await row('deleted by the operator').waitFor();
 
@@ -190,7 +203,11 @@ await play(async (cast) => {
   await page.getByText('monitor may only read').waitFor();
   for (const name of PAGES.toReversed()) {
     await open(name);
-    assert.deepEqual(await page.locator('main button').allTextContents(), name === 'People' ? ['Search'] : [], name);
+    assert.deepEqual(
+      await page.locator('main button').allTextContents(),
+      ['People', 'Accounts', 'Rooms'].includes(name) ? ['Search'] : [],
+      name,
+    );
     if (name === 'People') await picture(page, 'admin reader');
   }
   assert.deepEqual(problems, []);

@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {setup} from './stage.mjs';
 
-/** Starts a relay that takes people only by invitation. Returns its URL and the link of an invitation. */
+/** Starts a relay that takes people only by invitation. Returns its URL, an invitation, and its command line. */
 export async function startClosedRelay(cast, variables = {}) {
   const domain = variables.POSTHOUSE_DOMAIN ?? 'c.localhost';
   const [data, file] = [join(setup.folder, `closed-${domain}`), join(setup.folder, `closed-${domain}.json`)];
@@ -19,6 +19,7 @@ export async function startClosedRelay(cast, variables = {}) {
   cast({name: 'relay', problems: [], end: () => (relay.kill('SIGKILL'), ended)});
   await Promise.race([once(relay.stdout, 'data'), ended]);
   const url = JSON.parse(readFileSync(file, 'utf8')).http;
-  const {token} = JSON.parse(execFileSync(setup.relay, ['invite', '--json'], {env, encoding: 'utf8'}));
-  return {url, link: `${url}/join#${domain}/${token}`};
+  const admin = (...command) => execFileSync(setup.relay, [...command, '--json'], {env, encoding: 'utf8'});
+  const {token} = JSON.parse(admin('invite'));
+  return {url, link: `${url}/join#${domain}/${token}`, admin};
 }

@@ -149,6 +149,11 @@ async fn the_small_features_of_everyday_use_work() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_newcomer_finds_colleagues_and_their_groups() -> Result<()> {
+    run_with("colleagues.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn two_people_of_one_name_are_told_apart() -> Result<()> {
     run_with("names.mjs", &["a.localhost"]).await
 }

@@ -257,7 +257,8 @@ await play(async (cast) => {
     await signIn(fred, {name: 'robert'}, 'already have an account');
     await press(fred, 'Back');
     await press(fred, 'Create an account');
-    await signIn(fred, {name: 'fred'}, 'I have noted them');
+    // The name that the organisation gives replaces the typed one.
+    await signIn(fred, {name: 'frederick'}, 'I have noted them');
   });
   // The browser reports each request of a web app that a relay refuses or does not answer.
   for (const person of [alice, bob, carol]) person.problems = person.problems.filter((it) => !it.includes('127.0.0.1'));

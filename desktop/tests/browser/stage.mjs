@@ -308,6 +308,12 @@ export class Person {
     await page.getByLabel('Address of the relay').fill(this.relay);
     await page.getByRole('button', {name: 'Create an account'}).click();
     await this.protect(() => show('register'));
+    await this.noteWords(show);
+  }
+
+  /** Ends a registration in the window. */
+  async noteWords(show = async () => undefined) {
+    const {page} = this;
     await page.locator('.words li').nth(23).waitFor();
     const words = await page.locator('.words li').allTextContents();
     await show('words');

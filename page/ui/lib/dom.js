@@ -87,6 +87,18 @@ export function fill(parent, ...children) {
   append(parent, children);
 }
 
+/**
+ * Replaces the rows of a list. Those that look the same stay, so that no click and no focus is lost.
+ * @param {Element} list
+ * @param {Element[]} rows
+ */
+export function extend(list, rows) {
+  const differs = rows.findIndex((row, index) => !row.isEqualNode(list.children[index] ?? null));
+  const kept = differs < 0 ? rows.length : differs;
+  for (const row of childrenOf(list).slice(kept)) row.remove();
+  list.append(...rows.slice(kept));
+}
+
 /** @param {Element} parent */
 export const childrenOf = (parent) => /** @type {HTMLElement[]} */ ([...parent.children]);
 

@@ -104,10 +104,12 @@ export class Conversation {
     this.element.append(header, this.#pinned.element, this.#warning, this.#list.element, this.#awaiting);
     this.element.append(this.#selectionBar.element, this.#readOnly, this.#composer.element, dropHint);
     const questions = h('div');
+    const leavers = h('p.leavers', {role: 'status', hidden: true});
+    this.#awaiting.after(leavers);
     this.#warning.after(applicantBar(chat, host), questions);
     acceptDrops(this.element, (transfer) => this.#composer.receive(transfer));
     this.#subscriptions = [
-      ...followQuestions(chat, questions),
+      ...followQuestions(chat, questions, leavers),
       chats.changed.subscribe(() => this.#renderHeader()),
       onlineChanged.subscribe(() => this.#renderHeader()),
       on('message', (message) => this.#announce(message)),

@@ -1,22 +1,26 @@
 /** Dialogs that begin a chat, a group or a broadcast list, and those for invite links and contact links. */
 
+/** @import {OpenGroup} from '#api' */
 /** @import {Candidate} from '../state/people.js' */
 /** @import {IconName} from '../widgets/icons.js' */
 
 import {NO_WAIT, call} from '../api/connection.js';
 import {t} from '../i18n/texts.js';
-import {arrowStep, fill, focused, h} from '../lib/dom.js';
+import {arrowStep, extend, fill, focused, h} from '../lib/dom.js';
 import {isTouch} from '../lib/touch.js';
 import {chats, isOnline, me} from '../state/account.js';
+import {DirectorySearch, hasDirectory} from '../state/directory.js';
 import {codeText, errorText} from '../state/error-text.js';
 import {plainName} from '../state/names.js';
-import {findPeople, invitingAlias, linkedAlias, personProblem} from '../state/people.js';
-import {buttonRow, choice, field, form, searchField, submitButton} from '../widgets/controls.js';
+import {findPeople, invitingAlias, linkedAlias, personProblem, withColleagues} from '../state/people.js';
+import {buttonRow, checkboxField, choice, field, form, searchField, submitButton} from '../widgets/controls.js';
 import {confirmDialog, openDialog, promptDialog} from '../widgets/dialog.js';
 import {icon} from '../widgets/icons.js';
 import {PeoplePicker, personChoice} from '../widgets/people-picker.js';
 import {scanCode} from '../widgets/scanner.js';
+import {TeamPicker, searchStatus} from '../widgets/team-picker.js';
 import {attempt, toast} from '../widgets/toast.js';
+import {followTeams, listingFields} from './details/organisation.js';
 
 /** @typedef {{openChat: (key: string) => void}} Host */
 
@@ -24,8 +28,9 @@ import {attempt, toast} from '../widgets/toast.js';
 export function openNewChat(host) {
   const known = [{alias: me.alias, shown: plainName(t('self'))}, ...chats.people];
   const results = h('div.choices');
-  const status = h('p.find-status', {role: 'status'});
+  const directory = new DirectorySearch('people', () => render(extend));
   const input = searchField(t('chat.find'), results, render);
+  const {status, say} = statusLine(input);
   // A screen keyboard would cover the people. The one for e-mail has the @ of an address.
   Object.assign(input, {autofocus: !isTouch(), spellcheck: false, inputMode: 'email'});
 
@@ -43,17 +48,23 @@ export function openNewChat(host) {
     step('forward', t('lists'), () => attempt(openBroadcastLists)),
     choice(scan, h('span.choice-icon', {}, icon('scan')), t('scan')),
   ]);
+  const listed = step('organisation', t('directory.groups'), () => openListedGroups(host));
 
-  function render() {
+  /** @param {typeof extend} show */
+  function render(show = fill) {
     const text = input.value.trim();
+    directory.find(text);
+    if (directory.exists && !listed.isConnected) others.append(listed);
+    const people = withColleagues(findPeople(known, text, me.domain), directory.people);
     const isContact = text.startsWith('posthouse:contact/');
     const rows =
       text.startsWith('posthouse:') && !isContact
         ? [step('link', t('join.link'), () => joinByLink(text, host))]
-        : findPeople(known, text, me.domain).map((person) => personChoice(person, () => start(person)));
-    fill(results, rows);
+        : people.map((person) => personChoice(person, () => start(person)));
+    show(results, rows);
     others.hidden = text !== '';
-    say(rows.length === 0 ? t(isContact ? 'contact-link.bad' : 'chat.find.none') : '');
+    if (show === fill || directory.people.length > 0)
+      say(rows.length === 0 ? t(isContact ? 'contact-link.bad' : 'chat.find.none') : '');
   }
 
   /** @param {Candidate} person */
@@ -66,6 +77,7 @@ export function openNewChat(host) {
       if (problem) return say(problem, {isError: true});
     }
     dialog.close();
+    chats.chosen = person.shown.colleague ? person : undefined;
     host.openChat(person.alias);
   }
 
@@ -78,6 +90,18 @@ export function openNewChat(host) {
     await offerGroup(link, host);
   }
 
+  render();
+  const dialog = openDialog(t('chat.new'), input, status, others, results);
+  dialog.classList.add('new-chat');
+  moveFocusByArrows(dialog, input);
+}
+
+/**
+ * Returns the line below a search field, and the function that fills it.
+ * @param {HTMLElement} input
+ */
+function statusLine(input) {
+  const status = h('p.find-status', {role: 'status'});
   /** @param {string} text */
   function say(text, {isError = false} = {}) {
     status.textContent = text;
@@ -85,10 +109,7 @@ export function openNewChat(host) {
     input.setAttribute('aria-invalid', String(isError));
   }
 
-  render();
-  const dialog = openDialog(t('chat.new'), input, status, others, results);
-  dialog.classList.add('new-chat');
-  moveFocusByArrows(dialog, input);
+  return {status, say};
 }
 
 /**
@@ -103,6 +124,36 @@ function moveFocusByArrows(dialog, input) {
     const next = stops[stops.findIndex((stop) => stop === focused()) + arrowStep(event)];
     if (next instanceof HTMLElement) next.focus();
   });
+}
+
+/** @param {Host} host */
+function openListedGroups(host) {
+  const results = h('div.choices');
+  const status = h('p.find-status', {role: 'status'});
+  const input = searchField(t('directory.groups.find'), results, render);
+  const directory = new DirectorySearch('groups', render);
+  input.autofocus = !isTouch();
+
+  /** @param {OpenGroup} group */
+  function row({name, description, owner, approve, link}) {
+    const action = t(approve ? 'join.apply' : 'join');
+    const join = async () => {
+      if (!(await confirmDialog({title: name, text: t('join.listed', {alias: owner}), action}))) return;
+      dialog.close();
+      await joinByLink(link, host);
+    };
+    const names = h('span.names', {}, h('bdi', {}, name), h('small', {dir: 'auto'}, description || owner));
+    return choice(join, icon('group'), names, h('small', {}, action));
+  }
+
+  function render() {
+    directory.find(input.value);
+    fill(results, directory.pages.flatMap(({groups}) => groups).map(row));
+    status.textContent = searchStatus(directory);
+  }
+
+  const dialog = openDialog(t('directory.groups'), input, results, status);
+  moveFocusByArrows(dialog, input);
 }
 
 /**
@@ -158,15 +209,43 @@ async function joinByLink(link, host) {
  */
 function openNewGroup(host, {announcement}) {
   const name = h('input', {required: true, autofocus: true, dir: 'auto'});
+  const organisation = organisationFields();
   const create = async (/** @type {string[]} */ members) => {
     const {room} = await call('room_create', {name: name.value.trim(), members, announcement, timeout_ms: 4000});
+    // The group exists even if this fails, so the form must not be sent again.
+    void attempt(() => organisation.apply(room));
     // The user may write in another chat by now.
     if (!dialog.open) return;
     dialog.close();
     host.openChat(room);
   };
   const title = t(announcement ? 'group.new.announcement' : 'group.new');
-  const dialog = openDialog(title, membersForm(field(t('group.name'), name), create));
+  const dialog = openDialog(title, membersForm(field(t('group.name'), name), create, organisation.element));
+}
+
+/** Returns the teams and the listing of a new group. The element stays empty without a directory. */
+function organisationFields() {
+  const element = h('div');
+  const [listed, approve] = [h('input', {type: 'checkbox'}), h('input', {type: 'checkbox'})];
+  const terms = h('div', {hidden: true}, listingFields(approve));
+  listed.addEventListener('change', () => (terms.hidden = !listed.checked));
+  /** @type {TeamPicker | undefined} */
+  let picker;
+  void hasDirectory().then((exists) => {
+    if (!exists) return;
+    picker = new TeamPicker();
+    fill(
+      element,
+      h('details', {}, h('summary', {}, t('teams.choose')), picker.element),
+      checkboxField(t('listing'), listed),
+      terms,
+    );
+  });
+  const apply = async (/** @type {string} */ room) => {
+    if (picker?.teams.length) await followTeams(room, picker.teams);
+    if (listed.checked) await call('room_publish', {room, approve: approve.checked});
+  };
+  return {element, apply};
 }
 
 async function openBroadcastLists() {
@@ -215,10 +294,11 @@ async function broadcast(list, people) {
  * Returns a form for something that has a name and members.
  * @param {HTMLElement} nameField
  * @param {(aliases: string[]) => Promise<void>} create
+ * @param {HTMLElement} [more]
  */
-function membersForm(nameField, create) {
+function membersForm(nameField, create, more) {
   const picker = new PeoplePicker();
   const submit = () => attempt(() => create(picker.aliases));
   const members = h('fieldset.members', {}, h('legend', {}, t('group.people')), picker.element);
-  return form(submit, nameField, members, buttonRow(submitButton(t('create'))));
+  return form(submit, nameField, more, members, buttonRow(submitButton(t('create'))));
 }

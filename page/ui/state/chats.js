@@ -59,6 +59,11 @@ export const allows = (chat, message, action) => message.actions.includes(action
 
 export class ChatStore {
   /**
+   * The colleague who was chosen last. The vault has no name for them before the first message.
+   * @type {{alias: string, shown: ShownName} | undefined}
+   */
+  chosen;
+  /**
    * In the order of the list.
    * @type {Chat[]}
    */
@@ -366,7 +371,8 @@ export class ChatStore {
   #merge(views, stays) {
     const merged = new Map(this.all.filter(stays).map((chat) => [chat.key, chat]));
     for (const view of views) {
-      const shown = view.is_self ? plainName(t('self')) : (view.name ?? plainName(t('chats.unnamed')));
+      const found = view.rooms.length === 0 && view.key === this.chosen?.alias ? this.chosen.shown : undefined;
+      const shown = view.is_self ? plainName(t('self')) : (found ?? view.name ?? plainName(t('chats.unnamed')));
       const chat = {draft_reply_to: undefined, role: undefined, ...view, shown, title: nameText(shown)};
       merged.set(view.key, Object.assign(this.find(view.key) ?? {}, chat));
     }

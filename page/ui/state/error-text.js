@@ -116,6 +116,7 @@ const CODES_OF_TEXT = {
   'error.untrusted-account': ['untrusted-account'],
   'error.untrusted': ['untrusted-relay'],
   'error.upload': ['file-changed', 'file-missing', 'file-unreadable', 'upload-failed'],
+  'error.team': ['ambiguous-team', 'unknown-team'],
   'error.used': ['already-registered', 'other-registration', 'vault-exists'],
   'error.vault-busy': ['vault-busy'],
   'error.vault-damaged': ['vault-content', 'vault-damaged', 'vault-database-missing', 'vault-header-damaged'],

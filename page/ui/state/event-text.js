@@ -1,12 +1,16 @@
 /** Events in a room, in the user's language. */
 
-/** @import {ChatNotice, MessageView, ShownName} from '#api' */
+/** @import {ChatNotice, MessageView, RoomMember, RoomTeams, ShownName} from '#api' */
 
 import {locale, t} from '../i18n/texts.js';
 import {nameText} from './names.js';
 
 /** Units of time with their lengths in seconds, the longest first. */
 const UNITS = Object.entries({week: 604_800, day: 86_400, hour: 3600, minute: 60});
+/** Maximum number of people whom the warning about a team names. */
+const MAX_LEAVERS = 3;
+/** Maximum number of people whom an event names. A team may bring hundreds. */
+const MAX_NAMES = 12;
 
 /** @typedef {{ownAccount: string}} People */
 
@@ -25,7 +29,7 @@ export function eventText({news, notice, names = {}, text}, {ownAccount}) {
     if (account === ownAccount) return t('event.you');
     return names[account] ? nameText(names[account]) : t('people.unknown');
   };
-  const list = (/** @type {string[]} */ accounts) => new Intl.ListFormat(locale()).format(accounts.map(name));
+  const list = (/** @type {string[]} */ accounts) => shortList(accounts.map(name), MAX_NAMES);
   const actor = 'by' in news ? news.by : null;
   const by = actor && names[actor] ? name(actor) : t('event.somebody');
   const you = youIf(actor);
@@ -61,7 +65,7 @@ export function eventText({news, notice, names = {}, text}, {ownAccount}) {
 }
 
 /**
- * Describes a move, a loss or a relay's conduct. Returns `undefined` for a notice that this page does not know.
+ * Describes a move, a team, a loss or a relay's conduct. Returns `undefined` for an unknown notice.
  * @param {ChatNotice} notice
  * @param {ShownName | null | undefined} shown The name of its account.
  * @param {string} ownAccount
@@ -89,10 +93,44 @@ export function noticeText(notice, shown, ownAccount) {
       return t(`notice.forked${notice.decided ? '.decided' : ''}${you}`, {who});
     case 'address-twice':
       return t('notice.address-twice', {alias: notice.alias});
+    case 'teams':
+      if (notice.teams.length === 0) return t(`notice.teams.none${you}`, {who});
+      return t(`notice.teams${you}`, {who, teams: new Intl.ListFormat(locale()).format(notice.teams)});
+    case 'joined-with-team':
+    case 'left-team':
+      if (notice.others === 0) return t(`notice.${notice.notice}${you}`, {who, team: notice.team});
+      return t(`notice.${notice.notice}.many`, {who: andMore(you ? t('you') : who, notice.others), team: notice.team});
+    case 'inherited':
+      return t(`notice.inherited${you}`, {who});
+    case 'not-in-use':
+      return t('notice.not-in-use', {who});
     default:
       return undefined;
   }
 }
+
+/**
+ * Says who has left a team and is still in the group. Returns an empty text if nobody has.
+ * @param {{people: RoomMember[], organisation: RoomTeams}} details
+ * @param {string} ownAccount
+ */
+export function leaversText({people, organisation}, ownAccount) {
+  const accounts = new Set(organisation.leavers.map(({account}) => account));
+  if (accounts.has(ownAccount)) return t('teams.leavers.you');
+  const names = people
+    .filter(({account}) => accounts.has(account))
+    .map(({shown}) => (shown ? nameText(shown) : t('people.unknown')));
+  return names.length > 0 ? t('teams.leavers', {who: shortList(names, MAX_LEAVERS), n: names.length}) : '';
+}
+
+/** @type {(names: string[], max: number) => string} */
+const shortList = (names, max) =>
+  names.length > max
+    ? andMore(names.slice(0, max).join(', '), names.length - max)
+    : new Intl.ListFormat(locale()).format(names);
+
+/** @type {(who: string, n: number) => string} */
+const andMore = (who, n) => t('people.more', {who, n});
 
 /**
  * Returns a span of time in the longest unit that states it exactly, such as "90 minutes".

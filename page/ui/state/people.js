@@ -61,6 +61,16 @@ export function findPeople(known, text, domain) {
 }
 
 /**
+ * Adds what a directory has found. Then no address is guessed from the name.
+ * @param {Candidate[]} people
+ * @param {Candidate[]} colleagues
+ */
+export function withColleagues(people, colleagues) {
+  const known = people.filter(({isNew}) => !isNew || colleagues.length === 0);
+  return [...known, ...colleagues.filter(({alias}) => !known.some((person) => person.alias === alias))];
+}
+
+/**
  * Pins the account of a contact link, and checks a new address. Returns why no chat can begin, or an empty text.
  * @param {typeof import('../api/connection.js').call} call
  * @param {{alias: string, isNew?: boolean, link?: string}} person

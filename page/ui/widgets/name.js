@@ -1,14 +1,18 @@
 /** @import {ShownName} from '#api' */
 
+import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
+import {icon} from './icons.js';
 
 /**
- * Returns a name with its address, if it has one.
+ * Returns a name with its address, if it has one. A name from the organisation has a mark that no text can imitate.
  * @param {ShownName} shown
  */
-export function nameElement({name, address}) {
+export function nameElement({name, address, colleague}) {
   return h('span.shown-name', {}, [
     h('bdi', {}, name),
+    colleague &&
+      h('span.colleague', {'role': 'img', 'aria-label': t('colleague'), 'title': t('colleague')}, icon('organisation')),
     address && [' ', h('bdi.address', {dir: 'ltr', title: address}, address)],
   ]);
 }

@@ -1,12 +1,13 @@
-/** A field in which the user chooses several people, from the chats or by address. */
+/** A field in which the user chooses several people, from the chats, the directory or by address. */
 
 /** @import {Candidate} from '../state/people.js' */
 
 import {t} from '../i18n/texts.js';
-import {fill, h} from '../lib/dom.js';
+import {extend, fill, h} from '../lib/dom.js';
 import {chats, me} from '../state/account.js';
+import {DirectorySearch} from '../state/directory.js';
 import {isAddress, nameText} from '../state/names.js';
-import {findPeople} from '../state/people.js';
+import {findPeople, withColleagues} from '../state/people.js';
 import {avatar} from './avatar.js';
 import {choice, plainButton, searchField} from './controls.js';
 import {icon} from './icons.js';
@@ -17,8 +18,13 @@ import {nameElement} from './name.js';
  * @param {Candidate} person
  * @param {() => unknown} choose
  */
-export function personChoice({alias, shown: {name}}, choose) {
-  const names = h('span.names', {}, h('bdi', {}, name), name !== alias && h('small', {}, alias));
+export function personChoice({alias, shown: {name, colleague}}, choose) {
+  const names = h(
+    'span.names',
+    {},
+    nameElement({name, address: null, colleague}),
+    name !== alias && h('small', {}, alias),
+  );
   return choice(choose, avatar(alias, name, 'small'), names);
 }
 
@@ -29,10 +35,13 @@ export class PeoplePicker {
   #results = h('div.choices');
   #input = searchField(t('people.find'), this.#results, () => this.#render());
   #known;
+  #excluded;
+  #directory = new DirectorySearch('people', () => extend(this.#results, this.#rows()));
   element = h('div.people-picker', {}, this.#tags, this.#input, this.#results);
 
   /** @param {(string | null)[]} [excluded] Aliases that are not offered. */
   constructor(excluded = []) {
+    this.#excluded = excluded;
     this.#known = chats.people.filter(({alias}) => !excluded.includes(alias));
     this.#render();
   }
@@ -48,21 +57,24 @@ export class PeoplePicker {
   }
 
   #render() {
+    this.#directory.find(this.#input.value);
     fill(
       this.#tags,
       [...this.#chosen.values()].map((person) => this.#tag(person)),
     );
-    fill(
-      this.#results,
-      this.#matches().map((person) => this.#result(person)),
-    );
+    fill(this.#results, this.#rows());
+  }
+
+  #rows() {
+    return this.#matches().map((person) => this.#result(person));
   }
 
   #matches() {
     const others = this.#known.filter(({alias}) => !this.#chosen.has(alias));
     // The name of somebody who is chosen already must not lead to a stranger.
     const domain = findPeople(chats.people, this.#input.value).length === 0 ? me.domain : undefined;
-    return findPeople(others, this.#input.value, domain).filter(({alias}) => !this.#chosen.has(alias));
+    const found = withColleagues(findPeople(others, this.#input.value, domain), this.#directory.people);
+    return found.filter(({alias, isNew}) => !this.#chosen.has(alias) && (isNew || !this.#excluded.includes(alias)));
   }
 
   /** @param {Candidate} person */

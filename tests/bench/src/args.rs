@@ -47,6 +47,8 @@ pub(crate) enum Scenario {
     Client,
     /// An account with many chats and groups moves to another relay.
     Move,
+    /// An organisation: searches in its directory, and a group that follows a team.
+    Directory,
     /// Files: upload, download, memory, and their effect on messages.
     Media,
     /// The same load on other chat servers, if they are installed.
@@ -75,6 +77,7 @@ impl Scenario {
             Self::Commit => "commit",
             Self::Client => "client",
             Self::Move => "move",
+            Self::Directory => "directory",
             Self::Media => "media",
             Self::Compare => "compare",
         }
@@ -155,6 +158,20 @@ impl Scenario {
                 "open_ms",
                 "rooms_shown_after_ms",
                 "caught_up_after_ms",
+            ],
+            Self::Directory => &[
+                "search_ms",
+                "search_ratio",
+                "page_ms",
+                "page_ratio",
+                "joined_after_s",
+                "commits",
+                "idle_bytes_per_min",
+                "idle_client_ms_per_min",
+                "idle_relay_ms_per_min",
+                "following_bytes_per_min",
+                "following_client_ms_per_min",
+                "following_relay_ms_per_min",
             ],
             Self::Move => &[
                 "moved_after_s",
@@ -341,6 +358,12 @@ pub(crate) struct Args {
     /// Its groups (move).
     #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(0..=1000))]
     pub(crate) groups: u32,
+    /// People in the large directory (directory).
+    #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u32).range(200..=500_000))]
+    pub(crate) people: u32,
+    /// People who join a group by their team (directory).
+    #[arg(long, default_value_t = 300, value_parser = clap::value_parser!(u32).range(1..1000))]
+    pub(crate) team: u32,
     /// Files of 1 MiB (media).
     #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub(crate) files: u32,

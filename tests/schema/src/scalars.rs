@@ -19,6 +19,7 @@ pub(crate) fn find(name: &str) -> Option<Definition> {
         "MessageId" => (Type::String, "Id of a message, in lower-case hexadecimal."),
         "Millis" => (Type::Number, "A time, milliseconds since 1970."),
         "RoomId" => (Type::String, "Id of a room, in lower-case hexadecimal."),
+        "TeamId" => (Type::String, "Id of a team at its relay, in lower-case hexadecimal."),
         "Role" => (names(Role::ALL.iter().map(|role| role.name()).collect()), "Role in a room."),
         "RoomKind" => {
             // The room of an account's own devices is never listed.

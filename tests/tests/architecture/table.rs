@@ -364,7 +364,7 @@ pub(crate) const MODULES: &[Module] = &[
     },
     Module {
         folder: "relay/operator",
-        modules: &["api", "backup", "check", "control", "doctor", "key_rotation", "peers"],
+        modules: &["api", "backup", "check", "control", "doctor", "key_rotation", "peers", "scim"],
         never: &["crate::commands", "posthouse_relay_services::http"],
         why: "the operator gets the same answers with and without a running relay; the commands carry them",
     },

@@ -88,6 +88,15 @@ fn line(entry: Entry<'_>, is_marked: bool, theme: Theme, now: Millis, width: u16
             let style = theme.colour(Color::Yellow);
             (request.alias.to_string(), vec![Span::styled(format!(" {wish}"), style)], style)
         }
+        Entry::Colleague(person) => {
+            // The name at a partner has an address, which takes its place as in the title of a chat.
+            let listed = person.shown.as_ref().filter(|shown| shown.colleague);
+            let name = listed.map_or_else(
+                || person.alias.to_string(),
+                |shown| format!("{}, {}", shown.name, person.alias.name),
+            );
+            (name, Vec::new(), theme.colour(Color::Cyan))
+        }
         Entry::Chat(chat) => {
             let is_muted = chat.muted_until.is_some_and(|until| until > now);
             let is_loud = chat.mentions > 0 || chat.marked_unread || (chat.unread > 0 && !is_muted);

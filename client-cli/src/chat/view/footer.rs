@@ -66,6 +66,9 @@ fn keys(state: &State) -> String {
         Mode::Choose { forward: Some(_), .. } => {
             "Forward to: type a name or an address  Enter choose  Esc back"
         }
+        Mode::Choose { .. } if state.list.colleagues.partners.is_some() => {
+            "Enter open  type a name or an address  @name colleagues  F1 help  Ctrl+Q leave"
+        }
         Mode::Choose { .. } => "Enter open  type a name, or a new address  F1 help  Ctrl+Q leave",
         Mode::Search(_) => "Enter search or open  Up, Down choose  Esc back",
         Mode::React { .. } => "Enter react  Esc back",

@@ -16,6 +16,7 @@ use crate::chat::content::summary;
 use crate::chat::question::Question;
 use crate::chat::state::{Group, Page, Search, State};
 use crate::output::style::moment;
+use crate::output::text::directory;
 
 const BOLD: Style = Style::new().add_modifier(Modifier::BOLD);
 /// Width of the left column of the help.
@@ -115,12 +116,18 @@ fn members(group: &Group, theme: Theme, width: usize) -> Vec<Row> {
             group.applicants.iter().map(|alias| Row::new(format!("  {alias}"), theme.colour(Color::Yellow))),
         );
     }
+    let ties = directory::ties(&group.organisation, crate::output::style::Style::new(false));
+    if !ties.is_empty() {
+        rows.extend(heading("Organisation"));
+        rows.extend(paragraph(&ties.join("\n"), Style::new(), width));
+    }
     rows.extend(heading("Members"));
     for member in &group.members {
         let name = member_name(member);
         let notes = [
             member.alias.as_ref().map(ToString::to_string).filter(|alias| *alias != name),
             (member.role != Role::Member).then(|| member.role.name().to_owned()),
+            member.shown.as_ref().filter(|shown| shown.colleague).map(|_| "colleague".to_owned()),
             member.leaving.then(|| "leaving".to_owned()),
         ];
         let notes = notes.into_iter().flatten().collect::<Vec<_>>().join(", ");

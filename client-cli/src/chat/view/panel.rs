@@ -6,10 +6,11 @@ use unicode_width::UnicodeWidthStr as _;
 use super::message::bar;
 use super::row::{Row, columns, paragraph};
 use super::theme::{Theme, fit};
+use crate::chat::chats::trouble;
 use crate::chat::content::summary;
 use crate::chat::files::names;
 use crate::chat::question::Question;
-use crate::chat::state::{About, Mode, OpenChat, State};
+use crate::chat::state::{About, Group, Mode, OpenChat, State};
 
 /// Maximum number of answers or suggestions that are shown at once.
 const MAX_CHOICES: usize = 6;
@@ -34,6 +35,9 @@ pub(super) fn rows(state: &State, theme: Theme, width: usize) -> Vec<Row> {
         (Mode::React { .. }, _) => rows.push(info("An emoji or its name; nothing removes yours".to_owned())),
         (Mode::Attach(_), _) => rows.push(info("Type the paths of files, or drop them here".to_owned())),
         (_, Some(chat)) => {
+            if let Some(text) = leavers(&chat.group).filter(|_| state.listed().and_then(trouble).is_none()) {
+                rows.extend(paragraph(&text, theme.colour(Color::Yellow), width));
+            }
             let text_of = |message| {
                 chat.messages.index(message).map_or_else(
                     || "an earlier message".to_owned(),
@@ -51,6 +55,19 @@ pub(super) fn rows(state: &State, theme: Theme, width: usize) -> Vec<Row> {
         (_, None) => {}
     }
     rows
+}
+
+/// Says who has left a team, and is still in the group.
+fn leavers(group: &Group) -> Option<String> {
+    let has_left = |account| group.organisation.leavers.iter().any(|peer| peer.account == account);
+    let left: Vec<_> = group.members.iter().filter(|member| has_left(member.account)).collect();
+    if left.iter().any(|member| member.own) {
+        return Some("You have left the team, and will be removed from this group.".to_owned());
+    }
+    let (first, others) = left.split_first()?;
+    let who = first.shown.as_ref().map_or_else(|| first.account.to_string(), ToString::to_string);
+    let more = if others.is_empty() { String::new() } else { format!(" and {} more (F3)", others.len()) };
+    Some(format!("{who}{more} left the team, and can read until an admin is online."))
 }
 
 /// Returns at most this many answers of a question, among them the selected one.

@@ -1,5 +1,7 @@
 //! An audit as text. What a role learns and can do follows the threat model in SECURITY.md.
 
+use std::collections::BTreeSet;
+
 use posthouse_service::view::{Audit, AuditedRelay, RelayRole};
 
 use crate::output::style::{Style, clean};
@@ -27,13 +29,14 @@ const ROLES: [(RelayRole, &str); 3] = [
     ),
 ];
 
-const LIMITS: &str = "No relay can read or forge messages, or read files, profiles and the names of groups. A contact link or the \
-    safety number exposes a lie about a person. Not listed: former relays, relays that only carry traffic, and a push service.";
+const LIMITS: &str = "No relay can read or forge messages, or read files, profiles and the names of unlisted groups. A contact link \
+    or the safety number exposes a lie about a person. Not listed: former relays, relays that only carry traffic, and a push service.";
 
 pub(super) fn audit(audit: &Audit, style: Style) -> String {
     let mut parts: Vec<String> = audit.relays.iter().map(|it| relay(it, style)).collect();
     let played = ROLES.iter().filter(|(role, _)| audit.relays.iter().any(|relay| relay.roles.contains(role)));
     parts.extend(played.map(|(_, text)| (*text).to_owned()));
+    parts.extend(groups(audit));
     parts.push(LIMITS.to_owned());
     let lies = audit
         .contradicted
@@ -43,6 +46,23 @@ pub(super) fn audit(audit: &Audit, style: Style) -> String {
     let warnings: Vec<String> = warnings.map(|text| format!("{} {text}", style.red("Warning:"))).collect();
     parts.push(if warnings.is_empty() { "No warnings.".to_owned() } else { warnings.join("\n") });
     parts.join("\n\n")
+}
+
+/// Says into which groups a relay can bring people.
+fn groups(audit: &Audit) -> Vec<String> {
+    let mut parts = Vec::new();
+    for relay in audit.groups.iter().flat_map(|group| &group.named_by).collect::<BTreeSet<_>>() {
+        let names =
+            audit.groups.iter().filter(|group| group.named_by.contains(relay)).map(|group| &group.name);
+        parts.extend(list("groups", names).map(|names| {
+            format!("{relay} names members through its teams. It could add an account of its own, which all members would see.\n{names}")
+        }));
+    }
+    let listed = audit.groups.iter().filter(|group| group.listed).map(|group| &group.name);
+    parts.extend(list("groups", listed).map(|names| {
+        format!("Your relay has the name, the description and an invite link of what this device has listed in the directory.\n{names}")
+    }));
+    parts
 }
 
 fn relay(relay: &AuditedRelay, style: Style) -> String {

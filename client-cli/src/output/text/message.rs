@@ -100,6 +100,8 @@ fn who(message: &Message) -> String {
             let alias = name(message.sender.as_ref(), message.account.as_ref());
             // Commands take the address, so it also appears beside a name that the user gave.
             match message.shown_sender() {
+                // A self-chosen name never stands alone.
+                Some(shown) if shown.colleague => shown.name,
                 Some(shown) if shown.name != alias => format!("{} ({alias})", shown.name),
                 _ => alias,
             }

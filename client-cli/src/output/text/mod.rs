@@ -6,6 +6,7 @@ mod audit;
 mod broadcast_list;
 mod chat;
 mod devices;
+pub(crate) mod directory;
 pub(crate) mod files;
 mod history;
 mod invite_link;
@@ -77,6 +78,10 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
         }
         Line::RoomHub { room, hub, moves, queued } => {
             queued_if(*queued, moving::hub(room, hub, moves, style), style)
+        }
+        Line::Directory(found) => directory::entries(found, style),
+        Line::RoomTeams { organisation, queued, .. } => {
+            queued_if(*queued, directory::summary(organisation, style), style)
         }
         Line::Sent(sent) => self::sent(sent, style),
         Line::Message(message) => message::whole(message, style),

@@ -11,7 +11,8 @@ use crate::output::style::{Style, clean, indented};
 /// Formats a person with their contact details.
 pub(super) fn person(person: &Person, style: Style) -> String {
     let alias = person.alias.as_ref().map_or_else(|| person.account.to_string(), ToString::to_string);
-    let mut line = match &person.name {
+    let listed = person.shown.as_ref().filter(|shown| shown.colleague).map(|shown| &shown.name);
+    let mut line = match person.name.as_ref().or(listed) {
         Some(name) => format!("{}  {alias}", style.bold(&clean(name))),
         None => style.bold(&alias),
     };

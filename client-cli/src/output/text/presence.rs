@@ -113,11 +113,12 @@ pub(super) fn privacy(line: &PrivacyLine) -> String {
     let switch = |on| if on { "on" } else { "off" };
     let Privacy { receipts, typing, last_seen } = line.privacy;
     format!(
-        "{place}: receipts {}, typing {}, last seen {}, link previews {}",
+        "{place}: receipts {}, typing {}, last seen {}, link previews {}, colleagues without a request {}",
         switch(receipts),
         switch(typing),
         switch(last_seen),
-        switch(line.link_previews)
+        switch(line.link_previews),
+        switch(line.colleagues)
     )
 }
 

@@ -1,13 +1,16 @@
 //! Rooms, their members and their changes as text.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use posthouse_client::{ChangeState, ChangeStatus, PeerRef, RoomMember, RoomRules, RoomState, RoomSummary};
+use posthouse_client::{
+    ChangeState, ChangeStatus, PeerRef, RoomChange, RoomMember, RoomRules, RoomState, RoomSummary, Who,
+};
 use posthouse_service::output::line::{RoomCreated, RoomDetails, RoomProfileLine};
 use posthouse_spec::room::{Role, RoomKind};
 use unicode_width::UnicodeWidthStr as _;
 
-use super::moving;
+use super::{directory, moving};
 use crate::output::style::{Style, clean, indented, moment, now};
 
 /// Returns the name of a person.
@@ -95,8 +98,30 @@ pub(crate) fn details(details: &RoomDetails, style: Style) -> String {
         details.applicants.iter().map(|applicant| format!("  {:8}{}", "asks", name(&applicant.peer))),
     );
     lines.extend(moving::questions(&details.room.room, &details.moves, style));
-    lines.extend(details.changes.iter().map(|change| format!("  {}", super::room::change(change, style))));
+    lines.extend(directory::ties(&details.organisation, style));
+    lines.extend(waiting(details, style));
     lines.join("\n")
+}
+
+/// Formats the changes that wait. The people of a team are only counted: they are many, and have no names yet.
+fn waiting(details: &RoomDetails, style: Style) -> Vec<String> {
+    let (mut lines, mut newcomers) = (Vec::new(), BTreeMap::<_, usize>::new());
+    for status in &details.changes {
+        match &status.change {
+            RoomChange::Devices { member: Who::Account(account) }
+                if details.people.iter().all(|member| member.account != *account) =>
+            {
+                *newcomers.entry(status.reason.as_deref()).or_default() += 1;
+            }
+            _ => lines.push(format!("  {}", change(status, style))),
+        }
+    }
+    for (reason, count) in newcomers {
+        let what = format!("queued: add {count} {}", if count == 1 { "person" } else { "people" });
+        let reason = reason.map(|reason| format!(": {}", clean(reason))).unwrap_or_default();
+        lines.push(format!("  {}{reason}", style.yellow(&what)));
+    }
+    lines
 }
 
 fn rules(rules: &RoomRules) -> String {
@@ -111,7 +136,15 @@ fn rules(rules: &RoomRules) -> String {
 
 fn member(member: &RoomMember, style: Style) -> String {
     let who = member.alias.as_ref().map_or_else(|| member.account.to_string(), ToString::to_string);
-    let named = member.name.as_ref().map(|name| format!(" ({})", clean(name))).unwrap_or_default();
+    // Before the address, where no self-chosen name stands.
+    let listed = member.shown.as_ref().filter(|shown| shown.colleague);
+    let who = listed.map_or_else(|| who.clone(), |shown| format!("{}  {who}", clean(&shown.name)));
+    let named = member
+        .name
+        .as_ref()
+        .filter(|_| listed.is_none())
+        .map(|name| format!(" ({})", clean(name)))
+        .unwrap_or_default();
     let own = if member.own { " (you)" } else { &named };
     let devices =
         if member.devices == 1 { "1 device".to_owned() } else { format!("{} devices", member.devices) };

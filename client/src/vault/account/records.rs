@@ -21,6 +21,7 @@
 //! | `read/CONVERSATION` | time up to which everything is read, by the relay's clock, milliseconds since 1970 |
 //! | `name/ACCOUNT`, `note/ACCOUNT` | name and note that the user gave to an account |
 //! | `profile` | profile that this account publishes |
+//! | `ask-colleagues` | `true`: first messages of colleagues are requests, too |
 //! | `large-picture` | reference to the large version of its picture |
 //! | `successor/ROOM` | [which room](crate::vault::rooms::successors::Succession) this one continues |
 //! | `linked/ALIAS` | account that a contact link names for an alias |
@@ -45,6 +46,9 @@ use posthouse_spec::{AccountId, MessageId, Millis};
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
 use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+
+/// Name of the record by which colleagues have to ask like everybody else.
+pub(crate) const ASK_COLLEAGUES: &str = "ask-colleagues";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Record {

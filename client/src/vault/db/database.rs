@@ -39,6 +39,7 @@ const MIGRATIONS: &[Migration] = &[
     (28, "local values", include_str!("../../../migrations/0028_local_values.sql")),
     (29, "send keys", include_str!("../../../migrations/0029_send_keys.sql")),
     (30, "moving", include_str!("../../../migrations/0030_moving.sql")),
+    (31, "directory", include_str!("../../../migrations/0031_directory.sql")),
 ];
 
 /// SQLite result code for a malformed page.

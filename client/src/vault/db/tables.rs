@@ -64,6 +64,8 @@ pub(crate) const BACKUP_TABLES: &[Table] = &[
     Table { name: "list_people", except: &[] },
     Table { name: "former_aliases", except: &[] },
     Table { name: "rosters", except: &[] },
+    Table { name: "team_rules", except: &[] },
+    Table { name: "team_members", except: &[] },
 ];
 
 /// Tables that a device transfers to a new device of the account, from the newest row backwards.
@@ -159,6 +161,8 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "hearsay",
     "unknown_heads",
     "reentries",
+    "colleagues",
+    "team_lists",
     "own_move",
 ];
 
@@ -197,6 +201,8 @@ const DEVICE_TABLES: &[&str] = &[
     "missing",
     "movers",
     "reentries",
+    "colleagues",
+    "team_lists",
 ];
 /// Those of them that a move keeps: the last state of each group, and what the user wants there.
 const GROUP_TABLES: &[&str] = &["contexts", "members", "changes", "leavings"];

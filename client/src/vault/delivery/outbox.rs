@@ -133,7 +133,8 @@ pub(crate) async fn sealable(
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
              AND (r.kind IN (1, 4) OR ? AND NOT EXISTS (SELECT 1 FROM requests q
                  CROSS JOIN rooms p ON p.room = q.continues CROSS JOIN members o ON o.room = r.room AND o.account = q.account
-                 WHERE q.standing = 'accepted' AND q.offered IS NULL AND q.reason IS NULL AND p.conversation = r.conversation AND o.role = ?))
+                 WHERE q.standing = 'accepted' AND q.offered IS NULL AND q.reason IS NULL AND p.conversation = r.conversation
+                     AND (o.role = ? OR EXISTS (SELECT 1 FROM team_members t WHERE t.chat = r.conversation))))
          ORDER BY i.local LIMIT +?" )).bind(is_caught_up).bind(int(Role::Owner.code())).bind(limit)
     .fetch_all(db)
     .await?;
@@ -252,7 +253,7 @@ pub(crate) async fn intents_of_room(
     room: &RoomId,
 ) -> Result<Vec<u64>, VaultError> {
     let rows = sql::query(
-        "SELECT i.local AS local FROM intents i JOIN messages m ON m.local = i.local 
+        "SELECT i.local AS local FROM intents i JOIN messages m ON m.local = i.local
          WHERE coalesce((SELECT current FROM rooms f WHERE f.room = m.room AND m.kind <> 'control'), m.room) = ? ORDER BY i.local",
     )
     .bind(room.as_bytes().as_slice())

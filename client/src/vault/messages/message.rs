@@ -32,6 +32,7 @@ macro_rules! select {
                  m.sent, m.received, m.text, m.state, m.reason, m.unread, m.rank, m.moment, m.kind, m.news, i.name AS room_name,
                  m.mentioned, m.details, m.edited, m.deleted, m.about, m.timer, m.expires,
                  (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))) AS given_name,
+                 (SELECT name FROM colleagues WHERE account = m.account) AS listed_name,
                  (SELECT nullif(name, '') FROM profiles WHERE account = m.account) AS chosen_name,
                  (SELECT json_extract(value, '$') FROM records
                      WHERE name = 'muted/' || lower(hex(coalesce(m.peer, m.room)))) AS muted_until,
@@ -85,7 +86,14 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
     let sender = optional_name(row, "sender_alias")?;
     let account = optional_id(row, "account", AccountId::from_slice)?;
     let (given, chosen) = (row.try_get("given_name")?, row.try_get("chosen_name")?);
-    let sender_shown = Names { given, chosen, alias: sender.as_ref(), account: account.as_ref() }.shown();
+    let sender_shown = Names {
+        given,
+        listed: row.try_get("listed_name")?,
+        chosen,
+        alias: sender.as_ref(),
+        account: account.as_ref(),
+    }
+    .shown();
     let state = enum_by_name(row, "state", MessageState::from_name)?;
     Ok(Message {
         local: number(row, "local")?,

@@ -123,6 +123,7 @@ async fn look_up(
     let rows = sql::query(
         "SELECT c.account, c.alias,
              (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || a.value) AS given,
+             (SELECT name FROM colleagues WHERE account = c.account) AS listed,
              (SELECT nullif(name, '') FROM profiles WHERE account = c.account) AS chosen
          FROM json_each(?) a CROSS JOIN contacts c ON c.account = unhex(a.value)",
     )
@@ -133,7 +134,13 @@ async fn look_up(
     for row in &rows {
         let (account, alias) = (id(row, "account", AccountId::from_slice)?, optional_name(row, "alias")?);
         let (given, chosen): (Option<&str>, _) = (row.try_get("given")?, row.try_get("chosen")?);
-        let names = Names { given, chosen, alias: alias.as_ref(), account: given.and(Some(&account)) };
+        let names = Names {
+            given,
+            listed: row.try_get("listed")?,
+            chosen,
+            alias: alias.as_ref(),
+            account: given.and(Some(&account)),
+        };
         known.extend(names.shown().map(|name| (account, name)));
     }
     Ok(known)
@@ -149,8 +156,14 @@ async fn own(db: &mut SqliteConnection) -> Result<Own, VaultError> {
     let claim: Signed<AliasClaim> = cbor(&row, "claim")?;
     let claim = claim.peek().map_err(|fault| VaultError::Content(format!("the own claim: {fault}")))?;
     let alias: Alias = name(&row, "alias")?;
-    let name =
-        Names { given: None, chosen: row.try_get("chosen")?, alias: Some(&alias), account: None }.shown();
+    let name = Names {
+        given: None,
+        listed: None,
+        chosen: row.try_get("chosen")?,
+        alias: Some(&alias),
+        account: None,
+    }
+    .shown();
     Ok(Own { account: claim.account, alias, name })
 }
 

@@ -193,3 +193,20 @@ pub(crate) async fn note_control(
     .await?;
     Ok(done.rows_affected() > 0)
 }
+
+/// Checks whether the last addition of an account to a group was made by a member, as far as the history tells.
+pub(crate) async fn was_added_by(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    account: &AccountId,
+    by: &AccountId,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar("SELECT (SELECT news ->> 'by' FROM messages WHERE room = ? AND news IS NOT NULL AND news ->> 'news' = 'added'
+             AND instr(news ->> 'accounts', ?) > 0 ORDER BY local DESC LIMIT 1) IS ?");
+    Ok(query
+        .bind(chat.as_bytes().as_slice())
+        .bind(account.to_string())
+        .bind(by.to_string())
+        .fetch_one(db)
+        .await?)
+}

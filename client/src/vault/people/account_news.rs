@@ -68,7 +68,10 @@ pub(crate) async fn warn(
 }
 
 pub(crate) async fn warnings(db: &mut SqliteConnection) -> Result<Vec<ChatNotice>, VaultError> {
-    let rows = sql::query("SELECT notice FROM warnings ORDER BY rowid").fetch_all(db).await?;
+    let rows =
+        sql::query("SELECT notice FROM warnings WHERE notice ->> 'notice' <> 'not-in-use' ORDER BY rowid")
+            .fetch_all(db)
+            .await?;
     rows.iter().filter_map(|row| json(row, "notice").transpose()).collect()
 }
 

@@ -211,7 +211,7 @@ pub(crate) async fn seq(
 }
 
 /// Makes an account a contact. Only an action of the user, here or on another device, may lead to
-/// this.
+/// this, or a colleague's direct chat that needs no request.
 pub(crate) async fn consent(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
     sql::query("UPDATE contacts SET consent = 1 WHERE account = ?")
         .bind(account.as_bytes().as_slice())

@@ -3,6 +3,7 @@
 use posthouse_crypto::identity::Deleted;
 use posthouse_spec::{AccountId, Millis};
 
+use crate::clock;
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
 use crate::vault::db::sql::{self, SqliteConnection};
@@ -14,11 +15,11 @@ pub(crate) async fn put(
     deleted: Deleted,
 ) -> Result<bool, VaultError> {
     let done = sql::query(
-        "INSERT INTO deletions (account, deleted, by_owner) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+        "INSERT INTO deletions (account, deleted, by_owner, noticed) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
     )
     .bind(account.as_bytes().as_slice())
     .bind(int(deleted.at.0))
-    .bind(deleted.by_owner)
+    .bind(deleted.by_owner).bind(int(clock::now().0))
     .execute(db)
     .await?;
     Ok(done.rows_affected() > 0)
@@ -54,4 +55,16 @@ pub(crate) async fn lift_by_move(db: &mut SqliteConnection, account: &AccountId)
         "INSERT INTO movers (room, account, was_deleted) SELECT room, account, 1 FROM members JOIN deletions USING (account)
          WHERE account = ? ON CONFLICT DO UPDATE SET was_deleted = 1").bind(account.as_bytes().as_slice()).execute(&mut *db).await?;
     lift(db, account).await
+}
+
+/// Returns when this device learnt that an account is deleted.
+pub(crate) async fn noticed(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Option<Millis>, VaultError> {
+    let row = sql::query("SELECT noticed FROM deletions WHERE account = ?")
+        .bind(account.as_bytes().as_slice())
+        .fetch_optional(db)
+        .await?;
+    row.map(|row| number(&row, "noticed").map(Millis)).transpose()
 }

@@ -1,6 +1,7 @@
 //! Tables of other accounts and their relays.
 
 pub(crate) mod account_news;
+pub(crate) mod colleagues;
 pub(crate) mod comparisons;
 pub(crate) mod contact_links;
 pub(crate) mod contacts;

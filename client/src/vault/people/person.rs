@@ -14,6 +14,7 @@ macro_rules! select {
         concat!(
             "SELECT c.account, c.alias, c.consent, coalesce(b.blocked, 0) AS blocked, json_extract(n.value, '$') AS name,
                  json_extract(o.value, '$') AS note, nullif(p.name, '') AS own_name, nullif(p.status, '') AS status,
+                 (SELECT name FROM colleagues WHERE account = c.account) AS listed,
                  CASE WHEN v.value IS NOT NULL THEN 'verified' ELSE x.outcome END AS proof
              FROM contacts c LEFT JOIN blocks b ON b.account = c.account LEFT JOIN profiles p ON p.account = c.account
                  LEFT JOIN records n ON n.name = 'name/' || lower(hex(c.account))
@@ -40,7 +41,14 @@ fn read(row: &SqliteRow) -> Result<Person, VaultError> {
     let (alias, account) = (optional_name(row, "alias")?, id(row, "account", AccountId::from_slice)?);
     let (given, chosen) = (row.try_get("name")?, row.try_get("own_name")?);
     Ok(Person {
-        shown: Names { given, chosen, alias: alias.as_ref(), account: Some(&account) }.shown(),
+        shown: Names {
+            given,
+            listed: row.try_get("listed")?,
+            chosen,
+            alias: alias.as_ref(),
+            account: Some(&account),
+        }
+        .shown(),
         alias,
         account,
         standing,

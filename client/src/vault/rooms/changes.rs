@@ -1,5 +1,7 @@
 //! Table of the changes that the user wants in a room, until they are done or refused.
 
+use std::collections::BTreeSet;
+
 use posthouse_spec::{AccountId, Millis, RoomId};
 
 use crate::error::VaultError;
@@ -16,7 +18,7 @@ pub(crate) struct ChangeRow {
     pub(crate) room: RoomId,
     /// The id under which the room is shown.
     pub(crate) chat: RoomId,
-    /// Whether it invites a member of the previous room to a successor.
+    /// Whether it invites a person by account: a member of the previous room to a successor, or one of a team.
     pub(crate) carried: bool,
     pub(crate) change: RoomChange,
     /// Account that the change is about, once it is known.
@@ -261,7 +263,7 @@ pub(crate) async fn is_moving(db: &mut SqliteConnection) -> Result<bool, VaultEr
     .await?)
 }
 
-/// Queues the invitation of a member of the previous room to a successor.
+/// Queues the invitation of a member of the previous room to a successor, or of a member of a team.
 pub(crate) async fn insert_carried(
     db: &mut SqliteConnection,
     room: &RoomId,
@@ -323,4 +325,17 @@ pub(crate) async fn move_to(
              AND NOT (change ->> 'want' = 'add' AND account NOT IN (SELECT account FROM members WHERE room = ?1)))").bind(from.as_bytes().as_slice()).bind(to.as_bytes().as_slice()).bind(all).execute(&mut *db).await?;
     sql::query("DELETE FROM changes WHERE room = ?").bind(from.as_bytes().as_slice()).execute(db).await?;
     Ok(())
+}
+
+/// Returns the accounts that are being added, removed or given a role, or for which that was refused within the last minutes. What
+/// clients do by themselves waits for these.
+pub(crate) async fn busy_accounts(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    now: Millis,
+) -> Result<BTreeSet<AccountId>, VaultError> {
+    const PAUSE_MS: u64 = 10 * 60 * 1_000;
+    let rows = sql::query("SELECT account FROM changes WHERE room = ? AND account IS NOT NULL AND (carried OR change ->> 'want' <> 'devices')
+         AND (state IN ('waiting', 'deciding') OR state = 'refused' AND created > ?)").bind(room.as_bytes().as_slice()).bind(int(now.0.saturating_sub(PAUSE_MS))).fetch_all(db).await?;
+    rows.iter().map(|row| id(row, "account", AccountId::from_slice)).collect()
 }

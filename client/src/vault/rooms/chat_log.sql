@@ -58,6 +58,12 @@ END;
 CREATE TEMP TRIGGER IF NOT EXISTS chat_profile_changed AFTER UPDATE ON profiles BEGIN
     INSERT INTO chat_log (conversation) VALUES (new.account);
 END;
+CREATE TEMP TRIGGER IF NOT EXISTS chat_colleague_added AFTER INSERT ON colleagues WHEN new.name IS NOT NULL BEGIN
+    INSERT INTO chat_log (conversation) VALUES (new.account);
+END;
+CREATE TEMP TRIGGER IF NOT EXISTS chat_colleague_changed AFTER UPDATE ON colleagues WHEN new.name IS NOT old.name BEGIN
+    INSERT INTO chat_log (conversation) VALUES (new.account);
+END;
 -- The first receipt of a person shows that they have accepted.
 CREATE TEMP TRIGGER IF NOT EXISTS chat_answered AFTER INSERT ON receipts BEGIN
     INSERT INTO chat_log (conversation) SELECT peer FROM rooms WHERE room = new.room AND peer IS NOT NULL;

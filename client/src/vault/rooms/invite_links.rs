@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_number};
-use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
 
 /// Maximum number of revoked links that are kept, so that applicants who follow them get an answer.
 const MAX_REVOKED: u64 = 128;
@@ -94,7 +94,7 @@ pub(crate) async fn give_back(db: &mut SqliteConnection, link: u64) -> Result<()
 pub(crate) async fn revoke(db: &mut SqliteConnection, link: u64) -> Result<(), VaultError> {
     sql::query("UPDATE invite_links SET revoked = 1 WHERE id = ?").bind(int(link)).execute(&mut *db).await?;
     sql::query(
-        "DELETE FROM invite_links WHERE revoked = 1 AND id <=
+        "DELETE FROM invite_links WHERE revoked = 1 AND listed IS NULL AND id <=
          (SELECT id FROM invite_links WHERE revoked = 1 ORDER BY id DESC LIMIT 1 OFFSET ?)",
     )
     .bind(int(MAX_REVOKED))
@@ -107,6 +107,27 @@ pub(crate) async fn revoke(db: &mut SqliteConnection, link: u64) -> Result<(), V
 pub(crate) async fn revoke_all(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
     sql::query("UPDATE invite_links SET revoked = 1 WHERE room = ?")
         .bind(room.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns the links that are in the directory, each with what the relay has of it.
+pub(crate) async fn listed(db: &mut SqliteConnection) -> Result<Vec<(LinkRow, Vec<u8>)>, VaultError> {
+    let rows =
+        sql::query("SELECT * FROM invite_links WHERE listed IS NOT NULL ORDER BY id").fetch_all(db).await?;
+    rows.iter().map(|row| Ok((read(row)?, row.try_get("listed")?))).collect()
+}
+
+/// Stores what the directory has of a link, or that it is not there.
+pub(crate) async fn set_listed(
+    db: &mut SqliteConnection,
+    link: u64,
+    listed: Option<Vec<u8>>,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE invite_links SET listed = ? WHERE id = ?")
+        .bind(listed)
+        .bind(int(link))
         .execute(db)
         .await?;
     Ok(())

@@ -27,6 +27,8 @@ pub(crate) struct ListedMember {
     pub(crate) alias: Option<Alias>,
     /// Name that the user gave to the account.
     pub(crate) given_name: Option<String>,
+    /// Name in the directory.
+    pub(crate) listed_name: Option<String>,
     /// Name in the account's profile.
     pub(crate) chosen_name: Option<String>,
     /// Whether the member wants to leave.
@@ -81,6 +83,7 @@ pub(crate) async fn select(
     let rows = sql::query(
         "SELECT m.*, c.alias AS alias, w.reason AS why, l.account IS NOT NULL AS leaving,
              (SELECT json_extract(value, '$') FROM records WHERE name = 'name/' || lower(hex(m.account))) AS given_name,
+             (SELECT name FROM colleagues WHERE account = m.account) AS listed_name,
              (SELECT nullif(name, '') FROM profiles WHERE account = m.account) AS chosen_name
          FROM (SELECT * FROM members WHERE room = ?1
              UNION ALL SELECT ?1, account, ?3, home, 0 FROM awaited_members WHERE chat = ?2 AND home IS NOT NULL) m
@@ -96,6 +99,7 @@ pub(crate) async fn select(
                 row: read(row)?,
                 alias: optional_name(row, "alias")?,
                 given_name: row.try_get("given_name")?,
+                listed_name: row.try_get("listed_name")?,
                 chosen_name: row.try_get("chosen_name")?,
                 leaving: number(row, "leaving")? == 1,
                 reason: row.try_get("why")?,
@@ -130,6 +134,14 @@ pub(crate) async fn rooms_of(
     .bind(account.as_bytes().as_slice())
     .fetch_all(db)
     .await?;
+    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
+/// Returns the active current rooms with an owner who was deleted, or has left some team.
+pub(crate) async fn rooms_of_gone_owners(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sql::query("SELECT DISTINCT m.room AS room FROM (SELECT account FROM deletions UNION SELECT account FROM team_members WHERE state = 'left') g
+         CROSS JOIN members m ON m.account = g.account CROSS JOIN rooms r ON r.room = m.room
+         WHERE m.role = ? AND r.state = 'active' AND r.current IS NULL").bind(int(Role::Owner.code())).fetch_all(db).await?;
     rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 

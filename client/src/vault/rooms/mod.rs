@@ -24,3 +24,4 @@ pub(crate) mod reentries;
 pub(crate) mod rejoins;
 pub(crate) mod room;
 pub(crate) mod successors;
+pub(crate) mod teams;

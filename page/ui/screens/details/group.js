@@ -18,6 +18,7 @@ import {fileSections} from './files.js';
 import {openInviteLinks} from './invite-links.js';
 import {bannedSection, memberSection, openAddMembers} from './members.js';
 import {hubSection} from './moves.js';
+import {organisationSection} from './organisation.js';
 import {openRules} from './rules.js';
 import {dangerSection, quickActions, settingsSection, titled} from './sections.js';
 
@@ -81,6 +82,7 @@ export async function groupDetails(chat, panel) {
     },
     ...files,
     memberSection(group, panel),
+    isMember && organisationSection(group, details.organisation, panel),
     bannedSection(group, details.banned),
     await settingsSection(chat, {maySetTimer: mayChange, actions, state: [rules, own, description]}),
     isMember && hubSection(group, details),

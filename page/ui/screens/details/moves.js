@@ -12,6 +12,7 @@ import {t} from '../../i18n/texts.js';
 import {fill, h} from '../../lib/dom.js';
 import {chats, me} from '../../state/account.js';
 import {isOver} from '../../state/chats.js';
+import {leaversText} from '../../state/event-text.js';
 import {nameText} from '../../state/names.js';
 import {hasRole, mayGovern} from '../../state/roles.js';
 import {button, choice} from '../../widgets/controls.js';
@@ -22,11 +23,12 @@ import {switchRow} from '../settings/controls.js';
 import {HUB_TIMEOUT, followChange} from './changes.js';
 
 /**
- * Fills an element with the open questions of a group. Returns the functions that stop following them.
+ * Shows the open questions of a group, and who has left its teams. Returns the functions that stop following them.
  * @param {Chat} chat
  * @param {HTMLElement} element
+ * @param {HTMLElement} leavers
  */
-export function followQuestions(chat, element) {
+export function followQuestions(chat, element, leavers) {
   if (chat.kind === 'direct') return [];
   const room = chat.key;
   let shown = '';
@@ -36,6 +38,9 @@ export function followQuestions(chat, element) {
     const state = JSON.stringify([details?.moves, chat.role]);
     if (state !== shown) fill(element, details?.moves && questions(chat, details.moves, update));
     shown = state;
+    const text = details ? leaversText(details, me.account) : '';
+    if (text !== leavers.textContent) leavers.textContent = text;
+    leavers.hidden = text === '';
   }
 
   void update();
@@ -43,7 +48,7 @@ export function followQuestions(chat, element) {
     on('message', (message) => message.chat === room && message.content === 'event' && update()),
     on('room-changed', (event) => event.room === room && update()),
     // Another program may answer.
-    chats.changed.subscribe(() => element.hasChildNodes() && update()),
+    chats.changed.subscribe(() => (element.hasChildNodes() || !leavers.hidden) && update()),
   ];
 }
 

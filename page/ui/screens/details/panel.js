@@ -9,6 +9,7 @@ import {reconcile} from '../../lib/reconcile.js';
 import {sleep} from '../../lib/timing.js';
 import {isTouch} from '../../lib/touch.js';
 import {chats} from '../../state/account.js';
+import {hasDirectory} from '../../state/directory.js';
 import {iconButton} from '../../widgets/controls.js';
 import {attempt} from '../../widgets/toast.js';
 import {groupDetails} from './group.js';
@@ -39,6 +40,7 @@ export class DetailsPanel {
     this.element = h('aside.panel', {'aria-label': t('details')}, header, this.#body);
     this.#unsubscribe = chats.changed.subscribe(this.#panel.refresh);
     this.#panel.refresh();
+    if (chat.kind !== 'direct') void this.#findDirectory();
   }
 
   close() {
@@ -58,6 +60,12 @@ export class DetailsPanel {
       await sleep(READ_PAUSE);
     }
     this.#isReading = false;
+  }
+
+  /** The other details do not wait for the relay. */
+  async #findDirectory() {
+    this.#panel.hasDirectory = await hasDirectory();
+    if (this.#panel.hasDirectory && this.element.isConnected) this.#panel.refresh();
   }
 
   #read() {

@@ -48,6 +48,20 @@ export function showRegister(flow) {
   };
   const fields = domain ? [address, name] : [address, name, relay];
   showForm(flow, {title: t('register.title'), fields, label: t('register'), action});
+  if (domain) void fillInName(flow.invitation, address);
+}
+
+/**
+ * Enters the name of a personal invitation. If that cannot be read, the registration says why.
+ * @param {string} invite
+ * @param {ReturnType<typeof addressField>} address
+ */
+async function fillInName(invite, {input, element, showError}) {
+  const {alias} = await call('setup.invited', {invite}).catch(() => ({alias: null}));
+  if (!alias) return;
+  Object.assign(input, {value: alias.split('@')[0], readOnly: true});
+  element.querySelector('small')?.replaceChildren(t('address.given'));
+  showError('');
 }
 
 /**

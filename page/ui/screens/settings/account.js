@@ -5,6 +5,7 @@ import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {isWeb} from '../../lib/form.js';
 import {loadOwnName, me} from '../../state/account.js';
+import {hasDirectory} from '../../state/directory.js';
 import {avatarEditor} from '../../widgets/avatar-editor.js';
 import {button, buttonRow, choice, field, form, submitButton} from '../../widgets/controls.js';
 import {icon} from '../../widgets/icons.js';
@@ -47,10 +48,14 @@ export async function privacyPage() {
     [30, t('minutes', {n: 30})],
     [240, t('hours', {n: 4})],
   ];
+  const colleagues = switchRow(t('privacy.colleagues'), privacy.colleagues, (on) => call('privacy', {colleagues: on}));
+  colleagues.hidden = true;
+  void hasDirectory().then((exists) => (colleagues.hidden = !exists));
   return [
     switchRow(t('privacy.receipts'), privacy.receipts, (receipts) => call('privacy', {receipts})),
     switchRow(t('privacy.typing'), privacy.typing, (typing) => call('privacy', {typing})),
     switchRow(t('privacy.seen'), privacy.last_seen, (last_seen) => call('privacy', {last_seen})),
+    colleagues,
     // A page may not load the pages of other sites.
     !isWeb && [
       switchRow(t('privacy.previews'), privacy.link_previews, (link_previews) => call('privacy', {link_previews})),

@@ -13,7 +13,7 @@ const ROLES = /** @type {const} */ (['home', 'other', 'hub']);
 
 /** @param {string} [chat] The key of the only chat to look at. */
 export async function openAudit(chat) {
-  const {relays, notices, contradicted} = await call('audit', {with: chat});
+  const {relays, notices, contradicted, groups} = await call('audit', {with: chat});
   const warnings = [
     ...notices.map(({notice, shown, text}) => noticeText(notice, shown, me.account) ?? text),
     ...contradicted.map((domain) => t('audit.contradicted', {domain})),
@@ -25,6 +25,10 @@ export async function openAudit(chat) {
       warnings.map((text) => h('p.error', {}, text)),
       h('p', {}, t('audit.never'), warnings.length === 0 && ` ${t('audit.fine')}`),
       relays.map(relaySection),
+      groups.map(({name, named_by, listed}) => [
+        named_by.map((relay) => h('p', {}, t('audit.teams', {relay, name}))),
+        listed && h('p', {}, t('audit.listed', {name})),
+      ]),
       played.map((role) => explanation(t(`audit.${role}.question`), t(`audit.${role}.about`))),
       explanation(t('audit.limits.question'), t('audit.limits')),
     ]),

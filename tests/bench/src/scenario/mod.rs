@@ -5,11 +5,13 @@ mod cold;
 mod commit;
 mod compare;
 mod dead_peer;
+mod directory;
 mod fanout;
 mod flood;
 mod idle;
 mod kill;
 mod latency;
+mod live_clients;
 mod media;
 mod moving;
 mod offline;
@@ -72,6 +74,7 @@ async fn run_once(scenario: Scenario, args: &Args, setup: &Setup) -> Result<Row>
         Scenario::Commit => Box::pin(commit::run(args, setup)).await,
         Scenario::Client => Box::pin(client::run(args, setup)).await,
         Scenario::Move => Box::pin(moving::run(args, setup)).await,
+        Scenario::Directory => Box::pin(directory::run(args, setup)).await,
         Scenario::Media => Box::pin(media::run(args, setup)).await,
         Scenario::Compare => Box::pin(compare::run(args, setup)).await,
     }

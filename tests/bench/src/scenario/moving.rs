@@ -3,22 +3,16 @@
 //! All contacts are real clients at one relay. Every second group is the account's own, and gets a successor. In the others a member
 //! readmits it.
 
-use std::net::SocketAddr;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
-use posthouse_client::{Client, Move, NewRoom, OldDevices, RoomState, Until};
+use posthouse_client::{Client, Move, NewRoom, OldDevices, RoomState};
 use posthouse_spec::{Alias, RoomId};
 use serde_json::json;
-use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
-use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::mpsc;
-use tokio::task::JoinSet;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, timeout};
 
 use super::client::{User, room};
+use super::live_clients::{Meter, connect, until};
 use super::{OTHER_SOCKETS, settings};
 use crate::args::{Args, Scenario};
 use crate::machine;
@@ -27,15 +21,13 @@ use crate::report::Row;
 use crate::stats::rounded;
 
 /// The default of a relay's `claims_per_minute`.
-const DEFAULT_CLAIMS: &str = "120";
+pub(super) const DEFAULT_CLAIMS: &str = "120";
 /// Contacts in each group.
 const MEMBERS: usize = 4;
 /// Connections of one client at a time.
 const SOCKETS: u32 = 8;
 /// Maximum time for a move.
 const PATIENCE: Duration = Duration::from_secs(1800);
-/// Interval at which a client that has not followed is asked again.
-const LOOK: Duration = Duration::from_millis(250);
 
 pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     // The client trusts only the system's certificate authorities.
@@ -161,82 +153,4 @@ async fn all_follow(
         Ok(alice.rooms().await?.iter().all(|room| room.peer.is_some() || room.state == RoomState::Active))
     })
     .await
-}
-
-async fn until(holds: impl AsyncFn() -> Result<bool>) -> Result<()> {
-    while !holds().await? {
-        sleep(LOOK).await;
-    }
-    Ok(())
-}
-
-/// Keeps users connected until the tasks are ended.
-fn connect<'a>(users: impl Iterator<Item = &'a User>) -> JoinSet<()> {
-    let stay = |client: Client| async move {
-        let (events, mut seen) = mpsc::channel(64);
-        let ignore = async { while seen.recv().await.is_some() {} };
-        drop(tokio::join!(client.sync(Until::Cancelled(Default::default()), events), ignore));
-    };
-    users.map(|user| stay(user.client.clone())).collect()
-}
-
-/// A proxy that counts the bytes of both directions.
-struct Meter {
-    url: String,
-    bytes: Arc<AtomicU64>,
-    _serving: JoinSet<()>,
-}
-
-impl Meter {
-    async fn start(relay: SocketAddr) -> Result<Self> {
-        let listener = TcpListener::bind("127.0.0.1:0").await?;
-        let (url, bytes) = (format!("http://{}", listener.local_addr()?), Arc::<AtomicU64>::default());
-        let counter = bytes.clone();
-        let serve = async move {
-            let mut connections = JoinSet::new();
-            while let Ok((near, _)) = listener.accept().await {
-                while connections.try_join_next().is_some() {}
-                connections.spawn(carry(near, relay, counter.clone()));
-            }
-        };
-        Ok(Self { url, bytes, _serving: JoinSet::from_iter([serve]) })
-    }
-
-    fn bytes(&self) -> u64 {
-        self.bytes.load(Ordering::Relaxed)
-    }
-
-    /// Waits until little more than pings passes.
-    async fn rest(&self) {
-        const WINDOW: Duration = Duration::from_secs(3);
-        const PING_BYTES: u64 = 8 * 1024;
-        loop {
-            let before = self.bytes();
-            sleep(WINDOW).await;
-            if self.bytes() - before < PING_BYTES {
-                return;
-            }
-        }
-    }
-}
-
-async fn carry(mut near: TcpStream, relay: SocketAddr, bytes: Arc<AtomicU64>) -> Result<()> {
-    let mut far = TcpStream::connect(relay).await?;
-    near.set_nodelay(true)?;
-    far.set_nodelay(true)?;
-    let (near, far) = (near.split(), far.split());
-    tokio::try_join!(copy(near.0, far.1, &bytes), copy(far.0, near.1, &bytes)).map(drop)
-}
-
-async fn copy(
-    mut from: impl AsyncRead + Unpin,
-    mut to: impl AsyncWrite + Unpin,
-    bytes: &AtomicU64,
-) -> Result<()> {
-    let mut piece = vec![0; 16 * 1024];
-    while let length @ 1.. = from.read(&mut piece).await? {
-        bytes.fetch_add(length as u64, Ordering::Relaxed);
-        to.write_all(&piece[..length]).await?;
-    }
-    Ok(to.shutdown().await?)
 }

@@ -20,4 +20,5 @@ mod notes;
 mod receipts;
 mod recovery;
 mod roles;
+mod teams;
 mod whole_day;

@@ -9,7 +9,9 @@ mod js_client;
 mod js_relay;
 mod mail;
 mod openapi;
+mod organisation;
 mod remote_member;
+mod scim;
 mod sign_in;
 mod tools;
 

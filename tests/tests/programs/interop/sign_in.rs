@@ -12,15 +12,15 @@ use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 use crate::interop::tools;
 
 /// The provider, and a browser for it.
-struct Provider {
-    url: String,
+pub(super) struct Provider {
+    pub(super) url: String,
     input: ChildStdin,
     output: Lines<BufReader<ChildStdout>>,
     _child: Child,
 }
 
 impl Provider {
-    async fn start() -> Result<Option<Self>> {
+    pub(super) async fn start() -> Result<Option<Self>> {
         let Some(node) = tools::node("", "oidc-provider")? else { return Ok(None) };
         let mut child = Command::new(node)
             .arg("oidc.mjs")
@@ -44,7 +44,11 @@ impl Provider {
 }
 
 /// Registers, and signs in on the page that the program names. Returns the exit code and the errors.
-async fn register(user: &CliUser, provider: &mut Provider, name: &str) -> Result<(Option<i32>, String)> {
+pub(super) async fn register(
+    user: &CliUser,
+    provider: &mut Provider,
+    name: &str,
+) -> Result<(Option<i32>, String)> {
     let mut child = user
         .command(&["register", user.alias(), "--relay", user.relay_url()])
         .stdin(Stdio::null())
@@ -96,7 +100,8 @@ async fn people_of_an_organisation_register_by_signing_in_there_once() -> Result
     // The provider names people, and each has one account.
     let bob = CliUser::new(&network, "bob@a.localhost")?;
     let (code, errors) = register(&bob, &mut provider, "carol").await?;
-    ensure!(code == Some(4) && errors.contains("carol@a.localhost"), "{code:?} {errors}");
+    ensure!(code == Some(0), "{errors}");
+    ensure!(bob.ok(&["whoami"]).await?.iter().any(|line| line["alias"] == "carol@a.localhost"));
     let again = CliUser::with_home(&network, "anna@a.localhost", "again")?;
     let (code, errors) = register(&again, &mut provider, "anna").await?;
     ensure!(code == Some(4) && errors.contains("posthouse link anna@a.localhost"), "{code:?} {errors}");

@@ -40,7 +40,13 @@ use crate::rooms::test_relay::{TestNetwork, TestRelay};
 /// Account for the rate limits of look-ups.
 const ANYBODY: AccountId = AccountId::new([1; 32]);
 /// Rate limits that no test reaches.
-const RATES: Rates = Rates { registrations: 1_000_000, logins: 1_000_000, claims: 1_000_000 };
+const RATES: Rates = Rates {
+    registrations: 1_000_000,
+    logins: 1_000_000,
+    claims: 1_000_000,
+    messages: 0,
+    new_rooms_per_hour: 0,
+};
 
 /// Data that the relays can look up about each other's accounts.
 #[derive(Clone)]
@@ -98,15 +104,9 @@ async fn serve(listener: TcpListener, relay: &TestRelay, directory: &Directory) 
     let network = Network::new(relay.domain.clone());
     network.announce(directory.network.manifest(&relay.domain).await.expect("every relay has one"));
     let ordering: OrderingKey = relay.ordering.clone().into();
-    let accounts = Accounts::new(
-        relay.store.clone(),
-        network.clone(),
-        ordering,
-        settings.registration,
-        false,
-        RATES,
-        clock.clone(),
-    );
+    let mut unlimited = settings.clone();
+    unlimited.rates = RATES;
+    let accounts = Accounts::new(relay.store.clone(), network.clone(), ordering, &unlimited, clock.clone());
     // No test here sends files.
     let blobs = Blobs::new(
         relay.store.clone(),
@@ -132,6 +132,8 @@ async fn serve(listener: TcpListener, relay: &TestRelay, directory: &Directory) 
             domain: relay.domain.clone(),
             store: relay.store.clone(),
             clock: clock.clone(),
+            colleagues: None,
+            message_rate: None,
             sessions: relay.sessions.clone(),
             ephemerals: Ephemerals::new(relay.sessions.clone(), relay.store.clone(), network.clone()),
         }),

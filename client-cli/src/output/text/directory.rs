@@ -1,0 +1,85 @@
+//! The directory, and the teams of a group, as text.
+
+use posthouse_client::{Colleague, DirectoryEntries, OpenGroup, RoomTeams, Team};
+
+use crate::output::style::{Style, clean, indented};
+
+/// Formats a page of a search.
+pub(super) fn entries(found: &DirectoryEntries, style: Style) -> String {
+    let mut lines: Vec<String> = found.people.iter().map(|it| person(it, style)).collect();
+    lines.extend(
+        found.teams.iter().map(|it| format!("{}  {}", team(it, style), style.dim(&it.id.to_string()))),
+    );
+    lines.extend(found.groups.iter().map(|it| group(it, style)));
+    if lines.is_empty() {
+        lines.push("Nothing in the directory fits.".to_owned());
+    }
+    if let Some(next) = &found.next {
+        // The relay chooses the position, and people paste this into a shell.
+        let next = clean(next).replace('\'', r"'\''");
+        lines.push(style.dim(&format!("there is more: add --after '{next}'")));
+    }
+    if !found.partners.is_empty() {
+        let partners: Vec<String> = found.partners.iter().map(ToString::to_string).collect();
+        lines.push(style.dim(&format!("--at searches a partner: {}", partners.join(", "))));
+    }
+    lines.join("\n")
+}
+
+/// Formats the answer of `room teams` and `room publish`.
+pub(super) fn summary(organisation: &RoomTeams, style: Style) -> String {
+    let lines = ties(organisation, style);
+    if lines.is_empty() {
+        "The group follows no team, and this device has not listed it.".to_owned()
+    } else {
+        lines.join("\n")
+    }
+}
+
+/// Returns a line for each team of a group, for each person who has left one, and for its listing.
+pub(crate) fn ties(organisation: &RoomTeams, style: Style) -> Vec<String> {
+    let mut lines: Vec<String> =
+        organisation.teams.iter().map(|it| format!("  follows {}", team(it, style))).collect();
+    for peer in &organisation.leavers {
+        let who = peer.alias.as_ref().map_or_else(|| peer.account.to_string(), ToString::to_string);
+        lines
+            .push(style.yellow(&format!("  {who} has left the team, and can read until an admin is online")));
+    }
+    if organisation.listed {
+        lines.push(
+            "  listed  in the directory: your relay has its name, its description and an invite link"
+                .to_owned(),
+        );
+    }
+    lines
+}
+
+fn person(person: &Colleague, style: Style) -> String {
+    let alias = person.alias.to_string();
+    match person.shown.as_ref().filter(|shown| shown.name != alias) {
+        Some(shown) => format!("{}  {alias}", style.bold(&clean(&shown.name))),
+        None => style.bold(&alias),
+    }
+}
+
+fn team(team: &Team, style: Style) -> String {
+    let size = team.size.map(|size| format!(", {size} {}", if size == 1 { "person" } else { "people" }));
+    let problem = team.problem.as_ref().map(|problem| style.yellow(&format!(": {}", clean(problem))));
+    format!(
+        "{}  at {}{}{}",
+        style.bold(&clean(&team.name)),
+        team.domain,
+        size.unwrap_or_default(),
+        problem.unwrap_or_default()
+    )
+}
+
+fn group(group: &OpenGroup, style: Style) -> String {
+    let terms = if group.approve { ", who decides on each person" } else { "" };
+    let mut lines = vec![format!("{}  of {}{terms}", style.bold(&clean(&group.name)), group.owner)];
+    if !group.description.is_empty() {
+        lines.push(indented(&group.description));
+    }
+    lines.push(style.dim(&format!("posthouse room join {}", group.link)));
+    lines.join("\n    ")
+}

@@ -1,0 +1,310 @@
+//! The organisation's directory: finding colleagues, letting groups follow teams, and listing groups.
+
+use std::collections::BTreeSet;
+
+use posthouse_spec::cbor::{List, Text};
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::{InvitationRequest, InvitationResponse};
+use posthouse_spec::directory::{
+    DirectoryRequest, DirectorySearch, FollowedTeam, ListedGroup, ListedPerson, ListedTeam, TeamList,
+    TeamRule,
+};
+use posthouse_spec::invite_link::InviteLink;
+use posthouse_spec::limits::{MAX_FOLLOWED_TEAMS, MAX_LEAVES};
+use posthouse_spec::registration_link::RegistrationLink;
+use posthouse_spec::room::Role;
+use posthouse_spec::{Alias, Domain, RoomId, TeamId};
+
+use super::Client;
+use super::rooms::{context_and_role, not_allowed, usable_room};
+use crate::connection::{Relay, RelayUrl};
+use crate::error::ClientError;
+use crate::error::room::RoomFault;
+use crate::model::directory::{Colleague, DirectoryEntries, DirectoryKind, OpenGroup, RoomTeams, Team};
+use crate::model::invite_link::LinkTerms;
+use crate::model::person::PeerRef;
+use crate::model::shown_name::Names;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::own_commit::failed;
+use crate::rooms::{team_changes, team_rule};
+use crate::text::printable::{legible, legible_line};
+use crate::vault::account::records;
+use crate::vault::people::contacts;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::teams::{KnownTeam, TeamKey, TeamMember, Tie};
+use crate::vault::rooms::{invite_links, room, teams};
+use crate::{clock, directory};
+
+impl Client {
+    /// Searches the directory of the own relay, or of the partner `at`. Each word of `text` must begin a word of the name. `after` is
+    /// [`DirectoryEntries::next`] of the previous page.
+    ///
+    /// # Errors
+    /// The relay cannot be reached. [`Refusal::Policy`] if there is no such directory for this account.
+    pub async fn directory(
+        &self,
+        kind: DirectoryKind,
+        text: &str,
+        at: Option<&Domain>,
+        after: Option<&str>,
+    ) -> Result<DirectoryEntries, ClientError> {
+        self.0.enrolled()?;
+        let own = &self.0.owner.alias.domain;
+        if self.0.signals.is_caught_up() && self.0.signals.colleagues.lock().is_none() {
+            let detail = format!("{own} has no directory; its operator can switch it on");
+            return Err(ClientError::Refused {
+                doing: "read the directory".to_owned(),
+                reason: Refusal::Policy,
+                detail,
+            });
+        }
+        let (domain, search) = (
+            at.unwrap_or(own),
+            DirectorySearch { text: Text::clipped(text), after: after.map(Text::clipped) },
+        );
+        let request = match kind {
+            DirectoryKind::People => DirectoryRequest::People(search),
+            DirectoryKind::Teams => DirectoryRequest::Teams(search),
+            DirectoryKind::Groups => DirectoryRequest::Groups(search),
+        };
+        let (page, partners) = directory::page(&self.0, domain, &request).await?;
+        let person = |person: &ListedPerson| {
+            let (alias, name) =
+                (Alias { name: person.alias.clone(), domain: domain.clone() }, Some(person.name.as_str()));
+            let names = Names {
+                given: None,
+                listed: name.filter(|_| domain == own),
+                chosen: name,
+                alias: Some(&alias),
+                account: None,
+            };
+            Colleague { shown: names.shown(), alias, account: person.account }
+        };
+        let team = |team: &ListedTeam| Team {
+            domain: domain.clone(),
+            id: team.id,
+            name: legible_line(team.name.as_str()),
+            size: Some(team.size),
+            problem: None,
+        };
+        let group = |group: &ListedGroup| {
+            let link: InviteLink = group.link.as_str().parse().ok()?;
+            Some(OpenGroup {
+                name: legible_line(group.name.as_str()),
+                description: legible(group.description.as_str()),
+                link: link.to_string(),
+                owner: link.maker,
+                approve: group.approve,
+            })
+        };
+        Ok(DirectoryEntries {
+            people: page.people.iter().map(person).collect(),
+            teams: page.teams.iter().map(team).collect(),
+            groups: page.groups.iter().filter_map(group).collect(),
+            next: page.next.map(|next| next.to_string()),
+            partners,
+        })
+    }
+
+    /// Sets the teams that a group follows, each by its relay and id. The devices of its admins then add who joins one, and remove who
+    /// leaves it. This includes present members who are in a new team. So the relays of the teams decide who reads along.
+    ///
+    /// # Errors
+    /// This account does not own the group, a new team cannot be read, or the group cannot hold its people.
+    pub async fn set_room_teams(
+        &self,
+        room: &RoomId,
+        wanted: &[(Domain, TeamId)],
+    ) -> Result<(), ClientError> {
+        let doing = "follow the teams";
+        let wanted: BTreeSet<TeamKey> = wanted.iter().cloned().collect();
+        if wanted.len() > MAX_FOLLOWED_TEAMS {
+            return Err(failed(doing, &format!("a group follows at most {MAX_FOLLOWED_TEAMS}")));
+        }
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let row = owned(&mut tx, room, "choose its teams").await?;
+        if let Some(left) =
+            teams::member(tx.vault.db()?, &row.chat, &self.0.owner.account.id(), Tie::Left).await?
+            && teams::known(tx.vault.db()?, &left.team).await?.problem.is_none()
+        {
+            return Err(failed(
+                doing,
+                &"you have left the team of this group; ask the operator to put you back",
+            ));
+        }
+        let (before, homes) =
+            (teams::rule(tx.vault.db()?, &row.chat).await?, team_rule::homes(tx.vault.db()?, &row).await?);
+        let space = team_changes::free_leaves(tx.vault.db()?, &row).await?;
+        tx.commit().await?;
+
+        let (mut followed, mut newcomers, mut confirmed) = (Vec::new(), BTreeSet::new(), Vec::new());
+        for key in wanted {
+            if let Some(kept) =
+                before.as_ref().and_then(|rule| rule.teams.iter().find(|team| teams::key(team) == key))
+            {
+                followed.push(kept.clone());
+                continue;
+            }
+            let TeamList { team, members, .. } = directory::team(&self.0, &key, None).await?;
+            for account in members.iter().flat_map(|members| members.iter()) {
+                match homes.get(account) {
+                    Some(home) if *home == key.0 => confirmed.push((*account, key.clone())),
+                    Some(_) => {}
+                    None => drop(newcomers.insert(*account)),
+                }
+            }
+            if members.is_none() || newcomers.len() > space {
+                let why = format!(
+                    "{} has {} people, and the group has space for {space} more devices; a new group with the classic suite holds {MAX_LEAVES}",
+                    legible_line(team.name.as_str()),
+                    team.size
+                );
+                return Err(failed(doing, &why));
+            }
+            followed.push(FollowedTeam {
+                domain: key.0,
+                id: key.1,
+                name: team.name,
+                members: List::default(),
+            });
+        }
+
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let row = owned(&mut tx, room, "choose its teams").await?;
+        let version = tx.time().0.max(before.map_or(0, |before| before.version + 1));
+        team_rule::take(
+            &mut tx,
+            &row,
+            self.0.owner.account.id(),
+            &TeamRule { version, teams: List::new(followed).unwrap_or_default() },
+        )
+        .await?;
+        for (account, team) in confirmed {
+            let member = TeamMember { team, tie: Tie::Confirmed, since: tx.now };
+            teams::put_member(tx.vault.db()?, &row.chat, &account, Some(&member)).await?;
+        }
+        team_rule::offer(&mut tx, &row).await?;
+        self.finish(tx).await
+    }
+
+    /// Returns the teams that a room follows, and who has left them.
+    ///
+    /// # Errors
+    /// There is no such room, or the vault cannot be read.
+    pub async fn room_teams(&self, room: &RoomId) -> Result<RoomTeams, ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        let db = reader.db()?;
+        let row = room::current(db, room).await?.ok_or(RoomFault::Unknown(*room))?;
+        let listed =
+            invite_links::listed(db).await?.iter().any(|(link, _)| link.room == row.room && !link.revoked);
+        let mut shown = RoomTeams { listed, ..RoomTeams::default() };
+        let Some(rule) = teams::rule(db, &row.chat).await? else { return Ok(shown) };
+        let full = (team_changes::free_leaves(db, &row).await? == 0)
+            .then(|| "the group is full, so nobody is added".to_owned());
+        for team in rule.teams.into_vec() {
+            let KnownTeam { list, problem } = teams::known(db, &teams::key(&team)).await?;
+            let (name, size) = list.map_or((team.name, None), |list| (list.team.name, Some(list.team.size)));
+            let problem = problem.as_deref().map(legible_line).or(full.clone());
+            shown.teams.push(Team {
+                domain: team.domain,
+                id: team.id,
+                name: legible_line(name.as_str()),
+                size,
+                problem,
+            });
+        }
+        for (account, member) in teams::members(db, &row.chat).await? {
+            if member.tie == Tie::Left {
+                let own = (account == self.0.owner.account.id()).then(|| self.0.owner.alias.clone());
+                shown.leavers.push(PeerRef {
+                    alias: own.or(contacts::alias_and_standing(db, &account).await?.0),
+                    account,
+                });
+            }
+        }
+        Ok(shown)
+    }
+
+    /// Lists a group in the directory. The relay gets its name, its description and an invite link of this device. Without `approve`,
+    /// whoever the directory lists can join with it.
+    ///
+    /// # Errors
+    /// This account does not own the group, the relay has no directory, or it cannot be reached.
+    pub async fn list_room(&self, room: &RoomId, approve: bool) -> Result<(), ClientError> {
+        // A relay without a directory does not get the name.
+        self.directory(DirectoryKind::Groups, "", None, None).await?;
+        self.unlist_room(room).await?;
+        let link = self.create_link(room, LinkTerms { approve, uses: None, days: None }).await?;
+        let mut tx = self.0.vault.begin().await?;
+        invite_links::set_listed(tx.db()?, link.id, Some(Vec::new())).await?;
+        tx.commit().await?;
+        directory::update_listings(&self.0).await
+    }
+
+    /// Takes a group out of the directory. Its link ends if this device has made it.
+    ///
+    /// # Errors
+    /// This account does not own the group, or the relay cannot be reached. The link ends even then.
+    pub async fn unlist_room(&self, room: &RoomId) -> Result<(), ClientError> {
+        let mut tx = ClientTx::begin(&self.0).await?;
+        let row = owned(&mut tx, room, "list it in the directory").await?;
+        for (link, _) in invite_links::listed(tx.vault.db()?).await? {
+            if link.room == row.room {
+                invite_links::revoke(tx.vault.db()?, link.id).await?;
+            }
+        }
+        tx.commit().await?;
+        directory::update_listings(&self.0).await?;
+        directory::set_listing(&self.0, &row.room, None).await
+    }
+
+    /// Returns whether first messages of colleagues are requests, even if the relay would spare them that.
+    ///
+    /// # Errors
+    /// The vault cannot be read.
+    pub async fn colleagues_ask(&self) -> Result<bool, ClientError> {
+        Ok(records::find(self.0.vault.read().await?.db()?, records::ASK_COLLEAGUES)
+            .await?
+            .is_some_and(|record| record.value.is_some()))
+    }
+
+    /// Sets that, for all devices of the account.
+    ///
+    /// # Errors
+    /// The vault cannot be written.
+    pub async fn set_colleagues_ask(&self, ask: bool) -> Result<(), ClientError> {
+        let mut tx = self.0.vault.begin().await?;
+        records::set(tx.db()?, records::ASK_COLLEAGUES, ask.then(|| "true".to_owned()), clock::now()).await?;
+        tx.commit().await?;
+        self.share_changes();
+        Ok(())
+    }
+
+    /// Returns the alias for which an invitation was made, or `None` if its holder chooses one.
+    ///
+    /// # Errors
+    /// The invitation is invalid, or its relay cannot be reached.
+    pub async fn invited_as(link: &RegistrationLink) -> Result<Option<Alias>, ClientError> {
+        let (relay, request) = (
+            Relay::new(RelayUrl::parse(&link.relay_url)?)?,
+            InvitationRequest { invite: link.token.clone() },
+        );
+        match relay
+            .post_unauthenticated::<InvitationResponse>("read the invitation", "/v1/invitations", &request)
+            .await
+        {
+            // An earlier version has no personal invitations.
+            Err(ClientError::Refused { reason: Refusal::NotFound, .. }) => Ok(None),
+            answer => Ok(answer?.alias.filter(|alias| alias.domain == link.domain)),
+        }
+    }
+}
+
+/// Returns a group that this account owns.
+async fn owned(tx: &mut ClientTx<'_>, room: &RoomId, doing: &'static str) -> Result<RoomRow, ClientError> {
+    let row = usable_room(tx, room).await?;
+    match context_and_role(tx, &row).await?.1 {
+        Role::Owner => Ok(row),
+        role => Err(not_allowed(doing, Role::Owner, role)),
+    }
+}

@@ -1,0 +1,140 @@
+//! Requests to the directory of the own relay, and through it to those of its partners.
+
+use posthouse_crypto::link_tag;
+use posthouse_spec::cbor::{List, Text};
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::{Base64, DirectoryQuery, DirectoryResponse, Listing};
+use posthouse_spec::directory::{
+    DirectoryAnswer, DirectoryPage, DirectoryRequest, ListedGroup, ListedPerson, TeamList, TeamRequest,
+};
+use posthouse_spec::invite_link::InviteLink;
+use posthouse_spec::room::Role;
+use posthouse_spec::{AccountId, Cbor as _, Domain, RoomId};
+use reqwest::Method;
+
+use crate::context::Context;
+use crate::error::ClientError;
+use crate::vault::rooms::invite_links::LinkRow;
+use crate::vault::rooms::teams::TeamKey;
+use crate::vault::rooms::{contexts, invite_links, profiles, room};
+
+const DOING: &str = "read the directory";
+
+/// Returns an answer, and the partners of the own relay.
+async fn ask(
+    context: &Context,
+    domain: &Domain,
+    request: &DirectoryRequest,
+) -> Result<(DirectoryAnswer, Vec<Domain>), ClientError> {
+    let (path, query) = (format!("/v1/directory/{domain}"), DirectoryQuery { request: Base64::of(request) });
+    let response: DirectoryResponse =
+        context.relay.ask(&context.owner, DOING, Method::POST, &path, Some(&query)).await?;
+    Ok((
+        response.answer.read().map_err(|fault| context.relay.wrong(DOING, &fault.to_string()))?,
+        response.partners,
+    ))
+}
+
+/// Returns a page, and the partners of the own relay.
+pub(crate) async fn page(
+    context: &Context,
+    domain: &Domain,
+    request: &DirectoryRequest,
+) -> Result<(DirectoryPage, Vec<Domain>), ClientError> {
+    match ask(context, domain, request).await {
+        Ok((DirectoryAnswer::Page(page), partners)) => Ok((page, partners)),
+        Ok(_) => Err(context.relay.wrong(DOING, "it answers another question")),
+        Err(ClientError::Refused { doing, reason: Refusal::NotFound, .. }) => Err(ClientError::Refused {
+            doing,
+            reason: Refusal::Policy,
+            detail: "your relay is too old to have a directory".to_owned(),
+        }),
+        Err(error) => Err(error),
+    }
+}
+
+/// Returns those of the accounts that a directory lists. For somebody who may not read it, there are none.
+pub(crate) async fn listed(
+    context: &Context,
+    domain: &Domain,
+    accounts: Vec<AccountId>,
+) -> Result<Vec<ListedPerson>, ClientError> {
+    match page(context, domain, &DirectoryRequest::Accounts(List::new(accounts).unwrap_or_default())).await {
+        Err(ClientError::Refused { reason: Refusal::Policy, .. }) => Ok(Vec::new()),
+        found => Ok(found?.0.people.into_vec()),
+    }
+}
+
+/// Returns the list of a team. `before` saves the transfer if it is still current.
+pub(crate) async fn team(
+    context: &Context,
+    (domain, id): &TeamKey,
+    before: Option<TeamList>,
+) -> Result<TeamList, ClientError> {
+    let request = TeamRequest { id: *id, known: before.as_ref().map(|before| before.digest) };
+    match ask(context, domain, &DirectoryRequest::Team(request)).await?.0 {
+        DirectoryAnswer::Team(list) if list.team.id == *id => Ok(list.completed(before)),
+        _ => Err(context.relay.wrong(DOING, "it answers another question")),
+    }
+}
+
+/// Lists a group, or takes it out of the directory.
+pub(crate) async fn set_listing(
+    context: &Context,
+    room: &RoomId,
+    group: Option<Vec<u8>>,
+) -> Result<(), ClientError> {
+    let (path, listing) = (format!("/v1/listings/{room}"), Listing { group: group.map(Base64) });
+    context
+        .relay
+        .ask::<Listing>(&context.owner, "list the group", Method::PUT, &path, Some(&listing))
+        .await
+        .map(drop)
+}
+
+/// Sends the relay what has changed about the groups that this device has listed. A link that it refuses is revoked.
+pub(crate) async fn update_listings(context: &Context) -> Result<(), ClientError> {
+    let listed = invite_links::listed(context.vault.read().await?.db()?).await?;
+    for (link, published) in listed {
+        let group = listing(context, &link).await?.map(|group| group.to_cbor());
+        if group == Some(published) {
+            continue;
+        }
+        let done = set_listing(context, &link.room, group.clone()).await;
+        if done.as_ref().is_err_and(ClientError::is_temporary) {
+            return done;
+        }
+        let (mut tx, group) = (context.vault.begin().await?, group.filter(|_| done.is_ok()));
+        if group.is_none() {
+            invite_links::revoke(tx.db()?, link.id).await?;
+        }
+        invite_links::set_listed(tx.db()?, link.id, group).await?;
+        tx.commit().await?;
+        done?;
+    }
+    Ok(())
+}
+
+/// Returns the entry for a link, or `None` if the link has ended or this account owns the group no more.
+async fn listing(context: &Context, link: &LinkRow) -> Result<Option<ListedGroup>, ClientError> {
+    let (mut reader, own) = (context.vault.read().await?, context.owner.account.id());
+    let db = reader.db()?;
+    let is_owner =
+        contexts::newest(db, &link.room).await?.is_some_and(|context| context.role(&own) == Role::Owner);
+    let Some(room) =
+        room::by_id(db, &link.room).await?.filter(|room| is_owner && !link.revoked && !room.is_over())
+    else {
+        return Ok(None);
+    };
+    let text = InviteLink {
+        maker: context.owner.alias.clone(),
+        key: link.secret.public(),
+        tag: link_tag(&own, &link.room),
+    };
+    Ok(profiles::find(db, &room.chat).await?.map(|profile| ListedGroup {
+        name: Text::clipped(&profile.name),
+        description: Text::clipped(&profile.description),
+        link: Text::clipped(&text.to_string()),
+        approve: link.approve,
+    }))
+}

@@ -1,0 +1,263 @@
+//! What the members of a group tell each other about its teams: which ones it follows, and who has come with them
+//! (spec/directory.md).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use posthouse_spec::cbor::List;
+use posthouse_spec::content::Unread;
+use posthouse_spec::directory::{FollowedTeam, TeamRule};
+use posthouse_spec::limits::MAX_LEAVES;
+use posthouse_spec::room::{Role, RoomContext};
+use posthouse_spec::{AccountId, Domain};
+
+use super::client_tx::ClientTx;
+use super::room_events;
+use crate::error::{ClientError, VaultError};
+use crate::model::moving::ChatNotice;
+use crate::text::printable::legible_line;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::messages::system_messages;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
+use crate::vault::rooms::{changes, contexts, members, room, teams};
+
+/// Time after joining in which a device takes the rule from others than owners, milliseconds: a day.
+const NEW_MS: u64 = 24 * 60 * 60 * 1_000;
+
+/// People by their team.
+pub(super) type ByTeam = BTreeMap<TeamKey, Vec<AccountId>>;
+
+/// Processes a rule from the member `by`. Only owners change it. Those who add people pass it on.
+pub(crate) async fn take(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: AccountId,
+    said: &TeamRule,
+) -> Result<(), ClientError> {
+    let Some(context) = contexts::newest(tx.vault.db()?, &room.current).await?.filter(|_| room.is_group())
+    else {
+        return Ok(());
+    };
+    let (role, before) = (context.role(&by), teams::rule(tx.vault.db()?, &room.chat).await?);
+    let own = tx.owner.account.id();
+    // An owner may be back in the team, and nobody would repeat their decision.
+    if role < context.policy.add && by != own
+        || role < Role::Owner && teams::member(tx.vault.db()?, &room.chat, &by, Tie::Left).await?.is_some()
+    {
+        return Ok(());
+    }
+    let is_new_here = before.as_ref().is_some_and(teams::is_placeholder)
+        || room.first_epoch.0 > 0 && tx.now < room::created(tx.vault.db()?, &room.room).await?.after(NEW_MS);
+    let before = before.filter(|before| !teams::is_placeholder(before));
+    // A version far in the future could never be replaced.
+    let version = if role == Role::Owner { said.version.min(tx.time().after(NEW_MS).0) } else { 0 };
+    let rule = match &before {
+        Some(before) if before.version >= version => before.clone(),
+        None if version == 0 && (!is_new_here || said.teams.is_empty()) => return Ok(()),
+        _ => with_members(&TeamRule { version, teams: said.teams.clone() }, ByTeam::new()),
+    };
+    let keys = |rule: &TeamRule| rule.teams.iter().map(teams::key).collect::<BTreeSet<_>>();
+    let (followed, earlier) = (keys(&rule), before.as_ref().map(keys).unwrap_or_default());
+    teams::put_rule(tx.vault.db()?, &room.chat, &rule).await?;
+    if followed != earlier {
+        // An admin acts on the rule, and should see whose word it is.
+        changed(tx, room, &rule, (version > 0 || context.role(&own) >= Role::Admin).then_some(by)).await?;
+    }
+
+    let joined = take_ties(tx, room, (&context, by), said, &followed).await?;
+    if followed == earlier {
+        report(tx, room, &rule, joined, Tie::Confirmed).await?;
+    }
+    Ok(())
+}
+
+/// Stores who has come with the followed teams, by the word of a member. Returns the members for whom that is news.
+async fn take_ties(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    (context, by): (&RoomContext, AccountId),
+    said: &TeamRule,
+    followed: &BTreeSet<TeamKey>,
+) -> Result<ByTeam, ClientError> {
+    let role = context.role(&by);
+    let (ties, homes) =
+        (teams::members(tx.vault.db()?, &room.chat).await?, homes(tx.vault.db()?, room).await?);
+    let mut joined = ByTeam::new();
+    for team in
+        said.teams.iter().filter(|team| followed.contains(&teams::key(team))).cloned().collect::<Vec<_>>()
+    {
+        for account in team.members.iter() {
+            let tie = match homes.get(account) {
+                None => Tie::Out,
+                Some(_) if *account == by || role == Role::Owner || role > context.role(account) => {
+                    Tie::Vouched
+                }
+                Some(_)
+                    if !ties.contains_key(account)
+                        && context.role(account) == Role::Member
+                        && system_messages::was_added_by(tx.vault.db()?, &room.chat, account, &by)
+                            .await? =>
+                {
+                    Tie::Vouched
+                }
+                Some(_) => Tie::Claimed,
+            };
+            match ties.get(account) {
+                None if tie != Tie::Out => joined.entry(teams::key(&team)).or_default().push(*account),
+                Some(known) if (known.tie, tie) != (Tie::Claimed, Tie::Vouched) => continue,
+                _ => {}
+            }
+            let member = TeamMember { team: teams::key(&team), tie, since: tx.now };
+            teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member)).await?;
+        }
+    }
+    Ok(joined)
+}
+
+/// Unties the people who are in no followed team any more, and says in the chat what `owner` has decided.
+async fn changed(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    rule: &TeamRule,
+    owner: Option<AccountId>,
+) -> Result<(), ClientError> {
+    for (account, member) in teams::members(tx.vault.db()?, &room.chat).await? {
+        if !rule.teams.iter().any(|team| teams::key(team) == member.team) {
+            if member.tie == Tie::Wanted {
+                changes::remove_carried(tx.vault.db()?, &room.current, &account).await?;
+            }
+            let other = known_team_of(tx, rule, &account).await?.filter(|other| other.0 == member.team.0);
+            teams::put_member(
+                tx.vault.db()?,
+                &room.chat,
+                &account,
+                other.map(|team| TeamMember { team, ..member }).as_ref(),
+            )
+            .await?;
+        }
+    }
+    tx.work = true;
+    let Some(account) = owner else { return Ok(()) };
+    let mut teams = Vec::new();
+    for team in rule.teams.iter() {
+        teams.push(name(tx, team).await?);
+    }
+    room_events::put_notice(tx, &room.current, ChatNotice::Teams { account, teams }).await.map(drop)
+}
+
+/// Sends the rule of a group to its members, if it has one.
+pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
+    let mut ties: Vec<_> = teams::members(tx.vault.db()?, &room.chat).await?.into_iter().collect();
+    // Passing a claim on would vouch for it.
+    ties.retain(|(_, member)| !matches!(member.tie, Tie::Wanted | Tie::Claimed));
+    ties.sort_by_key(|(_, member)| member.tie == Tie::Out);
+    let mut members = ByTeam::new();
+    for (account, member) in ties.into_iter().take(MAX_LEAVES) {
+        members.entry(member.team).or_default().push(account);
+    }
+
+    if teams::is_placeholder(&rule) {
+        return Ok(());
+    }
+    tx.tell(&room.room, &Unread { teams: Some(with_members(&rule, members)), ..Unread::default() }).await
+}
+
+fn with_members(rule: &TeamRule, mut members: ByTeam) -> TeamRule {
+    let team = |team: &FollowedTeam| FollowedTeam {
+        members: List::new(members.remove(&teams::key(team)).unwrap_or_default()).unwrap_or_default(),
+        ..team.clone()
+    };
+    TeamRule {
+        version: rule.version,
+        teams: List::new(rule.teams.iter().map(team).collect()).unwrap_or_default(),
+    }
+}
+
+/// Handles new members. They count as added by hand, unless this device was adding them too, or until their adder says otherwise.
+pub(super) async fn came(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    accounts: &[AccountId],
+) -> Result<(), ClientError> {
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
+    let mut joined = ByTeam::new();
+    for account in accounts {
+        let wanted = teams::member(tx.vault.db()?, &room.chat, account, Tie::Wanted).await?;
+        let member = wanted.map(|wanted| TeamMember { tie: Tie::Confirmed, ..wanted });
+        teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref()).await?;
+        if let Some(member) = member {
+            joined.entry(member.team).or_default().push(*account);
+        }
+    }
+    report(tx, room, &rule, joined, Tie::Confirmed).await
+}
+
+/// Handles somebody who has left the group or was removed. A team in which they are does not bring them back.
+pub(super) async fn went(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
+    // This device's list may be older than their arrival.
+    let recent =
+        teams::member(tx.vault.db()?, &room.chat, account, Tie::Vouched).await?.map(|member| member.team);
+    let member = known_team_of(tx, &rule, account).await?.or(recent).map(|team| TeamMember {
+        team,
+        tie: Tie::Out,
+        since: tx.now,
+    });
+    Ok(teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref()).await?)
+}
+
+/// Returns a followed team whose last known list has an account.
+async fn known_team_of(
+    tx: &mut ClientTx<'_>,
+    rule: &TeamRule,
+    account: &AccountId,
+) -> Result<Option<TeamKey>, VaultError> {
+    for team in rule.teams.iter() {
+        let list = teams::known(tx.vault.db()?, &teams::key(team)).await?.list.and_then(|list| list.members);
+        if list.is_some_and(|list| list.contains(account)) {
+            return Ok(Some(teams::key(team)));
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the members of a group with their relays, also those who have not arrived in a successor yet.
+pub(crate) async fn homes(
+    db: &mut SqliteConnection,
+    room: &RoomRow,
+) -> Result<BTreeMap<AccountId, Domain>, VaultError> {
+    let members = members::select(db, &room.current, Some(&room.chat)).await?;
+    Ok(members.into_iter().map(|member| (member.row.account, member.row.home)).collect())
+}
+
+/// Says in the chat who has joined with each team, or has left it.
+pub(super) async fn report(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    rule: &TeamRule,
+    people: ByTeam,
+    tie: Tie,
+) -> Result<(), ClientError> {
+    for team in rule.teams.iter() {
+        let Some([account, others @ ..]) = people.get(&teams::key(team)).map(Vec::as_slice) else { continue };
+        let (account, others, team) = (*account, others.len() as u64, name(tx, team).await?);
+        let notice = match tie {
+            Tie::Left => ChatNotice::LeftTeam { account, others, team },
+            _ => ChatNotice::JoinedWithTeam { account, others, team },
+        };
+        room_events::put_notice(tx, &room.current, notice).await?;
+    }
+    Ok(())
+}
+
+/// Returns the present name of a team, with its relay if that is another one.
+async fn name(tx: &mut ClientTx<'_>, team: &FollowedTeam) -> Result<String, VaultError> {
+    let known = teams::known(tx.vault.db()?, &teams::key(team)).await?.list;
+    let name = legible_line(known.as_ref().map_or(&team.name, |list| &list.team.name).as_str());
+    Ok(if team.domain == tx.owner.alias.domain { name } else { format!("{name}@{}", team.domain) })
+}

@@ -1,0 +1,132 @@
+//! Fetches the lists of the teams that groups follow.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use futures::{StreamExt as _, stream};
+use posthouse_runtime::time::{Instant, timeout};
+use posthouse_spec::client::Refusal;
+use posthouse_spec::directory::TeamRule;
+use posthouse_spec::room::Role;
+use posthouse_spec::{AccountId, RoomId};
+
+use super::emitter::Emitter;
+use crate::context::Context;
+use crate::error::{ClientError, VaultError};
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::team_changes;
+use crate::rooms::team_changes::Lists;
+use crate::vault::people::requests;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::teams::{KnownTeam, TeamKey};
+use crate::vault::rooms::{contexts, room, teams};
+use crate::{clock, directory};
+
+/// Interval for a device that manages a group. Newcomers wait for it.
+const ADMIN_INTERVAL: Duration = Duration::from_secs(20);
+/// Interval for the many other devices.
+const MEMBER_INTERVAL: Duration = Duration::from_secs(120);
+/// Timeout of a request. The other work waits for it.
+const TIMEOUT: Duration = Duration::from_secs(5);
+/// Number of teams that are fetched concurrently.
+const AT_ONCE: usize = 16;
+
+const DELETED: &str = "it was deleted; those who came with it stay";
+
+/// When a connection asks for teams.
+#[derive(Default)]
+pub(super) struct TeamWatch {
+    next: Option<Instant>,
+    /// The result of the last time.
+    pub(super) lists: Lists,
+    /// The rules, and the number of invitations to successors, at the last time. A change of either is a reason to ask at once.
+    seen: (Vec<(RoomId, TeamRule)>, usize),
+}
+
+impl TeamWatch {
+    /// Returns how long to wait.
+    pub(super) fn due(&self) -> Option<Duration> {
+        self.next.map(|next| next.saturating_duration_since(Instant::now()))
+    }
+
+    /// Fetches the lists if it is time, and brings the groups in line with them.
+    pub(super) async fn check(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+        // The mailbox may have the changes that are needed.
+        if context.signals.colleagues.lock().is_none() || !context.signals.is_caught_up() {
+            return Ok(());
+        }
+        let mut reader = context.vault.read().await?;
+        let now = (teams::following(reader.db()?).await?, requests::to_successors(reader.db()?).await?.len());
+        drop(reader);
+        if now == self.seen && self.due() != Some(Duration::ZERO) {
+            return Ok(());
+        }
+        self.seen = now;
+        let wanted: BTreeSet<TeamKey> =
+            self.seen.0.iter().flat_map(|(_, rule)| rule.teams.iter().map(teams::key)).collect();
+        self.lists = Lists { asked: clock::now(), ..Lists::default() };
+        let fetched: Vec<_> =
+            stream::iter(wanted).map(|team| fetch(context, team)).buffer_unordered(AT_ONCE).collect().await;
+        for list in fetched {
+            match list? {
+                Fetched::List(team, accounts) => drop(self.lists.teams.insert(team, accounts)),
+                Fetched::Deleted(team) => drop(self.lists.deleted.insert(team)),
+                Fetched::Nothing => {}
+            }
+        }
+
+        let (mut tx, mut intervals) = (ClientTx::begin(context).await?, Vec::new());
+        for (room, _) in &self.seen.0 {
+            let Some(room) = room::current(tx.vault.db()?, room).await?.filter(RoomRow::is_in_use) else {
+                continue;
+            };
+            team_changes::reconcile(&mut tx, &room, &self.lists).await?;
+            let role = contexts::newest(tx.vault.db()?, &room.room)
+                .await?
+                .map(|agreed| agreed.role(&context.owner.account.id()));
+            intervals.push(if role >= Some(Role::Admin) { ADMIN_INTERVAL } else { MEMBER_INTERVAL });
+        }
+        // Devices that have connected together should not all make the same change.
+        self.next = intervals
+            .into_iter()
+            .min()
+            .map(|interval| Instant::now() + interval.mul_f32(rand::random_range(0.8..1.0)));
+        emitter.emit_all(tx.commit().await?.0).await;
+        context.signals.connection.notify_one();
+        Ok(())
+    }
+}
+
+enum Fetched {
+    List(TeamKey, BTreeSet<AccountId>),
+    Deleted(TeamKey),
+    Nothing,
+}
+
+/// Fetches and stores the list of a team.
+async fn fetch(context: &Context, team: TeamKey) -> Result<Fetched, VaultError> {
+    let before = teams::known(context.vault.read().await?.db()?, &team).await?;
+    let outdated = |problem: String| KnownTeam { problem: Some(problem), ..before.clone() };
+    let known = match timeout(TIMEOUT, directory::team(context, &team, before.list.clone())).await {
+        Ok(Ok(list)) => KnownTeam {
+            problem: list.members.is_none().then(|| {
+                "it has more people than a group can hold; nobody is removed while the group follows it"
+                    .to_owned()
+            }),
+            list: Some(list),
+        },
+        Ok(Err(ClientError::Refused { reason: Refusal::NotFound, .. })) => outdated(DELETED.to_owned()),
+        Ok(Err(error)) if !error.is_temporary() => outdated(error.to_string()),
+        _ => outdated(format!("waiting for {}", team.0)),
+    };
+    if known != before {
+        let mut tx = context.vault.begin().await?;
+        teams::put_known(tx.db()?, &team, &known).await?;
+        tx.commit().await?;
+    }
+    Ok(match (known.problem.as_deref(), known.list.and_then(|list| list.members)) {
+        (None, Some(members)) => Fetched::List(team, members.iter().copied().collect()),
+        (Some(DELETED), _) => Fetched::Deleted(team),
+        _ => Fetched::Nothing,
+    })
+}

@@ -1,0 +1,101 @@
+/** The parts of `admin.mjs` about an organisation. The administrator uses nothing but the page. */
+
+import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
+
+const TEAMS = ['Sales', 'Support'];
+const NAMES = ['Anna', 'Jürgen', 'Zoë', 'Malik', 'Inès', 'Tom', 'Yuki', 'Olga', 'Pål'].flatMap((first) =>
+  ['Berg', "O'Brien", 'Weiß'].map((last) => `${last};${first}`),
+);
+/** 29 people, as a German Excel saves them. */
+const SHEET = [
+  'Personal, Stand Mai;;;;',
+  ';;;;',
+  'NAME;Vorname;E-Mail;Abteilung;Telefon',
+  'Miller;Bob;bob@a.example;Sales;12',
+  '<b>Roth</b>;Carol;carol@a.example;Support;13',
+  ...NAMES.map((name, index) => `${name};;${TEAMS[index % 2]};`),
+  'Miller;Bob;Bob@a.example;support;12',
+  ';;info@a.example;;',
+].join('\r\n');
+
+/** Goes from an empty relay to 30 people in three teams. Returns the links of the import, by name. */
+export async function bringOrganisation({page, button, row, open, answers, look}) {
+  const choose = (name, text) =>
+    page
+      .getByLabel('CSV file')
+      .setInputFiles({name, mimeType: 'application/octet-stream', buffer: Buffer.from(text, 'latin1')});
+  await page.getByText('Nobody has registered yet').waitFor();
+  await open('People');
+  await look('nobody');
+  await open('Import a spreadsheet');
+  await choose('people.xlsx', 'PK\x03\x04');
+  await page.getByRole('alert').filter({hasText: 'Save as'}).waitFor();
+  await look('import');
+  await choose('people.csv', SHEET);
+  await page.getByText('Rows: 29 new, 1 duplicate, 1 skipped').waitFor();
+  await row('Carol <b>Roth</b>').waitFor();
+  await look('preview');
+  const [download] = await Promise.all([page.waitForEvent('download'), open('Import')]);
+  const lines = readFileSync(await download.path(), 'utf8')
+    .trim()
+    .split('\r\n');
+  const links = new Map(lines.slice(1).map((line) => [line.split('@')[0], line.split(',').at(-1)]));
+  assert.equal(links.size, 29);
+  await look('imported');
+
+  await open('Show the people');
+  await open('Add a person');
+  await page.getByLabel('Full name').fill('Dora Lüders');
+  await page.getByLabel('Teams').fill('Bord');
+  await button('Add').click();
+  await page.locator('.made', {hasText: 'dora.lueders@a.localhost'}).waitFor();
+  await look('added');
+  await open('Back');
+  assert.equal(await page.locator('tbody tr').count(), 30);
+  await open('Edit', row('Dora'));
+  await page.getByLabel('Name before the @').fill('dora');
+  await open('Save');
+  await answers(button('New link'));
+  await page.locator('.made', {hasText: 'dora@a.localhost'}).waitFor();
+  await look('person');
+
+  await open('Teams');
+  await open('Edit', row('Bord'));
+  await answers(button('Rename'), 'Board');
+  await page.getByRole('heading', {name: 'Board'}).waitFor();
+  await page.getByLabel('Find people to add').fill('jürgen');
+  await open('Search');
+  await open('Add', row('Jürgen Weiß'));
+  await look('team');
+  await open('Back');
+  assert.deepEqual(await page.locator('td[data-head]').allTextContents(), [
+    'Board',
+    '2',
+    'Sales',
+    '15',
+    'Support',
+    '15',
+  ]);
+  return links;
+}
+
+/** Closes a room, shuts out the device of Bob, and releases his name. */
+export async function helpDesk({page, button, row, open, answers, look}) {
+  await open('Rooms');
+  await answers(button('Close', row('direct')));
+  await open('Open', row('(closed)'));
+  await button('Close').waitFor();
+
+  await open('People');
+  await open('Edit', row('bob@'));
+  await open('Account and devices');
+  await open('Shut out');
+  await look('account');
+  await open('Let in');
+  await answers(button('Release the name'), 'bob@a.localhost');
+  await page.locator('.made', {hasText: 'Bob Miller'}).waitFor();
+  await look('released');
+  await open('Back');
+  assert.match(await row('bob@').textContent(), /Sales, Support.*no account yet/);
+}

@@ -1,0 +1,60 @@
+/** A newcomer opens her invitation, finds a colleague, and makes a group that follows a team. */
+
+import assert from 'node:assert/strict';
+import {startClosedRelay} from './closed-relay.mjs';
+import {Person, checkProblems, does, keyOf, play, review, until} from './stage.mjs';
+
+await play(async (cast) => {
+  const {url, admin} = await startClosedRelay(cast, {POSTHOUSE_DIRECTORY_ENABLED: 'true'});
+  const hire = (name, ...more) => {
+    const {link} = JSON.parse(admin('people', 'add', name, '--full-name', ...more));
+    return `${url}/join${new URL(link).hash}`;
+  };
+  admin('teams', 'create', 'Sales');
+  await does('bob', 'register', '--invite', hire('bob', 'Bob Müller', '--team', 'Sales'));
+  const anna = await cast(new Person('anna', 'c.localhost')).start({args: keyOf('anna')});
+  const {page} = anna;
+  const press = (name) => page.getByRole('button', {name}).last().click();
+
+  console.log('a personal invitation has the name');
+  await page.getByLabel('Paste your invitation').fill(hire('anna', 'Anna Berg'));
+  await press('Next');
+  await page.getByText('Your organisation has chosen it').waitFor();
+  await press('Create an account');
+  await anna.noteWords();
+
+  console.log('a colleague is found by name, and gets no request');
+  await press('New chat');
+  await page.getByLabel('Name, address or invite link').fill('mull');
+  await press('Bob Müller Name from your organisation');
+  await anna.say('Hello Bob');
+  await until(async () => (await does('bob', 'chats')).some(({name}) => name?.name === 'Anna Berg' && name.colleague));
+  await page.locator('.chat-row .colleague').waitFor();
+
+  console.log('a new group follows a team, and is listed');
+  await press('New chat');
+  await press('New group');
+  await page.getByRole('dialog').getByRole('textbox').fill('Offers');
+  await page.getByText('Follow teams').click();
+  await press('Sales');
+  await page.getByLabel('List in the directory').check();
+  await review(page, 'new group with a team');
+  await press('Create');
+  await anna.sees('joined with the team');
+  await anna.openDetails();
+  await press('Take out of the directory');
+  await page.getByRole('button', {name: 'List in the directory'}).waitFor();
+  await review(page, 'teams of a group');
+  assert.deepEqual((await does('bob', 'directory', '--groups'))[0].groups, []);
+
+  console.log('a listed group is joined');
+  await does('bob', 'room', 'create', 'Choir');
+  await does('bob', 'room', 'publish', 'Choir');
+  await press('New chat');
+  await press('Groups of your organisation');
+  await press('Choir');
+  await press(/^Join$/);
+  await until(async () => (await does('bob', 'room', 'show', 'Choir')).some(({members}) => members === 2));
+  await anna.choose('Choir');
+  checkProblems(anna);
+});

@@ -1,0 +1,84 @@
+/** The teams that a group follows, and its entry in the directory. */
+
+/** @import {RoomTeams, Team} from '#api' */
+/** @import {Group} from './members.js' */
+/** @import {Panel, Section} from './sections.js' */
+
+import {codeOf} from '../../api/call-error.js';
+import {call} from '../../api/connection.js';
+import {t} from '../../i18n/texts.js';
+import {h} from '../../lib/dom.js';
+import {chats} from '../../state/account.js';
+import {buttonRow, checkboxField, form, submitButton} from '../../widgets/controls.js';
+import {confirmDialog, openDialog} from '../../widgets/dialog.js';
+import {TeamPicker, teamRow} from '../../widgets/team-picker.js';
+import {attempt, toast} from '../../widgets/toast.js';
+import {HUB_TIMEOUT} from './changes.js';
+import {actionRow} from './sections.js';
+
+/**
+ * @param {Group} group
+ * @param {RoomTeams} organisation
+ * @param {Panel} panel
+ * @returns {Section | false}
+ */
+export function organisationSection({room, own}, {teams, listed}, {hasDirectory}) {
+  const isOwner = own === 'owner';
+  if (teams.length === 0 && !listed && !(isOwner && hasDirectory)) return false;
+  const toggle = () =>
+    (listed ? call('room_publish', {room, off: true}) : publish(room)).finally(() => chats.invalidate(room));
+  const render = () =>
+    h('section.organisation', {}, [
+      h('h3', {}, t('organisation')),
+      teams.length > 0 && h('p.quiet', {}, t('teams.followed')),
+      teams.map((team) => h('div.choice', {}, teamRow(team))),
+      isOwner && actionRow({icon: 'group', label: t('teams.choose'), run: () => openTeams(room, teams)}),
+      listed && h('p.quiet', {}, t('listing.listed')),
+      isOwner && actionRow({icon: 'search', label: t(listed ? 'listing.off' : 'listing'), run: toggle}),
+    ]);
+  return {key: 'organisation', state: [teams, listed, isOwner], render};
+}
+
+/**
+ * Lets a group follow these teams, and no others.
+ * @param {string} room
+ * @param {string[]} teams
+ */
+export async function followTeams(room, teams) {
+  const {queued} = await call('room_teams', {
+    room,
+    ...(teams.length > 0 ? {teams} : {none: true}),
+    timeout_ms: HUB_TIMEOUT,
+  }).catch((error) => {
+    // Only the program's words say which limit the teams exceed.
+    throw codeOf(error) === 'room-failed' ? new Error(t('teams.refused', {detail: error.message})) : error;
+  });
+  if (queued) toast(t('group.change.waits'));
+  chats.invalidate(room);
+}
+
+/**
+ * Returns the choice of how colleagues get into a listed group, with what listing means.
+ * @param {HTMLInputElement} approve
+ */
+export const listingFields = (approve) => [
+  h('p.quiet', {}, t('listing.about')),
+  checkboxField(t('listing.approve'), approve),
+];
+
+/**
+ * @param {string} room
+ * @param {Team[]} teams
+ */
+function openTeams(room, teams) {
+  const picker = new TeamPicker(teams);
+  const save = () => attempt(() => followTeams(room, picker.teams).then(() => dialog.close()));
+  const dialog = openDialog(t('teams.choose'), form(save, picker.element, buttonRow(submitButton(t('save')))));
+}
+
+/** @param {string} room */
+async function publish(room) {
+  const approve = h('input', {type: 'checkbox'});
+  const question = {title: t('listing'), details: listingFields(approve), action: t('listing.now'), isFinal: true};
+  if (await confirmDialog(question)) await call('room_publish', {room, approve: approve.checked});
+}
