@@ -21,8 +21,17 @@ const PAGE: u32 = 128;
 const UNKNOWN_DATA: &str = "it contains data that this version does not know";
 /// Tables that are not transferred: the history, what only this vault waits for, and large pictures. A device refuses tables
 /// that its version does not know.
-const NOT_TRANSFERRED: &[&str] =
-    &["messages", "marks", "unattributed", "wanted_chains", "large_pictures", "former_aliases", "rosters"];
+const NOT_TRANSFERRED: &[&str] = &[
+    "messages",
+    "marks",
+    "unattributed",
+    "wanted_chains",
+    "large_pictures",
+    "former_aliases",
+    "rosters",
+    "team_rules",
+    "team_members",
+];
 
 fn transferred() -> impl Iterator<Item = &'static Table> {
     BACKUP_TABLES.iter().filter(|table| !NOT_TRANSFERRED.contains(&table.name))
