@@ -67,8 +67,13 @@ impl Provider {
     /// Registers an account, for which the operator vouches, and creates its user.
     async fn employ(&self, name: &str, external_id: &str) -> (TestAccount, String) {
         let account = self.relay.register(name).await;
+        let person = self.local(&format!("/people/{name}")).await;
         self.relay
-            .local(Method::PATCH, &format!("/people/{name}"), json!({ "sign_in": name }))
+            .local(
+                Method::PATCH,
+                &format!("/people/{}", person["id"].as_str().unwrap()),
+                json!({ "sign_in": name }),
+            )
             .await
             .unwrap();
         let user = json!({ "userName": format!("{name}@a.localhost"), "externalId": external_id });
@@ -265,6 +270,10 @@ async fn a_deletion_of_everybody_is_held_and_what_the_operator_has_entered_stays
         assert_eq!(provider.local(&format!("/people/{name}")).await["teams"] == json!(["Staff"]), is_held);
     }
     assert_eq!(provider.local("/log").await[0]["detail"], "deactivation held");
+    assert_eq!(
+        provider.send(Method::POST, "/Users", json!({ "userName": "p5@a.localhost" })).await.status,
+        409
+    );
     assert_eq!(provider.local("/people/bot").await["teams"], json!(["Staff"]));
     provider.relay.close().await;
 }

@@ -77,6 +77,7 @@ pub(super) async fn claim(admin: &Administration, profile: &Profile, own: Option
     for spelling in spellings(admin, profile) {
         if let Some(former) = store.person(PersonKey::SignIn(&spelling)).await?.filter(is_other)
             && former.removed.is_some()
+            && !former.held
             && !store.delete_person(&former.id).await?
         {
             store.edit_person(&former.id, |former| former.sign_in = None).await??;
