@@ -637,6 +637,8 @@ export interface Methods {
   /** Shows or sets what others may know of you: receipts, typing, last seen. */
   privacy: {
     params: {
+      /** Whether colleagues reach you without a request, where your relay offers that. */
+      colleagues?: boolean | null;
       /** Whether contacts see when you were connected last. */
       last_seen?: boolean | null;
       /**
@@ -707,6 +709,26 @@ export interface Methods {
       timeout_ms?: number | null;
     };
     result: Lines['audit'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Finds colleagues, teams or listed groups in the directory of your organisation. */
+  directory: {
+    params: {
+      /** Continues at the position that the previous page has named. */
+      after?: string | null;
+      /** The domain of a partner, whose directory is searched. */
+      at?: string | null;
+      /** Finds groups that you can join. */
+      groups?: boolean | null;
+      /** Finds teams. */
+      teams?: boolean | null;
+      /** Each must begin a word of the name [default: all entries]. */
+      words?: string[] | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['directory'] & {
       warnings: Warning[];
     };
   };
@@ -1130,6 +1152,38 @@ export interface Methods {
       timeout_ms?: number | null;
     };
     result: Lines['change'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Shows or sets the teams that a group follows: who joins one is added, and who leaves it is removed. */
+  room_teams: {
+    params: {
+      /** The room: its name, its id, or the first 8 digits of that or more. */
+      room: string;
+      /** Follows no team any more. The members stay. */
+      none?: boolean | null;
+      /** All teams to follow, each by name or id. That of a partner ends in @ and its domain. */
+      teams?: string[] | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['room-teams'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Lists a group in the directory, where colleagues find it and join. */
+  room_publish: {
+    params: {
+      /** The room: its name, its id, or the first 8 digits of that or more. */
+      room: string;
+      /** You decide on each person who wants to join. */
+      approve?: boolean | null;
+      /** Takes the group out of the directory. */
+      off?: boolean | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['room-teams'] & {
       warnings: Warning[];
     };
   };
@@ -1578,6 +1632,14 @@ export interface Methods {
   'setup.status': {
     params: Record<string, never>;
     result: AccountStatus;
+  };
+  /** Returns the alias for which an invitation was made. */
+  'setup.invited': {
+    params: {
+      /** The link of an invitation. */
+      invite: string;
+    };
+    result: InvitedPerson;
   };
   /** Creates an account and its vault. The phase is then `words`. */
   'setup.register': {
@@ -2289,6 +2351,10 @@ export interface Lines {
     /** Their account. */
     account: AccountId | null;
   };
+  /** A page of a search in a directory. Printed by `directory`. */
+  directory: {
+    type: 'directory';
+  } & DirectoryEntries;
   /** A person, with the name and note that this account gave them. Printed by `contact`. */
   person: {
     type: 'person';
@@ -2352,6 +2418,15 @@ export interface Lines {
     hub: Domain;
     /** The open questions. */
     moves: RoomMoves;
+    /** Whether the change is only stored on this device so far. */
+    queued?: boolean;
+  };
+  /** The teams that a group follows, and whether it is in the directory. Printed by `room teams` and `room publish`. */
+  'room-teams': {
+    type: 'room-teams';
+  } & RoomTeams & {
+    /** The room. */
+    room: RoomId;
     /** Whether the change is only stored on this device so far. */
     queued?: boolean;
   };
@@ -2679,6 +2754,8 @@ export interface Audit {
   notices: AuditWarning[];
   /** Domains for which the own relay names other keys than they do themselves. */
   contradicted: Domain[];
+  /** Groups that follow a team, or are in the directory. */
+  groups: AuditedGroup[];
 }
 
 /** A warning about the conduct of a relay. */
@@ -2691,13 +2768,25 @@ export interface AuditWarning {
   text: string;
 }
 
+/** A group into which a relay can bring people. */
+export interface AuditedGroup {
+  /** The room. */
+  room: RoomId;
+  /** Its name. */
+  name: string;
+  /** The relays whose teams it follows. They name its members. */
+  named_by: Domain[];
+  /** Whether this device has given its name, its description and an invite link to the own relay. */
+  listed: boolean;
+}
+
 /** A relay, and what it sees. */
 export interface AuditedRelay {
   /** Its domain. */
   domain: Domain;
   /** What it is to this account. */
   roles: RelayRole[];
-  /** The chats that it sees. It does not learn the names of groups. */
+  /** The chats that it sees. It does not learn the names of groups, unless they are in its directory. */
   chats: SeenChat[];
   /** The other people whom it sees in them: an alias, or the account's id where no alias is known. */
   people: string[];
@@ -2854,11 +2943,14 @@ export interface Chat {
   applicants: number;
   /** Number of own messages that have failed. */
   failed: number;
-  /** Whether the other person has neither accepted nor answered the first message, as far as this device knows. */
+  /**
+   * Whether the other person has neither accepted nor answered the first message, as far as this device knows.
+   * Never for a colleague.
+   */
   awaits_acceptance: boolean;
 }
 
-/** A line in a chat about a move, a loss or a relay's conduct. */
+/** A line in a chat about a move, a team, a loss or a relay's conduct. */
 export type ChatNotice =
   /** An account has a new address. */
   | {
@@ -2934,6 +3026,48 @@ export type ChatNotice =
       /** The address. */
       alias: Alias;
     }
+  /** The teams that the group follows were changed. */
+  | {
+      notice: 'teams';
+      /** The owner who changed them. */
+      account: AccountId;
+      /** Their names; empty for none. */
+      teams: string[];
+    }
+  /** People have joined the group because they are in a team. */
+  | {
+      notice: 'joined-with-team';
+      /** One of them. */
+      account: AccountId;
+      /** Number of the others. */
+      others: number;
+      /** Name of the team. */
+      team: string;
+    }
+  /** Members have left the team with which they came. An admin's device removes them. */
+  | {
+      notice: 'left-team';
+      /** One of them. */
+      account: AccountId;
+      /** Number of the others. */
+      others: number;
+      /** Name of the team. */
+      team: string;
+    }
+  /** The group had no owner left, and a member continues it. */
+  | {
+      notice: 'inherited';
+      /** The new owner. */
+      account: AccountId;
+    }
+  /** The operator of a relay has suspended an account. */
+  | {
+      notice: 'not-in-use';
+      /** The account. */
+      account: AccountId;
+      /** Start of the suspension. */
+      since: Millis;
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';
@@ -2953,6 +3087,16 @@ export interface CodeResponse {
   expires: Millis;
   /** Time from which another code can be asked for, milliseconds since 1970. */
   again: Millis;
+}
+
+/** A person in a directory. */
+export interface Colleague {
+  /** Their alias. */
+  alias: Alias;
+  /** Their account. */
+  account: AccountId;
+  /** The name that their organisation gives them. That of a partner comes with the address. */
+  shown: ShownName | null;
 }
 
 /** Status of a person. */
@@ -3053,6 +3197,20 @@ export type Direction =
   | 'in'
   /** From this account. */
   | 'out';
+
+/** A page of a search in a directory. Only the list that was asked for has entries. */
+export interface DirectoryEntries {
+  /** People. */
+  people: Colleague[];
+  /** Teams. */
+  teams: Team[];
+  /** Groups. */
+  groups: OpenGroup[];
+  /** Position of the next page, if there is one. */
+  next: string | null;
+  /** Other relays whose directories can be searched. */
+  partners: Domain[];
+}
 
 /** Domain of a relay, such as `a.example`. */
 export type Domain = string;
@@ -3175,6 +3333,11 @@ export interface HistoryProgress {
   incoming: boolean;
   /** Transferred part, percent. */
   percent: number;
+}
+
+export interface InvitedPerson {
+  /** The only alias that it registers; `null` if its holder chooses one. */
+  alias: Alias | null;
 }
 
 /** A request to join a room through an invite link. */
@@ -3655,6 +3818,20 @@ export interface NumberToCompare {
   number: string;
 }
 
+/** A group that colleagues can join, or apply to. */
+export interface OpenGroup {
+  /** Its name. */
+  name: string;
+  /** Its description. */
+  description: string;
+  /** The owner who has listed it. */
+  owner: Alias;
+  /** Its invite link. */
+  link: string;
+  /** Whether that owner decides on each applicant. */
+  approve: boolean;
+}
+
 export interface OtherProfiles {
   /** Their names, in the order of the alphabet. */
   profiles: string[];
@@ -3796,6 +3973,8 @@ export type PrivacyLine = Privacy & {
   with: string | null;
   /** Whether links that the user sends get a preview. It is the same in all conversations. */
   link_previews: boolean;
+  /** Whether colleagues need no request, where the relay offers that. It is the same in all conversations. */
+  colleagues: boolean;
 };
 
 /** The profile of a person. */
@@ -4169,6 +4348,8 @@ export type RoomDetails = RoomSummary & {
   applicants: NamedPerson[];
   /** What moves of the group or of its members have left to decide. */
   moves: RoomMoves;
+  /** The teams that it follows, and whether it is in the directory. */
+  organisation: RoomTeams;
 };
 
 /** Event in a room, as it is stored in the history. */
@@ -4433,6 +4614,16 @@ export interface RoomSummary {
   draft: string | null;
 }
 
+/** What ties a group to an organisation. */
+export interface RoomTeams {
+  /** The teams that it follows. */
+  teams: Team[];
+  /** Members who have left their team. They can read until an admin is online. */
+  leavers: PeerRef[];
+  /** Whether this device has listed it in the directory. */
+  listed: boolean;
+}
+
 /** Number that two people compare to detect a man in the middle. */
 export interface SafetyNumber {
   /** The other person. */
@@ -4528,12 +4719,14 @@ export interface SettingValues {
 /** Display name of a person. */
 export interface ShownName {
   /**
-   * The name that the user gave the person, or else the person's own, or else the address. One line, safe to
-   * display.
+   * The name that the user gave the person, or else that in the directory, the person's own, or the address. One
+   * line, safe to display.
    */
   name: string;
   /** The address, if the person has chosen `name`: the alias, or the account while that is unknown. */
   address: string | null;
+  /** Whether `name` is from the directory of the own organisation. */
+  colleague?: boolean;
 }
 
 /** `PUT /v1/sign-ins/{account}`: begins a sign-in at the organisation. */
@@ -4612,6 +4805,23 @@ export type SuiteName =
   | 'post-quantum'
   /** Admits more devices. */
   | 'classic';
+
+/** A named list of accounts at a relay. */
+export interface Team {
+  /** Its relay. */
+  domain: Domain;
+  /** Its id there. */
+  id: TeamId;
+  /** Its name. */
+  name: string;
+  /** Number of its accounts, if that is known. */
+  size: number | null;
+  /** Why this device cannot keep a group in line with it. */
+  problem: string | null;
+}
+
+/** Id of a team at its relay, in lower-case hexadecimal. */
+export type TeamId = string;
 
 /** Texts that are shown outside of the page. */
 export interface Texts {

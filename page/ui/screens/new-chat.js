@@ -50,7 +50,7 @@ export function openNewChat(host) {
   ]);
   const listed = step('organisation', t('directory.groups'), () => openListedGroups(host));
 
-  /** @param {typeof extend} show */
+  /** @param {(list: Element, rows: Element[]) => void} show */
   function render(show = fill) {
     const text = input.value.trim();
     directory.find(text);

@@ -58,7 +58,7 @@ export async function personDetails(chat, panel) {
         avatarEditor({key: alias, name: chat.shown.name, picture: profile?.picture}, [
           h('h2', {}, h('bdi', {}, chat.shown.name)),
           chat.shown.name !== alias && h('p.quiet', {dir: 'ltr'}, alias),
-          chat.shown.colleague && h('p.quiet', {}, t('colleague')),
+          chat.shown.colleague && h('p.colleague', {}, icon('organisation'), t('colleague')),
           profile?.status && h('p', {dir: 'auto'}, profile.status),
           contact?.note && h('p.quiet', {dir: 'auto'}, contact.note),
         ]),
