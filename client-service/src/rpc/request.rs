@@ -122,6 +122,7 @@ mod tests {
         for method in all().iter().filter(|method| !method.name.contains('.')) {
             let value = |kind| match kind {
                 Kind::Alias => json!("bob@b.example"),
+                Kind::Text if method.name == "directory" => json!("b.example"),
                 Kind::Text => json!("bob@b.example"),
                 Kind::Aliases | Kind::Persons => json!(["bob@b.example"]),
                 Kind::Person => json!("bob@b.example"),

@@ -371,11 +371,13 @@ impl State {
                 .claims
                 .values()
                 .map(|(claim, _)| claim)
-                .find(|claim| {
+                .filter(|claim| {
                     claim.peek().is_ok_and(|claim| {
                         claim.target == invited.account && upload.claim.kid() == claim.device.into()
                     })
                 })
+                // The claim for a successor is later than that for the first room.
+                .max_by_key(|claim| claim.peek().is_ok_and(|claim| claim.continues.is_some()))
                 .expect("claimed before");
             let item = Delivery::Welcome(WelcomeDelivery {
                 room,

@@ -27,7 +27,8 @@ export function checkVectors() {
       const bytes = Buffer.from(hex, 'hex')
       const value = decode(bytes)
       counts.values += 1
-      if (TYPES[type] === undefined) continue
+      // Only partners exchange questions to a directory, and this relay has none.
+      if (TYPES[type] === undefined || name.endsWith('/directory')) continue
       const again = wire.toBytes(TYPES[type], TYPES[type].read(value))
       // Extensions are skipped, so they are not encoded again.
       const extended = value instanceof Map && [...value.keys()].some((key) => key < 0)

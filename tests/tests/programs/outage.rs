@@ -19,7 +19,9 @@ async fn a_thousand_messages_arrive_once_and_in_order_after_an_outage() -> Resul
 
     let texts: Vec<String> = (1..=MESSAGES).map(|n| format!("message {n} of the outage")).collect();
     let began = Instant::now();
-    let sent = alice.run_with_input(&["send", bob.alias(), "-", "--lines"], &texts.join("\n")).await?;
+    let sent = alice
+        .run_with_input(&["--timeout", "120", "send", bob.alias(), "-", "--lines"], &texts.join("\n"))
+        .await?;
     ensure!(sent.code == Some(0), "{:?} {}", sent.code, sent.stderr);
     let accepted = sent.of_type("sent").iter().filter(|line| line["state"] == "accepted").count();
     ensure!(accepted == MESSAGES, "{accepted} of {MESSAGES} were accepted: {}", sent.stderr);

@@ -63,6 +63,7 @@ impl Route {
             "{chunk}" => holder.file.names[1].to_string(),
             "{place}" => holder.place.clone(),
             "{side}" => "old".to_owned(),
+            "{domain}" => DOMAIN.to_owned(),
             "{number}" => "0".to_owned(),
             id if id.starts_with('{') => "11".repeat(32),
             fixed => fixed.to_owned(),
