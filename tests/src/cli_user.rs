@@ -408,6 +408,16 @@ impl CliUser {
         Ok(ListenProcess { _guard: guard, child, lines: BufReader::new(output).lines(), log: path })
     }
 
+    /// Starts `listen`, and waits until it has the vault. Otherwise the next command could take that, and `listen` would give up.
+    ///
+    /// # Errors
+    /// The process does not begin to listen.
+    pub async fn go_online(&self) -> Result<ListenProcess> {
+        let mut process = self.listen().await?;
+        process.next_of("listening").await?;
+        Ok(process)
+    }
+
     fn remember(&self, other: &Self) {
         let mut friends = self.friends.lock();
         if !friends.contains(&other.alias) {

@@ -206,7 +206,7 @@ async fn an_admin_continues_the_group_of_an_owner_who_has_left_the_team() -> Res
     assert_eq!(members(&group, &anna).await?, "anna ben olga");
     olga.ok(&["inbox"]).await?;
     ensure!(olga.run(&["room", "teams", "Deals", "--none"]).await?.code != Some(0));
-    let _online = ben.listen().await?;
+    let _online = ben.go_online().await?;
     group.await_role(&anna, ben.alias(), "owner").await?;
     group.say(&anna, "without Olga").await?;
     group.expect_all(&ben, &["without Olga"]).await?;
@@ -288,7 +288,7 @@ async fn the_relay_knows_the_name_of_a_group_only_when_it_is_listed() -> Result<
         async || anyhow::Ok(ben.ok(&["directory", "sing", "--groups"]).await?[0]["groups"][0].clone());
     let entry = listed().await?;
     ensure!(entry["name"] == "Friday singers", "{entry}");
-    let mut online = olga.listen().await?;
+    let mut online = olga.go_online().await?;
     ben.ok(&["room", "join", entry["link"].as_str().context("no link")?]).await?;
     group.await_member(&ben, ben.alias()).await?;
     let outsider = office.person("outsider").await?;
@@ -322,7 +322,7 @@ async fn leavers_are_removed_whichever_way_they_came() -> Result<()> {
     group.await_member(&ben, intern.alias()).await?;
     group.say(&ben, "welcome").await?;
     office.admin("teams remove Sales anna intern").await?;
-    let _online = olga.listen().await?;
+    let _online = olga.go_online().await?;
     group.await_gone(&ben, anna.alias()).await?;
     group.await_gone(&ben, intern.alias()).await
 }

@@ -88,7 +88,7 @@ async fn a_colleague_comes_and_goes_and_her_groups_outlive_their_owners() -> Res
     let (ben, _) = hire("ben", "Ben Okafor").await?;
     let (deals, fair) =
         (Room::create(&olga, "Deals", &[], &[]).await?, Room::create(&bob, "Fair", &[], &[]).await?);
-    let online = (olga.listen().await?, bob.listen().await?);
+    let online = (olga.go_online().await?, bob.go_online().await?);
     olga.ok(&["room", "teams", "Deals", "Sales", "everybody@b.localhost"]).await?;
     bob.ok(&["room", "teams", "Fair", "Sales@a.localhost"]).await?;
 
@@ -121,7 +121,7 @@ async fn a_colleague_comes_and_goes_and_her_groups_outlive_their_owners() -> Res
 
     online.0.terminate().await?;
     network.relay(A).admin(&["accounts", "delete", "olga", "--yes"]).await?;
-    let _online = ben.listen().await?;
+    let _online = ben.go_online().await?;
     for person in [&ben, &bob] {
         deals.await_gone(person, olga.alias()).await?;
     }

@@ -26,7 +26,7 @@ async fn leave_a_dead_relay(cast: &Cast) -> Result<()> {
     garden.say(bob, "anybody there?").await?;
 
     cast.move_to(alice, D).await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     let all = ["hello", "hello yourself", "1", "2", "3", "here I am"];
     chat(bob.alias()).expect_all(alice, &all[..5]).await?;
     garden.expect_all(alice, &["anybody there?"]).await?;
@@ -69,7 +69,7 @@ async fn be_readmitted_by_a_member(cast: &Cast) -> Result<()> {
 
     cast.move_to(alice, D).await?;
     choir.await_state(alice, "waiting").await?;
-    let _online = carol.listen().await?;
+    let _online = carol.go_online().await?;
     choir.expect_all(alice, &["meanwhile"]).await?;
     let shown = choir.show(alice).await?;
     ensure!(shown["hub"] == B && member(&shown, MOVED)["role"] == "owner", "{shown}");
@@ -113,7 +113,7 @@ async fn released_programs_carry_a_move() -> Result<()> {
     let (choir, garden) =
         (group(bob, "Choir", &[alice, &olga]).await?, group(alice, "Garden", &[&olga]).await?);
     network.relay(A).kill().await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     cast.move_to(alice, D).await?;
     alice.send(&olga, "I have moved").await?;
     chat(MOVED).expect(&olga, &["I have moved"]).await?;
@@ -159,7 +159,7 @@ async fn a_move_that_is_refused_or_killed_is_repeated_and_happens_once() -> Resu
         child.kill().await?;
         life = life.mul_f64(1.15);
     }
-    let _online = (alice.listen().await?, bob.listen().await?);
+    let _online = (alice.go_online().await?, bob.go_online().await?);
     for room in [&garden, &choir] {
         room.await_state(alice, "active").await?;
         room.say(alice, "at D").await?;
@@ -196,8 +196,8 @@ async fn a_device_that_was_off_follows_without_the_words() -> Result<()> {
         room.await_member(&laptop, bob.alias()).await?;
     }
     network.relay(A).kill().await?;
-    let _online = (alice.listen().await?, bob.listen().await?);
     bob.send(alice, "lost at A").await?;
+    let _online = (alice.go_online().await?, bob.go_online().await?);
     cast.move_to(alice, D).await?;
     for room in &rooms {
         room.until(bob, "Alice at D", |shown| member(shown, MOVED)["home"] == D).await?;
@@ -221,7 +221,7 @@ async fn a_running_device_follows_by_itself_there_and_back() -> Result<()> {
     let Cast { alice, bob, .. } = &cast;
     let laptop = cast.link(alice, "laptop").await?;
     let choir = group(bob, "Choir", &[alice]).await?;
-    let (_online, running) = ((alice.listen().await?, bob.listen().await?), laptop.listen().await?);
+    let (_online, running) = ((alice.go_online().await?, bob.go_online().await?), laptop.go_online().await?);
     for relay in [D, A] {
         cast.move_to(alice, relay).await?;
         let alias = format!("alice@{relay}");
@@ -256,7 +256,7 @@ async fn of_two_moves_at_once_the_later_one_gets_both_devices() -> Result<()> {
     network.relay(A).kill().await?;
     cast.move_to(alice, C).await?;
     cast.move_to(&laptop, D).await?;
-    let _online = (alice.listen().await?, bob.listen().await?, laptop.listen().await?);
+    let _online = (alice.go_online().await?, bob.go_online().await?, laptop.go_online().await?);
     choir
         .until(alice, "both devices at D", |shown| {
             member(shown, MOVED)["home"] == D && member(shown, MOVED)["devices"] == 2
@@ -297,7 +297,7 @@ async fn a_backup_and_the_words_are_enough_and_so_is_a_contacts_record() -> Resu
     };
     alice.ok(&["backup", "create", &file("backup")]).await?;
     network.relay(A).kill().await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     let new = recover(alice.alias(), "--backup", "backup", D).await?;
     for room in &rooms {
         room.await_state(&new, "active").await?;
@@ -324,7 +324,7 @@ async fn a_group_can_require_an_admin_and_a_removal_stays() -> Result<()> {
     network.relay(A).kill().await?;
     bob.ok(&["room", "readmit", "Staff", "admin"]).await?;
     change_room(bob, &["remove", "Board", alice.alias()]).await?;
-    let _online = (alice.listen().await?, bob.listen().await?, carol.listen().await?);
+    let _online = (alice.go_online().await?, bob.go_online().await?, carol.go_online().await?);
     cast.move_to(alice, D).await?;
     for person in [bob, &carol] {
         staff.until(person, "the mover", |shown| shown["moves"]["movers"][0]["alias"] == MOVED).await?;
@@ -353,7 +353,7 @@ async fn people_of_a_dead_relay_find_each_other_at_the_new_one() -> Result<()> {
         )
         .await?;
     ensure!(moved.code == Some(0), "{moved:?}");
-    let _online = (alice.listen().await?, anna.listen().await?);
+    let _online = (alice.go_online().await?, anna.go_online().await?);
     first.expect_all(&anna, &["the first one here"]).await?;
     await_hub(&second, alice, D).await?;
     alice.send(&anna, "good to see you").await?;
@@ -389,7 +389,7 @@ async fn a_move_from_an_old_backup_overrules_a_later_successor_but_no_ban() -> R
         new.ok(&["device", "list"]).await?.len() == 1,
         "a backup does not know which devices were revoked since"
     );
-    let _online = new.listen().await?;
+    let _online = new.go_online().await?;
     garden
         .until(bob, "the warning", |shown| {
             shown["hub"] == D && shown["moves"]["returned"][0]["alias"] == pest.alias()
@@ -433,7 +433,7 @@ async fn a_blocked_member_readmits_a_mover_and_stays_blocked() -> Result<()> {
     let choir = group(bob, "Choir", &[alice]).await?;
     alice.ok(&["block", bob.alias()]).await?;
     cast.move_to(alice, D).await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     choir.await_state(alice, "active").await?;
     expect_error(alice, &["send", bob.alias(), "no"], 2, "blocked").await.map(drop)
 }

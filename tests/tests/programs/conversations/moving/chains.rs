@@ -60,7 +60,7 @@ async fn the_owners_branch_replaces_a_thiefs() -> Result<()> {
 
     cast.restore(A, "common").await?;
     cast.with_words(alice, &["device", "revoke", "phone"]).await?;
-    let online = alice.listen().await?;
+    let online = alice.go_online().await?;
     garden.say(alice, "my phone is gone").await?;
     garden.until(bob, "Alice alone", |shown| member(shown, alice.alias())["devices"] == 1).await?;
     garden

@@ -27,7 +27,7 @@ async fn what_the_receivers_relay_has_lost_comes_again_also_in_a_new_chat() -> R
     witness.expect(&["B has it all"]).await?;
     cast.restore(B, "copy").await?;
 
-    let (_online, with_alice) = (alice.listen().await?, chat(alice.alias()));
+    let (_online, with_alice) = (alice.go_online().await?, chat(alice.alias()));
     with_alice.expect_all(bob, &[&GREETINGS[..], &FIVE].concat()).await?;
     ensure!(notices(&with_alice, bob, "missing").await?.is_empty());
     nina.await_request(alice).await?;
@@ -54,7 +54,7 @@ async fn what_the_senders_relay_has_lost_is_shown_as_missing_until_it_comes() ->
             line["notice"]["notice"] == "missing" && line["notice"]["count"] == 5
         })
         .await?;
-    let _online = alice.listen().await?;
+    let _online = alice.go_online().await?;
     with_alice.expect_all(bob, &[&GREETINGS[..], &FIVE, &["6"]].concat()).await?;
     ensure!(notices(&with_alice, bob, "missing").await?.is_empty());
     let _reads = bob.listen().await?;
@@ -79,7 +79,7 @@ async fn a_repair_brings_neither_a_deleted_text_nor_anything_to_a_later_member()
     change_room(alice, &["add", "Garden", dave.alias()]).await?;
     alice.ok(&["delete", &garden.number(alice, "3").await?]).await?;
 
-    let _online = (alice.listen().await?, dave.listen().await?);
+    let _online = (alice.go_online().await?, dave.go_online().await?);
     garden.expect_all(bob, &["1", "2", "4", "5"]).await?;
     garden.say(alice, "6").await?;
     garden.expect_all(&dave, &["6"]).await?;

@@ -28,7 +28,7 @@ async fn an_owner_moves_a_group_and_it_stays_one_chat() -> Result<()> {
     await_hub(&garden, alice, B).await?;
     ensure!(member(&garden.show(alice).await?, carol.alias())["devices"] == 0);
     network.relay(C).start().await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     garden.expect_all(&carol, &["before", "while Carol is away"]).await?;
     ensure!(garden.line(&carol, "before").await?["reactions"][0]["reaction"] == "👍");
     ensure!(notices(&garden, &carol, "group-moved").await?.len() == 1);
@@ -68,7 +68,7 @@ async fn a_members_successor_is_only_an_offer() -> Result<()> {
 
     bob.ok(&["room", "follow", "Garden", "--decline"]).await?;
     garden.say(bob, "back again").await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     garden.expect_all(alice, &["mine now", "back again"]).await
 }
 
@@ -97,7 +97,7 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
     for (here, away, admin, other, text) in [(B, C, bob, dave, "at B"), (C, B, carol, erin, "at C")] {
         network.relay(away).terminate().await?;
         network.relay(here).start().await?;
-        let online = admin.listen().await?;
+        let online = admin.go_online().await?;
         admin.ok(&["room", "move", "Garden"]).await?;
         follow(other).await?;
         await_hub(&garden, other, here).await?;
@@ -106,7 +106,8 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
         online.terminate().await?;
     }
     network.relay(B).start().await?;
-    let _online = (bob.listen().await?, carol.listen().await?, dave.listen().await?, erin.listen().await?);
+    let _online =
+        (bob.go_online().await?, carol.go_online().await?, dave.go_online().await?, erin.go_online().await?);
     for admin in [bob, carol] {
         follow(admin).await?;
     }
@@ -150,7 +151,7 @@ async fn an_admin_is_followed_after_72_silent_hours() -> Result<()> {
     };
 
     silent_for(71).await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     bob.ok(&["room", "move", "Garden"]).await?;
     garden.say(bob, "after").await?;
     garden
@@ -182,7 +183,7 @@ async fn a_successor_reaches_who_has_blocked_its_founder_and_not_who_is_removed_
     change_room(alice, &["promote", "Garden", bob.alias()]).await?;
     bob.ok(&["block", alice.alias()]).await?;
     network.relay(C).terminate().await?;
-    let _online = (alice.listen().await?, bob.listen().await?);
+    let _online = (alice.go_online().await?, bob.go_online().await?);
     alice.ok(&["room", "move", "Garden"]).await?;
     garden.until(bob, "the successor", |shown| member(shown, carol.alias())["devices"] == 0).await?;
     change_room(bob, &["remove", "Garden", carol.alias()]).await?;
@@ -206,7 +207,7 @@ async fn who_was_off_follows_two_moves_before_writing_so_that_a_removed_member_r
     let (carol, eve) =
         (cast.friend_of(alice, "carol@b.localhost").await?, cast.friend_of(alice, "eve@b.localhost").await?);
     let garden = group(alice, "Garden", &[&carol, &eve]).await?;
-    let _online = (alice.listen().await?, bob.listen().await?);
+    let _online = (alice.go_online().await?, bob.go_online().await?);
     alice.ok(&["room", "move", "Garden"]).await?;
     garden.until(alice, "Carol", |shown| member(shown, carol.alias())["devices"] == 1).await?;
     change_room(alice, &["remove", "Garden", eve.alias()]).await?;
@@ -233,7 +234,7 @@ async fn of_two_offers_at_one_relay_only_the_chosen_one_is_followed() -> Result<
     let Cast { alice, bob, .. } = &cast;
     let rival = cast.friend_of(alice, "rita@b.localhost").await?;
     let garden = group(alice, "Garden", &[bob, &rival]).await?;
-    let _online = (bob.listen().await?, rival.listen().await?);
+    let _online = (bob.go_online().await?, rival.go_online().await?);
     for founder in [bob, &rival] {
         founder.ok(&["room", "move", "Garden"]).await?;
     }
@@ -251,7 +252,7 @@ async fn an_owner_whose_invitation_dies_with_her_relay_is_brought_back() -> Resu
     let Cast { network, alice, bob, .. } = &cast;
     let choir = group(bob, "Choir", &[alice]).await?;
     change_room(bob, &["promote", "Choir", alice.alias(), "--owner"]).await?;
-    let _online = bob.listen().await?;
+    let _online = bob.go_online().await?;
     bob.ok(&["room", "move", "Choir"]).await?;
     choir.until(bob, "her leaf", |shown| member(shown, alice.alias())["devices"] == 1).await?;
     network.relay(A).kill().await?;
