@@ -179,12 +179,34 @@ pub(crate) async fn remove_awaited(
     if account == tx.owner.account.id() && room.is_current() {
         closed::close_removed(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
     } else if room.chat != room.current && belongs(tx.vault.db()?, room, &account).await? {
-        note(tx, room, &account, &by).await?;
-        let removed = RoomEvent::Removed { by: Some(by), accounts: vec![account] };
-        room_events::put(tx, &room.room, Some(by), &removed, EventTime::Decided(None)).await?;
+        note_and_show(tx, room, account, by).await?;
         enforce(tx, room).await?;
+    } else if !absent_members::is_removed(tx.vault.db()?, &room.chat, &account).await? {
+        // This device has not followed yet, or has stopped awaiting them. A rival successor may bring them back.
+        absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by).await?;
     }
     Ok(true)
+}
+
+/// Shows the removals that were announced in the first room of a group, when this device leaves it for the room `to`.
+pub(super) async fn show_announced(tx: &mut ClientTx<'_>, to: &RoomRow) -> Result<(), ClientError> {
+    for Removal { account, by, is_back } in absent_members::removals(tx.vault.db()?, &to.chat).await? {
+        if by != account && !is_back && members::find(tx.vault.db()?, &to.chat, &account).await?.is_some() {
+            note_and_show(tx, to, account, by).await?;
+        }
+    }
+    Ok(())
+}
+
+async fn note_and_show(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: AccountId,
+    by: AccountId,
+) -> Result<(), ClientError> {
+    note(tx, room, &account, &by).await?;
+    let removed = RoomEvent::Removed { by: Some(by), accounts: vec![account] };
+    room_events::put(tx, &room.room, Some(by), &removed, EventTime::Decided(None)).await
 }
 
 /// Removes a member if they have not arrived in a successor yet, and tells the others. Returns `false` if this account may not.

@@ -45,3 +45,23 @@ async fn a_losing_founder_keeps_only_the_removal_that_an_admin_made_first() {
         assert_eq!(returned(&carol, &room).await, Vec::from_iter(by_admin.then_some("dave")));
     }
 }
+
+#[tokio::test]
+async fn a_removal_counts_for_a_member_who_follows_later() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    bob.client.move_room(&room).await.expect("founded");
+    change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
+    hub.settle(&[&bob, &carol]).await;
+    assert_eq!(carol.client.members(&room).await.expect("members").len(), 4);
+    carol.client.follow_room(&room, None).await.expect("followed");
+    hub.settle(&[&carol]).await;
+    assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
+
+    // Alice hears nothing of it.
+    hub.take(&alice);
+    alice.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&alice]).await;
+    hub.settle(&[&carol]).await;
+    assert_eq!(returned(&carol, &room).await, ["dave"]);
+}
