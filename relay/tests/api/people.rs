@@ -55,6 +55,7 @@ async fn a_released_name_goes_to_a_new_account_with_the_same_teams() {
     let anna =
         json!({ "name": "anna", "full_name": "Anna Berg", "sign_in": "AB@a.example", "teams": ["Sales"] });
     let old = relay.join("anna", &relay.make("/people", anna).await).await;
+    assert_eq!(relay.try_join(&old.account.id().to_string(), &json!(null)).await.error(), "alias-taken");
     let released = relay.make("/accounts/anna/release", json!(null)).await;
     assert_ne!(relay.log_in(&old).await.status, 200);
     assert_eq!(relay.try_join("anna", &json!(null)).await.error(), "alias-taken");

@@ -351,6 +351,10 @@ async fn a_device_that_is_shut_out_cannot_connect_or_link_another() {
     );
     let later = add(&phone).await;
     assert!(set(&later, false).await.unwrap_err().contains("added after"));
+    // Otherwise a thief would let in the device that they have linked.
+    let event = revoke_device(&later.account, &laptop.device, laptop.device.device_id(), None, NOW);
+    let path = format!("/v1/accounts/{}/events", later.account.id());
+    assert_ne!(relay.post(&path, None, json!({ "event": Base64::of(&event) })).await.status, 200);
     relay.log_in(&later).await.assert_error(403, "policy");
 
     set(&laptop, false).await.unwrap();

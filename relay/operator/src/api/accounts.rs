@@ -286,7 +286,7 @@ impl Administration {
             Ok(alias) if alias.domain == *self.store.domain() => Some(alias.name),
             _ => wanted.parse::<AliasName>().ok(),
         };
-        // The id comes first, because anybody can register it as a name.
+        // The id comes first, because earlier versions let anybody register it as a name.
         let mut found = match wanted.parse() {
             Ok(account) => self.summary(account).await?,
             Err(_) => None,

@@ -242,6 +242,14 @@ impl Tx {
                 Signed::from_bytes(row.blob(2)?.into()).map_err(|e| StoreError::damaged(e.to_string()))?;
             return Ok(RegisterOutcome::Same(binding));
         }
+        // An account whose name is released is listed under its id.
+        if let Ok(other) = name.as_str().parse::<AccountId>() {
+            let known =
+                Query::new("SELECT 1 FROM aliases WHERE account = ?").bind(other.as_bytes().as_slice());
+            if !self.rows("check whether an alias is free", known).await?.is_empty() {
+                return Ok(RegisterOutcome::AliasTaken);
+            }
+        }
         let newcomer = match self.check_entry(now, &id, name, entry).await? {
             Ok(newcomer) => newcomer,
             Err(EntryRefusal::Invite) => return Ok(RegisterOutcome::InvalidInvite),
