@@ -4818,6 +4818,8 @@ export interface Team {
   size: number | null;
   /** Why this device cannot keep a group in line with it. */
   problem: string | null;
+  /** The code of that problem. */
+  code: string | null;
 }
 
 /** Id of a team at its relay, in lower-case hexadecimal. */

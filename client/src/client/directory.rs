@@ -86,6 +86,7 @@ impl Client {
             name: legible_line(team.name.as_str()),
             size: Some(team.size),
             problem: None,
+            code: None,
         };
         let group = |group: &ListedGroup| {
             let link: InviteLink = group.link.as_str().parse().ok()?;
@@ -200,17 +201,19 @@ impl Client {
         let mut shown = RoomTeams { listed, ..RoomTeams::default() };
         let Some(rule) = teams::rule(db, &row.chat).await? else { return Ok(shown) };
         let full = (team_changes::free_leaves(db, &row).await? == 0)
-            .then(|| "the group is full, so nobody is added".to_owned());
+            .then(|| ("room-full", "the group is full, so nobody is added".to_owned()));
         for team in rule.teams.into_vec() {
             let KnownTeam { list, problem } = teams::known(db, &teams::key(&team)).await?;
             let (name, size) = list.map_or((team.name, None), |list| (list.team.name, Some(list.team.size)));
-            let problem = problem.as_deref().map(legible_line).or(full.clone());
+            let (code, problem) =
+                problem.map(|problem| describe(&problem, &team.domain)).or(full.clone()).unzip();
             shown.teams.push(Team {
                 domain: team.domain,
                 id: team.id,
                 name: legible_line(name.as_str()),
                 size,
                 problem,
+                code: code.map(str::to_owned),
             });
         }
         for (account, member) in teams::members(db, &row.chat).await? {
@@ -306,5 +309,19 @@ async fn owned(tx: &mut ClientTx<'_>, room: &RoomId, doing: &'static str) -> Res
     match context_and_role(tx, &row).await?.1 {
         Role::Owner => Ok(row),
         role => Err(not_allowed(doing, Role::Owner, role)),
+    }
+}
+
+/// Returns the code and the text of a team's stored problem.
+fn describe(problem: &str, relay: &Domain) -> (&'static str, String) {
+    match problem {
+        teams::DELETED => (teams::DELETED, "it was deleted; those who came with it stay".to_owned()),
+        teams::TOO_LARGE => (
+            teams::TOO_LARGE,
+            "it has more people than a group can hold; nobody is removed while the group follows it"
+                .to_owned(),
+        ),
+        teams::UNREACHABLE => (teams::UNREACHABLE, format!("waiting for {relay}")),
+        refusal => ("refused", legible_line(refusal)),
     }
 }

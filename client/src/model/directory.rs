@@ -44,6 +44,8 @@ pub struct Team {
     pub size: Option<u64>,
     /// Why this device cannot keep a group in line with it.
     pub problem: Option<String>,
+    /// The code of that problem.
+    pub code: Option<String>,
 }
 
 /// A group that colleagues can join, or apply to.

@@ -31,8 +31,6 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 /// Number of teams that are fetched concurrently.
 const AT_ONCE: usize = 16;
 
-const DELETED: &str = "it was deleted; those who came with it stay";
-
 /// When a connection asks for teams.
 #[derive(Default)]
 pub(super) struct TeamWatch {
@@ -109,15 +107,14 @@ async fn fetch(context: &Context, team: TeamKey) -> Result<Fetched, VaultError> 
     let outdated = |problem: String| KnownTeam { problem: Some(problem), ..before.clone() };
     let known = match timeout(TIMEOUT, directory::team(context, &team, before.list.clone())).await {
         Ok(Ok(list)) => KnownTeam {
-            problem: list.members.is_none().then(|| {
-                "it has more people than a group can hold; nobody is removed while the group follows it"
-                    .to_owned()
-            }),
+            problem: list.members.is_none().then(|| teams::TOO_LARGE.to_owned()),
             list: Some(list),
         },
-        Ok(Err(ClientError::Refused { reason: Refusal::NotFound, .. })) => outdated(DELETED.to_owned()),
+        Ok(Err(ClientError::Refused { reason: Refusal::NotFound, .. })) => {
+            outdated(teams::DELETED.to_owned())
+        }
         Ok(Err(error)) if !error.is_temporary() => outdated(error.to_string()),
-        _ => outdated(format!("waiting for {}", team.0)),
+        _ => outdated(teams::UNREACHABLE.to_owned()),
     };
     if known != before {
         let mut tx = context.vault.begin().await?;
@@ -126,7 +123,7 @@ async fn fetch(context: &Context, team: TeamKey) -> Result<Fetched, VaultError> 
     }
     Ok(match (known.problem.as_deref(), known.list.and_then(|list| list.members)) {
         (None, Some(members)) => Fetched::List(team, members.iter().copied().collect()),
-        (Some(DELETED), _) => Fetched::Deleted(team),
+        (Some(teams::DELETED), _) => Fetched::Deleted(team),
         _ => Fetched::Nothing,
     })
 }

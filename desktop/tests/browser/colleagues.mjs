@@ -38,9 +38,11 @@ await play(async (cast) => {
   await page.getByText('Follow teams').click();
   await press('Sales');
   await page.getByLabel('List in the directory').check();
+  await page.getByLabel('Large group').check();
   await review(page, 'new group with a team');
   await press('Create');
   await anna.sees('joined with the team');
+  assert.equal((await does('anna', 'room', 'show', 'Offers'))[0].suite, 3);
   await anna.openDetails();
   await press('Take out of the directory');
   await page.getByRole('button', {name: 'List in the directory'}).waitFor();

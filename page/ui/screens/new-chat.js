@@ -209,9 +209,11 @@ async function joinByLink(link, host) {
  */
 function openNewGroup(host, {announcement}) {
   const name = h('input', {required: true, autofocus: true, dir: 'auto'});
+  const large = h('input', {type: 'checkbox'});
   const organisation = organisationFields();
   const create = async (/** @type {string[]} */ members) => {
-    const {room} = await call('room_create', {name: name.value.trim(), members, announcement, timeout_ms: 4000});
+    const suite = large.checked ? 'classic' : null;
+    const {room} = await call('room_create', {name: name.value.trim(), members, announcement, suite, timeout_ms: 4000});
     // The group exists even if this fails, so the form must not be sent again.
     void attempt(() => organisation.apply(room));
     // The user may write in another chat by now.
@@ -220,7 +222,8 @@ function openNewGroup(host, {announcement}) {
     host.openChat(room);
   };
   const title = t(announcement ? 'group.new.announcement' : 'group.new');
-  const dialog = openDialog(title, membersForm(field(t('group.name'), name), create, organisation.element));
+  const options = h('div', {}, organisation.element, checkboxField(t('group.large'), large));
+  const dialog = openDialog(title, membersForm(field(t('group.name'), name), create, options));
 }
 
 /** Returns the teams and the listing of a new group. The element stays empty without a directory. */

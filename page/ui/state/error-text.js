@@ -117,6 +117,8 @@ const CODES_OF_TEXT = {
   'error.untrusted': ['untrusted-relay'],
   'error.upload': ['file-changed', 'file-missing', 'file-unreadable', 'upload-failed'],
   'error.team': ['ambiguous-team', 'unknown-team'],
+  'error.team-deleted': ['team-deleted'],
+  'error.team-too-large': ['team-too-large'],
   'error.used': ['already-registered', 'other-registration', 'vault-exists'],
   'error.vault-busy': ['vault-busy'],
   'error.vault-damaged': ['vault-content', 'vault-damaged', 'vault-database-missing', 'vault-header-damaged'],

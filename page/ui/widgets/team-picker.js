@@ -6,7 +6,7 @@ import {t} from '../i18n/texts.js';
 import {extend, fill, h} from '../lib/dom.js';
 import {me} from '../state/account.js';
 import {DirectorySearch} from '../state/directory.js';
-import {errorText} from '../state/error-text.js';
+import {codeText, errorText} from '../state/error-text.js';
 import {choice, plainButton, searchField} from './controls.js';
 import {icon} from './icons.js';
 
@@ -17,9 +17,9 @@ const keyOf = ({id, domain}) => `${id}@${domain}`;
  * Returns the content of a team's row.
  * @param {Team} team
  */
-export function teamRow({name, domain, size, problem}) {
+export function teamRow({name, domain, size, problem, code}) {
   const about = size === null ? domain : `${t('teams.size', {n: size})} · ${domain}`;
-  const trouble = problem && h('span.error', {}, t('teams.problem', {problem}));
+  const trouble = problem && h('span.error', {}, t('teams.problem', {problem: codeText(code, problem)}));
   return [icon('organisation'), h('span.names', {}, h('bdi', {}, name), h('small', {}, about), trouble)];
 }
 

@@ -156,6 +156,11 @@ pub(crate) async fn put_member(
     Ok(())
 }
 
+// Codes that are stored as a team's problem. Any other problem is the text of a refusal.
+pub(crate) const DELETED: &str = "team-deleted";
+pub(crate) const TOO_LARGE: &str = "team-too-large";
+pub(crate) const UNREACHABLE: &str = "relay-unreachable";
+
 /// What is known of a team.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct KnownTeam {
