@@ -88,8 +88,7 @@ pub(super) async fn after_commit(
                 note(tx, room, &awaited.account, by).await?;
             }
         }
-        let is_founder =
-            successors::find(tx.vault.db()?, &room.room).await?.is_some_and(|found| found.founder == *by);
+        let is_founder = is_founder(tx, room, by).await?;
         let intruder = absent_members::removals(tx.vault.db()?, &room.chat)
             .await?
             .into_iter()
@@ -113,35 +112,52 @@ pub(super) async fn after_commit(
 
 /// Looks for removed people in the current room of a group that has moved.
 pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    let (own, chat, current) = (tx.owner.account.id(), &room.chat, &room.current);
-    if room::count_since(tx.vault.db()?, chat, Millis(0)).await? < 2 {
-        return Ok(());
-    }
-    let Some(context) = contexts::newest(tx.vault.db()?, current).await? else { return Ok(()) };
-    for Removal { account, by, is_back } in absent_members::removals(tx.vault.db()?, chat).await? {
-        if members::find(tx.vault.db()?, current, &account).await?.is_none() {
-            if is_back {
-                absent_members::set_back(tx.vault.db()?, chat, &account, None).await?;
-            }
-            continue;
-        }
-        if account == own {
-            absent_members::lift_removal(tx.vault.db()?, chat, &account).await?;
-            continue;
-        }
-        // Who has left is asked before joining, and is no reason to stay silent.
-        absent_members::set_back(tx.vault.db()?, chat, &account, (by != account).then_some(current)).await?;
-        if may_remove(&context, &own, &account) {
-            let removal = RoomChange::Remove { member: Who::Account(account) };
-            if !changes::is_open(tx.vault.db()?, current, &removal).await? {
-                changes::insert(tx.vault.db()?, current, &removal, Some(&account), tx.now).await?;
-                tx.work = true;
-            }
-        } else if !is_back && by != account {
-            room_events::put_notice(tx, current, ChatNotice::RemovedIsBack { account }).await?;
+    let has_moved = room::count_since(tx.vault.db()?, &room.chat, Millis(0)).await? > 1;
+    for removal in absent_members::removals(tx.vault.db()?, &room.chat).await? {
+        if has_moved || removal.is_back {
+            keep_out(tx, room, removal).await?;
         }
     }
     Ok(())
+}
+
+/// If a removed person is in the current room, stops sending there, and removes them again if this account may.
+async fn keep_out(tx: &mut ClientTx<'_>, room: &RoomRow, removal: Removal) -> Result<(), ClientError> {
+    let (own, chat, current) = (tx.owner.account.id(), &room.chat, &room.current);
+    let Removal { account, by, is_back } = removal;
+    if members::find(tx.vault.db()?, current, &account).await?.is_none() {
+        if is_back {
+            absent_members::set_back(tx.vault.db()?, chat, &account, None).await?;
+        }
+        return Ok(());
+    }
+    let Some(context) = contexts::newest(tx.vault.db()?, current).await? else { return Ok(()) };
+    if account == own {
+        return Ok(absent_members::lift_removal(tx.vault.db()?, chat, &account).await?);
+    }
+    // Who has left is asked before joining, and is no reason to stay silent.
+    absent_members::set_back(tx.vault.db()?, chat, &account, (by != account).then_some(current)).await?;
+    if may_remove(&context, &own, &account) {
+        let removal = RoomChange::Remove { member: Who::Account(account) };
+        if !changes::is_open(tx.vault.db()?, current, &removal).await? {
+            changes::insert(tx.vault.db()?, current, &removal, Some(&account), tx.now).await?;
+            tx.work = true;
+        }
+    } else if !is_back && by != account {
+        room_events::put_notice(tx, current, ChatNotice::RemovedIsBack { account }).await?;
+    }
+    Ok(())
+}
+
+/// Checks whether an account has founded a successor. The record names the inviter, who may be another member, so the owner with the
+/// first leaf counts too.
+async fn is_founder(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<bool, ClientError> {
+    let Some(found) = successors::find(tx.vault.db()?, &room.room).await? else { return Ok(false) };
+    Ok(found.founder == *account
+        || tx.vault.room(&room.room).is_ok_and(|(state, _)| {
+            state.context().role(account) == Role::Owner
+                && state.members().first().is_some_and(|first| first.member.account == *account)
+        }))
 }
 
 /// Checks whether an account belongs to the group of `room`: it is in the current room or awaited there, and was not removed.
@@ -178,35 +194,19 @@ pub(crate) async fn remove_awaited(
     }
     if account == tx.owner.account.id() && room.is_current() {
         closed::close_removed(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
-    } else if room.chat != room.current && belongs(tx.vault.db()?, room, &account).await? {
-        note_and_show(tx, room, account, by).await?;
-        enforce(tx, room).await?;
-    } else if !absent_members::is_removed(tx.vault.db()?, &room.chat, &account).await? {
-        // This device has not followed yet, or has stopped awaiting them. A rival successor may bring them back.
+    } else if belongs(tx.vault.db()?, room, &account).await? {
+        note(tx, room, &account, &by).await?;
+        let removed = RoomEvent::Removed { by: Some(by), accounts: vec![account] };
+        room_events::put(tx, &room.room, Some(by), &removed, EventTime::Decided(None)).await?;
+        // If this device has not followed yet, they are still in its room.
+        keep_out(tx, room, Removal { account, by, is_back: false }).await?;
+    } else if members::find(tx.vault.db()?, &room.room, &account).await?.is_some()
+        && !absent_members::is_removed(tx.vault.db()?, &room.chat, &account).await?
+    {
+        // The founder's list without them has come first. A rival successor may bring them back.
         absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by).await?;
     }
     Ok(true)
-}
-
-/// Shows the removals that were announced in the first room of a group, when this device leaves it for the room `to`.
-pub(super) async fn show_announced(tx: &mut ClientTx<'_>, to: &RoomRow) -> Result<(), ClientError> {
-    for Removal { account, by, is_back } in absent_members::removals(tx.vault.db()?, &to.chat).await? {
-        if by != account && !is_back && members::find(tx.vault.db()?, &to.chat, &account).await?.is_some() {
-            note_and_show(tx, to, account, by).await?;
-        }
-    }
-    Ok(())
-}
-
-async fn note_and_show(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    account: AccountId,
-    by: AccountId,
-) -> Result<(), ClientError> {
-    note(tx, room, &account, &by).await?;
-    let removed = RoomEvent::Removed { by: Some(by), accounts: vec![account] };
-    room_events::put(tx, &room.room, Some(by), &removed, EventTime::Decided(None)).await
 }
 
 /// Removes a member if they have not arrived in a successor yet, and tells the others. Returns `false` if this account may not.
@@ -239,9 +239,7 @@ pub(super) async fn take_awaited(
     by: AccountId,
     invited: &[AccountId],
 ) -> Result<(), ClientError> {
-    if !room.is_current()
-        || successors::find(tx.vault.db()?, &room.room).await?.is_none_or(|found| found.founder != by)
-    {
+    if !room.is_current() || !is_founder(tx, room, &by).await? {
         return Ok(());
     }
     let (own, context) = (tx.owner.account.id(), contexts::newest(tx.vault.db()?, &room.room).await?);

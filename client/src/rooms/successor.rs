@@ -124,9 +124,7 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     let left = successors::find(tx.vault.db()?, &from.room).await?;
     let is_withdrawn = left.as_ref().is_some_and(|left| left.abandoned);
     let has_lost = succession.as_ref().is_none_or(|succession| succession.previous != from.room);
-    if from.room == from.chat {
-        removals::show_announced(tx, to).await?;
-    }
+
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
         removals::note(tx, to, &leaving.account, &leaving.account).await?;
     }

@@ -7,6 +7,8 @@ use super::group_helpers::{change, group, member};
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::RoomChange;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::lost_messages;
 
 /// Returns a group of Alice, in which Bob is an admin. Carol and Dave are members.
 async fn four(hub: &Hub) -> ([Person; 4], RoomId) {
@@ -53,7 +55,7 @@ async fn a_removal_counts_for_a_member_who_follows_later() {
     bob.client.move_room(&room).await.expect("founded");
     change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
     hub.settle(&[&bob, &carol]).await;
-    assert_eq!(carol.client.members(&room).await.expect("members").len(), 4);
+    assert_eq!(returned(&carol, &room).await, ["dave"]);
     carol.client.follow_room(&room, None).await.expect("followed");
     hub.settle(&[&carol]).await;
     assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
@@ -64,4 +66,39 @@ async fn a_removal_counts_for_a_member_who_follows_later() {
     hub.settle(&[&alice]).await;
     hub.settle(&[&carol]).await;
     assert_eq!(returned(&carol, &room).await, ["dave"]);
+}
+
+#[tokio::test]
+async fn a_removal_is_carried_out_if_nobody_follows() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    bob.client.move_room(&room).await.expect("founded");
+    change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
+    hub.settle(&[&bob, &carol, &alice]).await;
+    assert_eq!(hub.accounts(&room).len(), 3);
+    assert_eq!(returned(&carol, &room).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn who_is_invited_by_another_member_learns_from_the_founder_whom_to_await() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    alice.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&alice, &bob]).await;
+    for gone in [&carol, &dave] {
+        change(&alice, &room, RoomChange::Remove { member: member(gone) }).await;
+    }
+    hub.settle(&[&alice, &bob]).await;
+    hub.take(&dave);
+    change(&bob, &room, RoomChange::Add { alias: dave.alias().clone() }).await;
+    hub.settle(&[&alice, &bob, &dave]).await;
+    dave.client.follow_room(&room, None).await.expect("followed");
+    hub.settle(&[&dave]).await;
+    assert_eq!(dave.client.members(&room).await.expect("members").len(), 4);
+
+    let mut tx = ClientTx::begin(alice.context()).await.expect("a transaction");
+    lost_messages::send_due(&mut tx).await.expect("queued");
+    tx.commit().await.expect("durable");
+    hub.settle(&[&alice, &dave]).await;
+    assert_eq!(dave.client.members(&room).await.expect("members").len(), 3);
 }
