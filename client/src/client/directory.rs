@@ -322,6 +322,6 @@ fn describe(problem: &str, relay: &Domain) -> (&'static str, String) {
                 .to_owned(),
         ),
         teams::UNREACHABLE => (teams::UNREACHABLE, format!("waiting for {relay}")),
-        refusal => ("refused", legible_line(refusal)),
+        refusal => ("team-refused", legible_line(refusal)),
     }
 }

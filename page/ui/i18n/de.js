@@ -314,6 +314,7 @@ export default {
   'error.team': 'Der Name passt nicht zu genau einem Team.',
   'error.team-deleted': 'Das Team wurde gelöscht. Wer mit ihm kam, bleibt.',
   'error.team-too-large': 'Das Team hat mehr Personen, als in eine Gruppe passen. Solange wird niemand entfernt.',
+  'error.team-unreachable': 'Das Relay des Teams ist nicht erreichbar.',
   'error.too-large': 'Das ist zu groß für das Relay.',
   'error.too-many': 'Es sind schon zu viele. Entfernen Sie zuerst einige.',
   'error.too-many-accounts': 'Ein Fenster hat Platz für neun Konten. Entfernen Sie zuerst eines.',

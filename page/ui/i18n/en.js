@@ -300,6 +300,7 @@ export default {
   'error.team': 'No single team has this name.',
   'error.team-deleted': 'The team was deleted. Those who came with it stay.',
   'error.team-too-large': 'The team has more people than a group can hold. Nobody is removed meanwhile.',
+  'error.team-unreachable': 'The relay of the team cannot be reached.',
   'error.too-large': 'This is too large for the relay.',
   'error.too-many': 'There are too many already. Remove some first.',
   'error.too-many-accounts': 'A window has room for nine accounts. Remove one first.',

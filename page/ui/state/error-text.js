@@ -119,6 +119,7 @@ const CODES_OF_TEXT = {
   'error.team': ['ambiguous-team', 'unknown-team'],
   'error.team-deleted': ['team-deleted'],
   'error.team-too-large': ['team-too-large'],
+  'error.team-unreachable': ['team-unreachable'],
   'error.used': ['already-registered', 'other-registration', 'vault-exists'],
   'error.vault-busy': ['vault-busy'],
   'error.vault-damaged': ['vault-content', 'vault-damaged', 'vault-database-missing', 'vault-header-damaged'],

@@ -159,7 +159,7 @@ pub(crate) async fn put_member(
 // Codes that are stored as a team's problem. Any other problem is the text of a refusal.
 pub(crate) const DELETED: &str = "team-deleted";
 pub(crate) const TOO_LARGE: &str = "team-too-large";
-pub(crate) const UNREACHABLE: &str = "relay-unreachable";
+pub(crate) const UNREACHABLE: &str = "team-unreachable";
 
 /// What is known of a team.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
