@@ -42,7 +42,7 @@ await play(async (cast) => {
   await review(page, 'new group with a team');
   await press('Create');
   await anna.sees('joined with the team');
-  assert.equal((await does('anna', 'room', 'show', 'Offers'))[0].suite, 3);
+  assert.equal((await does('anna', 'room', 'show', 'Offers'))[0].suite, '0x0003');
   await anna.openDetails();
   await press('Take out of the directory');
   await page.getByRole('button', {name: 'List in the directory'}).waitFor();
