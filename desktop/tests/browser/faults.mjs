@@ -135,7 +135,10 @@ await play(async (cast) => {
     const setQuota = async (quotaSize) =>
       (await devtools(page)).send('Storage.overrideQuotaForOrigin', {origin, quotaSize});
     await setQuota((await page.evaluate(() => navigator.storage.estimate())).usage + 4 * MIB);
-    await attach({name: 'too-much.bin', mimeType: 'application/octet-stream', buffer: randomBytes(40 * MIB)});
+    // Playwright takes too long to pass a buffer of this size.
+    const path = join(setup.folder, 'too-much.bin');
+    appendFileSync(path, randomBytes(40 * MIB));
+    await attach(path);
     await page.getByRole('button', {name: 'Send', exact: true}).tap();
     await page
       .getByText(/no (storage )?space|is full/i)

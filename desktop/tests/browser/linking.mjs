@@ -5,6 +5,7 @@ import {execFileSync} from 'node:child_process';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {chromium} from 'playwright-core';
+import {startClosedRelay} from './closed-relay.mjs';
 import {Phone, call} from './phone.mjs';
 import {ARGS, Person, checkProblems, does, keyOf, play, review, run, setup, until} from './stage.mjs';
 import {back} from './thumb.mjs';
@@ -43,9 +44,12 @@ await play(async (cast) => {
 
   console.log('the phone scans the invitation of a relay');
   await phone.page.locator('html[data-ready=new]').waitFor();
-  await filmCode(phone.page, 'https://c.localhost/join#c.localhost/abcdefghijklmnopqrstuv', camera);
+  const {url, admin} = await startClosedRelay(cast);
+  const invitation = new URL(JSON.parse(admin('people', 'add', 'anna')).link);
+  await filmCode(phone.page, `${url}/join${invitation.hash}`, camera);
   await press(phone.page, /^Scan/);
   await phone.page.getByText('@c.localhost').waitFor();
+  await phone.page.getByText('Your organisation has chosen it').waitFor();
   await back(phone.page);
 
   console.log('the phone shows its code');
