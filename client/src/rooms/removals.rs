@@ -110,7 +110,7 @@ pub(super) async fn after_commit(
     enforce(tx, room).await
 }
 
-/// Looks for removed people in the current room of a group that has moved.
+/// Looks for removed people in the current room. Before any move, only an announced removal can have left somebody there.
 pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     let has_moved = room::count_since(tx.vault.db()?, &room.chat, Millis(0)).await? > 1;
     for removal in absent_members::removals(tx.vault.db()?, &room.chat).await? {

@@ -124,7 +124,6 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     let left = successors::find(tx.vault.db()?, &from.room).await?;
     let is_withdrawn = left.as_ref().is_some_and(|left| left.abandoned);
     let has_lost = succession.as_ref().is_none_or(|succession| succession.previous != from.room);
-
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
         removals::note(tx, to, &leaving.account, &leaving.account).await?;
     }
