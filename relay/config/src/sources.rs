@@ -289,7 +289,9 @@ fn environment_value(key: &str, text: String) -> FigmentValue {
 
 /// Returns whether a key takes a number, a boolean or a list.
 fn is_typed(key: &str) -> bool {
-    KEYS.get(key).is_some_and(|default| !default.is_string() && !default.is_null())
+    // These have no default that shows their type.
+    matches!(key, "media.days" | "media.path_style")
+        || KEYS.get(key).is_some_and(|default| !default.is_string() && !default.is_null())
 }
 
 fn nearest(name: &str, known: impl Iterator<Item = String>) -> (String, usize) {
@@ -468,5 +470,14 @@ mod tests {
             problems.contains("peers.domains.0") && problems.contains("(TOML source string)"),
             "{problems}"
         );
+    }
+
+    #[test]
+    fn each_key_without_a_default_can_be_set_in_the_environment() {
+        for (key, _) in KEYS.iter().filter(|(_, default)| default.is_null()) {
+            let name = format!("{ENV_PREFIX}{}", key.replace('.', "_").to_uppercase());
+            let takes = |value: &str| load(None, [(name.clone(), value.to_owned())], Vec::new()).is_ok();
+            assert!(takes("5") || takes("true"), "{name}");
+        }
     }
 }
