@@ -54,6 +54,7 @@ pub(crate) struct Lookups {
     pub(crate) sessions: Lookup<[u8; 32], Session>,
     /// Start and reason of each suspension.
     pub(crate) suspensions: Lookup<AccountId, (Millis, Option<String>)>,
+    pub(crate) shut_devices: Lookup<MailboxKey, ()>,
     pub(crate) last_slots: Lookup<MailboxKey, SlotChange>,
 }
 

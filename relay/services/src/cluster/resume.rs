@@ -68,6 +68,16 @@ impl Resume {
             && self.tunnel.as_ref().is_none_or(|tunnel| tunnel.outgoing.len() < MAX_OUTGOING)
     }
 
+    /// Checks whether the client waits for the answer to a submit.
+    pub(super) fn has_submits(&self) -> bool {
+        !self.submits.is_empty()
+    }
+
+    /// Returns the last number and the last position that the client was told.
+    pub(super) fn positions(&self) -> Option<(Number, MailboxSeq)> {
+        self.is_greeted.then_some((self.accepted, self.pushed))
+    }
+
     /// Begins a tunnel. Returns `false` if the connection cannot be continued.
     pub(super) fn attach(&mut self) -> bool {
         // After a refusal a client uses numbers again. If the former owner has stored such a message, the next one would

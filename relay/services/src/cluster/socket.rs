@@ -34,6 +34,12 @@ use crate::sessions::{Sink, Stream, say_goodbye, send, with_limits};
 const MAX_WAIT: Duration = Duration::from_secs(20);
 /// Pause before each attempt to continue a connection.
 const RETRY: Duration = Duration::from_millis(100);
+/// Time without an owner after which a client is pinged, so that it does not give up on a silent relay.
+const PING_AFTER: Duration = Duration::from_secs(2);
+/// Time without a message after which a connection counts as idle.
+const IDLE_AFTER: Duration = Duration::from_secs(30);
+/// Maximum number of idle connections that are continued at once. People who are chatting do not wait behind thousands of them.
+const MAX_IDLE_RESUMES: usize = 64;
 /// Maximum time to pass on the last frames of a client that has left.
 const LINGER: Duration = Duration::from_secs(2);
 /// Bytes from which no more messages are added to one write.
@@ -43,6 +49,7 @@ const BATCH_BYTES: usize = 256 * 1024;
 pub struct Sockets {
     owner: Owner,
     permits: Arc<Semaphore>,
+    idle_resumes: Semaphore,
     max: u32,
     stop: CancellationToken,
     tasks: TaskTracker,
@@ -57,7 +64,14 @@ struct Tunnel {
 impl Sockets {
     /// Creates the state for at most `max` connections.
     pub fn new(owner: Owner, max: u32, stop: CancellationToken, tasks: TaskTracker) -> Arc<Self> {
-        Arc::new(Self { owner, permits: Arc::new(Semaphore::new(max as usize)), max, stop, tasks })
+        Arc::new(Self {
+            owner,
+            permits: Arc::new(Semaphore::new(max as usize)),
+            idle_resumes: Semaphore::new(MAX_IDLE_RESUMES),
+            max,
+            stop,
+            tasks,
+        })
     }
 
     /// Returns the router that accepts the connections.
@@ -125,6 +139,7 @@ async fn connect(
             node,
             session,
             resume: Mutex::default(),
+            last_message: Mutex::default(),
             has_outgoing: Notify::new(),
             has_room: Notify::new(),
             left: CancellationToken::new(),
@@ -144,6 +159,8 @@ struct Connection {
     node: Arc<Sockets>,
     session: HeaderValue,
     resume: Mutex<Resume>,
+    /// When a message was last accepted or delivered.
+    last_message: Mutex<Option<Instant>>,
     has_outgoing: Notify,
     has_room: Notify,
     /// Cancelled when nothing more is read from the client.
@@ -216,20 +233,42 @@ impl Connection {
     }
 
     async fn next_tunnel(&self, sink: &mut Sink) -> Result<Tunnel, Disconnect> {
-        // Pings before and after, so that the client does not give up on a silent relay.
         let ping = || vec![Message::Ping(bytes::Bytes::new())];
-        send(sink, ping()).await?;
+        let ping_later = async {
+            sleep(PING_AFTER).await;
+            send(sink, ping()).await
+        };
         let deadline = Instant::now() + MAX_WAIT;
-        while Instant::now() < deadline {
+        let tunnel = tokio::select! {
+            tunnel = timeout_at(deadline, self.find_owner(deadline)) => tunnel.ok().flatten().ok_or_else(reconnect)?,
+            Err(end) = ping_later => return Err(end),
+        };
+        // The new owner's first ping would come too late.
+        send(sink, ping()).await.map(|()| tunnel)
+    }
+
+    async fn find_owner(&self, deadline: Instant) -> Option<Tunnel> {
+        loop {
             sleep(RETRY).await;
-            match self.node.tunnel(&self.session, true, deadline).await.map_err(|refusal| refusal.status()) {
-                Ok(tunnel) => return send(sink, ping()).await.map(|()| tunnel),
+            let _turn = tokio::select! {
+                biased;
+                () = self.until_active() => None,
+                turn = self.node.idle_resumes.acquire() => turn.ok(),
+            };
+            match self.node.tunnel(&self.session, true, deadline).await {
+                Ok(tunnel) => return Some(tunnel),
                 // The client learns the reason when it connects again.
-                Err(status) if status.is_client_error() => break,
+                Err(refusal) if refusal.status().is_client_error() => return None,
                 Err(_) => {}
             }
         }
-        Err(reconnect())
+    }
+
+    async fn until_active(&self) {
+        let is_idle = self.last_message.lock().is_none_or(|last| last.elapsed() > IDLE_AFTER);
+        while is_idle && !self.resume.lock().has_submits() {
+            self.has_outgoing.notified().await;
+        }
     }
 
     /// Writes until the tunnel fails, or until it has everything of a client that has left.
@@ -281,6 +320,7 @@ impl Connection {
     /// Takes a message and all that have arrived with it. Returns those for the client, and the last verdict.
     fn judge_batch(&self, first: Message, down: &mut TunnelReader) -> (Vec<Message>, Verdict) {
         let (mut next, mut messages, mut bytes, mut verdict) = (Some(first), Vec::new(), 0, Verdict::Pass);
+        let before = self.resume.lock().positions();
         while let Some(message) = next {
             verdict = match &message {
                 Message::Binary(frame) => {
@@ -302,6 +342,9 @@ impl Connection {
                 Verdict::Detach | Verdict::Reconnect => break,
             }
             next = if bytes < BATCH_BYTES { down.next().now_or_never().flatten() } else { None };
+        }
+        if before.is_some() && self.resume.lock().positions() != before {
+            *self.last_message.lock() = Some(Instant::now());
         }
         self.has_room.notify_one();
         (messages, verdict)

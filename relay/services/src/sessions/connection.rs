@@ -139,12 +139,7 @@ async fn handshake(
     let outcome = context.store.hello(who, &hello).await.map_err(|error| failed(&error))?;
     // It may have begun since the session was checked.
     if context.store.suspension(&who.account).await.map_err(|error| failed(&error))?.is_some()
-        || context
-            .store
-            .shut_devices(&who.account)
-            .await
-            .map_err(|error| failed(&error))?
-            .contains(&who.device)
+        || context.store.is_shut(who).await.map_err(|error| failed(&error))?
     {
         return Err(Disconnect::suspended());
     }

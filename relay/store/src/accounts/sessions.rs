@@ -38,6 +38,23 @@ const SESSIONS: LookupStatement<[u8; 32], Session> = LookupStatement {
     },
 };
 
+const SHUT_DEVICES: LookupStatement<MailboxKey, ()> = LookupStatement {
+    batch: Batch {
+        head: "SELECT d.account, d.device FROM (VALUES",
+        row: "(?,?)",
+        tail: concat!(
+            ") AS wanted CROSS JOIN devices d WHERE d.account = column1 AND d.device = column2 AND d.active = 1 AND ",
+            is_shut!()
+        ),
+        doing: "check whether a device is shut out",
+    },
+    bind: |query, who| query.bind(who.account.as_bytes().as_slice()).bind(who.device.as_bytes().as_slice()),
+    read: |row| {
+        let (account, device) = (row.fixed(0, AccountId::from_slice)?, row.fixed(1, DeviceId::from_slice)?);
+        Ok((MailboxKey { account, device }, ()))
+    },
+};
+
 impl Store {
     /// Opens a session, if the device is active and its account not suspended within this transaction. So
     /// no session outlives a revocation or a suspension.
@@ -73,6 +90,11 @@ impl Store {
             })
         })
         .await
+    }
+
+    /// Checks whether a device is among the [`Store::shut_devices`].
+    pub async fn is_shut(&self, who: MailboxKey) -> Result<bool, StoreError> {
+        Ok(self.lookups().shut_devices.find(self.readers(), &SHUT_DEVICES, who).await?.is_some())
     }
 
     /// Returns the devices of an account that are shut out. Those that were added since are among them.
