@@ -15,6 +15,7 @@ mod error;
 mod leave;
 mod message;
 mod observer;
+mod provider;
 mod public_store;
 mod suite;
 

@@ -10,6 +10,7 @@ use posthouse_spec::room::{LEAF_CREDENTIAL, ROOM_CONTEXT_EXTENSION, RoomContext,
 use posthouse_spec::{Cbor, Malformed, RoomId};
 
 use super::RoomError;
+use super::provider::MlsCrypto;
 
 /// Credential type of every leaf.
 pub(super) const CREDENTIAL: CredentialType = CredentialType::Other(LEAF_CREDENTIAL);
@@ -20,8 +21,8 @@ const EXTENSIONS: usize = 2;
 
 /// Creates the cryptography provider of the MLS library. Each operation has its own, so that the
 /// operating system seeds its random generator, and rooms share no state.
-pub(super) fn crypto() -> Result<CryptoProvider, RoomError> {
-    CryptoProvider::new().map_err(|_| RoomError::NoRandomness)
+pub(super) fn crypto() -> Result<MlsCrypto, RoomError> {
+    CryptoProvider::new().map(MlsCrypto).map_err(|_| RoomError::NoRandomness)
 }
 
 /// Returns the suite for the MLS library's name.

@@ -16,13 +16,14 @@ use zeroize::Zeroizing;
 use super::chunks::{ChunkedValue, KeyWrite, group_rows};
 use crate::room::RoomError;
 use crate::room::codec::StorageError;
+use crate::room::provider::MlsCrypto;
 
 /// All MLS secrets of a device. Two threads must not use them at once, because
 /// [`Keys::take_writes`] of one could split an operation of the other. Therefore all methods take
 /// `&mut self`.
 pub struct Keys {
     store: Store,
-    crypto: Option<CryptoProvider>,
+    crypto: Option<MlsCrypto>,
 }
 
 impl Keys {
@@ -31,7 +32,7 @@ impl Keys {
     #[must_use]
     pub fn load(rows: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Self {
         let tables = Tables { kept: group_rows(rows), layers: vec![Layer::new()] };
-        Self { store: Store(Mutex::new(tables)), crypto: CryptoProvider::new().ok() }
+        Self { store: Store(Mutex::new(tables)), crypto: CryptoProvider::new().ok().map(MlsCrypto) }
     }
 
     /// Returns the rows that changed since the last call, for the vault's transaction.
@@ -99,11 +100,11 @@ impl fmt::Debug for Keys {
 /// Storage and cryptography for one operation.
 pub(super) struct Provider<'a> {
     store: &'a Store,
-    crypto: &'a CryptoProvider,
+    crypto: &'a MlsCrypto,
 }
 
 impl OpenMlsProvider for Provider<'_> {
-    type CryptoProvider = CryptoProvider;
+    type CryptoProvider = MlsCrypto;
     type RandProvider = CryptoProvider;
     type StorageProvider = Store;
 
@@ -111,12 +112,12 @@ impl OpenMlsProvider for Provider<'_> {
         self.store
     }
 
-    fn crypto(&self) -> &CryptoProvider {
+    fn crypto(&self) -> &MlsCrypto {
         self.crypto
     }
 
     fn rand(&self) -> &CryptoProvider {
-        self.crypto
+        &self.crypto.0
     }
 }
 
