@@ -14,10 +14,8 @@ use crate::failure::{Exit, Failure};
 use crate::output::channel::{OutputItem, OutputSender};
 use crate::output::line::Line;
 use crate::platform::{Platform, VaultChannels};
+use crate::session::vault_session::{PENDING_EVENTS, wait_for_slow_readers};
 use crate::vault::{CommandRunner, VaultConnection};
-
-/// Maximum number of events that wait for a slow client.
-const PENDING_EVENTS: usize = 1024;
 
 /// An event as JSON, written once for all clients.
 pub(crate) type EventJson = Arc<RawValue>;
@@ -82,6 +80,7 @@ impl OpenVault {
                 // No message reaches a client after it was told that the vault is closed.
                 if let (OutputItem::Line(line), false) = (item, closing.is_cancelled()) {
                     events.publish(&line);
+                    wait_for_slow_readers(events.sender.len()).await;
                 }
             }
             *events.connection_state.lock() = None;

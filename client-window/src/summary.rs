@@ -18,7 +18,7 @@ const MIN_PAUSE: Duration = Duration::from_millis(300);
 /// The pause lasts this many times as long as the reading, so that a busy account with many chats keeps its vault for the page.
 const PAUSE_FACTOR: u32 = 20;
 /// Frequent events that change no summary.
-const IGNORED_EVENTS: &[&str] = &["typing", "presence", "transfer", "receipt", "delivery"];
+const IGNORED_EVENTS: &[&str] = &["typing", "presence", "transfer", "receipt", "delivery", "catching-up"];
 
 /// An account of the window.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -77,7 +77,8 @@ pub(crate) async fn follow(
                     Err(error) => tracing::info!(%error, "cannot count the unread chats"),
                 }
                 let pause = MIN_PAUSE.max(started.elapsed() * PAUSE_FACTOR);
-                let changed = async {
+                // Events that stay unread during the pause would slow down the sync.
+                let changed = async move {
                     tokio::select! {
                         () = next_change(&mut events) => {}
                         () = outdated.notified() => {}

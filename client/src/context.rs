@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use posthouse_spec::{AccountId, Millis, RoomId};
-use tokio::sync::{Mutex, Notify};
+use tokio::sync::{Mutex, Notify, watch};
 
 use self::transfers::Transfers;
 use self::typing::Typing;
@@ -36,6 +36,8 @@ pub(crate) struct Context {
     pub(crate) typing: Typing,
     /// Progress of uploads and downloads.
     pub(crate) transfers: Arc<Transfers>,
+    /// Number of items that remain of those that waited at the relay.
+    pub(crate) backlog: watch::Sender<u64>,
     /// Accounts with which a direct room is being created. Prevents two rooms if an account has two
     /// aliases.
     pub(crate) founders: KeyedLocks<AccountId>,
@@ -81,6 +83,7 @@ impl Context {
             signals: Signals::default(),
             typing: Typing::default(),
             transfers: Arc::default(),
+            backlog: watch::Sender::default(),
             founders: KeyedLocks::default(),
             changing: KeyedLocks::default(),
             syncing: Arc::default(),
@@ -97,6 +100,7 @@ impl Context {
         self.next.get_or_init(|| {
             Box::new(Self {
                 transfers: Arc::clone(&self.transfers),
+                backlog: self.backlog.clone(),
                 syncing: Arc::clone(&self.syncing),
                 backing_up: Arc::clone(&self.backing_up),
                 ..Self::new(Arc::clone(&self.vault), relay, self.domains.clone(), owner)

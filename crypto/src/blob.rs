@@ -11,6 +11,7 @@ use sha2::{Digest as _, Sha256};
 use zeroize::Zeroizing;
 
 use crate::stream::{COMMITMENT, SEGMENT_LEN, SEGMENT_TAG, Segment, StreamKey};
+use crate::system::FileHash;
 
 /// Number of segments in a full chunk.
 const SEGMENTS: u64 = (BLOB_CHUNK / SEGMENT_LEN) as u64;
@@ -104,7 +105,9 @@ impl BlobToken {
 /// Returns the name of an encrypted chunk.
 #[must_use]
 pub fn chunk_name(sealed: &[u8]) -> BlobName {
-    BlobName::new(Sha256::digest(sealed).into())
+    let mut hash = FileHash::default();
+    hash.update(sealed);
+    BlobName::new(hash.finish())
 }
 
 /// An encrypted chunk.
@@ -239,7 +242,7 @@ fn open(key: &StreamKey, first: u64, last: bool, sealed: &[u8]) -> Option<Zeroiz
     let mut content = Zeroizing::new(Vec::with_capacity(sealed.len()));
     for (at, piece) in sealed.chunks(SEGMENT_LEN + SEGMENT_TAG).enumerate() {
         let place = segment(first + at as u64, last && at + 1 == count);
-        content.extend_from_slice(&key.open(place, piece)?);
+        key.open_onto(place, piece, &mut content)?;
     }
     Some(content)
 }

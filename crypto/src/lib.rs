@@ -33,6 +33,7 @@ pub mod seal;
 pub mod secret;
 pub mod sign;
 pub mod stream;
+mod system;
 
 pub use backup::FileKey;
 pub use blob::{BlobOpener, BlobSealer, BlobSecret, BlobToken, SealedChunk, chunk_name, open_list};
@@ -54,3 +55,4 @@ pub use seal::{SealError, open, seal_to};
 pub use secret::{BadRecoveryCode, RecoveryCode, SealSecret, SigningKey};
 pub use sign::{Verified, VerifyError, verify, verify_any, verify_raw};
 pub use stream::{Segment, StreamKey};
+pub use system::FileHash;

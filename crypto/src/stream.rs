@@ -11,7 +11,7 @@
 //! decrypted with two keys. Therefore the key derivation also returns a
 //! [commitment](StreamKey::commitment), which is stored before the segments.
 
-use chacha20poly1305::aead::{Aead as _, KeyInit as _};
+use chacha20poly1305::aead::{Aead as _, AeadInOut as _, KeyInit as _};
 use chacha20poly1305::{ChaCha20Poly1305, Nonce};
 use hkdf::Hkdf;
 use sha2::Sha256;
@@ -83,6 +83,15 @@ impl StreamKey {
     #[must_use]
     pub fn open(&self, segment: Segment, sealed: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         self.cipher.decrypt(&segment.nonce(), sealed).ok().map(Zeroizing::new)
+    }
+
+    /// Like [`Self::open`], but appends to `plain`, so that no copy has to be wiped.
+    pub(crate) fn open_onto(&self, segment: Segment, sealed: &[u8], plain: &mut Vec<u8>) -> Option<()> {
+        let ((body, tag), at) = (sealed.split_last_chunk::<SEGMENT_TAG>()?, plain.len());
+        plain.extend_from_slice(body);
+        self.cipher
+            .decrypt_inout_detached(&segment.nonce(), &[], (&mut plain[at..]).into(), &(*tag).into())
+            .ok()
     }
 }
 

@@ -2132,6 +2132,8 @@ export interface Events {
   connected: Lines['connected'];
   /** The connection is lost. The client connects again by itself. */
   disconnected: Lines['disconnected'];
+  /** Progress while many messages arrive that waited at the relay. */
+  'catching-up': Lines['catching-up'];
   /** Everything that waited at the relay is in the vault. */
   'caught-up': Lines['caught-up'];
   /** A message has arrived. */
@@ -2557,6 +2559,15 @@ export interface Lines {
     reason: string;
     /** Delay before the next attempt, milliseconds. */
     retry_in_ms: number;
+  };
+  /** Progress while many items arrive that waited at the relay. Printed by `listen`. */
+  'catching-up': {
+    type: 'catching-up';
+    /**
+     * Number of those that remain. Most are messages. 0 ends the count, also after a lost connection: only
+     * `caught-up` says that all have arrived.
+     */
+    left: number;
   };
   /** Everything that waited at the relay is in the vault. Printed by `listen`. */
   'caught-up': {

@@ -125,6 +125,19 @@ impl Terminal {
         self.keys.write_all(text.as_bytes()).await.context("typing")
     }
 
+    /// Answers the question for the terminal's attributes, as real ones do. Otherwise the program waits for half a second.
+    ///
+    /// # Errors
+    /// The program does not ask.
+    pub async fn tell_attributes(&mut self) -> Result<()> {
+        let written = Arc::clone(&self.written);
+        self.wait_for("the question for attributes", |_| {
+            written.lock().windows(3).any(|bytes| bytes == b"\x1b[c")
+        })
+        .await?;
+        self.write("\x1b[?62c").await
+    }
+
     /// Presses a key.
     ///
     /// # Errors

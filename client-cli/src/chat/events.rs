@@ -18,6 +18,7 @@ impl State {
     pub(crate) fn on_line(&mut self, line: Line, now: Millis) {
         match line {
             Line::Connected { .. } => self.connection = Connection::Connecting,
+            Line::CatchingUp { left } => self.backlog = left,
             Line::CaughtUp => {
                 self.connection = Connection::Connected;
                 self.reload_all();

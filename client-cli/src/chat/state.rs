@@ -185,6 +185,8 @@ pub(crate) struct Sending {
 pub(crate) struct State {
     pub(crate) identity: Option<Whoami>,
     pub(crate) connection: Connection,
+    /// Number of messages that still wait at the relay.
+    pub(crate) backlog: u64,
     pub(crate) list: Chats,
     pub(crate) is_listed: bool,
     /// Why the chats cannot be listed.
@@ -231,6 +233,7 @@ impl State {
         let mut state = Self {
             identity: None,
             connection: Connection::Connecting,
+            backlog: 0,
             list: Chats::default(),
             is_listed: false,
             list_failure: None,

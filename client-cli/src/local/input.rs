@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 use crate::output::question::OpenQuestion;
 
 /// Maximum number of texts that are stored before they are sent.
-const MAX_BATCH: usize = 256;
+const MAX_BATCH: usize = 500;
 /// Maximum size of these texts, bytes: well below the maximum line of the socket of `listen`.
 const MAX_BATCH_BYTES: usize = 512 * 1024;
 

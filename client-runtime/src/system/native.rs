@@ -22,8 +22,10 @@ pub mod task {
         spawn_blocking(|| futures::executor::block_on(work))
     }
 
-    /// Lets other tasks run if they share the thread, which they do only in a browser.
-    pub async fn pause() {}
+    /// Lets other tasks run now and then.
+    pub async fn pause() {
+        tokio::task::coop::consume_budget().await;
+    }
 
     /// Waits for a future in code that cannot be async. Returns `None` where waiting is impossible, which is only in a browser.
     pub fn block_on<T>(future: impl Future<Output = T>) -> Option<T> {

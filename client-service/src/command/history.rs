@@ -29,7 +29,7 @@ pub enum HistoryCommand {
         after_help = "Examples:\n  posthouse listen\n  posthouse --json listen | jq 'select(.type == \"message\")'"
     )]
     Listen {
-        /// Whether the reader knows the line `chats-changed`. An earlier version that follows this one does not.
+        /// Whether the reader knows the lines `chats-changed` and `catching-up`. An earlier version that follows this one does not.
         #[arg(skip = true)]
         #[serde(default)]
         chats: bool,

@@ -290,6 +290,12 @@ pub enum Line {
         /// Delay before the next attempt, milliseconds.
         retry_in_ms: u64,
     },
+    /// Progress while many items arrive that waited at the relay. Printed by `listen`.
+    CatchingUp {
+        /// Number of those that remain. Most are messages. 0 ends the count, also after a lost connection: only `caught-up`
+        /// says that all have arrived.
+        left: u64,
+    },
     /// Everything that waited at the relay is in the vault. Printed by `listen`.
     CaughtUp,
     /// An own message has a new state. Printed by `listen`.

@@ -19,6 +19,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("listening", "The first event. It is sent again after the `listen` that owned the vault has ended."),
     ("connected", "The relay has accepted this device."),
     ("disconnected", "The connection is lost. The client connects again by itself."),
+    ("catching-up", "Progress while many messages arrive that waited at the relay."),
     ("caught-up", "Everything that waited at the relay is in the vault."),
     ("message", "A message has arrived."),
     ("marked", "Somebody has reacted to a message, edited it, or deleted it for everybody."),

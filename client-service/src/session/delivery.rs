@@ -204,7 +204,8 @@ impl Delivery<'_> {
         actions: &[OutgoingAction<'_>],
         options: RequestOptions,
     ) -> Result<(), Failure> {
-        for (index, action) in actions.iter().enumerate() {
+        let stored = self.store_texts(actions).await;
+        for (index, action) in actions.iter().enumerate().skip(stored) {
             let locals = match (self.store_one(*action, options).await, action) {
                 // A script that sends many texts has to know where to continue.
                 (Err(failure), OutgoingAction::Send(message)) if actions.len() > 1 => {
@@ -231,6 +232,28 @@ impl Delivery<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Stores the plain texts at the beginning together, and returns their number. If that fails, storing them one by one
+    /// tells which one is to blame.
+    async fn store_texts(&mut self, actions: &[OutgoingAction<'_>]) -> usize {
+        let texts: Vec<&str> = actions
+            .iter()
+            .map_while(|action| match action {
+                OutgoingAction::Send(message) if **message == NewMessage::new(message.text()) => {
+                    Some(message.text())
+                }
+                _ => None,
+            })
+            .collect();
+        let to = match &self.to {
+            Recipient::Person(alias) if texts.len() > 1 => Conversation::With(alias.clone()),
+            Recipient::Room(room) if texts.len() > 1 => Conversation::Room(*room),
+            _ => return 0,
+        };
+        let locals = self.session.client().send_texts(&to, &texts).await.unwrap_or_default();
+        self.pending.extend(&locals);
+        locals.len()
     }
 
     async fn store_one(

@@ -3,6 +3,7 @@
 use posthouse_client::{ChangedChats, ChatChanges, Conversation, Event, MessageState, Notice, Transfer};
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
+use tokio::sync::watch;
 
 use super::transfers;
 use super::vault_session::{ConnectionState, VaultSession};
@@ -14,8 +15,11 @@ use crate::view::chat_key;
 /// Maximum number of chats that `chats-changed` names. Reading the whole list is quicker than reading more one by one.
 const MAX_NAMED_CHATS: usize = 32;
 
+/// Number of waiting items from which catching up is reported.
+const LONG_BACKLOG: u64 = 100;
+
 /// Reports the state of the connection, and every event until the receiver of the output is dropped. `chats` adds the changes
-/// of the list of chats.
+/// of the list of chats, and the progress of catching up.
 pub(crate) async fn follow(
     session: &VaultSession,
     chats: bool,
@@ -25,7 +29,8 @@ pub(crate) async fn follow(
         .live()
         .ok_or_else(|| Failure::new(Exit::Other, "not-live", "nothing is live here: run `listen` again"))?;
     let (mut events, transfers) = (live.events(), session.client().transfers());
-    let chats = if chats { Some(session.client().chat_changes().await?) } else { None };
+    let chats =
+        if chats { Some((session.client().chat_changes().await?, session.client().backlog())) } else { None };
     output.line(Line::Listening { owner: false }).await?;
     let state = live.state().borrow().clone();
     if let ConnectionState::Up { relay_url, caught_up } = state {
@@ -44,13 +49,30 @@ pub(crate) async fn follow(
 pub(crate) async fn report(
     events: &mut Receiver<Event>,
     transfers: Receiver<Transfer>,
-    chats: Option<ChatChanges>,
+    chats: Option<(ChatChanges, watch::Receiver<u64>)>,
     output: &OutputSender,
 ) -> Result<(), Failure> {
+    let (chats, backlog) = chats.unzip();
     tokio::select! {
         reported = report_events(events, output) => reported,
         closed = transfers::report(transfers, output) => Err(closed),
         reported = report_chats(chats, output) => reported,
+        reported = report_backlog(backlog, output) => reported,
+    }
+}
+
+async fn report_backlog(backlog: Option<watch::Receiver<u64>>, output: &OutputSender) -> Result<(), Failure> {
+    let Some(mut backlog) = backlog else { return std::future::pending().await };
+    let mut reported = 0;
+    loop {
+        let left = *backlog.borrow_and_update();
+        if left >= LONG_BACKLOG || reported > 0 {
+            output.line(Line::CatchingUp { left }).await?;
+            reported = left;
+        }
+        if backlog.changed().await.is_err() {
+            return std::future::pending().await;
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use posthouse_client::{Category, Client, ClientError, Event, RoomFault, Until};
-use posthouse_runtime::time::timeout;
+use posthouse_runtime::time::{sleep, timeout};
 use tokio::sync::{broadcast, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -17,6 +17,9 @@ const HISTORY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Maximum number of sync events that wait to be processed.
 pub(crate) const PENDING_EVENTS: usize = 1024;
+
+/// Delay of each event while a subscriber is far behind. It ends when one has missed events.
+const SLOW_READER_DELAY: Duration = Duration::from_millis(2);
 
 /// Whether a command asks the relay, and for how long it tries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -256,6 +259,7 @@ impl LiveSync {
         let (events, mut received) = mpsc::channel(PENDING_EVENTS);
         let publish = async {
             while let Some(event) = received.recv().await {
+                wait_for_slow_readers(self.events.len()).await;
                 self.update_state(&event);
                 // Fails only without subscribers.
                 let _ = self.events.send(event);
@@ -303,6 +307,13 @@ impl LiveSync {
                 output.warn("not-caught-up", message).await
             }
         }
+    }
+}
+
+/// Slows down the sender of events while many are unread. A subscriber who has missed some delays nobody.
+pub(crate) async fn wait_for_slow_readers(unread: usize) {
+    if (PENDING_EVENTS / 2..PENDING_EVENTS).contains(&unread) {
+        sleep(SLOW_READER_DELAY).await;
     }
 }
 

@@ -49,7 +49,8 @@ impl ChatChanges {
         let (vault, own) = (&self.client.0.vault, self.client.0.owner.account.id());
         loop {
             self.commits.mark_unchanged();
-            let (changed, position) = chat_log::after(vault.read().await?.db()?, &own, self.position).await?;
+            let (changed, position) =
+                chat_log::after(vault.read_patiently().await?.db()?, &own, self.position).await?;
             self.position = position;
             if !changed.chats.is_empty() {
                 return Ok(changed);
@@ -62,6 +63,12 @@ impl ChatChanges {
 }
 
 impl Client {
+    /// Subscribes to the number of items that remain until [`Event::CaughtUp`](crate::Event::CaughtUp). Most of them are messages.
+    #[must_use]
+    pub fn backlog(&self) -> watch::Receiver<u64> {
+        self.0.backlog.subscribe()
+    }
+
     /// Returns the rooms of all chats, or of one, with what a list of chats shows. Together with
     /// [`Client::unsent_in_chats`] that is the whole list. The number of queries does not depend on the number of chats.
     ///

@@ -441,8 +441,8 @@ mod tests {
         )
     }
 
-    #[test]
-    fn a_file_that_changes_while_it_is_read_is_refused() {
+    #[tokio::test]
+    async fn a_file_that_changes_while_it_is_read_is_refused() {
         let changes: [fn(&File); 3] = [
             |mut file| file.write_all(b"overwritten").unwrap(),
             |file| file.set_len(1).unwrap(),
@@ -455,14 +455,11 @@ mod tests {
             writer.set_len(BLOB_CHUNK as u64 + 1).unwrap();
             writer.set_modified(SystemTime::UNIX_EPOCH).unwrap();
             let folder = ChunkFolder::new(chunks.clone());
-            let error = futures::executor::block_on(encrypt(
-                &folder,
-                &to_send(path),
-                Limits { preview: 0, size: u64::MAX },
-                |_| change(&writer),
-            ))
-            .err()
-            .unwrap();
+            let error =
+                encrypt(&folder, &to_send(path), Limits { preview: 0, size: u64::MAX }, |_| change(&writer))
+                    .await
+                    .err()
+                    .unwrap();
             assert_eq!(error.code(), "file-changed");
             let left =
                 std::fs::read_dir(chunks).unwrap().flat_map(|it| it.unwrap().path().read_dir().unwrap());

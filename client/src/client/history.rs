@@ -19,10 +19,11 @@ use crate::model::message::Page;
 use crate::text::encoding::Utf8Reader;
 use crate::vault::account::owner;
 use crate::vault::db::sql::SqliteConnection;
+use crate::vault::db::tables;
 use crate::vault::delivery::receipts;
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;
-use crate::vault::messages::{expiry, imports, message, pages, retention, search_forms, threads};
+use crate::vault::messages::{expiry, imports, message, pages, retention, threads};
 use crate::vault::people::contacts;
 use crate::vault::rooms::{profiles, room};
 
@@ -93,7 +94,7 @@ impl Client {
     /// The search text is invalid, there is no such conversation, or the vault cannot be read.
     pub async fn search(&self, search: &Search) -> Result<Found, ClientError> {
         let terms = Terms::parse(&search.text)?;
-        self.complete_index().await?;
+        while self.0.vault.index_some(0).await? {}
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
         let scope = match &search.within {
@@ -117,7 +118,7 @@ impl Client {
             indexed: terms.indexed.as_deref(),
             ..Filter::default()
         };
-        let (mut found, mut clear_unread_mark) = (Found::default(), 0);
+        let (mut found, mut looked_at) = (Found::default(), 0);
         loop {
             let page = if terms.are_indexed() { limit + 1 } else { u64::from(PAGE) };
             let candidates = pages::read(db, &scope, filter, order, page).await?;
@@ -134,7 +135,7 @@ impl Client {
                     found.messages.push(message);
                 }
             }
-            clear_unread_mark += count;
+            looked_at += count;
             if count < page {
                 return Ok(newest_first(found, order));
             }
@@ -142,23 +143,17 @@ impl Client {
                 Order::NewestFirst => filter.before = last,
                 Order::OldestFirst | Order::AsWritten => filter.after = last,
             }
-            if clear_unread_mark >= MAX_LOOKED_AT {
+            if looked_at >= MAX_LOOKED_AT {
                 found.more = last;
                 return Ok(newest_first(found, order));
             }
         }
     }
 
-    /// Adds missing texts to the index. Each step is one transaction: other tasks wait for one step
-    /// at most, and an interrupted run continues where it stopped.
-    async fn complete_index(&self) -> Result<(), VaultError> {
-        let mut more = search_forms::are_missing(self.0.vault.read().await?.db()?).await?;
-        while more {
-            let mut tx = self.0.vault.begin().await?;
-            more = search_forms::make_some(tx.db()?).await?;
-            tx.commit().await?;
-        }
-        Ok(())
+    /// Returns the number of rows in each table of the vault, for benchmarks.
+    #[doc(hidden)]
+    pub async fn table_sizes(&self) -> Result<Vec<(String, i64)>, ClientError> {
+        Ok(tables::sizes(self.0.vault.read().await?.db()?).await?)
     }
 
     /// Returns the retention time of a conversation in this vault, days. `None` if its messages are
@@ -344,6 +339,7 @@ impl Client {
         }
         tx.commit().await?;
         self.0.signals.timers.notify_one();
+        while self.0.vault.index_ahead().await {}
         Ok(done)
     }
 }

@@ -149,10 +149,7 @@ impl Client {
         to: &Conversation,
         message: NewMessage,
     ) -> Result<QueuedMessage, ClientError> {
-        let recipient = match to {
-            Conversation::With(alias) => To::Person(alias.clone()),
-            Conversation::Room(room) => To::Room(*room),
-        };
+        let recipient = To::from(to);
         if let Some(key) = &message.key
             && let Some(local) = send_keys::find(self.0.vault.read().await?.db()?, key).await?
         {

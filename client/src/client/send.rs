@@ -74,6 +74,21 @@ impl Client {
         Ok(SentToRoom { local, room: *room, state: MessageState::Queued })
     }
 
+    /// Queues all these texts or none, with one flush of the disk. Returns their local numbers.
+    ///
+    /// # Errors
+    /// As for [`Client::send`] and [`Client::send_to_room`].
+    pub async fn send_texts(&self, to: &Conversation, texts: &[&str]) -> Result<Vec<u64>, ClientError> {
+        texts.iter().copied().try_for_each(check_length)?;
+        let to = To::from(to);
+        let (mut tx, mut locals) = (self.begin_message(&to, "").await?, Vec::new());
+        for text in texts {
+            locals.push(store_or_hold(&mut tx, &to, MessageBody::of(text)).await?);
+        }
+        self.finish(tx).await?;
+        Ok(locals)
+    }
+
     /// Queues a reply to a message, in the same conversation. Returns the local number of the reply.
     ///
     /// # Errors
@@ -107,10 +122,7 @@ impl Client {
     }
 
     async fn forward_body(&self, body: MessageBody, to: &Conversation) -> Result<u64, ClientError> {
-        let to = match to {
-            Conversation::With(alias) => To::Person(alias.clone()),
-            Conversation::Room(room) => To::Room(*room),
-        };
+        let to = To::from(to);
         let mut tx = self.begin_message(&to, &body.text).await?;
         let new = store_or_hold(&mut tx, &to, body.clone()).await?;
         self.finish_with_uploads(tx, &body, &[new]).await?;

@@ -206,8 +206,12 @@ impl Download<'_> {
             // If the relay checks a chunk, it deletes a damaged one, so that it can be uploaded again.
             let unchecked = attempt == 0 && altered == 0;
             let error = match relay.get_chunk(owner, &path, &token, unchecked, &mut bytes, report).await {
-                Ok(()) if chunk_name(&bytes) == chunk => return Ok(bytes),
                 Ok(()) => {
+                    let name;
+                    (name, bytes) = blocking(move || Ok((chunk_name(&bytes), bytes))).await?;
+                    if name == chunk {
+                        return Ok(bytes);
+                    }
                     tracing::warn!(%chunk, "a chunk arrived altered");
                     altered += 1;
                     done.fetch_sub(bytes.len() as u64, Ordering::Relaxed);

@@ -2,16 +2,15 @@
 
 use std::io::Read;
 
-use posthouse_crypto::{BlobSealer, BlobSecret};
+use posthouse_crypto::{BlobSealer, BlobSecret, FileHash, SealedChunk};
 use posthouse_media::{ContentReader, FileContent, Source};
-use posthouse_runtime::task::pause;
 use posthouse_spec::BlobName;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::BLOB_CHUNK;
-use sha2::{Digest as _, Sha256};
 use zeroize::Zeroizing;
 
+use super::download::blocking;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::vault::files::blobs::BlobRow;
@@ -79,25 +78,32 @@ pub(crate) async fn seal(
     }
     let secret = BlobSecret::generate(&mut rand::rng());
     let mut sealer = BlobSealer::new(secret.clone(), shape);
-    let mut digest = Sha256::new();
-    let mut content = Zeroizing::new(Vec::with_capacity(BLOB_CHUNK));
     let mut left = size;
     let mut written = WrittenChunks { folder: folder.clone(), names: Vec::new() };
-    for _ in 0..shape.data_chunks() {
+    let mut encrypt = |content: &mut Vec<u8>| {
         content.clear();
         let wanted = left.min(BLOB_CHUNK as u64);
-        let read = reader.by_ref().take(wanted).read_to_end(&mut content).map_err(unreadable)?;
+        let read = reader.by_ref().take(wanted).read_to_end(content).map_err(unreadable)?;
         if (read as u64) < wanted {
-            return Err(FileFault::Changed { name: name.to_owned() }.into());
+            return Err(ClientError::from(FileFault::Changed { name: name.to_owned() }));
         }
         left -= wanted;
-        digest.update(content.as_slice());
-        let chunk = sealer.next_chunk(&content).ok_or_else(impossible)?;
+        let chunk = sealer.next_chunk(content).ok_or_else(impossible)?;
         written.names.push(chunk.name);
-        folder.put(&chunk.name, &chunk.bytes)?;
         report(size - left, size);
-        pause().await;
+        Ok(chunk)
+    };
+    let buffer = || Zeroizing::new(Vec::with_capacity(size.min(BLOB_CHUNK as u64) as usize));
+    let (mut content, mut spare, mut digest) = (buffer(), buffer(), FileHash::default());
+    let mut chunk = encrypt(&mut content)?;
+    for _ in 1..shape.data_chunks() {
+        // One chunk is stored while the next one is encrypted.
+        let (stored, next) =
+            futures::join!(store(folder, chunk, content, digest), async { encrypt(&mut spare) });
+        (chunk, content) = (next?, spare);
+        (spare, digest) = stored?;
     }
+    (_, digest) = store(folder, chunk, content, digest).await?;
     let (chunks, list) = sealer.finish().ok_or_else(impossible)?;
     if let Some(list) = list {
         written.names.push(list.name);
@@ -105,7 +111,23 @@ pub(crate) async fn seal(
     }
     let blob = chunks.first().copied().ok_or_else(impossible)?;
     let blob = BlobRow { blob, chunks, bytes: shape.sealed_total() };
-    Ok(SealedFile { written, blob, secret, digest: digest.finalize().into(), size })
+    Ok(SealedFile { written, blob, secret, digest: digest.finish(), size })
+}
+
+/// Stores a chunk and adds its content to the hash of the file, in another thread. Gives buffer and hash back.
+async fn store(
+    folder: &ChunkFolder,
+    chunk: SealedChunk,
+    content: Zeroizing<Vec<u8>>,
+    mut digest: FileHash,
+) -> Result<(Zeroizing<Vec<u8>>, FileHash), ClientError> {
+    let folder = folder.clone();
+    blocking(move || {
+        digest.update(&content);
+        folder.put(&chunk.name, &chunk.bytes)?;
+        Ok((content, digest))
+    })
+    .await
 }
 
 fn impossible() -> VaultError {

@@ -20,9 +20,7 @@ use super::{closed, desync, readmission, removals};
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::messages::message;
-use crate::vault::people::{
-    account_news, contacts, deleted_accounts, former_aliases, revocations, wanted_chains,
-};
+use crate::vault::people::{account_news, deleted_accounts, former_aliases, revocations, wanted_chains};
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, foreign_devices, key_package_claims, members, reentries};
@@ -303,7 +301,7 @@ pub(crate) async fn account_of(
     if *account == tx.owner.account.id() {
         return Ok(Some(tx.owner.account.now()));
     }
-    Ok(contacts::by_account(tx.vault.db()?, account).await?.map(|contact| Arc::new(contact.account)))
+    Ok(tx.vault.account(account).await?)
 }
 
 /// Checks whether an account has a device, and no known chain has revoked it.

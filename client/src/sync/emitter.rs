@@ -1,5 +1,6 @@
 //! Sending events to the caller, and counting them.
 
+use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use tokio::sync::mpsc;
@@ -33,8 +34,26 @@ impl Emitter {
     /// Sends an event. Never call this with an open transaction: the receiver may need the vault to
     /// continue, which would be a deadlock.
     pub(super) async fn emit(&self, event: Event) {
+        self.count(&event);
+        // The receiver was dropped. The event's data is in the vault anyway.
+        let _ = self.events.send(event).await;
+    }
+
+    /// Sends the events of a queue. If this is cancelled, the others stay there.
+    pub(super) async fn drain(&self, queue: &mut VecDeque<Event>) {
+        while !queue.is_empty() {
+            let permit = self.events.reserve().await;
+            let Some(event) = queue.pop_front() else { return };
+            self.count(&event);
+            if let Ok(permit) = permit {
+                permit.send(event);
+            }
+        }
+    }
+
+    fn count(&self, event: &Event) {
         let one = |counter: &AtomicU64| counter.fetch_add(1, Ordering::Relaxed);
-        match &event {
+        match event {
             Event::Connected { .. } => self.connected.store(true, Ordering::Relaxed),
             Event::CaughtUp => self.caught_up.store(true, Ordering::Relaxed),
             Event::Message(message)
@@ -50,8 +69,6 @@ impl Emitter {
             }
             _ => {}
         }
-        // The receiver was dropped. The event's data is in the vault anyway.
-        let _ = self.events.send(event).await;
     }
 
     /// Sends several events.

@@ -30,6 +30,7 @@ mod receive;
 mod reentry;
 mod rejoin;
 mod room_changes;
+mod search_index;
 mod session;
 mod slots;
 mod submit;
@@ -165,6 +166,7 @@ fn at_relay<'a>(
                 // The caller shows the history next. This also deletes the files of messages that others
                 // have deleted.
                 expiry::delete_due(context, emitter).await?;
+                context.vault.index_ahead().await;
                 if wait == UploadWait::Brief {
                     upload_wait::tell_waiting(context, emitter).await?;
                 }
@@ -196,6 +198,7 @@ async fn everything(
         watched = expiry::watch(context, emitter) => watched,
         // Takes long, and continues in the next sync.
         given = history::exchange(context, emitter), if goes_on => given,
+        () = search_index::run(context), if goes_on => Ok(()),
     }
 }
 
@@ -229,7 +232,6 @@ async fn once(
     wait: UploadWait,
 ) -> Result<(), ClientError> {
     tokio::select! {
-        biased;
         result = Box::pin(session::run(context, emitter, session::Mode::Once(wait))) => return result,
         result = Box::pin(upload_wait::timed_out(context, wait, timeout)) => result?,
     }

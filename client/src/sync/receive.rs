@@ -1,6 +1,10 @@
 //! Storing items from the mailbox. A batch of items, all their effects and the new cursor are one
 //! transaction. Events and acknowledgements follow only after the commit.
 
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use posthouse_runtime::time::Instant;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::client::delivery::{AccountDelivery, Failure, NoticeDelivery};
@@ -25,6 +29,8 @@ use crate::vault::rooms::members::ListedMember;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, room};
 
+/// Time after which a transaction ends if another task waits for the vault, so that the user does not wait for a whole batch.
+const TURN: Duration = Duration::from_millis(20);
 /// Maximum number of events that are held back.
 const MAX_HELD: usize = 4096;
 /// Maximum number of rooms that a direct chat gets in a day because a relay says that it has lost them.
@@ -37,20 +43,25 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// it long ago. So its event waits for the end of the mailbox, and those of later messages wait
 /// behind it.
 #[derive(Default)]
-pub(super) struct Held(Vec<Event>);
+pub(super) struct Held {
+    waiting: VecDeque<Event>,
+    /// Events that wait only for a slow receiver. They outlast a connection that fails meanwhile.
+    ready: VecDeque<Event>,
+}
 
 impl Held {
     /// Reports the events, except those of messages that have disappeared meanwhile.
     pub(super) async fn release(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-        for event in std::mem::take(&mut self.0) {
-            if let Some(shown) = message_of(&event).filter(|shown| shown.timer.is_some()) {
-                let stored = message::by_local(context.vault.read().await?.db()?, shown.local).await?;
-                if stored.is_none() {
-                    continue;
+        while let Some(event) = self.waiting.front() {
+            let is_gone = match message_of(event).filter(|shown| shown.timer.is_some()) {
+                Some(shown) => {
+                    message::by_local(context.vault.read().await?.db()?, shown.local).await?.is_none()
                 }
-            }
-            emitter.emit(event).await;
+                None => false,
+            };
+            self.ready.extend(self.waiting.pop_front().filter(|_| !is_gone));
         }
+        emitter.drain(&mut self.ready).await;
         Ok(())
     }
 
@@ -62,14 +73,16 @@ impl Held {
     ) -> Result<(), ClientError> {
         let has_others = context.owner.account.now().devices().len() > 1;
         for event in events {
-            let waits = message_of(&event).is_some_and(|shown| shown.timer.is_some() || !self.0.is_empty());
+            let waits =
+                message_of(&event).is_some_and(|shown| shown.timer.is_some() || !self.waiting.is_empty());
             if has_others && waits {
-                self.0.push(event);
+                self.waiting.push_back(event);
             } else {
-                emitter.emit(event).await;
+                self.ready.push_back(event);
             }
         }
-        if context.signals.is_caught_up() || self.0.len() >= MAX_HELD {
+        emitter.drain(&mut self.ready).await;
+        if context.signals.is_caught_up() || self.waiting.len() >= MAX_HELD {
             self.release(context, emitter).await?;
         }
         Ok(())
@@ -89,17 +102,36 @@ pub(super) async fn take_in(
     context: &Context,
     emitter: &Emitter,
     held: &mut Held,
-    pushes: &[Push],
+    mut pushes: &[Push],
+) -> Result<MailboxSeq, ClientError> {
+    loop {
+        let cursor = take_some(context, emitter, held, &mut pushes).await?;
+        if pushes.is_empty() {
+            return Ok(cursor);
+        }
+    }
+}
+
+/// Stores the first items in one transaction, and leaves the others in `pushes`.
+async fn take_some(
+    context: &Context,
+    emitter: &Emitter,
+    held: &mut Held,
+    pushes: &mut &[Push],
 ) -> Result<MailboxSeq, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
+    let began = Instant::now();
     let mut cursor = owner::positions(tx.vault.db()?).await?.cursor;
-    for push in pushes {
+    while let Some(push) = pushes.split_off_first() {
         // The relay repeats items whose acknowledgement it did not get.
         if push.seq <= cursor {
             continue;
         }
         take_one(&mut tx, push).await?;
         cursor = push.seq;
+        if context.vault.is_wanted() && began.elapsed() >= TURN {
+            break;
+        }
     }
     owner::set_cursor(tx.vault.db()?, cursor).await?;
     let timers = tx.timers;

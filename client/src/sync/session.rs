@@ -24,9 +24,9 @@ use crate::vault::account::owner;
 use crate::vault::delivery::slot_state;
 
 /// Maximum number of frames that wait to be sent. The largest one is a submit.
-const OUT_QUEUE: usize = 64;
-/// Maximum number of pushes in one transaction.
-const TAKE_ITEMS: usize = 64;
+const OUT_QUEUE: usize = 256;
+/// Maximum number of pushes in one transaction: half of what the relay sends ahead.
+const TAKE_ITEMS: usize = 512;
 /// Maximum size of the pushes in one transaction, bytes: 1 MiB.
 const TAKE_BYTES: usize = 1024 * 1024;
 /// Timeout for the answer to the hello.
@@ -95,6 +95,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         result = Box::pin(work::run(context, emitter, !once)) => result,
         result = Box::pin(uploads::run(context, emitter)) => result,
     };
+    context.backlog.send_replace(0);
     // A broken connection cannot be closed properly.
     let _ = timeout(CLOSE_TIMEOUT, writer.close()).await;
     // The next connection does not get these messages again. Who has cancelled may read no more events.
@@ -209,7 +210,7 @@ impl Connection<'_> {
             }
             let silence = self.heard + if self.pinged { MAX_SILENCE } else { PING_AFTER };
             // The wait for slots may end before the one for files, and must not wake this loop again and again.
-            let slots_wake = self.slots.wake_at().filter(|at| self.files_until.is_none() || *at > now);
+            let slots_wake = self.slots.wake_at(now).filter(|at| self.files_until.is_none() || *at > now);
             let wakes = [self.submitter.wake_at(), slots_wake, self.files_until.filter(|at| *at > now)];
             let wake = wakes.into_iter().flatten().fold(silence, Instant::min);
             let (context, out) = (self.context, self.out.clone());
@@ -251,6 +252,16 @@ impl Connection<'_> {
                         next = reader.next(&self.context.relay).now_or_never().transpose()?;
                     }
                 }
+                Received::Frame(Down::Accepted(accepted)) => {
+                    self.take_in(&mut pushes).await?;
+                    let following = reader.next(&self.context.relay).now_or_never();
+                    // An answer covers all earlier numbers, so one commit serves for several.
+                    if !matches!(&following, Some(Ok(Received::Frame(Down::Accepted(later)))) if later.through > accepted.through)
+                    {
+                        self.submitter.accepted(self.context, self.emitter, accepted.through).await?;
+                    }
+                    next = following.transpose()?;
+                }
                 other => {
                     // The order matters: earlier pushes are stored before the answer to a submit is
                     // processed.
@@ -274,16 +285,13 @@ impl Connection<'_> {
 
     async fn take_frame(&mut self, received: Received) -> Result<(), ClientError> {
         match received {
-            Received::Frame(Down::Accepted(accepted)) => {
-                self.submitter.accepted(self.context, self.emitter, accepted.through).await
-            }
             Received::Frame(Down::Refused(refused)) => self.submitter.refused(self.context, refused),
             Received::Frame(Down::Goodbye(goodbye)) => Err(goodbye_error(&goodbye)),
             Received::Frame(Down::Ready(_)) => Err(self.context.relay.wrong(DOING, "it said hello twice")),
             Received::Frame(Down::Ephemeral(ephemeral)) => {
                 slots::receive_ephemeral(self.context, self.emitter, &ephemeral).await
             }
-            Received::Frame(Down::Push(_) | Down::Slot(_)) | Received::Alive => Ok(()),
+            Received::Frame(Down::Push(_) | Down::Slot(_) | Down::Accepted(_)) | Received::Alive => Ok(()),
             Received::Closed => Err(closed(self.context)),
         }
     }
@@ -298,6 +306,8 @@ impl Connection<'_> {
     }
 
     async fn note_caught_up(&mut self) -> Result<(), ClientError> {
+        let left = self.head.0.saturating_sub(self.cursor.0);
+        self.context.backlog.send_if_modified(|known| std::mem::replace(known, left) != left);
         if !self.caught_up && self.cursor >= self.head {
             self.held.release(self.context, self.emitter).await?;
             self.caught_up = true;

@@ -80,8 +80,9 @@ impl Slots {
     }
 
     /// Returns the time of the next action.
-    pub(super) fn wake_at(&self) -> Option<Instant> {
-        self.due.into_iter().chain(self.idle_since.map(|since| since + MAX_IDLE_WAIT)).min()
+    pub(super) fn wake_at(&self, now: Instant) -> Option<Instant> {
+        let idle_until = self.idle_since.map(|since| since + MAX_IDLE_WAIT).filter(|at| *at > now);
+        self.due.into_iter().chain(idle_until).min()
     }
 
     /// Returns true if a short sync can end, as far as slots are concerned.
@@ -113,7 +114,7 @@ impl Slots {
         }
         let gather = Duration::from_millis(rand::random_range(GATHER_MS));
         let due = *self.due.get_or_insert_with(|| Instant::now() + gather);
-        if Instant::now() < due && !self.once {
+        if Instant::now() < due && !(self.once && context.signals.is_caught_up()) {
             return Ok(());
         }
         let mut tx = ClientTx::begin(context).await?;

@@ -37,7 +37,7 @@ use crate::vault::rooms::{rejoins, room};
 /// How long the decision that ended an epoch may take through the mailbox before the relay is asked for it, milliseconds.
 const DECISION_WAIT_MS: u64 = 3_000;
 /// Messages that are sealed in one transaction.
-const SEAL_BATCH: usize = 64;
+const SEAL_BATCH: usize = 128;
 /// How long a relay that is busy is left alone.
 const BUSY_WAIT: Duration = Duration::from_secs(1);
 

@@ -127,6 +127,7 @@ impl<'a> SlotConnection<'a> {
             slots: Some(SlotChange(0)),
             colleagues: None,
         };
+        context.signals.set_caught_up(true);
         let slots = Slots::resume(context, &ready, true).await?;
         let (out, frames) = mpsc::channel(64);
         Ok(Self { context, emitter: Emitter::new(events), slots, out, frames })

@@ -126,6 +126,57 @@ async fn a_search_is_paged_both_ways_and_stays_within_bounds() {
 }
 
 #[tokio::test]
+async fn a_message_and_a_search_cost_no_more_with_a_longer_history() {
+    let world = World::new();
+    let (alice, bob, _) = friends(&world).await;
+    tells(&world, &alice, &bob, &["hello"]).await;
+    tells(&world, &bob, &alice, &["hello"]).await;
+    let mut costs = Vec::new();
+    for _ in 0..2 {
+        sql(&alice, "WITH RECURSIVE n (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM n WHERE n < 4000)
+             INSERT INTO messages (room, peer, account, id, outgoing, sent, text, state)
+             SELECT room, peer, peer, randomblob(32), 0, 5, 'letter', 'received' FROM n, rooms WHERE peer IS NOT NULL").await;
+        // In the order of their arrival.
+        sql(&alice, "UPDATE messages SET moment = local").await;
+        found(&alice, text("letter")).await;
+        sql::STEPS.take();
+        tells(&world, &alice, &bob, &["there"]).await;
+        tells(&world, &bob, &alice, &["and back"]).await;
+        let newest = Search { limit: Some(20), ..text("letter") };
+        assert_eq!(found(&alice, newest).await.len(), 20);
+        costs.push(sql::STEPS.take());
+    }
+    assert!(costs[1] < costs[0] + 4000, "{costs:?}");
+}
+
+#[tokio::test]
+async fn a_common_word_is_paged_like_a_rare_one() {
+    let world = World::new();
+    let (alice, bob, _) = friends(&world).await;
+    let to = Conversation::With(bob.alias().clone());
+    let texts: Vec<String> =
+        (0..900).map(|n| format!("{} {n}", ["letter", "Lëtter", "parcel"][n % 3])).collect();
+    let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
+    alice.client.send_texts(&to, &texts).await.expect("queued");
+    let too_long = "x".repeat(1 << 20);
+    alice.client.send_texts(&to, &["a letter that is not stored", &too_long]).await.expect_err("refused");
+    // Half of them count as old.
+    sql(&alice, "INSERT INTO messages (local, outgoing, sent, state, kind) VALUES (3450, 1, 1, 'accepted', 'control')").await;
+    let wanted: Vec<&str> = texts.into_iter().rev().filter(|text| text.contains("tter")).collect();
+    for within in [None, Some(to)] {
+        let (mut search, mut seen) = (Search { limit: Some(70), within, ..text("letter") }, Vec::new());
+        loop {
+            let page = alice.client.search(&search).await.expect("a page");
+            seen.extend(page.messages.into_iter().filter_map(|message| message.text));
+            let Some(more) = page.more else { break };
+            search.before = Some(more);
+        }
+        assert_eq!(seen, wanted);
+    }
+    sql(&alice, INTEGRITY).await;
+}
+
+#[tokio::test]
 async fn history_is_paged_both_ways() {
     let world = World::new();
     let (alice, bob, _) = friends(&world).await;
@@ -159,7 +210,7 @@ async fn a_vault_from_before_the_index_is_indexed_when_it_is_opened() {
          ALTER TABLE messages DROP COLUMN rank; ALTER TABLE messages DROP COLUMN by_alias;
          ALTER TABLE owner DROP COLUMN restored;
          CREATE INDEX messages_room ON messages (room, local); CREATE INDEX messages_peer ON messages (peer, local);
-         DELETE FROM _sqlx_migrations WHERE version IN (4, 19, 23);",
+         DROP INDEX messages_unknown_peer; DROP INDEX messages_of_peer; DELETE FROM _sqlx_migrations WHERE version IN (4, 19, 23, 32);",
     )
     .await;
     let again = reopened(&bob).await;
@@ -176,7 +227,7 @@ const INDEX_OF_BEFORE: &str = "
     CREATE TRIGGER message_text_added AFTER INSERT ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_removed AFTER DELETE ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_changed AFTER UPDATE OF text ON messages BEGIN SELECT 1; END;
-    DELETE FROM _sqlx_migrations WHERE version IN (19, 23);";
+    DROP INDEX messages_unknown_peer; DROP INDEX messages_of_peer; DELETE FROM _sqlx_migrations WHERE version IN (19, 23, 32);";
 
 const INTEGRITY: &str = "INSERT INTO message_text (message_text, rank) VALUES ('integrity-check', 1)";
 
@@ -362,6 +413,7 @@ async fn old_messages_are_deleted_with_their_index() {
     tells(&world, &alice, &bob, &["an old secret", "a new letter"]).await;
     bob.client.send(alice.alias(), "an old letter that waits").await.expect("queued");
     sql(&bob, "UPDATE messages SET sent = 5, received = 6 WHERE text LIKE '%old%'").await;
+    assert_eq!(found(&bob, text("secret")).await, ["an old secret"]);
     let of = Conversation::With(alice.alias().clone());
     for days in [0, 36_501] {
         let fault = bob.client.set_retention(&of, Some(days)).await.expect_err("no such number");

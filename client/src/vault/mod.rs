@@ -15,22 +15,27 @@ pub(crate) mod rooms;
 
 use std::collections::HashMap;
 use std::fs::TryLockError;
+use std::sync::Arc;
 
 use futures::future::BoxFuture;
+use posthouse_crypto::Account;
 use posthouse_crypto::room::member::{Keys, Room};
 use posthouse_runtime::fs::{self, File};
-use posthouse_spec::RoomId;
+use posthouse_spec::{AccountId, RoomId};
 use tokio::sync::{Mutex, MutexGuard, watch};
 
 use crate::error::{ClientError, VaultError};
 use crate::profile::{Profile, Unlock};
-use crate::vault::db::sql::{self, Connection as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 use crate::vault::files::copies::CopyFolders;
 use crate::vault::files::folder::ChunkFolder;
+use crate::vault::messages::search_forms;
 
 /// An open vault. No other process can open it at the same time.
 pub(crate) struct Vault {
     open: Mutex<OpenVault>,
+    /// Each task that waits for `open` holds a clone.
+    waiting: Arc<()>,
     /// Key of the database, and of the backups that this vault writes.
     key: db::key::VaultKey,
     /// Encrypted chunks of files.
@@ -50,6 +55,7 @@ struct OpenVault {
     /// Whether `keys` has the secrets of all key packages.
     has_key_packages: bool,
     rooms: HashMap<RoomId, Room>,
+    chains: people::contacts::ValidChains,
     /// Whether the state in memory may differ from the database.
     dirty: bool,
 }
@@ -115,12 +121,13 @@ impl Vault {
             keys: Keys::load(std::iter::empty()),
             has_key_packages: false,
             rooms: HashMap::new(),
+            chains: people::contacts::ValidChains::default(),
             dirty: true,
         };
         open.reload().await?;
         let files = ChunkFolder::new(profile.files());
         let (copies, commits) = (CopyFolders::of(profile), watch::Sender::new(()));
-        Ok(Self { open: Mutex::new(open), key, files, copies, commits, lock })
+        Ok(Self { open: Mutex::new(open), waiting: Arc::default(), key, files, copies, commits, lock })
     }
 
     /// Returns the folder for the encrypted chunks of files.
@@ -144,18 +151,52 @@ impl Vault {
 
     /// Waits for the lock on the vault, for reading.
     pub(crate) async fn read(&self) -> Result<Reader<'_>, VaultError> {
+        let _waiting = Arc::clone(&self.waiting);
+        self.read_patiently().await
+    }
+
+    /// Like [`Vault::read`], but lets a batch of another task run to its end.
+    pub(crate) async fn read_patiently(&self) -> Result<Reader<'_>, VaultError> {
         let mut open = self.open.lock().await;
         open.reload().await?;
         Ok(Reader { open })
     }
 
+    /// Checks whether a task waits for the lock on the vault.
+    pub(crate) fn is_wanted(&self) -> bool {
+        Arc::strong_count(&self.waiting) > 1
+    }
+
     /// Waits for the lock on the vault, and begins a transaction.
     pub(crate) async fn begin(&self) -> Result<Tx<'_>, VaultError> {
-        let mut open = self.open.lock().await;
-        open.reload().await?;
+        let Reader { mut open } = self.read().await?;
         open.dirty = true;
         sql::query("BEGIN IMMEDIATE").execute(open.connection()?).await?;
         Ok(Tx { open, commits: &self.commits })
+    }
+
+    /// Adds texts to the search index if it lacks more than `rest`. Returns whether it still does. Other tasks wait for one such step
+    /// at most.
+    pub(crate) async fn index_some(&self, rest: u32) -> Result<bool, VaultError> {
+        if !search_forms::lack_more_than(self.read().await?.db()?, rest).await? {
+            return Ok(false);
+        }
+        let mut tx = self.begin().await?;
+        search_forms::make_some(tx.db()?).await?;
+        // Within the transaction, or arriving messages would keep a search waiting.
+        let more = search_forms::lack_more_than(tx.db()?, rest).await?;
+        tx.commit().await?;
+        Ok(more)
+    }
+
+    /// Takes a step ahead of the next search, which reports an error if it lasts. Returns whether another one is due.
+    pub(crate) async fn index_ahead(&self) -> bool {
+        /// Number of texts that are left to that search.
+        const REST: u32 = 100;
+        self.index_some(REST)
+            .await
+            .inspect_err(|error| tracing::info!(%error, "cannot add to the search index"))
+            .unwrap_or(false)
     }
 
     /// Closes the database, and releases the lock. All later operations return an error.
@@ -203,16 +244,6 @@ pub(crate) fn delete(profile: &Profile) -> Result<(), VaultError> {
     // Fails if the folder contains other files, and then it is kept.
     let _ = fs::remove_dir(profile.dir());
     copies
-}
-
-impl Drop for OpenVault {
-    /// Waits until the database is closed. Its thread would otherwise close it later: perhaps while
-    /// the process exits, when SQLCipher has already freed its memory, and then the process crashes.
-    fn drop(&mut self) {
-        if let Some(connection) = self.connection.take() {
-            let _ = futures::executor::block_on(connection.close());
-        }
-    }
 }
 
 impl OpenVault {
@@ -295,6 +326,12 @@ impl Tx<'_> {
         Ok((room, keys))
     }
 
+    /// Returns the account of a contact.
+    pub(crate) async fn account(&mut self, id: &AccountId) -> Result<Option<Arc<Account>>, VaultError> {
+        let chain = people::contacts::encoded_chain(self.db()?, id).await?;
+        chain.map(|chain| self.open.chains.validate(chain)).transpose()
+    }
+
     /// Adds a room that was just created or joined.
     pub(crate) fn put_room(&mut self, room: Room) {
         self.open.rooms.insert(room.id(), room);
@@ -324,7 +361,7 @@ impl Tx<'_> {
         let writes = open.keys.take_writes();
         let connection = open.connection()?;
         db::mls::apply(connection, writes).await?;
-        sql::query("COMMIT").execute(connection).await?;
+        connection.blocking(|db| Ok(db.execute_batch("COMMIT")?)).await?;
         open.dirty = false;
         self.commits.send_replace(());
         Ok(())

@@ -21,7 +21,7 @@ const HOW: &str = "apt-get install nodejs npm chromium; then (cd desktop/tests/b
 /// Maximum number of scripts that run at once. A browser uses less than one core.
 const BROWSERS: u32 = 3;
 /// The scripts that measure times. Each runs alone if `POSTHOUSE_HISTORY` asks for the figures.
-const MEASURING: [&str; 2] = ["measure.mjs", "start.mjs"];
+const MEASURING: [&str; 3] = ["holiday.mjs", "measure.mjs", "start.mjs"];
 
 static TURNS: Semaphore = Semaphore::const_new(BROWSERS as usize);
 
@@ -144,6 +144,11 @@ async fn a_long_history_stays_in_its_place() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn the_window_catches_up_after_a_holiday() -> Result<()> {
+    run_with("holiday.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn the_small_features_of_everyday_use_work() -> Result<()> {
     run_with("everyday.mjs", &["a.localhost"]).await
 }
@@ -246,6 +251,7 @@ mod web {
         chats: "chats.mjs" in "phone";
         composer: "composer.mjs" in "phone";
         everyday: "everyday.mjs" in "phone";
+        holiday: "holiday.mjs" in "phone";
         measure: "measure.mjs" in "phone";
         media: "media.mjs" in "phone";
         moving: "moving.mjs" in "phone";

@@ -103,6 +103,7 @@ export default {
   'block.question': '{name} blockieren?',
   'cancel': 'Abbrechen',
   'caption': 'Beschriftung',
+  'catching-up': 'Nachrichten werden geholt: noch {n}',
   'chat.awaits': '{name} sieht das, sobald Ihre Anfrage angenommen ist.',
   'chat.broken': 'Dieses Gerät kann diesen Chat zurzeit nicht lesen.',
   'chat.choose': 'Wählen Sie einen Chat, oder finden Sie einen mit Strg+K.',

@@ -99,6 +99,7 @@ export default {
   'block.question': 'Block {name}?',
   'cancel': 'Cancel',
   'caption': 'Add a caption',
+  'catching-up': 'Fetching messages: {n} to come',
   'chat.awaits': '{name} sees this after accepting you.',
   'chat.broken': 'This device cannot read this chat now.',
   'chat.choose': 'Choose a chat, or press Ctrl+K to find one.',

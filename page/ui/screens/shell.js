@@ -15,6 +15,7 @@ import {SoundBar} from '../timeline/sound-bar.js';
 import {button, iconButton, plainButton} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
 import {attempt} from '../widgets/toast.js';
+import {catchingUpNote} from './catching-up.js';
 import {ChatList} from './chat-list.js';
 import {Conversation} from './conversation.js';
 import {offlineNote} from './offline.js';
@@ -206,6 +207,7 @@ export class Shell {
     return h('nav.chats', {'aria-label': t('chats')}, [
       header,
       this.banners,
+      catchingUpNote(),
       offlineNote(),
       this.#list.filters,
       this.#list.element,

@@ -45,6 +45,14 @@ pub(crate) enum Scenario {
     Commit,
     /// The client and its vault.
     Client,
+    /// The program `posthouse` catches up on waiting messages, and sends many lines.
+    Commands,
+    /// The program `posthouse` sends a large file, and saves it from another relay.
+    File,
+    /// A file between two relays, over a link with delay and loss. Needs root, and runs only if it is named.
+    Lossy,
+    /// What grows in relays and clients during a month, with a clock that jumps. Runs only if it is named.
+    Month,
     /// An account with many chats and groups moves to another relay.
     Move,
     /// An organisation: searches in its directory, and a group that follows a team.
@@ -76,6 +84,10 @@ impl Scenario {
             Self::Fanout => "fanout",
             Self::Commit => "commit",
             Self::Client => "client",
+            Self::Commands => "commands",
+            Self::File => "file",
+            Self::Lossy => "lossy",
+            Self::Month => "month",
             Self::Move => "move",
             Self::Directory => "directory",
             Self::Media => "media",
@@ -158,6 +170,25 @@ impl Scenario {
                 "open_ms",
                 "rooms_shown_after_ms",
                 "caught_up_after_ms",
+            ],
+            Self::Commands => &[
+                "catch_up_per_s",
+                "catch_up_cost_to_decrypting",
+                "catch_up_ratio_to_baseline",
+                "lines_per_s",
+                "lines_ratio_to_baseline",
+            ],
+            Self::File => &["send_to_sha256sum", "save_to_sha256sum"],
+            Self::Lossy => &["cubic_quic_ratio_to_nginx", "bbr_tcp_ratio_to_nginx"],
+            Self::Month => &[
+                "relay_memory_growth",
+                "relay_files_growth",
+                "relay_rows_growth",
+                "relay_folder_growth",
+                "client_memory_growth",
+                "client_files_growth",
+                "client_rows_growth",
+                "client_folder_growth",
             ],
             Self::Directory => &[
                 "search_ms",
@@ -325,7 +356,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(10..=100_000))]
     pub(crate) per_second: u32,
     /// Repetitions of the measurement: each without and with the disturbance (dead-peer, flood,
-    /// silent, media), or of the whole (kill, cold, commit, compare).
+    /// silent, media), or of the whole (kill, cold, commit, commands, compare).
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub(crate) rounds: u32,
     /// Runs of each scenario, each on fresh relays. Figures are medians, lost messages are added
@@ -355,9 +386,30 @@ pub(crate) struct Args {
     /// Direct chats of the account (move).
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(4..=1000))]
     pub(crate) chats: u32,
-    /// Its groups (move).
+    /// Its groups (move, commands).
     #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(0..=1000))]
     pub(crate) groups: u32,
+    /// Messages that wait in these groups (commands).
+    #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    pub(crate) waiting: u32,
+    /// Lines that a bot sends (commands).
+    #[arg(long, default_value_t = 3_000, value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    pub(crate) lines: u32,
+    /// Another build of `posthouse`, which is measured in turns with this one (commands, file).
+    #[arg(long, value_name = "FILE")]
+    pub(crate) baseline: Option<PathBuf>,
+    /// Size of the file in MiB (file: 286, which is 300 MB; lossy: 16).
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=2048))]
+    pub(crate) mib: Option<u64>,
+    /// Days (month).
+    #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u32).range(3..=365))]
+    pub(crate) days: u32,
+    /// Clients (month).
+    #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(5..=200))]
+    pub(crate) clients: u32,
+    /// Lets all programs use all cores, as clients do on the machines of their users.
+    #[arg(long)]
+    pub(crate) shared_cores: bool,
     /// People in the large directory (directory).
     #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u32).range(200..=500_000))]
     pub(crate) people: u32,
@@ -370,7 +422,7 @@ pub(crate) struct Args {
     /// Size of the large file, in MiB (media).
     #[arg(long, default_value_t = 2048, value_parser = clap::value_parser!(u32).range(2..=32_768))]
     pub(crate) large_mib: u32,
-    /// Connect clients to relays with TLS, as over a network (not in client, compare and silent).
+    /// Connect clients to relays with TLS, as over a network (not in client, commands, compare and silent).
     #[arg(long)]
     pub(crate) tls: bool,
     /// Keep the stores in this PostgreSQL database. Each relay leaves a schema in it. The CPU time of all PostgreSQL
@@ -419,7 +471,11 @@ impl Args {
         if !self.scenarios.is_empty() {
             return self.scenarios.clone();
         }
-        let can_run = |scenario: &Scenario| *scenario != Scenario::Takeover || self.nodes > 1;
+        let can_run = |scenario: &Scenario| match scenario {
+            Scenario::Takeover => self.nodes > 1,
+            Scenario::Lossy | Scenario::Month => false,
+            _ => true,
+        };
         Scenario::value_variants().iter().copied().filter(can_run).collect()
     }
 
@@ -455,10 +511,12 @@ mod tests {
     }
 
     #[test]
-    fn without_words_everything_runs() {
+    fn without_words_all_usual_scenarios_run() {
         let with_nodes = parse(&["--store", "postgres://", "--nodes", "3"]).unwrap();
-        assert_eq!(with_nodes.scenarios(), Scenario::value_variants());
-        assert_eq!(parse(&[]).unwrap().scenarios().len(), Scenario::value_variants().len() - 1);
+        let mut usual = Scenario::value_variants().to_vec();
+        usual.retain(|scenario| !matches!(scenario, Scenario::Lossy | Scenario::Month));
+        assert_eq!(with_nodes.scenarios(), usual);
+        assert_eq!(parse(&[]).unwrap().scenarios().len(), usual.len() - 1);
     }
 
     #[test]

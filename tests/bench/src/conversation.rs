@@ -12,7 +12,7 @@ use posthouse_spec::client::{Delivery, Down, Up};
 use posthouse_spec::content::MimiContent;
 use posthouse_spec::room::Suite;
 use posthouse_spec::{Cbor as _, Epoch, MailboxSeq, Number, RoomId};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use crate::client::{LoadClient, RelayApi, Socket};
 
@@ -63,6 +63,7 @@ pub(crate) struct Conversation {
     alice: LoadClient,
     room: Room,
     bob: LoadClient,
+    bobs_room: Box<Room>,
     /// Alice's side.
     pub(crate) sender: Sender,
     /// Bob's side.
@@ -92,7 +93,7 @@ impl Conversation {
             "the first message differs from what was sent"
         );
         within("the first acceptance", sender.all_accepted()).await?;
-        Ok(Self { alice, room, bob, sender, receiver })
+        Ok(Self { alice, room, bob, bobs_room: Box::new(bobs_room), sender, receiver })
     }
 
     /// Encrypts texts in advance, and polls both sockets now and then.
@@ -107,6 +108,17 @@ impl Conversation {
             tokio::task::yield_now().await;
         }
         Ok(bodies)
+    }
+
+    /// Measures how fast Bob decrypts texts in memory.
+    pub(crate) fn decrypted_per_second(&mut self, count: u32) -> Result<f64> {
+        let bodies: Vec<_> =
+            (0..count).map(|_| text(&mut self.alice, &mut self.room, 'x')).collect::<Result<_>>()?;
+        let began = Instant::now();
+        for body in &bodies {
+            self.bob.open(&mut self.bobs_room, body)?;
+        }
+        Ok(f64::from(count) / began.elapsed().as_secs_f64())
     }
 
     /// Reads everything that waits at both sockets, which also answers pings: a relay disconnects

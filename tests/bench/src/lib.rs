@@ -118,7 +118,7 @@ fn run(args: &Args) -> Result<RunResult> {
     };
     // After the build, which may use all cores, and before the runtime, whose threads inherit the
     // core.
-    let pinned = machine::pin_generator();
+    let pinned = !args.shared_cores && machine::pin_generator();
     let cluster = args.store.clone().map(|url| cluster::Cluster { url, nodes: args.nodes });
     let setup = Setup { program, pinned, tls: args.tls, limits_loopback: false, many_files: false, cluster };
     let runtime =

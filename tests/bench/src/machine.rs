@@ -82,6 +82,11 @@ pub(crate) fn resident_kib(pid: u32) -> Result<u64> {
     status_kib(pid, "VmRSS")
 }
 
+/// Returns the resident memory of a process without its code (`RssAnon`), in KiB.
+pub(crate) fn data_kib(pid: u32) -> Result<u64> {
+    status_kib(pid, "RssAnon")
+}
+
 /// Returns the maximum resident memory of a process (`VmHWM`), in KiB.
 pub(crate) fn peak_kib(pid: u32) -> Result<u64> {
     status_kib(pid, "VmHWM")
@@ -133,6 +138,19 @@ pub(crate) async fn sync_ms(folder: &Path) -> Result<f64> {
     }
     fs::remove_file(&path)?;
     Ok(percentile_ms(&mut times, 50).unwrap_or(f64::NAN))
+}
+
+/// Returns the size of all files in a folder. What is deleted meanwhile counts as empty.
+pub(crate) fn folder_bytes(folder: &Path) -> Result<u64> {
+    let size = |entry: fs::DirEntry| {
+        let about = entry.metadata().ok()?;
+        if about.is_dir() { folder_bytes(&entry.path()).ok() } else { Some(about.len()) }
+    };
+    Ok(fs::read_dir(folder)
+        .with_context(|| format!("reading {}", folder.display()))?
+        .flatten()
+        .filter_map(size)
+        .sum())
 }
 
 #[cfg(test)]

@@ -301,7 +301,8 @@ impl RelayProcess {
         self.certificates.as_ref()
     }
 
-    fn pid(&self) -> Result<u32> {
+    /// Returns the id of the running process.
+    pub(crate) fn pid(&self) -> Result<u32> {
         let running = self.running.as_ref();
         running.map(RunningRelay::pid).with_context(|| format!("the relay of {} is down", self.domain))
     }

@@ -130,21 +130,23 @@ pub(crate) const CRATES: &[Crate] = &[
         name: "posthouse-service",
         siblings: &["posthouse-spec", "posthouse-runtime", "posthouse-client"],
         only: None,
-        never: &["openmls", "sqlx", "libp2p", "axum", "reqwest", "rustix", "nix", "libc", "socket2"],
+        never: &[
+            "openmls", "sqlx", "rusqlite", "libp2p", "axum", "reqwest", "rustix", "nix", "libc", "socket2",
+        ],
     },
     Crate {
         folder: "client-platform",
         name: "posthouse-platform",
         siblings: &["posthouse-client", "posthouse-service"],
         only: None,
-        never: &["openmls", "sqlx", "libp2p", "axum", "reqwest"],
+        never: &["openmls", "sqlx", "rusqlite", "libp2p", "axum", "reqwest"],
     },
     Crate {
         folder: "client-cli",
         name: "posthouse",
         siblings: &["posthouse-spec", "posthouse-client", "posthouse-service", "posthouse-platform"],
         only: None,
-        never: &["openmls", "sqlx", "libp2p", "axum", "reqwest"],
+        never: &["openmls", "sqlx", "rusqlite", "libp2p", "axum", "reqwest"],
     },
     Crate {
         folder: "page",
@@ -158,14 +160,14 @@ pub(crate) const CRATES: &[Crate] = &[
         name: "posthouse-window",
         siblings: &["posthouse-spec", "posthouse-runtime", "posthouse-client", "posthouse-service"],
         only: None,
-        never: &["openmls", "sqlx", "libp2p", "reqwest"],
+        never: &["openmls", "sqlx", "rusqlite", "libp2p", "reqwest"],
     },
     Crate {
         folder: "web",
         name: "posthouse-web",
         siblings: &["posthouse-runtime", "posthouse-client", "posthouse-service", "posthouse-window"],
         only: None,
-        never: &["openmls", "sqlx", "libp2p", "reqwest"],
+        never: &["openmls", "sqlx", "rusqlite", "libp2p", "reqwest"],
     },
     Crate {
         folder: "desktop",
@@ -178,7 +180,7 @@ pub(crate) const CRATES: &[Crate] = &[
             "posthouse-window",
         ],
         only: None,
-        never: &["openmls", "sqlx", "libp2p"],
+        never: &["openmls", "sqlx", "rusqlite", "libp2p"],
     },
 ];
 
@@ -372,6 +374,7 @@ pub(crate) const MODULES: &[Module] = &[
         folder: "client",
         modules: &["model", "text", "error"],
         never: &[
+            "rusqlite",
             "sqlx",
             "tokio",
             "posthouse_runtime",

@@ -12,7 +12,7 @@ use posthouse_tests::{CliUser, ListenProcess, Network};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 use serde_json::Value;
-use tokio::io::AsyncWriteExt as _;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::process::Child;
 
 /// Default number of killed processes.
@@ -41,9 +41,9 @@ impl<'a> Direction<'a> {
     }
 
     /// Starts a sender with new texts.
-    async fn start(&mut self) -> Result<Child> {
-        let texts: String = (0..BATCH).map(|n| self.text(self.written + n) + "\n").collect();
-        self.written += BATCH;
+    async fn start(&mut self, count: u64) -> Result<Child> {
+        let texts: String = (0..count).map(|n| self.text(self.written + n) + "\n").collect();
+        self.written += count;
         let args = ["--timeout", "5", "send", self.to.alias(), "-", "--lines"];
         let mut child = self.from.command(&args).stdin(std::process::Stdio::piped()).spawn()?;
         let mut stdin = child.stdin.take().context("no standard input")?;
@@ -146,6 +146,39 @@ pub(super) async fn survive_kills(network: &Network, alice: &CliUser, bob: &CliU
 }
 
 #[tokio::test]
+async fn clients_that_are_killed_within_a_batch_lose_and_double_nothing() -> Result<()> {
+    /// More than a relay takes before it answers.
+    const LONG_BATCH: u64 = 400;
+    let seed = from_environment("POSTHOUSE_SEED").unwrap_or_else(rand::random);
+    println!("seed: POSTHOUSE_SEED={seed}");
+    let mut rng = StdRng::seed_from_u64(seed);
+    let mut moment = || tokio::time::sleep(Duration::from_millis(rng.random_range(0..40)));
+    let mut network = Network::new()?;
+    network.start("a.localhost").await?;
+    let alice = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@a.localhost").await?;
+    alice.befriend(&bob).await?;
+    let mut direction = Direction::new(&alice, &bob);
+    for _ in 0..from_environment("POSTHOUSE_KILLS").map_or(3, |kills| kills / 2) {
+        let mut sender = direction.start(LONG_BATCH).await?;
+        // With the first report, all texts are stored and some are accepted.
+        sender.stdout.as_mut().context("no standard output")?.read_u8().await?;
+        moment().await;
+        sender.kill().await?;
+        alice.ok(&["--timeout", "60", "inbox"]).await?;
+
+        let mut listener = bob.listen().await?;
+        let left = listener.next_of("catching-up").await?["left"].as_u64();
+        ensure!(left > Some(0), "the count begins at {left:?}");
+        moment().await;
+        listener.kill().await?;
+    }
+    let (_, seen) = direction.settle().await?;
+    ensure!(seen as u64 == direction.written, "{seen} of {} texts have arrived", direction.written);
+    Ok(())
+}
+
+#[tokio::test]
 async fn a_registration_that_is_killed_goes_on_with_the_same_account() -> Result<()> {
     let seed = from_environment("POSTHOUSE_SEED").unwrap_or_else(rand::random);
     println!("seed: POSTHOUSE_SEED={seed}");
@@ -176,7 +209,7 @@ async fn round(network: &Network, directions: &mut [Direction<'_>; 2], rng: &mut
         true => Some(directions[1].from.listen().await?),
         false => None,
     };
-    let mut senders = [directions[0].start().await?, directions[1].start().await?];
+    let mut senders = [directions[0].start(BATCH).await?, directions[1].start(BATCH).await?];
     let mut killed = 0;
     for _ in 0..rng.random_range(1..=3) {
         // A random point in time has no event to wait for, so this must sleep.

@@ -150,6 +150,7 @@ fn short_time(at: Millis, now: Millis) -> String {
 fn connection(state: &State) -> Option<String> {
     match state.connection {
         Connection::Connected => None,
+        Connection::Connecting if state.backlog > 0 => Some(format!("  {} to come", state.backlog)),
         Connection::Connecting => Some("  connecting…".to_owned()),
         Connection::Disconnected => Some("  offline".to_owned()),
     }

@@ -45,7 +45,7 @@ pub(crate) fn is_housekeeping(line: &Line) -> bool {
     match line {
         Line::Delivery(delivery) => delivery.reason.is_none(),
         Line::Change(change) => matches!(change.change, RoomChange::Devices { .. }),
-        Line::Transfer(_) | Line::ChatsChanged { .. } => true,
+        Line::Transfer(_) | Line::ChatsChanged { .. } | Line::CatchingUp { .. } => true,
         // The history says what has changed.
         Line::RoomChanged { .. } => true,
         _ => false,
@@ -102,9 +102,11 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             style.dim(&format!("gone: {}", numbers.join(", ")))
         }
         // Only programs read these.
-        Line::ChatsChanged { .. } | Line::FilePart(_) | Line::LinkPreview(_) | Line::LocalValue { .. } => {
-            String::new()
-        }
+        Line::ChatsChanged { .. }
+        | Line::CatchingUp { .. }
+        | Line::FilePart(_)
+        | Line::LinkPreview(_)
+        | Line::LocalValue { .. } => String::new(),
         // A terminal gets the picture itself.
         Line::Preview(_) => String::new(),
         Line::Picture(picture) => files::picture(picture, style),

@@ -6,7 +6,7 @@ use posthouse_spec::{Alias, Millis};
 use crate::error::VaultError;
 use crate::model::broadcast_list::BroadcastList;
 use crate::vault::db::columns::{int, name};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Returns all lists by name, each with its people in the order in which they were added.
 pub(crate) async fn all(db: &mut SqliteConnection) -> Result<Vec<BroadcastList>, VaultError> {

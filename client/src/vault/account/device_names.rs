@@ -6,7 +6,7 @@ use posthouse_spec::DeviceId;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::id;
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Sets the name of a device.
 pub(crate) async fn put(db: &mut SqliteConnection, device: &DeviceId, name: &str) -> Result<(), VaultError> {

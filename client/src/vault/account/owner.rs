@@ -13,7 +13,7 @@ use zeroize::Zeroizing;
 use super::enrolments::NewDeviceKeys;
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, id, int, name, number, optional_number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Account and device of this vault.
 pub(crate) struct Owner {

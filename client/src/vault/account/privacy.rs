@@ -3,7 +3,7 @@
 
 use crate::error::VaultError;
 use crate::model::presence::{Privacy, PrivacyChange};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 use crate::vault::messages::retention::ConversationId;
 
 fn id(of: Option<&ConversationId>) -> &[u8] {

@@ -45,7 +45,7 @@ use posthouse_spec::{AccountId, MessageId, Millis};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Name of the record by which colleagues have to ask like everybody else.
 pub(crate) const ASK_COLLEAGUES: &str = "ask-colleagues";

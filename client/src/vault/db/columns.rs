@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::error::VaultError;
-use crate::vault::db::sql::{Row as _, SqliteRow};
+use crate::vault::db::sql::SqliteRow;
 
 fn wrong(column: &str) -> VaultError {
     VaultError::Content(format!("column {column}"))

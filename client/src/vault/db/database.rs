@@ -1,15 +1,21 @@
 //! Opens the encrypted database, and migrates its schema to this version.
 
+use std::collections::HashMap;
 use std::path::Path;
 
+use rusqlite::{Connection, Error, ErrorCode, params};
+use sha2::{Digest as _, Sha384};
+use zeroize::Zeroizing;
+
+use super::file::file_error;
 use super::key::VaultKey;
-use super::sql::{self, SqliteConnection};
-use super::system::{self, Migration, OpenError, SQLITE_FULL, SQLITE_IOERR, message, result_code};
-use crate::error::VaultError;
+use super::sql::SqliteConnection;
+use super::system;
+use crate::error::{ClientError, VaultError};
 
 /// All migrations. A published migration is never changed. A vault applies those that it lacks, in
 /// numerical order. Missing numbers were never used.
-const MIGRATIONS: &[Migration] = &[
+const MIGRATIONS: &[(i64, &str, &str)] = &[
     (1, "vault", include_str!("../../../migrations/0001_vault.sql")),
     (2, "links", include_str!("../../../migrations/0002_links.sql")),
     (3, "rooms", include_str!("../../../migrations/0003_rooms.sql")),
@@ -40,55 +46,107 @@ const MIGRATIONS: &[Migration] = &[
     (29, "send keys", include_str!("../../../migrations/0029_send_keys.sql")),
     (30, "moving", include_str!("../../../migrations/0030_moving.sql")),
     (31, "directory", include_str!("../../../migrations/0031_directory.sql")),
+    (32, "later index", include_str!("../../../migrations/0032_later_index.sql")),
 ];
 
-/// SQLite result code for a malformed page.
-const SQLITE_CORRUPT: u32 = 11;
-/// SQLite result code for a file that is no database under this key.
-const SQLITE_NOTADB: u32 = 26;
+/// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.
+const APPLIED: &str = "CREATE TABLE IF NOT EXISTS _sqlx_migrations (
+    version BIGINT PRIMARY KEY, description TEXT NOT NULL, installed_on TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP,
+    success BOOLEAN NOT NULL, checksum BLOB NOT NULL, execution_time BIGINT NOT NULL)";
+
+/// Maximum number of prepared statements that are kept.
+const STATEMENTS: usize = 512;
+/// Settings of a connection, beside its key, its exclusive lock and its log.
+const PRAGMAS: [(&str, &str); 6] = [
+    ("synchronous", "FULL"),
+    ("foreign_keys", "ON"),
+    // Overwrites deleted data, such as used keys, in free pages.
+    ("secure_delete", "ON"),
+    // On macOS, a commit otherwise only reaches the disk's cache. Elsewhere, this has no effect.
+    ("fullfsync", "ON"),
+    ("temp_store", "MEMORY"),
+    // 16 MiB. A page that has left the cache must be decrypted again.
+    ("cache_size", "-16384"),
+];
 
 /// Opens the database, and creates it before if `create` is set.
 pub(crate) async fn open(path: &Path, key: &VaultKey, create: bool) -> Result<SqliteConnection, VaultError> {
-    let damaged = |why| VaultError::Damaged { path: path.to_owned(), why };
-    system::open(path, key, create, MIGRATIONS).await.map_err(|error| match error {
-        OpenError::Sql(error) => corruption(&error).map_or_else(|| other_error(&error), damaged),
-        OpenError::Newer => VaultError::Newer { path: path.to_owned() },
-        OpenError::Changed(version) => {
-            damaged(format!("its tables of version {version} are not those of this program"))
-        }
-        OpenError::Other(error) => error,
+    if create {
+        system::create(path).map_err(file_error("make", path))?;
+    }
+    connect(path, key).await.map_err(|error| match error {
+        VaultError::DamagedPage(why) => VaultError::Damaged { path: path.to_owned(), why },
+        error => error,
     })
 }
 
-/// Returns SQLite's description of a corrupt file. The key has been checked before, so "not a
-/// database" is corruption, too.
-fn corruption(error: &sql::Error) -> Option<String> {
-    let is_damage = matches!(result_code(error)?, SQLITE_CORRUPT | SQLITE_NOTADB);
-    is_damage.then(|| message(error))
-}
-
-/// Converts an error that is not corruption.
-fn other_error(error: &sql::Error) -> VaultError {
-    match result_code(error) {
-        Some(SQLITE_FULL) => VaultError::Full,
-        Some(SQLITE_IOERR) => VaultError::Sql(format!(
-            "{error}; the disk cannot be read or written: check the system's log, then try again"
-        )),
-        _ => VaultError::Sql(error.to_string()),
+async fn connect(path: &Path, key: &VaultKey) -> Result<SqliteConnection, VaultError> {
+    // In this form the key is not taken for a password.
+    let set_key =
+        Zeroizing::new(["PRAGMA key = \"x'", &Zeroizing::new(hex::encode(key.as_slice())), "'\""].concat());
+    let connection = system::open_database(path, &set_key).await?;
+    // A build without a cipher would ignore the key.
+    let salt = connection.query_row("PRAGMA cipher_salt", [], |row| row.get::<_, Option<String>>(0));
+    if matches!(salt, Ok(None) | Err(Error::QueryReturnedNoRows)) {
+        return Err(VaultError::NotEncrypted);
     }
+    for (name, value) in PRAGMAS {
+        connection.pragma_update(None, name, value)?;
+    }
+    connection.set_prepared_statement_cache_capacity(STATEMENTS);
+    let (mut connection, path) = (SqliteConnection::from(connection), path.to_owned());
+    connection.blocking(move |db| migrate(db, &path)).await?;
+    Ok(connection)
 }
 
-impl From<sql::Error> for VaultError {
-    fn from(error: sql::Error) -> Self {
-        match corruption(&error) {
-            Some(why) => Self::DamagedPage(why),
-            None => other_error(&error),
+fn migrate(connection: &mut Connection, path: &Path) -> Result<(), VaultError> {
+    let tx = connection.transaction()?;
+    tx.execute_batch(APPLIED)?;
+    let applied: HashMap<i64, Vec<u8>> = tx
+        .prepare("SELECT version, checksum FROM _sqlx_migrations")?
+        .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?
+        .collect::<Result<_, _>>()?;
+    if applied.keys().any(|version| !MIGRATIONS.iter().any(|(known, ..)| known == version)) {
+        return Err(VaultError::Newer { path: path.to_owned() });
+    }
+    for (version, name, statements) in MIGRATIONS {
+        let checksum = Sha384::digest(statements).to_vec();
+        match applied.get(version) {
+            Some(known) if *known == checksum => {}
+            Some(_) => {
+                let why = format!("its tables of version {version} are not those of this program");
+                return Err(VaultError::Damaged { path: path.to_owned(), why });
+            }
+            None => {
+                tx.execute_batch(statements)?;
+                let note = "INSERT INTO _sqlx_migrations VALUES (?, ?, CURRENT_TIMESTAMP, TRUE, ?, 0)";
+                tx.execute(note, params![version, name, checksum])?;
+            }
+        }
+    }
+    Ok(tx.commit()?)
+}
+
+#[doc(hidden)]
+impl From<Error> for VaultError {
+    fn from(error: Error) -> Self {
+        match error.sqlite_error_code() {
+            _ if system::is_storage_full(&error) => Self::Full,
+            // The key has been checked before, so "not a database" is damage, too.
+            Some(ErrorCode::DatabaseCorrupt | ErrorCode::NotADatabase) => {
+                Self::DamagedPage(error.to_string())
+            }
+            Some(ErrorCode::SystemIoFailure) => Self::Sql(format!(
+                "{error}; the disk cannot be read or written: check the system's log, then try again"
+            )),
+            _ => Self::Sql(error.to_string()),
         }
     }
 }
 
-impl From<sql::Error> for crate::error::ClientError {
-    fn from(error: sql::Error) -> Self {
+#[doc(hidden)]
+impl From<Error> for ClientError {
+    fn from(error: Error) -> Self {
         Self::Vault(error.into())
     }
 }

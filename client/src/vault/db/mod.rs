@@ -8,7 +8,6 @@ pub(crate) mod header;
 pub(crate) mod key;
 pub(crate) mod mls;
 pub(crate) mod scratch;
+pub(crate) mod sql;
 mod system;
 pub(crate) mod tables;
-
-pub(crate) use self::system::sql;

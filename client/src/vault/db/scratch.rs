@@ -8,7 +8,7 @@ use posthouse_runtime::fs;
 use super::key::VaultKey;
 use super::{database, file};
 use crate::error::VaultError;
-use crate::vault::db::sql::{self, Connection as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// An empty vault without a profile.
 pub(crate) struct Scratch {

@@ -8,9 +8,7 @@
 use posthouse_spec::cbor::{Cbor, Malformed, Reader, Writer};
 
 use crate::error::VaultError;
-use crate::vault::db::sql::{
-    self, AssertSqlSafe, Row as _, SqliteConnection, SqliteRow, TypeInfo as _, ValueRef as _,
-};
+use crate::vault::db::sql::{self, AssertSqlSafe, SqliteConnection, SqliteRow, Value};
 
 /// Maximum size of a text or blob, bytes: that of the longest account chain.
 const MAX_CELL: usize = 20 * 1024 * 1024;
@@ -377,16 +375,12 @@ fn quoted(columns: &[String]) -> String {
 }
 
 fn cell(row: &SqliteRow, at: usize) -> Result<Cell, VaultError> {
-    let raw = row.try_get_raw(at)?;
-    if raw.is_null() {
-        return Ok(Cell::Null);
-    }
-    let kind = raw.type_info().name().to_owned();
-    Ok(match kind.as_str() {
-        "INTEGER" => Cell::Int(row.try_get(at)?),
-        "TEXT" => Cell::Text(row.try_get(at)?),
-        "BLOB" => Cell::Blob(row.try_get(at)?),
-        other => return Err(VaultError::Content(format!("a value of type {other}"))),
+    Ok(match row.value(at)?.clone() {
+        Value::Null => Cell::Null,
+        Value::Integer(number) => Cell::Int(number),
+        Value::Text(text) => Cell::Text(text),
+        Value::Blob(bytes) => Cell::Blob(bytes),
+        Value::Real(_) => return Err(VaultError::Content("a value of type REAL".to_owned())),
     })
 }
 
@@ -478,4 +472,16 @@ pub(crate) async fn settle(db: &mut SqliteConnection, now: posthouse_spec::Milli
     .await?;
     sql::query("UPDATE owner SET restored = ?").bind(super::columns::int(now.0)).execute(db).await?;
     Ok(())
+}
+
+/// Returns the number of rows of each table.
+pub(crate) async fn sizes(db: &mut SqliteConnection) -> Result<Vec<(String, i64)>, VaultError> {
+    let names =
+        sql::query_scalar::<String>("SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0");
+    let mut sizes = Vec::new();
+    for name in names.fetch_all(db).await? {
+        let count = sql::query(AssertSqlSafe(format!("SELECT count(*) FROM {name}"))).persistent(false);
+        sizes.push((name, count.fetch_one(db).await?.try_get(0)?));
+    }
+    Ok(sizes)
 }

@@ -11,7 +11,7 @@ use crate::model::body::{Expiry, MessageBody};
 use crate::vault::db::columns::{
     cbor, id, int, json, name, number, optional_id, optional_name, optional_number,
 };
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 use crate::vault::files::uploads;
 
 /// An outgoing message that can be encrypted now.
@@ -202,7 +202,7 @@ fn body(row: &SqliteRow) -> Result<MessageBody, VaultError> {
 pub(crate) async fn without_room(db: &mut SqliteConnection, now: Millis) -> Result<Vec<Alias>, VaultError> {
     let rows = sql::query(
         "SELECT i.alias AS alias FROM intents i
-         JOIN messages m ON m.local = i.local
+         CROSS JOIN messages m ON m.local = i.local
          LEFT JOIN contacts c ON c.alias = i.alias
          WHERE m.room IS NULL
              AND NOT EXISTS (SELECT 1 FROM rooms d WHERE d.peer = c.account
@@ -266,7 +266,7 @@ pub(crate) async fn intents_of_room(
 pub(crate) async fn waits_in(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
     Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM outbox WHERE room = ?1)
-             OR EXISTS (SELECT 1 FROM intents i JOIN messages m ON m.local = i.local WHERE m.room = ?1)",
+             OR EXISTS (SELECT 1 FROM intents i CROSS JOIN messages m ON m.local = i.local WHERE m.room = ?1)",
     )
     .bind(room.as_bytes().as_slice())
     .fetch_one(db)
@@ -368,7 +368,7 @@ pub(crate) async fn accept(db: &mut SqliteConnection, through: Number) -> Result
     sql::query(
         "UPDATE messages SET content = NULL
          WHERE local IN (SELECT local FROM outbox WHERE number <= ?) AND (deleted IS NOT NULL
-             OR (kind = 'mark' AND about IN (SELECT id FROM messages WHERE deleted IS NOT NULL)))",
+             OR (kind = 'mark' AND EXISTS (SELECT 1 FROM messages t WHERE t.id = messages.about AND t.deleted IS NOT NULL)))",
     )
     .bind(int(through.0))
     .execute(&mut *db)

@@ -7,6 +7,7 @@ use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 
 use crate::error::VaultError;
 use crate::model::body::{Expiry, Mentions, MessageBody};
+use crate::model::message::Conversation;
 use crate::vault::db::columns::{int, json_column, number};
 use crate::vault::db::sql::{self, SqliteConnection};
 use crate::vault::messages::order;
@@ -26,6 +27,15 @@ impl fmt::Display for To {
         match self {
             Self::Person(alias) => alias.fmt(f),
             Self::Room(room) => room.fmt(f),
+        }
+    }
+}
+
+impl From<&Conversation> for To {
+    fn from(to: &Conversation) -> Self {
+        match to {
+            Conversation::With(alias) => Self::Person(alias.clone()),
+            Conversation::Room(room) => Self::Room(*room),
         }
     }
 }

@@ -19,7 +19,7 @@ use crate::model::message::ReceiptCounts;
 use crate::model::presence::{DeliveryState, RecipientStatus};
 use crate::vault::account::privacy;
 use crate::vault::db::columns::{id, int, number, optional_name};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
 

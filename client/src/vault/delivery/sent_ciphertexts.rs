@@ -8,7 +8,7 @@ use posthouse_spec::{BodyHash, DeviceId, Epoch, Millis, Number, RoomId};
 use super::outbox::Outgoing;
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// A message that this device has encrypted.
 pub(crate) struct SentMessage {

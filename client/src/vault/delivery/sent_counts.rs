@@ -6,7 +6,7 @@ use posthouse_spec::{DeviceId, Epoch, MessageId, Millis, RoomId};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// A message with its count.
 pub(crate) struct CountedMessage {

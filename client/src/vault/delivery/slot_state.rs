@@ -5,7 +5,7 @@ use posthouse_spec::{Epoch, Millis, RoomId, SlotChange, SlotTag, SlotVersion};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{code, id, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Number of epochs for each room whose slots can be decrypted.
 const MAX_KEYS: u64 = 32;

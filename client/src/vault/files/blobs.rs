@@ -4,7 +4,7 @@ use posthouse_spec::{BlobName, Millis};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// A blob with chunks in the folder.
 #[derive(Debug, Clone, PartialEq, Eq)]

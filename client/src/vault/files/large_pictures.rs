@@ -6,7 +6,7 @@ use super::uploads;
 use crate::error::VaultError;
 use crate::model::file::StoredFile;
 use crate::vault::db::columns::{int, json, json_column};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Whose picture it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

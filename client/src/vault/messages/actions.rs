@@ -7,7 +7,7 @@ use strum::{EnumString, IntoStaticStr};
 use super::retention::ConversationId;
 use crate::error::VaultError;
 use crate::vault::db::columns::{enum_by_name, id, int, number, optional_id};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 use crate::vault::files::uploads;
 
 /// Value of the record `hidden` for a view-once message that was opened. Earlier versions delete the message.

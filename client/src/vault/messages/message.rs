@@ -16,7 +16,7 @@ use crate::model::shown_name::Names;
 use crate::vault::db::columns::{
     enum_by_name, id, int, json, json_column, number, optional_id, optional_name, optional_number,
 };
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Lowest rank of a message that was sent or received here (see migration 4). Imported messages rank below it.
 const LIVE: u64 = 1 << 62;
@@ -446,7 +446,7 @@ pub(crate) async fn unread(db: &mut SqliteConnection) -> Result<Vec<Message>, Va
 
 /// Returns true if a person has ever sent a direct message to this account.
 pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ?1 AND account = ?1)")
+    Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages INDEXED BY messages_of_peer WHERE peer = ? AND account = peer)")
         .bind(peer.as_bytes().as_slice())
         .fetch_one(db)
         .await?)

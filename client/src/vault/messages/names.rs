@@ -14,7 +14,7 @@ use crate::model::room::RoomEvent;
 use crate::model::shown_name::{Names, ShownName};
 use crate::text::mention::mentions_in;
 use crate::vault::db::columns::{cbor, id, name, optional_name};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// The account of this vault.
 struct Own {

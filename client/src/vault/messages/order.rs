@@ -16,7 +16,7 @@ use posthouse_spec::{MessageId, Millis};
 use super::retention::ConversationId;
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Number of bits that contain a part of the message id, as in migration 17.
 const ID_BITS: u32 = 20;
@@ -138,12 +138,13 @@ async fn last_before(
     Ok(last.map(|last| time(last.unsigned_abs())))
 }
 
+/// Without the `+`, SQLite would sort the whole conversation.
 macro_rules! before {
     ($of:literal) => {
         concat!(
             "SELECT moment FROM messages WHERE ",
             $of,
-            " = ?1 AND rank = 4611686018427387904 AND local < ?2 AND kind IN ('text', 'room')
+            " = ?1 AND rank = 4611686018427387904 AND +local < ?2 AND kind IN ('text', 'room')
              AND (outgoing = 0 OR sent < ?3) ORDER BY moment DESC LIMIT 1"
         )
     };

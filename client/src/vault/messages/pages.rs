@@ -11,10 +11,22 @@ use crate::error::VaultError;
 use crate::model::message::Message;
 use crate::model::message::Page;
 use crate::vault::db::columns::{int, optional_id, optional_name};
-use crate::vault::db::sql::{self, AssertSqlSafe, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, AssertSqlSafe, SqliteConnection};
 
 /// Rank of messages that were not imported, as in migration 4.
 const LIVE: i64 = 1 << 62;
+
+/// Number of matches from which it is quicker to go through the messages in their order than to sort the matches.
+const MANY_MATCHES: u32 = 200;
+
+/// SQLite collects each list of matches at its first use, so a page pays only for those that it reaches: the last 3,000 messages,
+/// the others that were not imported, and all.
+const COMMON_MATCH: &str = " AND CASE
+    WHEN m.local > (SELECT max(local) FROM messages) - 3000
+        THEN m.local IN (SELECT rowid FROM message_text(?11) WHERE rowid > (SELECT max(local) FROM messages) - 3000)
+    WHEN m.rank = 1 << 62 THEN m.local IN (SELECT rowid FROM message_text(?11) WHERE rowid <=
+        (SELECT max(local) FROM messages WHERE rank = 1 << 62 AND local <= (SELECT max(local) FROM messages) - 3000))
+    ELSE m.local IN (SELECT rowid FROM message_text(?11)) END";
 
 /// Begins with the few pins, so that a long conversation is not read as a whole.
 const ONLY_PINNED: &str = " AND pinned = 1 AND m.local IN (SELECT p.local FROM facts f CROSS JOIN messages p
@@ -134,7 +146,16 @@ pub(crate) async fn read(
     limit: u64,
 ) -> Result<Vec<Message>, VaultError> {
     let (after, before) = (position(&mut *db, filter.after).await?, position(&mut *db, filter.before).await?);
-    let sql = statement(scope, &filter, order);
+    let is_common = match filter.indexed {
+        Some(terms) => sql::query("SELECT 1 FROM message_text WHERE message_text MATCH ? LIMIT 1 OFFSET +?")
+            .bind(terms)
+            .bind(MANY_MATCHES)
+            .fetch_optional(&mut *db)
+            .await?
+            .is_some(),
+        None => false,
+    };
+    let sql = statement(scope, &filter, order, is_common);
     // All parts of the statement are constants of this file.
     let mut query = sql::query(AssertSqlSafe(sql)).bind(scope.id()).bind(scope.alias());
     for position in [after, before] {
@@ -154,7 +175,7 @@ pub(crate) async fn read(
 }
 
 /// Returns the SQL statement. [`read`] binds its parameters.
-fn statement(scope: &Scope, filter: &Filter<'_>, order: Order) -> String {
+fn statement(scope: &Scope, filter: &Filter<'_>, order: Order, is_common: bool) -> String {
     let mut sql = format!("{SELECT}WHERE {} AND m.kind NOT IN ('control', 'mark')", scope.condition());
     // Each bound must be the end of an index range.
     sql.push_str(match filter.after {
@@ -171,6 +192,7 @@ fn statement(scope: &Scope, filter: &Filter<'_>, order: Order) -> String {
     // whole conversation.
     sql.push_str(" AND +m.sent >= ?9 AND +m.sent < ?10");
     sql.push_str(match filter.indexed {
+        Some(_) if is_common => COMMON_MATCH,
         Some(_) => " AND m.local IN (SELECT rowid FROM message_text WHERE message_text MATCH ?11)",
         None => " AND ?11 IS NULL",
     });
@@ -197,7 +219,7 @@ pub(crate) async fn plan(
         Order::NewestFirst => Filter { before: place, ..Filter::default() },
         Order::OldestFirst | Order::AsWritten => Filter { after: place, ..Filter::default() },
     };
-    let sql = format!("EXPLAIN QUERY PLAN {}", statement(scope, &filter, order));
+    let sql = format!("EXPLAIN QUERY PLAN {}", statement(scope, &filter, order, false));
     let mut steps = Vec::new();
     for row in sql::query(AssertSqlSafe(sql)).fetch_all(db).await? {
         // Steps with a parent belong to the subqueries of a single message.

@@ -94,7 +94,7 @@ pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Resu
                      AND local NOT IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)
                  LIMIT +?3)",
         )
-        .bind(sql::Row::try_get::<&[u8], _>(rule, "conversation")?)
+        .bind(rule.try_get::<&[u8], _>("conversation")?)
         .bind(int(cut))
         .bind(int(room))
         .execute(&mut *db)

@@ -11,7 +11,7 @@ use crate::model::body::Details;
 use crate::model::moving::ChatNotice;
 use crate::model::room::{MessageKind, RoomEvent};
 use crate::vault::db::columns::{int, json_column, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Reads the event of a system message from a row.
 pub(crate) fn news(row: &SqliteRow) -> Result<Option<RoomEvent>, VaultError> {

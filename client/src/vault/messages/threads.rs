@@ -35,8 +35,6 @@ pub(crate) async fn of(db: &mut SqliteConnection, local: u64) -> Result<Vec<Mess
 /// Returns all steps of SQLite's plan for a thread.
 #[cfg(test)]
 pub(crate) async fn plan(db: &mut SqliteConnection) -> Result<Vec<String>, VaultError> {
-    use sql::Row as _;
-
     let rows =
         sql::query(AssertSqlSafe(format!("EXPLAIN QUERY PLAN {SELECT}{THREAD}"))).fetch_all(db).await?;
     rows.iter().map(|row| Ok(row.try_get("detail")?)).collect()

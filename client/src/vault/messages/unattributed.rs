@@ -4,7 +4,7 @@ use posthouse_spec::{AccountId, DeviceId, Domain, Epoch, Millis, RoomId};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, name, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// A message that was opened.
 #[derive(Debug, Clone)]

@@ -1,6 +1,9 @@
 //! Tables of other accounts: the alias that is pinned to each, whether they may write, and who is
 //! blocked.
 
+use std::collections::HashMap;
+use std::sync::Arc;
+
 use posthouse_crypto::{Account, KnownAccount};
 use posthouse_spec::account::Chain;
 use posthouse_spec::cbor::{Cbor as _, List};
@@ -46,8 +49,48 @@ fn read(row: &SqliteRow) -> Result<Contact, VaultError> {
 }
 
 fn read_account(row: &SqliteRow) -> Result<Account, VaultError> {
-    let chain: Chain = cbor(row, "chain")?;
-    Account::validate(&chain).map_err(|fault| VaultError::Content(format!("the chain of a contact: {fault}")))
+    validate(row.try_get("chain")?)
+}
+
+fn validate(encoded: &[u8]) -> Result<Account, VaultError> {
+    let invalid = |fault: String| VaultError::Content(format!("the chain of a contact: {fault}"));
+    let chain = Chain::from_cbor(encoded).map_err(|fault| invalid(fault.to_string()))?;
+    Account::validate(&chain).map_err(|fault| invalid(fault.to_string()))
+}
+
+pub(crate) async fn encoded_chain(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Option<Vec<u8>>, VaultError> {
+    Ok(sql::query_scalar("SELECT chain FROM contacts WHERE account = ?")
+        .bind(account.as_bytes().as_slice())
+        .fetch_optional(db)
+        .await?)
+}
+
+/// Accounts by the bytes of their chains, so that their signatures are not verified again for each message.
+#[derive(Default)]
+pub(crate) struct ValidChains {
+    accounts: HashMap<Vec<u8>, Arc<Account>>,
+    bytes: usize,
+}
+
+impl ValidChains {
+    /// Maximum size of the chains, bytes: 2 MiB.
+    const MAX_BYTES: usize = 2 * 1024 * 1024;
+
+    pub(crate) fn validate(&mut self, encoded: Vec<u8>) -> Result<Arc<Account>, VaultError> {
+        if let Some(account) = self.accounts.get(&encoded) {
+            return Ok(Arc::clone(account));
+        }
+        let account = Arc::new(validate(&encoded)?);
+        if self.bytes + encoded.len() > Self::MAX_BYTES {
+            *self = Self::default();
+        }
+        self.bytes += encoded.len();
+        self.accounts.insert(encoded, Arc::clone(&account));
+        Ok(account)
+    }
 }
 
 fn chain_bytes(account: &Account) -> Result<Vec<u8>, VaultError> {

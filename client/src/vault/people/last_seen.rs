@@ -45,7 +45,7 @@ pub(crate) async fn last_written(
     account: &AccountId,
 ) -> Result<Option<Millis>, VaultError> {
     let row = sql::query(
-        "SELECT max(sent) AS at FROM messages WHERE account = ?1 AND id IS NOT NULL AND outgoing = 0 AND rank = 4611686018427387904
+        "SELECT max(sent) AS at FROM messages WHERE account = ?1 AND id IS NOT NULL AND outgoing = 0 AND +rank = 4611686018427387904
              AND NOT EXISTS (SELECT 1 FROM last_seen WHERE account = ?1)",
     )
     .bind(account.as_bytes().as_slice())

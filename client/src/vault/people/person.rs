@@ -7,7 +7,7 @@ use crate::error::VaultError;
 use crate::model::person::{ContactStatus, Person, Proof};
 use crate::model::shown_name::Names;
 use crate::vault::db::columns::{id, number, optional_name};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 macro_rules! select {
     ($rest:literal) => {

@@ -5,7 +5,7 @@ use posthouse_spec::{AccountId, MessageId};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::int;
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Profile that an account has published.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -10,7 +10,7 @@ use strum::{EnumString, IntoStaticStr};
 use crate::error::VaultError;
 use crate::model::person::Request;
 use crate::vault::db::columns::{cbor, code, enum_by_name, id, int, name, number, optional_id};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Answer to an invitation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr)]

@@ -4,7 +4,7 @@ use posthouse_spec::{AccountId, Domain};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, name, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// An encrypted card.
 pub(crate) struct CardRow {

@@ -7,7 +7,7 @@ use posthouse_spec::{AccountId, Millis, RoomId};
 use crate::error::VaultError;
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 use crate::vault::db::columns::{enum_by_name, id, int, json_column, number, optional_id};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Maximum number of finished changes that are listed for each room.
 const MAX_KEPT: u64 = 100;

@@ -9,7 +9,7 @@ use posthouse_spec::{AccountId, Millis};
 use super::room::{ListedRoom, listed_columns, read_listed};
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, int, number, optional_number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// A room with the data that the list of chats shows.
 pub(crate) struct ChatRow {

@@ -5,7 +5,7 @@ use posthouse_spec::{AccountId, RoomId};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{int, number, optional_id};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// A direct room that is being created.
 pub(crate) struct PendingDirectRoom {

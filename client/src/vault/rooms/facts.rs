@@ -5,7 +5,7 @@ use posthouse_spec::MessageId;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 use crate::vault::messages::retention::ConversationId;
 
 /// Subject of a fact.

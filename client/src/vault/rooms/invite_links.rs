@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number, optional_number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Maximum number of revoked links that are kept, so that applicants who follow them get an answer.
 const MAX_REVOKED: u64 = 128;

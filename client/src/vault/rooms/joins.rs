@@ -9,7 +9,7 @@ use zeroize::Zeroizing;
 use crate::error::VaultError;
 use crate::model::invite_link::{Join, JoinState};
 use crate::vault::db::columns::{enum_by_name, id, int, name, number, optional_id, optional_number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 pub(crate) struct JoinRow {
     /// Public key of the link.

@@ -7,7 +7,7 @@ use posthouse_spec::{AccountId, Millis, RoomId, Signed};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 pub(crate) struct ClaimRow {
     pub(crate) claim: Signed<KeyClaim>,

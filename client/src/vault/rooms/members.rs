@@ -9,7 +9,7 @@ use posthouse_spec::{AccountId, Alias, DeviceId, Domain, Epoch, Millis, RoomId, 
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, code, id, int, name, number, optional_name};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct MemberRow {

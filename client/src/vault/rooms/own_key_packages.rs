@@ -6,7 +6,7 @@ use posthouse_spec::{KeyPackageHash, Millis};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 /// A key package that may not have been uploaded.
 pub(crate) struct Pending {

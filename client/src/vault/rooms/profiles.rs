@@ -4,7 +4,7 @@ use posthouse_spec::{MessageId, RoomId};
 
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
-use crate::vault::db::sql::{self, Row as _, SqliteConnection};
+use crate::vault::db::sql::{self, SqliteConnection};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct RoomProfileRow {

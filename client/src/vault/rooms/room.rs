@@ -8,7 +8,7 @@ use crate::model::room_summary::RoomState;
 use crate::vault::db::columns::{
     code, enum_by_name, id, int, name, number, optional_id, optional_name, optional_number,
 };
-use crate::vault::db::sql::{self, Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 use crate::vault::messages::retention::ConversationId;
 
 #[derive(Debug, Clone)]

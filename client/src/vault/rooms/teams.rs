@@ -10,7 +10,7 @@ use strum::{EnumString, IntoStaticStr};
 use crate::error::VaultError;
 use crate::vault::db::columns::{cbor, enum_by_name, id, int, name, number};
 use crate::vault::db::sql;
-use crate::vault::db::sql::{Row as _, SqliteConnection, SqliteRow};
+use crate::vault::db::sql::{SqliteConnection, SqliteRow};
 
 /// A team with its relay.
 pub(crate) type TeamKey = (Domain, TeamId);

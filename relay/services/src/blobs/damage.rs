@@ -5,9 +5,9 @@ use std::io;
 use bytes::Bytes;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt as _, TryStreamExt as _};
+use posthouse_crypto::FileHash;
 use posthouse_relay_store::DeletedBlob;
 use posthouse_spec::BlobName;
-use sha2::{Digest as _, Sha256};
 
 use super::service::Blobs;
 use super::storage::{ChunkKey, StorageError};
@@ -18,7 +18,7 @@ struct Reading {
     blobs: Blobs,
     key: ChunkKey,
     bytes: BoxStream<'static, Result<Bytes, StorageError>>,
-    hash: Sha256,
+    hash: FileHash,
     held: Option<Bytes>,
 }
 
@@ -30,7 +30,7 @@ impl Blobs {
         key: ChunkKey,
         bytes: BoxStream<'static, Result<Bytes, StorageError>>,
     ) -> BoxStream<'static, io::Result<Bytes>> {
-        let reading = Reading { blobs: self.clone(), key, bytes, hash: Sha256::new(), held: None };
+        let reading = Reading { blobs: self.clone(), key, bytes, hash: FileHash::default(), held: None };
         stream::unfold(Some(reading), |reading| async {
             let mut reading = reading?;
             match reading.next().await {
@@ -66,11 +66,11 @@ impl Blobs {
 
     async fn is_damaged(&self, key: &ChunkKey) -> Result<bool, StorageError> {
         let Some(mut read) = self.inner.storage.get(key, None).await? else { return Ok(false) };
-        let mut hash = Sha256::new();
+        let mut hash = FileHash::default();
         while let Some(part) = read.bytes.try_next().await? {
             hash.update(&part);
         }
-        Ok(BlobName::new(hash.finalize().into()) != key.chunk)
+        Ok(BlobName::new(hash.finish()) != key.chunk)
     }
 }
 
@@ -87,7 +87,7 @@ impl Reading {
             }
         }
         let last = self.held.take()?;
-        if BlobName::new(self.hash.finalize_reset().into()) == self.key.chunk {
+        if BlobName::new(std::mem::take(&mut self.hash).finish()) == self.key.chunk {
             return Some(Ok(last));
         }
         self.blobs.delete_damaged(&self.key).await;

@@ -19,7 +19,7 @@ pub(crate) struct MeasuredCommand {
     pub(crate) lines: Vec<Value>,
     /// Maximum resident memory, in KiB.
     pub(crate) peak_kib: u64,
-    elapsed: Duration,
+    pub(crate) elapsed: Duration,
     cpu_seconds: f64,
 }
 

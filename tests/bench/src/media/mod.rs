@@ -7,7 +7,7 @@
 pub(crate) mod bare_receiver;
 mod chunk_server;
 mod measured_command;
-mod nginx;
+pub(crate) mod nginx;
 mod test_blob;
 mod uploader;
 

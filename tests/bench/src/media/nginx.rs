@@ -77,7 +77,7 @@ impl Nginx {
 }
 
 /// Returns a configuration for large files, in which the last part of a path is the name of the file.
-fn configuration(
+pub(crate) fn configuration(
     endpoint: &Endpoint,
     folder: &Path,
     own: &Path,

@@ -169,6 +169,7 @@ impl User {
         ];
         let began = Instant::now();
         let mut screen = Terminal::run(program, &["chat", &with.to_string()], &environment, (100, 30))?;
+        screen.tell_attributes().await?;
         screen.expect(LAST_TEXT).await?;
         times.first.push(began.elapsed());
         screen.expect("Enter send").await?;

@@ -6,7 +6,6 @@
 //! receives, hashes and flushes the same bytes, and nginx serves them. At last, users of one relay chat, in
 //! turns without and with somebody who uploads as fast as possible.
 
-use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -18,7 +17,7 @@ use rand::Rng as _;
 use serde_json::{Map, Value, json};
 use tokio::time::Instant;
 
-use super::{OTHER_SOCKETS, conversations, describe_messages, home, mib, settings};
+use super::{OTHER_SOCKETS, Rounds, conversations, describe_messages, home, mib, settings};
 use crate::args::{Args, Scenario};
 use crate::client::LoadClient;
 use crate::media::{BareReceiver, ChunkServer, MeasuredCommand, Nginx, TestBlob, Uploader};
@@ -28,7 +27,7 @@ use crate::report::Row;
 use crate::stats::{median, rounded};
 
 /// Size of a small file, and unit of the large one, in bytes.
-const MIB: u64 = 1024 * 1024;
+pub(super) const MIB: u64 = 1024 * 1024;
 /// Time in which the bodies of one sender must not repeat: far above any latency.
 const DIFFER: Duration = Duration::from_secs(30);
 /// Time for which the client tries to send a file, in seconds. It gets one more for each MiB.
@@ -138,7 +137,7 @@ fn client_program(network: &Network) -> Result<PathBuf> {
 }
 
 /// Saves the file of a received message with the real client, and deletes it again.
-async fn save(user: &CliUser, from: &CliUser, file: &Path) -> Result<MeasuredCommand> {
+pub(super) async fn save(user: &CliUser, from: &CliUser, file: &Path) -> Result<MeasuredCommand> {
     let name = file.file_name().and_then(|name| name.to_str()).context("a file has a name")?;
     let local = received(user, from, name).await?.to_string();
     let folder = user.home().join("saved");
@@ -161,16 +160,17 @@ async fn received(user: &CliUser, from: &CliUser, name: &str) -> Result<u64> {
     bail!("{name} did not arrive at {}", user.alias())
 }
 
-fn write_noise(path: &Path, size: u64) -> Result<()> {
+pub(super) fn write_noise(path: &Path, size: u64) -> Result<()> {
     let (mut file, mut part) = (File::create(path)?, vec![0; MIB as usize]);
     for _ in 0..size / MIB {
         rand::rng().fill_bytes(&mut part);
         file.write_all(&part)?;
     }
-    Ok(())
+    // Otherwise the disk would write it during the measurement.
+    Ok(file.sync_all()?)
 }
 
-fn text(path: &Path) -> Result<&str> {
+pub(super) fn text(path: &Path) -> Result<&str> {
     path.to_str().context("the temporary folder has a name that is not UTF-8")
 }
 
@@ -214,8 +214,8 @@ impl<'a> Servers<'a> {
         settings: &mut Map<String, Value>,
     ) -> Result<()> {
         let [here, _] = self.network.relays() else { bail!("the scenario has two relays") };
-        let mut found = BTreeMap::<String, Vec<f64>>::new();
-        let mut note = |figure: &str, value| found.entry(format!("{name}_{figure}")).or_default().push(value);
+        let mut found = Rounds::default();
+        let mut note = |figure: &str, value| found.note(format!("{name}_{figure}"), value);
         for some in blobs.chunks(blobs.len().div_ceil(rounds as usize).max(1)) {
             let cpu = || here.cpu_seconds();
             let up = Speed::measure(some, cpu, self.relay.upload(some)).await?;
@@ -241,8 +241,7 @@ impl<'a> Servers<'a> {
                 fs::remove_file(file?.path())?;
             }
         }
-        settings
-            .extend(found.into_iter().map(|(figure, values)| (figure, json!(rounded(median(values), 2)))));
+        settings.extend(found.medians());
         Ok(())
     }
 }

@@ -2,17 +2,21 @@
 
 mod client;
 mod cold;
+mod commands;
 mod commit;
 mod compare;
 mod dead_peer;
 mod directory;
 mod fanout;
+mod file;
 mod flood;
 mod idle;
 mod kill;
 mod latency;
 mod live_clients;
+mod lossy;
 mod media;
+mod month;
 mod moving;
 mod offline;
 mod outage;
@@ -21,9 +25,13 @@ mod room;
 mod silent;
 mod takeover;
 
+use std::collections::BTreeMap;
+use std::path::Path;
+
 use anyhow::{Context as _, Result, ensure};
 use futures::future::try_join_all;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
+use posthouse_tests::CliUser;
 use serde_json::{Map, Value, json};
 
 use crate::args::{Args, Scenario};
@@ -32,7 +40,7 @@ use crate::conversation::{Conversation, SUITE, TEXT_BYTES};
 use crate::machine;
 use crate::relay::{Network, RelayProcess, Setup};
 use crate::report::Row;
-use crate::stats::rounded;
+use crate::stats::{median, rounded};
 
 /// Number of conversations that are prepared at the same time.
 const PREPARED_AT_ONCE: usize = 16;
@@ -73,6 +81,10 @@ async fn run_once(scenario: Scenario, args: &Args, setup: &Setup) -> Result<Row>
         Scenario::Fanout => Box::pin(fanout::run(args, setup)).await,
         Scenario::Commit => Box::pin(commit::run(args, setup)).await,
         Scenario::Client => Box::pin(client::run(args, setup)).await,
+        Scenario::Commands => Box::pin(commands::run(args, setup)).await,
+        Scenario::File => Box::pin(file::run(args, setup)).await,
+        Scenario::Lossy => Box::pin(lossy::run(args)).await,
+        Scenario::Month => Box::pin(month::run(args, setup)).await,
         Scenario::Move => Box::pin(moving::run(args, setup)).await,
         Scenario::Directory => Box::pin(directory::run(args, setup)).await,
         Scenario::Media => Box::pin(media::run(args, setup)).await,
@@ -142,4 +154,29 @@ async fn conversations(network: &Network, count: u32) -> Result<Vec<Conversation
 /// Converts KiB to MiB.
 fn mib(kib: u64) -> Option<f64> {
     rounded(kib as f64 / 1024.0, 1)
+}
+
+/// The values of figures in several rounds.
+#[derive(Default)]
+struct Rounds(BTreeMap<String, Vec<f64>>);
+
+impl Rounds {
+    fn note(&mut self, figure: impl Into<String>, value: f64) {
+        self.0.entry(figure.into()).or_default().push(value);
+    }
+
+    fn medians(self) -> impl Iterator<Item = (String, Value)> {
+        self.0.into_iter().map(|(figure, values)| (figure, json!(rounded(median(values), 2))))
+    }
+}
+
+/// Registers somebody who uses a build of `posthouse`.
+async fn cli_user(network: &Network, relay: usize, name: &str, program: &Path) -> Result<CliUser> {
+    let (relay, home) = (&network.relays()[relay], network.folder().join(name));
+    let user =
+        CliUser::register_from(&format!("{name}@{}", relay.domain()), home, program.into(), &relay.url())
+            .await?;
+    // Tests tune the allocator, and users do not.
+    user.set_variable("GLIBC_TUNABLES", "");
+    Ok(user)
 }

@@ -2,8 +2,6 @@
 //! after the return. If there are more messages than may wait for one user, several users are
 //! offline.
 
-use std::fs;
-use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
@@ -12,6 +10,7 @@ use tokio::time::{Instant, sleep};
 
 use super::{OTHER_SOCKETS, describe_messages, home, settings};
 use crate::args::{Args, Scenario};
+use crate::machine::folder_bytes;
 use crate::relay::{Network, Setup};
 use crate::report::Row;
 use crate::stats::{Tally, rounded};
@@ -33,7 +32,7 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     let relay = network.relays().first().context("the scenario has a relay")?;
     let home = home(relay).await?;
     let (mut talks, mut left) = (Vec::new(), args.messages);
-    let (mut took, mut cpu, disk) = ([Duration::ZERO; 2], 0.0, size(relay.data())?);
+    let (mut took, mut cpu, disk) = ([Duration::ZERO; 2], 0.0, folder_bytes(relay.data())?);
     while left > 0 {
         let some = left.min(MOST_WAITING);
         left -= some;
@@ -48,7 +47,7 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
         talk.conversation.sender.disconnect().await?;
         talks.push(talk);
     }
-    let (grown, mut tally) = (size(relay.data())?.saturating_sub(disk) as f64, Tally::default());
+    let (grown, mut tally) = (folder_bytes(relay.data())?.saturating_sub(disk) as f64, Tally::default());
     for mut talk in talks {
         talk.conversation.reconnect_sender(&home).await?;
         let (began, used) = (Instant::now(), relay.cpu_seconds()?);
@@ -66,14 +65,4 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     row.delivered_per_s = rounded(messages / took[1].as_secs_f64(), 1);
     row.relay_cpu_s_per_1000 = rounded(cpu / messages * 1000.0, 5);
     Ok(row.with_tally(&tally))
-}
-
-/// Returns the size of all files in a folder, in bytes.
-fn size(folder: &Path) -> Result<u64> {
-    let mut bytes = 0;
-    for entry in fs::read_dir(folder).with_context(|| format!("reading {}", folder.display()))? {
-        let entry = entry?;
-        bytes += if entry.file_type()?.is_dir() { size(&entry.path())? } else { entry.metadata()?.len() };
-    }
-    Ok(bytes)
 }

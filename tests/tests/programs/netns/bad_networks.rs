@@ -3,9 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
+use posthouse_internet::{Internet, SiteRelay, WireQuality};
 use posthouse_tests::CliUser;
-
-use super::internet::{Internet, SiteRelay, WireQuality};
 
 /// Number of messages in each direction.
 const MESSAGES: usize = 50;

@@ -7,14 +7,13 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
+use posthouse_internet::{Internet, SiteRelay, WireQuality};
 use posthouse_tests::CliUser;
 use rand::TryRng as _;
 use rand::rngs::SysRng;
 use serde_json::Value;
 use tokio::io::{AsyncBufReadExt as _, BufReader, Lines};
 use tokio::process::{Child, ChildStdout};
-
-use super::internet::{Internet, SiteRelay, WireQuality};
 
 /// Environment variable with the size of the file, in MiB.
 const SIZE: &str = "POSTHOUSE_FILE_MIB";

@@ -1,8 +1,7 @@
 //! Relays in home networks, behind routers that accept no connections from outside.
 
 use anyhow::{Context as _, Result, ensure};
-
-use super::internet::{Internet, SiteRelay};
+use posthouse_internet::{Internet, SiteRelay};
 
 /// Configuration of the public relay.
 const OFFER: &str = "offer = true";

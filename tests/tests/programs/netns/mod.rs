@@ -4,4 +4,3 @@
 mod bad_networks;
 mod files;
 mod home_networks;
-mod internet;

@@ -10,7 +10,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio_util::task::AbortOnDropHandle;
 
-use super::namespace::Site;
+use crate::namespace::Site;
 
 /// Port of the server at every site.
 const PORT: u16 = 6479;
@@ -21,12 +21,12 @@ const MANIFEST: &str = "/.well-known/posthouse/manifest";
 const LINKS: &str = "/.well-known/posthouse/manifests/";
 
 /// Returns the base URL of a domain's manifest, which is the same at every site.
-pub(super) fn url(domain: &str) -> String {
+pub(crate) fn url(domain: &str) -> String {
     format!("http://{domain}{SUFFIX}:{PORT}")
 }
 
 /// Serves the manifests of all relays whose folders are in `relays` at one site.
-pub(super) fn publish(site: &Site, relays: &Path) -> Result<AbortOnDropHandle<()>> {
+pub(crate) fn publish(site: &Site, relays: &Path) -> Result<AbortOnDropHandle<()>> {
     let listener = site.namespace.inside(|| {
         let listener = StdListener::bind(("127.0.0.1", PORT)).context("binding the manifest server")?;
         listener.set_nonblocking(true)?;

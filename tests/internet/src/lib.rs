@@ -10,12 +10,13 @@
 //! The addresses look public, so relays treat them as such, but nothing can leave the namespaces.
 //! The namespaces are removed when the [`Internet`] is dropped. The next run removes what a killed
 //! run has left.
+#![cfg(target_os = "linux")]
 
 mod manifest_server;
 mod namespace;
 mod site_relay;
 mod wire;
 
-pub(crate) use namespace::Internet;
-pub(crate) use site_relay::SiteRelay;
-pub(crate) use wire::WireQuality;
+pub use namespace::{Internet, Site};
+pub use site_relay::SiteRelay;
+pub use wire::{Wire, WireQuality};

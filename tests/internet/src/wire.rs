@@ -19,25 +19,25 @@ const FRAME: usize = 64 * 1024;
 
 /// Quality of a wire, the same in both directions.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
-pub(crate) struct WireQuality {
+pub struct WireQuality {
     /// Time that a frame takes.
-    pub(crate) delay: Duration,
+    pub delay: Duration,
     /// Share of lost frames: 0.05 is one in twenty.
-    pub(crate) loss: f64,
+    pub loss: f64,
     /// Drops all frames.
-    pub(crate) cut: bool,
+    pub cut: bool,
 }
 
 /// A wire between two devices. It is cut when it is dropped.
 #[derive(Debug)]
-pub(crate) struct Wire {
+pub struct Wire {
     quality: Arc<Mutex<WireQuality>>,
     _ways: Vec<AbortOnDropHandle<()>>,
 }
 
 impl Wire {
     /// Connects two devices. `seed` decides which frames are lost.
-    pub(super) fn between(a: SyncDevice, b: SyncDevice, seed: u64) -> Result<Self> {
+    pub(crate) fn between(a: SyncDevice, b: SyncDevice, seed: u64) -> Result<Self> {
         let device = |device| AsyncDevice::new(device).map(Arc::new).context("watching a TAP device");
         let (a, b) = (device(a)?, device(b)?);
         let quality = Arc::<Mutex<WireQuality>>::default();
@@ -52,17 +52,17 @@ impl Wire {
     }
 
     /// Sets the quality of the wire from now on.
-    pub(crate) fn set(&self, quality: WireQuality) {
+    pub fn set(&self, quality: WireQuality) {
         *self.quality.lock() = quality;
     }
 
     /// Drops all frames until [`restore`](Self::restore).
-    pub(crate) fn cut(&self) {
+    pub fn cut(&self) {
         self.quality.lock().cut = true;
     }
 
     /// Carries frames again, with the same quality as before.
-    pub(crate) fn restore(&self) {
+    pub fn restore(&self) {
         self.quality.lock().cut = false;
     }
 }

@@ -12,7 +12,7 @@ use posthouse_tests::{Programs, temporary_folder, tools};
 use tempfile::TempDir;
 use tun_rs::{DeviceBuilder, Layer, SyncDevice};
 
-use super::wire::Wire;
+use crate::wire::Wire;
 
 /// Prefix of the names of all namespaces. The process id and a number follow.
 const PREFIX: &str = "posthouse-test-";
@@ -23,7 +23,7 @@ const DEVICES: &str = "/proc/thread-self/net/dev";
 /// Text of the error EPERM.
 const FORBIDDEN: &str = "Operation not permitted";
 /// Network of the segment. Its addresses look public and belong to nobody here.
-const SEGMENT_LEN: [u8; 2] = [11, 7];
+const SEGMENT: [u8; 2] = [11, 7];
 /// Rules of a home router: it accepts only replies from outside, and replaces the source address of
 /// outgoing packets by its own.
 const ROUTER: &str = "
@@ -36,7 +36,7 @@ table ip home {
 
 /// A network namespace. Dropping it ends its processes and removes it.
 #[derive(Debug)]
-pub(super) struct Namespace {
+pub(crate) struct Namespace {
     name: String,
 }
 
@@ -53,7 +53,7 @@ impl Namespace {
     }
 
     /// Runs `work` inside the namespace, on a thread of its own.
-    pub(super) fn inside<T: Send>(&self, work: impl FnOnce() -> Result<T> + Send) -> Result<T> {
+    pub(crate) fn inside<T: Send>(&self, work: impl FnOnce() -> Result<T> + Send) -> Result<T> {
         let path = Path::new("/run/netns").join(&self.name);
         let enter = || {
             let namespace = File::open(&path).with_context(|| format!("opening {}", path.display()))?;
@@ -144,8 +144,8 @@ fn handle_failure(error: &anyhow::Error) -> Result<()> {
 /// A place where relays run: a namespace with a wire to the segment, and at home a router between
 /// them.
 #[derive(Debug)]
-pub(crate) struct Site {
-    pub(super) namespace: Namespace,
+pub struct Site {
+    pub(crate) namespace: Namespace,
     address: Ipv4Addr,
     at_home: bool,
     wire: Wire,
@@ -155,7 +155,7 @@ pub(crate) struct Site {
 impl Site {
     /// Blocks all traffic between this site and another one until [`Site::unblock`]. Traffic to
     /// other sites still passes.
-    pub(crate) fn block(&self, other: &Site) -> Result<()> {
+    pub fn block(&self, other: &Site) -> Result<()> {
         let address = other.address;
         let chain = |hook| {
             format!(
@@ -167,7 +167,7 @@ impl Site {
     }
 
     /// Removes the rule of [`Site::block`].
-    pub(crate) fn unblock(&self) -> Result<()> {
+    pub fn unblock(&self) -> Result<()> {
         self.outer_namespace().run("nft delete table ip shut", "")
     }
 
@@ -178,32 +178,32 @@ impl Site {
     }
 
     /// Returns the address that others see: the site's own, or that of its router.
-    pub(crate) fn address(&self) -> Ipv4Addr {
+    pub fn address(&self) -> Ipv4Addr {
         self.address
     }
 
     /// Returns whether the site is behind a router.
-    pub(crate) fn is_at_home(&self) -> bool {
+    pub fn is_at_home(&self) -> bool {
         self.at_home
     }
 
     /// Returns the wire to the segment.
-    pub(crate) fn wire(&self) -> &Wire {
+    pub fn wire(&self) -> &Wire {
         &self.wire
     }
 
     /// Returns how many bytes have arrived over the wire since the site was made, with all headers.
-    pub(crate) fn received_bytes(&self) -> Result<u64> {
+    pub fn received_bytes(&self) -> Result<u64> {
         self.wire_counter(0)
     }
 
     /// Returns how many bytes the site has sent over the wire, with all headers and with the frames that were lost.
-    pub(crate) fn sent_bytes(&self) -> Result<u64> {
+    pub fn sent_bytes(&self) -> Result<u64> {
         self.wire_counter(8)
     }
 
     /// Returns how many frames the site has sent over the wire, with those that were lost.
-    pub(crate) fn sent_frame_count(&self) -> Result<u64> {
+    pub fn sent_frame_count(&self) -> Result<u64> {
         self.wire_counter(9)
     }
 
@@ -215,8 +215,14 @@ impl Site {
         bytes.with_context(|| format!("{DEVICES} has no bytes of the device wan:\n{devices}"))
     }
 
+    /// Chooses the congestion control of new TCP connections at a public site, such as `cubic`.
+    pub fn set_congestion_control(&self, name: &str) -> Result<()> {
+        let segment = format!("{}.{}.0.0/16", SEGMENT[0], SEGMENT[1]);
+        self.namespace.ip(&["route", "replace", &segment, "dev", "wan", "congctl", name])
+    }
+
     /// Writes a script that runs a program at this site, and returns its path.
-    pub(super) fn wrap(&self, program: &Path, folder: &Path) -> Result<PathBuf> {
+    pub fn wrap(&self, program: &Path, folder: &Path) -> Result<PathBuf> {
         let path = folder.join(program.file_name().context("a program has a name")?);
         let script =
             format!("#!/bin/sh\nexec ip netns exec {} '{}' \"$@\"\n", self.namespace.name, program.display());
@@ -230,7 +236,7 @@ impl Site {
 
 /// One Ethernet segment that connects all sites.
 #[derive(Debug)]
-pub(crate) struct Internet {
+pub struct Internet {
     name: String,
     backbone: Namespace,
     sites: u8,
@@ -241,7 +247,7 @@ pub(crate) struct Internet {
 impl Internet {
     /// Creates a segment. Returns `None`, and reports the skipped test, if this machine does not
     /// permit it.
-    pub(crate) fn open() -> Result<Option<Self>> {
+    pub fn open() -> Result<Option<Self>> {
         static NUMBER: AtomicU64 = AtomicU64::new(0);
         let (Some(_), Some(_)) = (
             tools::require("ip", "apt-get install iproute2")?,
@@ -273,7 +279,7 @@ impl Internet {
     }
 
     /// Creates a site with a public address.
-    pub(crate) fn public_site(&mut self) -> Result<Site> {
+    pub fn public_site(&mut self) -> Result<Site> {
         let (number, address) = self.next();
         let namespace = Namespace::new(format!("{}-{number}", self.name))?;
         let wire = self.wire(&namespace, number)?;
@@ -284,7 +290,7 @@ impl Internet {
 
     /// Creates a site in a home network: a private network behind a router that masquerades and has
     /// no open port.
-    pub(crate) fn home_site(&mut self) -> Result<Site> {
+    pub fn home_site(&mut self) -> Result<Site> {
         let (number, address) = self.next();
         let router = Namespace::new(format!("{}-{number}r", self.name))?;
         let namespace = Namespace::new(format!("{}-{number}", self.name))?;
@@ -315,7 +321,7 @@ impl Internet {
 
     fn next(&mut self) -> (u8, Ipv4Addr) {
         self.sites += 1;
-        let [a, b] = SEGMENT_LEN;
+        let [a, b] = SEGMENT;
         (self.sites, Ipv4Addr::new(a, b, self.sites, 1))
     }
 
@@ -330,12 +336,12 @@ impl Internet {
     }
 
     /// Returns the paths of the two programs.
-    pub(crate) fn programs(&self) -> &Programs {
+    pub fn programs(&self) -> &Programs {
         &self.programs
     }
 
     /// Returns the temporary folder that contains everything.
-    pub(crate) fn folder(&self) -> &Path {
+    pub fn folder(&self) -> &Path {
         self.folder.path()
     }
 }

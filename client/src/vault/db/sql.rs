@@ -1,31 +1,79 @@
-//! The part of sqlx that the vault uses, over rusqlite. Values are bound and read by the rules of sqlx.
+//! Statements and their rows. A statement runs in the caller's thread: most take less time than a hand-over to another one.
 
 use std::borrow::Cow;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
 use posthouse_runtime::task::pause;
-pub(crate) use rusqlite::Error;
 use rusqlite::fallible_iterator::FallibleIterator as _;
-use rusqlite::types::Value;
-use rusqlite::{Batch, Result, Statement};
+pub(crate) use rusqlite::types::Value;
+use rusqlite::{Batch, Connection, Error, Result, Statement};
 
-/// A connection. The lock only makes it `Sync`.
-pub(crate) struct SqliteConnection(Mutex<rusqlite::Connection>);
+use crate::error::VaultError;
 
-impl From<rusqlite::Connection> for SqliteConnection {
-    fn from(connection: rusqlite::Connection) -> Self {
-        Self(Mutex::new(connection))
+#[cfg(test)]
+thread_local! {
+    /// The instructions that SQLite has run in this thread: a cost that does not depend on the machine.
+    pub(crate) static STEPS: std::cell::Cell<i64> = const { std::cell::Cell::new(0) };
+}
+
+/// A connection.
+pub(crate) struct SqliteConnection(Arc<Mutex<Shared>>);
+
+struct Shared {
+    /// `None` after it was closed.
+    connection: Option<Connection>,
+    /// Counts the uses. Blocking work whose caller was cancelled must not begin after a later statement.
+    turn: u64,
+}
+
+impl Shared {
+    fn next_turn(&mut self) -> Result<&mut Connection> {
+        self.turn += 1;
+        self.connection.as_mut().ok_or(Error::InvalidQuery)
     }
 }
 
-pub(crate) trait Connection {
-    async fn close(self) -> Result<()>;
+impl From<Connection> for SqliteConnection {
+    fn from(connection: Connection) -> Self {
+        Self(Arc::new(Mutex::new(Shared { connection: Some(connection), turn: 0 })))
+    }
 }
 
-impl Connection for SqliteConnection {
-    async fn close(self) -> Result<()> {
-        self.0.into_inner().close().map_err(|(_, error)| error)
+impl SqliteConnection {
+    /// Runs work that takes long or waits for the disk, in a thread for blocking work.
+    pub(crate) async fn blocking(
+        &mut self,
+        work: impl FnOnce(&mut Connection) -> Result<(), VaultError> + Send + 'static,
+    ) -> Result<(), VaultError> {
+        self.in_thread(|shared| work(shared.next_turn()?)).await
+    }
+
+    pub(crate) async fn close(mut self) -> Result<(), VaultError> {
+        self.in_thread(|shared| {
+            shared.connection.take().map_or(Ok(()), Connection::close).map_err(|(_, error)| error.into())
+        })
+        .await
+    }
+
+    async fn in_thread(
+        &mut self,
+        work: impl FnOnce(&mut Shared) -> Result<(), VaultError> + Send + 'static,
+    ) -> Result<(), VaultError> {
+        self.0.lock().next_turn()?;
+        let (shared, turn) = (Arc::clone(&self.0), self.0.lock().turn);
+        let done = crate::blocking::run(move || {
+            let mut shared = shared.lock();
+            if shared.turn == turn { work(&mut shared) } else { Ok(()) }
+        });
+        done.await.map_err(|error| VaultError::Sql(error.to_string()))?
+    }
+}
+
+impl Drop for SqliteConnection {
+    /// Waits for blocking work. It would crash if it ran while the process exits, when SQLCipher has freed its memory.
+    fn drop(&mut self) {
+        self.0.lock().connection = None;
     }
 }
 
@@ -90,7 +138,8 @@ impl<T> Query<T> {
     }
 
     pub(crate) async fn execute(self, db: &mut SqliteConnection) -> Result<Changes> {
-        self.call.run(db, usize::MAX).await.map(|_| Changes(db.0.get_mut().changes()))
+        self.call.run(db, usize::MAX).await?;
+        Ok(Changes(db.0.lock().next_turn()?.changes()))
     }
 
     pub(crate) async fn fetch_all(self, db: &mut SqliteConnection) -> Result<Vec<T>> {
@@ -109,7 +158,8 @@ impl<T> Query<T> {
 impl Call {
     async fn run(self, db: &mut SqliteConnection, max_rows: usize) -> Result<Vec<SqliteRow>> {
         pause().await;
-        let db = db.0.get_mut();
+        let mut shared = db.0.lock();
+        let db = shared.next_turn()?;
         if self.is_kept {
             return self.step(&mut *db.prepare_cached(&self.sql)?, max_rows);
         }
@@ -133,6 +183,11 @@ impl Call {
             let values = (0..names.len()).map(|at| row.get(at)).collect::<Result<_>>()?;
             found.push(SqliteRow { names, values });
         }
+        #[cfg(test)]
+        {
+            drop(rows);
+            STEPS.set(STEPS.get() + i64::from(statement.reset_status(rusqlite::StatementStatus::VmStep)));
+        }
         Ok(found)
     }
 }
@@ -142,23 +197,16 @@ pub(crate) struct SqliteRow {
     values: Vec<Value>,
 }
 
-pub(crate) trait Row {
-    fn try_get<'a, T: Decode<'a>, C: Column>(&'a self, column: C) -> Result<T>;
-    fn try_get_raw(&self, column: impl Column) -> Result<&Value>;
-}
-
-impl Row for SqliteRow {
-    fn try_get<'a, T: Decode<'a>, C: Column>(&'a self, column: C) -> Result<T> {
+impl SqliteRow {
+    pub(crate) fn try_get<'a, T: Decode<'a>, C: Column>(&'a self, column: C) -> Result<T> {
         let at = column.position(self)?;
         T::decode(&self.values[at]).ok_or_else(|| self.wrong_type(at))
     }
 
-    fn try_get_raw(&self, column: impl Column) -> Result<&Value> {
+    pub(crate) fn value(&self, column: impl Column) -> Result<&Value> {
         Ok(&self.values[column.position(self)?])
     }
-}
 
-impl SqliteRow {
     fn wrong_type(&self, at: usize) -> Error {
         Error::InvalidColumnType(at, self.names[at].clone(), self.values[at].data_type())
     }
@@ -182,35 +230,6 @@ impl Column for &str {
             .iter()
             .rposition(|name| name == self)
             .ok_or_else(|| Error::InvalidColumnName((*self).to_owned()))
-    }
-}
-
-pub(crate) trait ValueRef {
-    fn is_null(&self) -> bool;
-    fn type_info(&self) -> &Self {
-        self
-    }
-}
-
-impl ValueRef for Value {
-    fn is_null(&self) -> bool {
-        *self == Self::Null
-    }
-}
-
-pub(crate) trait TypeInfo {
-    fn name(&self) -> &str;
-}
-
-impl TypeInfo for Value {
-    fn name(&self) -> &str {
-        match self {
-            Self::Null => "NULL",
-            Self::Integer(_) => "INTEGER",
-            Self::Real(_) => "REAL",
-            Self::Text(_) => "TEXT",
-            Self::Blob(_) => "BLOB",
-        }
     }
 }
 
@@ -247,7 +266,7 @@ decode! {
 
 impl<'a, T: Decode<'a>> Decode<'a> for Option<T> {
     fn decode(value: &'a Value) -> Option<Self> {
-        if value.is_null() { Some(None) } else { T::decode(value).map(Some) }
+        if matches!(value, Value::Null) { Some(None) } else { T::decode(value).map(Some) }
     }
 }
 
@@ -283,5 +302,28 @@ impl<T: Encode> Encode for Option<T> {
 impl<T: Encode + ?Sized> Encode for &T {
     fn encode(&self) -> Value {
         T::encode(self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt as _;
+
+    use super::*;
+
+    #[test]
+    fn a_cancelled_commit_does_not_commit_the_next_transaction() {
+        let runtime = tokio::runtime::Builder::new_current_thread().max_blocking_threads(1).build().unwrap();
+        runtime.block_on(async {
+            let mut db = SqliteConnection::from(Connection::open_in_memory().unwrap());
+            let (release, released) = std::sync::mpsc::channel::<()>();
+            assert!(crate::blocking::run(move || released.recv()).now_or_never().is_none());
+            query("BEGIN").execute(&mut db).await.unwrap();
+            assert!(db.blocking(|db| Ok(db.execute_batch("COMMIT")?)).now_or_never().is_none());
+            query("ROLLBACK; BEGIN").persistent(false).execute(&mut db).await.unwrap();
+            drop(release);
+            crate::blocking::run(|| ()).await.unwrap();
+            query("ROLLBACK").execute(&mut db).await.expect("the transaction is still open");
+        });
     }
 }

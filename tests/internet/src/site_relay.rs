@@ -8,8 +8,8 @@ use anyhow::{Context as _, Result};
 use posthouse_tests::{CliUser, RelayProgram, RunningRelay, tail};
 use tokio_util::task::AbortOnDropHandle;
 
-use super::manifest_server;
-use super::namespace::{Internet, Site};
+use crate::manifest_server;
+use crate::namespace::{Internet, Site};
 
 /// URL of the relay for clients at the same site.
 const URL: &str = "http://127.0.0.1:6480";
@@ -21,7 +21,7 @@ const PATIENCE: Duration = Duration::from_secs(180);
 
 /// A relay at a site of its own.
 #[derive(Debug)]
-pub(crate) struct SiteRelay {
+pub struct SiteRelay {
     running: Option<RunningRelay>,
     domain: String,
     program: RelayProgram,
@@ -35,7 +35,7 @@ pub(crate) struct SiteRelay {
 impl SiteRelay {
     /// Creates a relay's folder and configuration. `circuits` is the section `[circuits]` of the
     /// configuration. [`SiteRelay::start`] starts the relay.
-    pub(crate) fn create(internet: &Internet, site: Site, domain: &str, circuits: &str) -> Result<Self> {
+    pub fn create(internet: &Internet, site: Site, domain: &str, circuits: &str) -> Result<Self> {
         let relays = internet.folder().join("relays");
         let folder = relays.join(domain);
         fs::create_dir_all(&folder)?;
@@ -56,33 +56,40 @@ impl SiteRelay {
     }
 
     /// Returns the relay's domain.
-    pub(crate) fn domain(&self) -> &str {
+    pub fn domain(&self) -> &str {
         &self.domain
     }
 
     /// Returns the relay's site.
-    pub(crate) fn site(&self) -> &Site {
+    pub fn site(&self) -> &Site {
         &self.site
     }
 
     /// Returns the end of the relay's log.
-    pub(crate) fn log(&self) -> String {
+    pub fn log(&self) -> String {
         tail(&self.program.log())
     }
 
     /// Returns the complete log.
-    pub(crate) fn whole_log(&self) -> Result<String> {
+    pub fn whole_log(&self) -> Result<String> {
         Ok(fs::read_to_string(self.program.log())?)
     }
 
+    /// Announces no address for QUIC from the next start on.
+    pub fn announce_only_tcp(&self) -> Result<()> {
+        let (path, quic) =
+            (self.program.config(), format!("\"/ip4/{}/udp/6481/quic-v1\", ", self.site.address()));
+        Ok(fs::write(&path, fs::read_to_string(&path)?.replace(&quic, ""))?)
+    }
+
     /// Starts the relay and waits until it is ready.
-    pub(crate) async fn start(&mut self) -> Result<()> {
+    pub async fn start(&mut self) -> Result<()> {
         self.running = Some(self.program.serve().await?);
         Ok(())
     }
 
     /// Sends SIGTERM to the relay and waits for its end.
-    pub(crate) async fn stop(&mut self) -> Result<()> {
+    pub async fn stop(&mut self) -> Result<()> {
         match self.running.take() {
             Some(running) => running.terminate().await,
             None => Ok(()),
@@ -90,27 +97,27 @@ impl SiteRelay {
     }
 
     /// Registers a user at this relay, from the relay's own site.
-    pub(crate) async fn register(&self, name: &str) -> Result<CliUser> {
+    pub async fn register(&self, name: &str) -> Result<CliUser> {
         let alias = format!("{name}@{}", self.domain);
         CliUser::register_from(&alias, self.people.join(&alias), self.client.clone(), URL).await
     }
 
     /// Returns the kind of connection to another relay: `quic`, `tcp`, `circuit`, or `None`.
-    pub(crate) async fn via(&self, domain: &str) -> Result<Option<String>> {
+    pub async fn via(&self, domain: &str) -> Result<Option<String>> {
         let peers = self.program.json(&["peers", "list"]).await?;
         let peer = peers.as_array().context("peers are a list")?.iter().find(|peer| peer["domain"] == domain);
         Ok(peer.and_then(|peer| peer["state"]["via"].as_str()).map(str::to_owned))
     }
 
     /// Waits until the kind of connection to another relay fulfils `wanted`.
-    pub(crate) async fn until_via(&self, domain: &str, wanted: impl Fn(&str) -> bool) -> Result<String> {
+    pub async fn until_via(&self, domain: &str, wanted: impl Fn(&str) -> bool) -> Result<String> {
         let look = async || Ok(self.via(domain).await?.filter(|via| wanted(via)));
         self.until(&format!("the connection to {domain}"), look).await
     }
 
     /// Waits until the relay has learned from other relays' attempts that it is `public` or
     /// `private`.
-    pub(crate) async fn until_reachability(&self, reachability: &str) -> Result<()> {
+    pub async fn until_reachability(&self, reachability: &str) -> Result<()> {
         let look = async || {
             let reach = self.program.json(&["reach"]).await?;
             Ok((reach["standing"] == reachability).then_some(()))
@@ -119,13 +126,13 @@ impl SiteRelay {
     }
 
     /// Waits until the relay is not connected to another one.
-    pub(crate) async fn until_disconnected(&self, domain: &str) -> Result<()> {
+    pub async fn until_disconnected(&self, domain: &str) -> Result<()> {
         let look = async || Ok(self.via(domain).await?.is_none().then_some(()));
         self.until(&format!("the end of the connection to {domain}"), look).await
     }
 
     /// Waits until the relay's log contains `words`.
-    pub(crate) async fn until_logged(&self, words: &str) -> Result<()> {
+    pub async fn until_logged(&self, words: &str) -> Result<()> {
         let look = async || Ok(self.whole_log()?.contains(words).then_some(()));
         self.until(&format!("waiting for `{words}` in the log"), look).await
     }

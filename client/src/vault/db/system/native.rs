@@ -1,0 +1,36 @@
+//! SQLCipher.
+
+use std::path::Path;
+
+use rusqlite::{Connection, Error, ErrorCode, OpenFlags};
+
+use crate::error::{ClientError, VaultError};
+use crate::system::path_for_sqlite;
+
+pub(crate) async fn open_database(path: &Path, set_key: &str) -> Result<Connection, Error> {
+    let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
+    let connection = Connection::open_with_flags(path_for_sqlite(path), flags)?;
+    // SQLCipher would also write its errors to the terminal.
+    connection.execute_batch("PRAGMA cipher_log_level = NONE")?;
+    connection.execute_batch(set_key)?;
+    connection.execute_batch("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL")?;
+    Ok(connection)
+}
+
+pub(crate) fn is_storage_full(error: &Error) -> bool {
+    error.sqlite_error_code() == Some(ErrorCode::DiskFull)
+}
+
+/// For programs that were written for version 0.1.0.
+impl From<sqlx::Error> for VaultError {
+    fn from(error: sqlx::Error) -> Self {
+        Self::Sql(error.to_string())
+    }
+}
+
+/// For programs that were written for version 0.1.0.
+impl From<sqlx::Error> for ClientError {
+    fn from(error: sqlx::Error) -> Self {
+        Self::Vault(error.into())
+    }
+}
