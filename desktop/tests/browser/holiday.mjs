@@ -11,6 +11,9 @@ import {Person as Desktop, checkProblems, does, keyOf, picture, play, run} from 
 const WAITING = Number(process.env.POSTHOUSE_HISTORY ?? 1200);
 const [GROUPS, ROUNDS] = process.env.POSTHOUSE_HISTORY ? [50, 5] : [2, 1];
 
+/** Duration of a click, milliseconds. */
+const PRESS = 300;
+
 const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1];
 const word = () => Math.random().toString(36).slice(2, 6);
 const text = () => Array.from({length: 40}, word).join(' ');
@@ -46,9 +49,10 @@ await play(async (cast) => {
     );
     await alice.page.locator('.chat-row').first().waitFor();
     const clicked = performance.now();
-    await alice.page.locator('.chat-row').first().click();
+    // As a person does it: the row changes while the button is down.
+    await alice.page.locator('.chat-list').click({position: {x: 150, y: 30}, delay: PRESS});
     await alice.page.locator('.composer textarea').waitFor();
-    answers.push(performance.now() - clicked);
+    answers.push(performance.now() - clicked - PRESS);
     await alice.toList();
     await alice.page.locator('.chat-row', {hasText: last}).waitFor({timeout: 300_000});
     rates.push((WAITING * 1000) / (performance.now() - began));
