@@ -148,7 +148,7 @@ pub(super) async fn survive_kills(network: &Network, alice: &CliUser, bob: &CliU
 #[tokio::test]
 async fn clients_that_are_killed_within_a_batch_lose_and_double_nothing() -> Result<()> {
     /// More than a relay takes before it answers.
-    const LONG_BATCH: u64 = 400;
+    const LONG_BATCH: u64 = 300;
     let seed = from_environment("POSTHOUSE_SEED").unwrap_or_else(rand::random);
     println!("seed: POSTHOUSE_SEED={seed}");
     let mut rng = StdRng::seed_from_u64(seed);
@@ -159,7 +159,7 @@ async fn clients_that_are_killed_within_a_batch_lose_and_double_nothing() -> Res
     let bob = CliUser::register(&network, "bob@a.localhost").await?;
     alice.befriend(&bob).await?;
     let mut direction = Direction::new(&alice, &bob);
-    for _ in 0..from_environment("POSTHOUSE_KILLS").map_or(3, |kills| kills / 2) {
+    for round in 0..from_environment("POSTHOUSE_KILLS").map_or(3, |kills| kills / 2) {
         let mut sender = direction.start(LONG_BATCH).await?;
         // With the first report, all texts are stored and some are accepted.
         sender.stdout.as_mut().context("no standard output")?.read_u8().await?;
@@ -170,8 +170,16 @@ async fn clients_that_are_killed_within_a_batch_lose_and_double_nothing() -> Res
         let mut listener = bob.listen().await?;
         let left = listener.next_of("catching-up").await?["left"].as_u64();
         ensure!(left > Some(0), "the count begins at {left:?}");
-        moment().await;
+        // Before the first commit, or around its acknowledgement.
+        if round % 2 == 0 {
+            moment().await;
+        } else {
+            listener.next_of("message").await?;
+        }
         listener.kill().await?;
+        let mut listener = bob.listen().await?;
+        listener.next_of("caught-up").await?;
+        listener.terminate().await?;
     }
     let (_, seen) = direction.settle().await?;
     ensure!(seen as u64 == direction.written, "{seen} of {} texts have arrived", direction.written);
