@@ -167,6 +167,10 @@ for (const type of /** @type {const} */ (['dragover', 'drop'])) {
 }
 
 on('vault-closed', onVaultClosed);
+// Any call can be on its way when the vault closes. The screen that wanted its answer is gone then.
+addEventListener('unhandledrejection', (event) => {
+  if (event.reason?.code === 'vault-closed') event.preventDefault();
+});
 restarted.subscribe(() => onRestarted().catch(() => undefined));
 on('vault-opened', () => !isVaultOpen && document.documentElement.dataset.ready && showPhase());
 on('notice', ({code, detail}) => SHOWN_NOTICES.includes(code) && toast(detail));
