@@ -207,10 +207,11 @@ export class Shell {
     return h('nav.chats', {'aria-label': t('chats')}, [
       header,
       this.banners,
-      catchingUpNote(),
       offlineNote(),
       this.#list.filters,
       this.#list.element,
+      // Below the list, so that no row moves under the pointer when it comes or goes.
+      catchingUpNote(),
     ]);
   }
 
