@@ -11,9 +11,6 @@ import {Person as Desktop, checkProblems, does, keyOf, picture, play, run} from 
 const WAITING = Number(process.env.POSTHOUSE_HISTORY ?? 1200);
 const [GROUPS, ROUNDS] = process.env.POSTHOUSE_HISTORY ? [50, 5] : [2, 1];
 
-/** Duration of a click, milliseconds. */
-const PRESS = 300;
-
 const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1];
 const word = () => Math.random().toString(36).slice(2, 6);
 const text = () => Array.from({length: 40}, word).join(' ');
@@ -48,11 +45,18 @@ await play(async (cast) => {
       () => false,
     );
     await alice.page.locator('.chat-row').first().waitFor();
+    // The rows and the size of the list change while the button is down.
+    const list = alice.page.locator('.chat-list');
+    await list.hover({position: {x: 150, y: 30}});
+    await alice.page.mouse.down();
+    await list.evaluate(async (element) => {
+      element.style.marginBottom = '1px';
+      for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
+    });
     const clicked = performance.now();
-    // As a person does it: the row changes while the button is down.
-    await alice.page.locator('.chat-list').click({position: {x: 150, y: 30}, delay: PRESS});
+    await alice.page.mouse.up();
     await alice.page.locator('.composer textarea').waitFor();
-    answers.push(performance.now() - clicked - PRESS);
+    answers.push(performance.now() - clicked);
     await alice.toList();
     await alice.page.locator('.chat-row', {hasText: last}).waitFor({timeout: 300_000});
     rates.push((WAITING * 1000) / (performance.now() - began));

@@ -20,8 +20,6 @@ import {rowContent, rowSignature} from './chat-row.js';
  * @type {Record<string, number | undefined>}
  */
 const STEPS = {ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, Home: -Infinity, End: Infinity};
-/** Maximum time for which a press keeps the rows from changing, milliseconds. */
-const MAX_PRESS = 2000;
 
 /** @typedef {{openChat: (key: string) => void, closeChat: () => void, openRequest: (request: Request) => void}} Host */
 
@@ -35,8 +33,8 @@ export class ChatList {
   #state = new ChatRows(chats);
   /** Pixels. It depends on the size of the text, and is 0 until it is measured. */
   #rowHeight = 0;
-  /** The timer until which the rows stay as they are, or 0. */
-  #holding = 0;
+  /** A click would be lost if its row were replaced while the button is down, so the rows stay as they are. */
+  #isPressed = false;
   #archiveLayer = new Layer(() => this.#toggleArchive());
   #host;
 
@@ -49,29 +47,27 @@ export class ChatList {
     this.element.addEventListener('contextmenu', (event) => this.#onContextMenu(event));
     new ResizeObserver(() => this.#remeasure()).observe(this.element);
     this.#setFilter('all');
-    this.element.addEventListener('pointerdown', () => this.#holdRows(MAX_PRESS));
-    for (const type of ['click', 'pointercancel', 'contextmenu'])
-      this.element.addEventListener(type, () => this.#holdRows(0));
-    chats.changed.subscribe(() => {
-      if (!this.#holding) this.#update();
-    });
+    this.#container.addEventListener('pointerdown', () => this.#onPress());
+    chats.changed.subscribe(() => this.#update());
   }
 
   #update() {
+    if (this.#isPressed) return;
     this.#state.update();
     this.#render();
   }
 
-  /**
-   * A click would be lost if its row were replaced while the button is down.
-   * @param {number} time Milliseconds.
-   */
-  #holdRows(time) {
-    clearTimeout(this.#holding);
-    this.#holding = window.setTimeout(() => {
-      this.#holding = 0;
-      this.#update();
-    }, time);
+  #onPress() {
+    this.#isPressed = true;
+    const press = new AbortController();
+    const release = () => {
+      press.abort();
+      this.#isPressed = false;
+      // After the click.
+      setTimeout(() => this.#update());
+    };
+    for (const type of ['pointerup', 'pointercancel', 'contextmenu', 'blur'])
+      addEventListener(type, release, {signal: press.signal});
   }
 
   /** @param {string} key Of a chat or a request. An empty one selects nothing. */
@@ -171,8 +167,7 @@ export class ChatList {
 
   #remeasure() {
     this.#rowHeight = 0;
-    this.#container.replaceChildren();
-    this.#render();
+    if (!this.#isPressed) this.#render();
   }
 
   #measureRow() {
