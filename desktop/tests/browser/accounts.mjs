@@ -5,7 +5,7 @@ import {existsSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {startClosedRelay} from './closed-relay.mjs';
 import {Person, byForm, desktopStep} from './form.mjs';
-import {checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {checkProblems, does, keyOf, placeOf, play, review, run, setup, step} from './stage.mjs';
 import {PHONE} from './thumb.mjs';
 
 const SMALL = byForm({desktop: {width: 400, height: 700}, phone: PHONE.viewport});
@@ -133,7 +133,7 @@ async function narrowSettings(page) {
   await page.getByRole('tab', {name: 'About'}).waitFor();
   await review(page, 'settings');
   for (const tab of await page.getByRole('tab').all()) {
-    const {x, width} = await tab.boundingBox();
+    const {x, width} = await placeOf(tab);
     assert.ok(x >= 0 && x + width <= SMALL.width);
     await tab.click();
     const shown = page.getByRole('tabpanel');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {Person, byForm, desktopStep} from './form.mjs';
-import {ask, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {ask, checkProblems, does, keyOf, placeOf, play, review, run, setup, step} from './stage.mjs';
 
 const NARROW = {width: 400, height: 800};
 
@@ -280,7 +280,7 @@ await play(async (cast) => {
     const bar = page.locator('.applicant-bar');
     await alice.seesBeside(bar.getByText(sentence(`${dave.alias} wants to join`)));
     const waiting = panel.locator('.person-row', {hasText: erin.alias});
-    assert.ok((await waiting.locator('.shown-name').boundingBox()).height < 30, 'the address has one line');
+    assert.ok((await placeOf(waiting.locator('.shown-name'))).height < 30, 'the address has one line');
     await alice.uncoverChat();
     await press(bar, '1 more');
     await review(page, 'applicants');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {Person, byForm, desktopStep} from './form.mjs';
-import {browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {browser, checkProblems, does, keyOf, placeOf, play, review, run, setup, step, until} from './stage.mjs';
 
 /** Returns a length as it is compared. A phone scales pictures to fractions of a pixel. */
 const pixels = (length) => byForm({desktop: length, phone: Math.round(length)});
@@ -90,17 +90,16 @@ await play(async (add) => {
   const picture = (name) => page.getByRole('button', {name: `Picture ${name}`}).last();
   const bubbleOf = (inner) => page.locator('.bubble', {has: inner}).last();
   const viewer = page.getByRole('dialog', {name: 'Picture'});
-  const shown = async () => (await viewer.getByRole('img').waitFor(), viewer.getByRole('img').boundingBox());
+  const shown = () => placeOf(viewer.getByRole('img'));
   const bar = page.getByRole('region', {name: 'Now playing'});
 
   await step('an album has no hole, and its bubble is as wide as it is', async () => {
     for (const count of [7, 3]) {
       await send('--file', ...photos.slice(0, count), '--caption', `${count} beds, ${'and more roses '.repeat(6)}`);
       const bubble = bubbleOf(page.getByText(`${count} beds`));
-      const [outer, album] = [await bubble.boundingBox(), await bubble.locator('.pictures').boundingBox()];
-      const covered = await bubble
-        .locator('.picture')
-        .evaluateAll((all) => all.reduce((sum, one) => sum + one.offsetWidth * one.offsetHeight, 0));
+      const [outer, album] = [await placeOf(bubble), await placeOf(bubble.locator('.pictures'))];
+      const area = (all) => all.reduce((sum, one) => sum + one.offsetWidth * one.offsetHeight, 0);
+      const covered = await until(() => bubble.locator('.picture').evaluateAll(area));
       assert.ok(covered > 0.97 * album.width * album.height, `${count} pictures leave a hole`);
       assert.ok(
         outer.width - album.width <= 10 && pixels(album.width) === byForm({desktop: 352, phone: 300}),
@@ -182,7 +181,7 @@ await play(async (add) => {
     await send('--file', tiny);
     await send('--file', long);
     const sizes = async () =>
-      [await picture('tiny.png').boundingBox(), await picture('page.png').boundingBox()].map(({width, height}) => [
+      [await placeOf(picture('tiny.png')), await placeOf(picture('page.png'))].map(({width, height}) => [
         width,
         height,
       ]);
@@ -194,7 +193,7 @@ await play(async (add) => {
     await page.unrouteAll({behavior: 'wait'});
     assert.deepEqual(await sizes(), before);
     assert.deepEqual(before[1], [288, 384]);
-    assert.equal((await picture('tiny.png').locator('img').boundingBox()).width, 32);
+    assert.equal((await placeOf(picture('tiny.png').locator('img'))).width, 32);
     await review(page, 'shapes');
   });
 

@@ -114,6 +114,9 @@ export async function until(question) {
   throw new Error(`never true: ${question}`);
 }
 
+/** Returns the box of an element. It has none in the moment in which it is drawn anew, as a message is when its state changes. */
+export const placeOf = (locator) => until(() => locator.boundingBox());
+
 /** Fails if the page itself scrolls, or a dialog or panel scrolls sideways. */
 async function checkFit(page, name) {
   const overflowing = await page.evaluate(() => {

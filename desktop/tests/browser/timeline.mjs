@@ -5,7 +5,7 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import de from '../../../page/ui/i18n/de.js';
 import {Person, byForm, desktopStep} from './form.mjs';
-import {checkProblems, does, keyOf, play, review, run, setup, step, until} from './stage.mjs';
+import {checkProblems, does, keyOf, placeOf, play, review, run, setup, step, until} from './stage.mjs';
 
 const CODE = 'fn main() {\n    println!("*hi*");\n}';
 const HOSTILE = {
@@ -32,7 +32,8 @@ const sendLines = (name, to, lines) =>
 const messageOf = (page, hasText) => page.locator('main .message', {hasText}).last();
 const fieldOf = (page) => page.getByLabel('Write a message');
 const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
-const styleOf = (locator, name) => locator.evaluate((element, name) => getComputedStyle(element)[name], name);
+const styleOf = (locator, name) =>
+  until(() => locator.evaluate((element, name) => getComputedStyle(element)[name], name));
 const confirm = (page, name) => page.getByRole('dialog').getByRole('button', {name, exact: true}).click();
 
 /** Sends a text, and returns its message. */
@@ -80,7 +81,7 @@ async function formatting(alice, bob) {
 
   await step('a toast stands above the field', async () => {
     await alice.act('Hello from bob', /^Copy$/);
-    const [toast, field] = [await page.locator('.toast').boundingBox(), await fieldOf(page).boundingBox()];
+    const [toast, field] = [await placeOf(page.locator('.toast')), await placeOf(fieldOf(page))];
     assert.ok(toast.y + toast.height < field.y);
   });
 
@@ -104,19 +105,19 @@ async function formatting(alice, bob) {
 
   await step('the time shares the last line', async () => {
     const sent = await send(alice, 'Yes');
-    const [text, time] = [await sent.locator('.text').boundingBox(), await sent.locator('time').boundingBox()];
+    const [text, time] = [await placeOf(sent.locator('.text')), await placeOf(sent.locator('time'))];
     assert.ok(time.y < text.y + text.height && time.x > text.x + text.width);
-    assert.ok((await sent.locator('.bubble').boundingBox()).height < 2 * text.height);
+    assert.ok((await placeOf(sent.locator('.bubble'))).height < 2 * text.height);
   });
 
   await step('a long text is folded, and unfolds in its place', async () => {
     const sent = await send(alice, Array.from({length: 60}, (_, index) => `verse ${index + 1}`).join('\n'));
     assert.match(await sent.locator('.text').textContent(), /verse 15…$/);
-    const before = await sent.boundingBox();
+    const before = await placeOf(sent);
     await sent.getByRole('button', {name: 'Show everything'}).click();
     assert.match(await sent.locator('.text').textContent(), /verse 60$/);
     await page.locator('.down').waitFor();
-    const {y} = await sent.boundingBox();
+    const {y} = await placeOf(sent);
     assert.ok(Math.abs(y - before.y) <= 1, `it has moved from ${before.y} to ${y}`);
   });
 
@@ -194,7 +195,7 @@ async function group(alice, bob, carol) {
     assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), size.height);
     await desktopStep('a centred column', 'the screen is narrow', async () => {
       await page.setViewportSize({width: 1920, height: 1080});
-      const [column, chat] = [await page.locator('.entries').boundingBox(), await page.locator('main').boundingBox()];
+      const [column, chat] = [await placeOf(page.locator('.entries')), await placeOf(page.locator('main'))];
       assert.equal(column.width, 960);
       assert.ok(Math.abs(column.x + column.width / 2 - (chat.x + chat.width / 2)) < 10);
       await page.setViewportSize(size);
@@ -241,7 +242,7 @@ async function group(alice, bob, carol) {
     await review(page, 'thread');
     const size = page.viewportSize();
     await page.setViewportSize({width: 400, height: 800});
-    assert.equal((await thread.boundingBox()).width, 400);
+    assert.equal((await placeOf(thread)).width, 400);
     // The field of the chat is hidden now.
     await thread.getByRole('heading', {name: 'Thread'}).click();
     await page.keyboard.type('x');
@@ -365,11 +366,11 @@ async function places(alice, carol) {
     await seed.evaluate((entry) => entry.scrollIntoView());
     await page.locator('.down').waitFor();
     assert.ok(await page.locator('.down .badge').isHidden());
-    const before = await seed.boundingBox();
+    const before = await placeOf(seed);
     await alice.choose('Garden');
     await seed.waitFor({state: 'detached'});
     await alice.choose(carol.alias);
-    assert.ok(Math.abs((await seed.boundingBox()).y - before.y) <= 1);
+    assert.ok(Math.abs((await placeOf(seed)).y - before.y) <= 1);
   });
 
   await step('an announcement channel says who writes, in the place of the field', async () => {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {Person, desktopStep} from './form.mjs';
-import {browser, checkProblems, does, keyOf, play, review, run, setup, step} from './stage.mjs';
+import {browser, checkProblems, does, keyOf, placeOf, play, review, run, setup, step} from './stage.mjs';
 import {PHONE, back, boxOf, devtools, doubleTap, layers, longPress, pinch, swipe, tap} from './thumb.mjs';
 
 /** Height of the screen keyboard, pixels. */
@@ -62,7 +62,7 @@ await play(async (add) => {
   await step('one column: the list, a chat, its details, and the screens of the list', async () => {
     await row('Alice').getByText('Shall we meet').waitFor();
     await fills(list);
-    const floating = await button('New chat').boundingBox();
+    const floating = await placeOf(button('New chat'));
     assert.ok(floating.x > 300 && floating.y > 740, 'the button for a new chat is not under the thumb');
     await review(page, 'list');
     await toChat();
@@ -327,7 +327,7 @@ await play(async (add) => {
     await tap(item('Reply'));
     await field.fill('The meadow\nin May');
     await page.setViewportSize({width: 360, height: 640 - KEYBOARD});
-    const {y, height} = await button('Send').boundingBox();
+    const {y, height} = await placeOf(button('Send'));
     assert.ok(y + height <= 640 - KEYBOARD, 'the keyboard of a small phone covers the field');
     await page.setViewportSize(PHONE.viewport);
     await tap(button('Send'));
