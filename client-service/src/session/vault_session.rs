@@ -330,3 +330,26 @@ async fn report_notices(mut events: mpsc::Receiver<Event>, output: &OutputSender
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_slow_reader_misses_no_event() {
+        let (sender, mut receiver) = broadcast::channel(PENDING_EVENTS);
+        let send = async {
+            for event in 0..2 * PENDING_EVENTS {
+                wait_for_slow_readers(sender.len()).await;
+                sender.send(event).unwrap();
+            }
+        };
+        let read = async {
+            for event in 0..2 * PENDING_EVENTS {
+                assert_eq!(receiver.recv().await, Ok(event));
+                tokio::task::yield_now().await;
+            }
+        };
+        tokio::join!(send, read);
+    }
+}

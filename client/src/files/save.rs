@@ -68,9 +68,12 @@ pub(crate) fn save(
     let (mut done, mut flushed) = (0, 0);
     for (number, chunk) in chunks.iter().enumerate() {
         let sealed = folder.get(chunk)?.ok_or_else(|| FileFault::Gone { name: file.name.clone() })?;
-        let content = opener.chunk(number, &sealed).ok_or_else(damaged)?;
+        let mut content = opener.chunk(number, &sealed).ok_or_else(damaged)?;
         draft.file.write_all(&content).map_err(unwritable)?;
         done += content.len() as u64;
+        // `Zeroizing` would wipe it byte by byte, and twice.
+        content.fill(0);
+        zeroize::optimization_barrier(std::mem::take(&mut *content).as_slice());
         if done - flushed >= FLUSH_AFTER {
             draft.file.sync_data().map_err(unwritable)?;
             flushed = done;

@@ -99,3 +99,18 @@ impl Emitter {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt as _;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn events_stay_in_their_queue_if_the_wait_for_the_receiver_is_cancelled() {
+        let (sender, receiver) = mpsc::channel(1);
+        let mut queue = VecDeque::from(vec![Event::CaughtUp; 3]);
+        assert!(Emitter::new(sender).drain(&mut queue).now_or_never().is_none());
+        assert_eq!((receiver.len(), queue.len()), (1, 2));
+    }
+}

@@ -1,6 +1,7 @@
 //! Statements and their rows. A statement runs in the caller's thread: most take less time than a hand-over to another one.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
@@ -20,7 +21,11 @@ thread_local! {
 /// A connection.
 pub(crate) struct SqliteConnection(Arc<Mutex<Shared>>);
 
+/// The columns of constant statements, by the address and length of their text.
+type ColumnNames = BTreeMap<(usize, usize), Arc<[String]>>;
+
 struct Shared {
+    columns: ColumnNames,
     /// `None` after it was closed.
     connection: Option<Connection>,
     /// Counts the uses. Blocking work whose caller was cancelled must not begin after a later statement.
@@ -36,7 +41,11 @@ impl Shared {
 
 impl From<Connection> for SqliteConnection {
     fn from(connection: Connection) -> Self {
-        Self(Arc::new(Mutex::new(Shared { connection: Some(connection), turn: 0 })))
+        Self(Arc::new(Mutex::new(Shared {
+            columns: ColumnNames::new(),
+            connection: Some(connection),
+            turn: 0,
+        })))
     }
 }
 
@@ -112,12 +121,20 @@ struct Call {
     is_kept: bool,
 }
 
-/// The number of rows that a statement has changed.
-pub(crate) struct Changes(u64);
+/// What a statement has changed.
+pub(crate) struct Changes {
+    rows: u64,
+    last_row: i64,
+}
 
 impl Changes {
     pub(crate) fn rows_affected(&self) -> u64 {
-        self.0
+        self.rows
+    }
+
+    /// Returns the number of the row that an `INSERT` has added. `RETURNING` would cost a temporary table.
+    pub(crate) fn new_row(&self) -> Option<u64> {
+        (self.rows > 0).then_some(self.last_row.unsigned_abs())
     }
 }
 
@@ -139,7 +156,9 @@ impl<T> Query<T> {
 
     pub(crate) async fn execute(self, db: &mut SqliteConnection) -> Result<Changes> {
         self.call.run(db, usize::MAX).await?;
-        Ok(Changes(db.0.lock().next_turn()?.changes()))
+        let mut shared = db.0.lock();
+        let db = shared.next_turn()?;
+        Ok(Changes { rows: db.changes(), last_row: db.last_insert_rowid() })
     }
 
     pub(crate) async fn fetch_all(self, db: &mut SqliteConnection) -> Result<Vec<T>> {
@@ -159,16 +178,35 @@ impl Call {
     async fn run(self, db: &mut SqliteConnection, max_rows: usize) -> Result<Vec<SqliteRow>> {
         pause().await;
         let mut shared = db.0.lock();
-        let db = shared.next_turn()?;
+        shared.next_turn()?;
+        let Shared { connection: Some(db), columns, .. } = &mut *shared else {
+            return Err(Error::InvalidQuery);
+        };
         if self.is_kept {
-            return self.step(&mut *db.prepare_cached(&self.sql)?, max_rows);
+            return self.step(&mut *db.prepare_cached(&self.sql)?, max_rows, columns);
         }
-        let rows =
-            Batch::new(db, &self.sql).map(|mut statement| self.step(&mut statement, max_rows)).last()?;
+        let rows = Batch::new(db, &self.sql)
+            .map(|mut statement| self.step(&mut statement, max_rows, columns))
+            .last()?;
         Ok(rows.unwrap_or_default())
     }
 
-    fn step(&self, statement: &mut Statement<'_>, max_rows: usize) -> Result<Vec<SqliteRow>> {
+    fn names(&self, statement: &Statement<'_>, known: &mut ColumnNames) -> Arc<[String]> {
+        let read = || statement.column_names().into_iter().map(String::from).collect();
+        match self.sql {
+            Cow::Borrowed(sql) if self.is_kept => {
+                Arc::clone(known.entry((sql.as_ptr().addr(), sql.len())).or_insert_with(read))
+            }
+            _ => read(),
+        }
+    }
+
+    fn step(
+        &self,
+        statement: &mut Statement<'_>,
+        max_rows: usize,
+        known: &mut ColumnNames,
+    ) -> Result<Vec<SqliteRow>> {
         for (number, value) in (1..=statement.parameter_count()).zip(&self.values) {
             statement.raw_bind_parameter(number, value)?;
         }
@@ -178,7 +216,7 @@ impl Call {
         {
             let names = match found.first() {
                 Some(first) => Arc::clone(&first.names),
-                None => row.as_ref().column_names().into_iter().map(String::from).collect(),
+                None => self.names(row.as_ref(), known),
             };
             let values = (0..names.len()).map(|at| row.get(at)).collect::<Result<_>>()?;
             found.push(SqliteRow { names, values });

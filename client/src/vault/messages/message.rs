@@ -53,7 +53,7 @@ macro_rules! select {
                          AND coalesce(q.peer, q.room) = coalesce(m.peer, m.room) ORDER BY q.rank DESC LIMIT 1) END AS quoted,
                  (SELECT count(*) FROM messages a WHERE a.about = m.id AND a.kind = 'text'
                      AND coalesce(a.peer, a.room) = coalesce(m.peer, m.room)) AS replies,
-                 CASE WHEN m.id IS NOT NULL THEN (
+                 CASE WHEN EXISTS (SELECT 1 FROM marks WHERE target = m.id) THEN (
                      SELECT json_group_array(json_object('reaction', r.text, 'account', lower(hex(r.account)),
                          'alias', CASE WHEN r.own = 1 THEN (SELECT alias FROM owner)
                              ELSE (SELECT alias FROM contacts c WHERE c.account = r.account) END))
@@ -204,10 +204,10 @@ pub(crate) async fn insert_incoming(
         Some(Expiry::At(at)) => (None, Some(at.0)),
         None => (None, None),
     };
-    let row = sql::query(
+    let inserted = sql::query(
         "INSERT INTO messages (local, room, peer, account, id, outgoing, sent, received, content, text, state, reason, unread,
              about, mentioned, details, timer, expires, body_hash, moment)
-         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING local",
+         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
     )
     .bind(place.map(int))
     .bind(message.room.as_bytes().as_slice())
@@ -228,10 +228,8 @@ pub(crate) async fn insert_incoming(
     .bind(timer.map(int))
     .bind(expires.map(int))
     .bind(message.body_hash.as_ref().map(<[u8; 32]>::as_slice))
-    .bind(order::of_incoming(message.written, message.sent, message.id))
-    .fetch_optional(db)
-    .await?;
-    row.map(|row| number(&row, "local")).transpose()
+    .bind(order::of_incoming(message.written, message.sent, message.id)).execute(db).await?;
+    Ok(inserted.new_row())
 }
 
 /// Returns true if a ciphertext was decrypted before.

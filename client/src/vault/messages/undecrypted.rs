@@ -118,12 +118,13 @@ pub(crate) async fn find(
 
 /// A message is here for a sealed body: the line that stood for it goes, and its place is free for the first one.
 pub(crate) async fn close(db: &mut SqliteConnection, body: &[u8; 32]) -> Result<Option<u64>, VaultError> {
-    let row = sql::query("UPDATE gaps SET filled = 1 WHERE body = ? AND filled = 0 RETURNING local")
+    let row = sql::query("SELECT local FROM gaps WHERE body = ? AND filled = 0")
         .bind(body.as_slice())
         .fetch_optional(&mut *db)
         .await?;
     let Some(row) = row else { return Ok(None) };
     let local = number(&row, "local")?;
+    sql::query("UPDATE gaps SET filled = 1 WHERE body = ?").bind(body.as_slice()).execute(&mut *db).await?;
     let gone = sql::query("DELETE FROM messages WHERE local = ? AND state = 'undecryptable'")
         .bind(int(local))
         .execute(db)
