@@ -33,13 +33,13 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
     let mut settings = settings(&network, &setup).await?;
     let user = async |name: &str, program: &PathBuf| cli_user(&network, 0, name, program).await;
     let program = Programs::build_client()?;
-    let (writer, absent) = (user("writer", &program).await?, user("absent", &program).await?);
+    let writer = user("writer", &program).await?;
     let mut builds = Vec::new();
     for (number, program) in std::iter::once(&program).chain(&args.baseline).enumerate() {
         let (reader, bot) =
             (user(&format!("reader{number}"), program).await?, user(&format!("bot{number}"), program).await?);
         writer.befriend(&reader).await?;
-        bot.befriend(&absent).await?;
+
         builds.push(Build { reader, bot });
     }
     let rooms = groups(&writer, &builds, args.groups).await?;
@@ -47,7 +47,7 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
 
     let mut found = Rounds::default();
     let mut note = |figure: String, value| found.note(figure, value);
-    for _ in 0..args.rounds {
+    for round in 0..args.rounds {
         let (waiting, lines) = (texts(args.waiting), texts(args.lines));
         write(&writer, &rooms, &waiting).await?;
         let floor = pair.decrypted_per_second(args.waiting.min(FLOOR_MESSAGES))?;
@@ -59,6 +59,11 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
             build.reader.ok(&["search", "zebra"]).await?;
             let prefix = if read.len() == 1 { "" } else { "baseline_" };
             note(format!("{prefix}first_search_s"), began.elapsed().as_secs_f64());
+        }
+        // A new chat, so that each round has the same work.
+        let absent = user(&format!("absent{round}"), &program).await?;
+        for build in &builds {
+            build.bot.befriend(&absent).await?;
         }
         for build in &builds {
             sent.push(send_lines(&build.bot, &absent, &lines).await?);
