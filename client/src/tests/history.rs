@@ -210,6 +210,7 @@ async fn a_vault_from_before_the_index_is_indexed_when_it_is_opened() {
          ALTER TABLE messages DROP COLUMN rank; ALTER TABLE messages DROP COLUMN by_alias;
          ALTER TABLE owner DROP COLUMN restored;
          CREATE INDEX messages_room ON messages (room, local); CREATE INDEX messages_peer ON messages (peer, local);
+         CREATE INDEX messages_peer_moment ON messages (peer, moment);
          DROP INDEX messages_unknown_peer; DROP INDEX messages_of_peer; DELETE FROM _sqlx_migrations WHERE version IN (4, 19, 23, 32);",
     )
     .await;
@@ -227,6 +228,7 @@ const INDEX_OF_BEFORE: &str = "
     CREATE TRIGGER message_text_added AFTER INSERT ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_removed AFTER DELETE ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_changed AFTER UPDATE OF text ON messages BEGIN SELECT 1; END;
+    CREATE INDEX messages_peer_moment ON messages (peer, moment);
     DROP INDEX messages_unknown_peer; DROP INDEX messages_of_peer; DELETE FROM _sqlx_migrations WHERE version IN (19, 23, 32);";
 
 const INTEGRITY: &str = "INSERT INTO message_text (message_text, rank) VALUES ('integrity-check', 1)";
