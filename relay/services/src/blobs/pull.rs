@@ -24,7 +24,7 @@ use tokio_util::sync::CancellationToken;
 use super::reading::{ChunkBody, ReadMode};
 use super::service::{Blobs, expected_len};
 use super::sources::SourceAnswer;
-use super::storage::{ChunkKey, threads};
+use super::storage::ChunkKey;
 use super::traffic::Traffic;
 use super::transfers::{End, Failure, Progress, RETURN, Running, TransferKey};
 use crate::budget::{Claim, Holder, NoMemory};
@@ -179,12 +179,7 @@ impl Blobs {
                 match self.read_some(key, token, source, progress, claim).await {
                     Ok(is_whole) => {
                         let chunk = Bytes::from(progress.borrow().parts.concat());
-                        let bytes = chunk.clone();
-                        if is_whole
-                            && threads::run(move || chunk_name(&bytes))
-                                .await
-                                .is_ok_and(|name| name == key.chunk)
-                        {
+                        if is_whole && chunk_name(&chunk) == key.chunk {
                             return Ok(chunk);
                         }
                         progress.send_modify(Progress::restart);
