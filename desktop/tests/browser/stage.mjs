@@ -114,7 +114,7 @@ export async function until(question) {
   throw new Error(`never true: ${question}`);
 }
 
-/** Returns the box of an element. It has none in the moment in which it is drawn anew, as a message is when its state changes. */
+/** Returns the box of an element. It has none at the moment in which it is drawn anew. */
 export const placeOf = (locator) => until(() => locator.boundingBox());
 
 /** Fails if the page itself scrolls, or a dialog or panel scrolls sideways. */
