@@ -228,7 +228,6 @@ const INDEX_OF_BEFORE: &str = "
     CREATE TRIGGER message_text_added AFTER INSERT ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_removed AFTER DELETE ON messages BEGIN SELECT 1; END;
     CREATE TRIGGER message_text_changed AFTER UPDATE OF text ON messages BEGIN SELECT 1; END;
-    CREATE INDEX messages_peer_moment ON messages (peer, moment);
     DROP INDEX messages_unknown_peer; DROP INDEX messages_of_peer; DELETE FROM _sqlx_migrations WHERE version IN (19, 23, 32);";
 
 const INTEGRITY: &str = "INSERT INTO message_text (message_text, rank) VALUES ('integrity-check', 1)";
