@@ -65,12 +65,7 @@ impl Held {
         Ok(())
     }
 
-    async fn report(
-        &mut self,
-        context: &Context,
-        emitter: &Emitter,
-        events: Vec<Event>,
-    ) -> Result<(), ClientError> {
+    fn add(&mut self, context: &Context, events: Vec<Event>) {
         let has_others = context.owner.account.now().devices().len() > 1;
         for event in events {
             let waits =
@@ -81,6 +76,9 @@ impl Held {
                 self.ready.push_back(event);
             }
         }
+    }
+
+    async fn report(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
         emitter.drain(&mut self.ready).await;
         if context.signals.is_caught_up() || self.waiting.len() >= MAX_HELD {
             self.release(context, emitter).await?;
@@ -136,13 +134,14 @@ async fn take_some(
     owner::set_cursor(tx.vault.db()?, cursor).await?;
     let timers = tx.timers;
     let (events, work) = tx.commit().await?;
+    held.add(context, events);
     if timers {
         expiry::delete_due(context, emitter).await?;
     }
     if work {
         context.signals.want_work();
     }
-    held.report(context, emitter, events).await?;
+    held.report(context, emitter).await?;
     Ok(cursor)
 }
 

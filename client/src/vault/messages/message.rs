@@ -228,7 +228,9 @@ pub(crate) async fn insert_incoming(
     .bind(timer.map(int))
     .bind(expires.map(int))
     .bind(message.body_hash.as_ref().map(<[u8; 32]>::as_slice))
-    .bind(order::of_incoming(message.written, message.sent, message.id)).execute(db).await?;
+    .bind(order::of_incoming(message.written, message.sent, message.id))
+    .execute(db)
+    .await?;
     Ok(inserted.new_row())
 }
 

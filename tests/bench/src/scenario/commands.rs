@@ -39,7 +39,6 @@ pub(super) async fn run(args: &Args, setup: &Setup) -> Result<Row> {
         let (reader, bot) =
             (user(&format!("reader{number}"), program).await?, user(&format!("bot{number}"), program).await?);
         writer.befriend(&reader).await?;
-
         builds.push(Build { reader, bot });
     }
     let rooms = groups(&writer, &builds, args.groups).await?;
