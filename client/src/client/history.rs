@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::BufReader;
 use std::path::Path;
 
+use posthouse_import::Utf8Reader;
 use posthouse_spec::{AccountId, Alias, Millis, RoomId};
 
 use super::Client;
@@ -16,7 +17,6 @@ use crate::history::{html, retention as keeping};
 use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;
-use crate::text::encoding::Utf8Reader;
 use crate::vault::account::owner;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;

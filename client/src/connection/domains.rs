@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use posthouse_import::decoded;
 use posthouse_spec::limits::MAX_MANIFEST;
 use posthouse_spec::manifest::{CHAIN_PATH, Manifest, WELL_KNOWN_PATH};
 use posthouse_spec::{Domain, ManifestSeq, Signed};
@@ -18,7 +19,6 @@ use posthouse_spec::{Domain, ManifestSeq, Signed};
 use super::system;
 use super::url::RelayUrl;
 use crate::error::ClientError;
-use crate::text::encoding::decoded;
 
 /// Environment variable with the path of the overrides file.
 const OVERRIDES_VARIABLE: &str = "POSTHOUSE_OVERRIDES";

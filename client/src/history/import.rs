@@ -5,6 +5,7 @@
 
 use std::io::BufRead;
 
+use posthouse_import::{NotText, read_line};
 use posthouse_spec::limits::{MAX_FILES, MAX_REACTION, MAX_TEXT};
 use posthouse_spec::{AccountId, Millis};
 use serde::Deserialize as _;
@@ -13,7 +14,6 @@ use serde_json::{Map, Value};
 use crate::error::history::BadLine;
 use crate::model::message::Direction;
 use crate::model::message::Message;
-use crate::text::encoding::NotText;
 use crate::vault::messages::notes;
 
 /// Maximum length of a line, bytes: a message of the maximum length with every byte escaped, and
@@ -98,7 +98,7 @@ impl<'a, R: BufRead> Lines<'a, R> {
     /// Returns the next line that is not empty, or `None` at the end.
     pub(crate) fn next(&mut self) -> std::io::Result<Option<Line>> {
         loop {
-            let Some(line) = self.read_line()? else { return Ok(None) };
+            let Some(line) = read_line(&mut self.from, MAX_LINE)? else { return Ok(None) };
             self.number += 1;
             let number = self.number;
             if line.len() > MAX_LINE {
@@ -112,28 +112,6 @@ impl<'a, R: BufRead> Lines<'a, R> {
                 return Ok(Some(Err(BadLine { number, why: "it is not in UTF-8".to_owned() })));
             }
             return Ok(Some(parse(&line, self.owner).map_err(|why| BadLine { number, why })));
-        }
-    }
-
-    /// Returns the next line without its end, which is LF, CR LF or CR. Of a line that is too long,
-    /// returns [`MAX_LINE`] bytes and one more.
-    fn read_line(&mut self) -> std::io::Result<Option<Vec<u8>>> {
-        let mut line = Vec::new();
-        loop {
-            let buffer = self.from.fill_buf()?;
-            if buffer.is_empty() {
-                return Ok((!line.is_empty()).then_some(line));
-            }
-            let length = buffer.iter().position(|byte| matches!(byte, b'\n' | b'\r')).unwrap_or(buffer.len());
-            let end = buffer.get(length).copied();
-            line.extend_from_slice(&buffer[..length.min(MAX_LINE + 1 - line.len())]);
-            self.from.consume(length + usize::from(end.is_some()));
-            if end == Some(b'\r') && self.from.fill_buf()?.first() == Some(&b'\n') {
-                self.from.consume(1);
-            }
-            if end.is_some() {
-                return Ok(Some(line));
-            }
         }
     }
 }

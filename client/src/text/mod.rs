@@ -1,6 +1,5 @@
 //! Text handling: parsing, decoding, comparing, and safe display.
 
-pub(crate) mod encoding;
 pub(crate) mod folding;
 pub(crate) mod mention;
 pub(crate) mod printable;

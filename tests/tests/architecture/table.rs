@@ -112,6 +112,13 @@ pub(crate) const CRATES: &[Crate] = &[
     },
     Crate { folder: "media", name: "posthouse-media", siblings: &["posthouse-spec"], only: None, never: IO },
     Crate {
+        folder: "import",
+        name: "posthouse-import",
+        siblings: &["posthouse-media"],
+        only: None,
+        never: IO,
+    },
+    Crate {
         folder: "client-runtime",
         name: "posthouse-runtime",
         siblings: &[],
@@ -121,7 +128,13 @@ pub(crate) const CRATES: &[Crate] = &[
     Crate {
         folder: "client",
         name: "posthouse-client",
-        siblings: &["posthouse-spec", "posthouse-crypto", "posthouse-media", "posthouse-runtime"],
+        siblings: &[
+            "posthouse-spec",
+            "posthouse-crypto",
+            "posthouse-media",
+            "posthouse-import",
+            "posthouse-runtime",
+        ],
         only: None,
         never: &["openmls", "libp2p", "axum"],
     },
@@ -193,6 +206,7 @@ pub(crate) const PORTABLE: &[&str] = &[
     "spec",
     "crypto",
     "media",
+    "import",
     "client-runtime",
     "client",
     "client-service",
@@ -203,7 +217,7 @@ pub(crate) const PORTABLE: &[&str] = &[
 ];
 
 /// Folders of the crates that also run in a browser, above `client-runtime`.
-pub(crate) const IN_BROWSER: &[&str] = &["client", "client-service", "client-window"];
+pub(crate) const IN_BROWSER: &[&str] = &["import", "client", "client-service", "client-window"];
 
 /// Paths that compile for a browser, and panic there. `client-runtime` has what takes their place.
 pub(crate) const NOT_IN_BROWSER: &[&str] = &[

@@ -7,6 +7,7 @@ use argon2::{Algorithm, Argon2, Params, Version};
 use chacha20poly1305::aead::{Aead as _, KeyInit as _, Payload};
 use chacha20poly1305::{XChaCha20Poly1305, XNonce};
 use posthouse_crypto::sha256;
+use posthouse_import::decoded;
 use posthouse_spec::cbor::{Octets, Text};
 use posthouse_spec::labels;
 use zeroize::Zeroizing;
@@ -16,7 +17,6 @@ use super::header::{KeyFileWrap, KeyWrap, KeyringWrap, PassphraseWrap};
 use crate::error::VaultError;
 use crate::profile::Unlock;
 use crate::system::{Exposed, KeyringEntry, check_private, open_private, sync_dir};
-use crate::text::encoding::decoded;
 
 pub(crate) type VaultKey = Zeroizing<[u8; 32]>;
 

@@ -75,7 +75,7 @@ pub fn decoded(bytes: Vec<u8>) -> Result<String, NotText> {
 }
 
 /// Converts a text file to UTF-8 while it is read, without its byte order mark.
-pub(crate) struct Utf8Reader<R> {
+pub struct Utf8Reader<R> {
     from: Chain<Cursor<Vec<u8>>, R>,
     encoding: Encoding,
     /// Decoded text, and the number of its bytes that were already returned.
@@ -87,7 +87,10 @@ pub(crate) struct Utf8Reader<R> {
 
 impl<R: BufRead> Utf8Reader<R> {
     /// Reads the first bytes and detects the encoding.
-    pub(crate) fn new(mut from: R) -> io::Result<Self> {
+    ///
+    /// # Errors
+    /// They cannot be read.
+    pub fn new(mut from: R) -> io::Result<Self> {
         let mut head = Vec::new();
         from.by_ref().take(HEAD).read_to_end(&mut head)?;
         let (encoding, mark) = Encoding::of(&head);

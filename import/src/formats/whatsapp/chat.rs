@@ -1,0 +1,121 @@
+//! Joins lines to messages.
+
+use std::collections::{HashMap, VecDeque};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use unicode_normalization::UnicodeNormalization as _;
+
+use super::body::Body;
+use super::dates::Dates;
+use super::head::Head;
+use super::words::chat_name;
+use crate::error::ExportError;
+use crate::files::Files;
+use crate::formats::reader::{Reader, Source, record};
+use crate::options::Options;
+use crate::record::{Cause, Chat, Kind, Message, MessageKey, Record};
+use crate::text::lines::{Part, TextFile};
+
+/// Number of messages within which equal ones of the same minute are counted. They need not follow each other, because time can go back.
+const REMEMBERED: usize = 10_000;
+/// Number of pasted heads in one message above which it is reported.
+const MAX_PASTED: usize = 20;
+
+pub(crate) struct WhatsApp {
+    lines: TextFile,
+    files: Arc<Files>,
+    options: Options,
+    dates: Dates,
+    /// The lines of the current message.
+    current: Option<Part>,
+    last_time: Option<Timestamp>,
+    /// How often each of the latest messages has occurred, and each of those before.
+    counts: [HashMap<MessageKey, u64>; 2],
+}
+
+impl Reader for WhatsApp {
+    fn step(&mut self, out: &mut VecDeque<Record>) -> Result<bool, ExportError> {
+        match (self.lines.next_line()?, &mut self.current) {
+            (Some(line), current) if self.dates.head(&String::from_utf8_lossy(&line.bytes)).is_none() => {
+                if let Some(current) = current {
+                    current.append(b"\n");
+                    current.append(&line.bytes);
+                } else if !line.is_blank() {
+                    out.push_back(line.problem(Cause::Unknown));
+                }
+                Ok(true)
+            }
+            (next, current) => {
+                if let Some(lines) = std::mem::replace(current, next) {
+                    let pasted =
+                        lines.text().unwrap_or_default().lines().skip(1).filter_map(Head::parse).count();
+                    out.extend((pasted > MAX_PASTED).then(|| lines.problem(Cause::Joined)));
+                    out.push_back(record(&lines, self.message(&lines)));
+                }
+                Ok(self.current.is_some())
+            }
+        }
+    }
+}
+
+impl WhatsApp {
+    pub(crate) fn open(
+        source: &Source,
+        options: &Options,
+        out: &mut VecDeque<Record>,
+    ) -> Result<Self, ExportError> {
+        let name = chat_name(source.main.name()).or_else(|| chat_name(&source.name));
+        out.push_back(Record::Chat(Chat { name, ..Chat::default() }));
+        Ok(Self {
+            dates: Dates::of(TextFile::open(&source.main)?, options, out)?,
+            lines: TextFile::open(&source.main)?,
+            files: source.files.clone(),
+            options: options.clone(),
+            current: None,
+            last_time: None,
+            counts: Default::default(),
+        })
+    }
+
+    fn message(&mut self, lines: &Part) -> Result<Message, Cause> {
+        // Editors add and remove spaces at the ends of lines, and some decompose letters. Neither may change the key.
+        let text = lines.text()?;
+        let head = self.dates.head(text).ok_or(Cause::Unknown)?;
+        let rest: String =
+            head.rest.trim_end().lines().map(str::trim_end).collect::<Vec<_>>().join("\n").nfc().collect();
+        let local = self.dates.local_time(&head).ok_or(Cause::Time)?;
+        let time = self.options.instant(local, self.last_time).ok_or(Cause::Time)?;
+        self.last_time = Some(time);
+        let body = Body {
+            text: &rest,
+            is_of_ios: head.form.is_of_ios,
+            is_marked: text.starts_with(['\u{200e}', '\u{200f}']),
+            files: &self.files,
+        };
+        let message = body.fill(Message::new(0, MessageKey([0; 32]), time));
+        Ok(Message { key: self.key(&message, local), ..message })
+    }
+
+    /// Derives a key from what is the same in all exports. Seconds are not, nor are the names and captions of files.
+    fn key(&mut self, message: &Message, local: DateTime) -> MessageKey {
+        let minute = format!("{} {}:{}", local.date(), local.hour(), local.minute());
+        let sender = message.sender.as_ref().map_or("", |sender| &sender.id);
+        let text = match message.kind {
+            Kind::File | Kind::Omitted => "",
+            // No text ends like this.
+            Kind::Deleted => "\n",
+            // The question, because the votes change.
+            Kind::Poll => message.text.lines().nth(1).unwrap_or_default(),
+            _ => &message.text,
+        };
+        let (content, [latest, before]) = (MessageKey::of(&[&minute, sender, text]), &mut self.counts);
+        if latest.len() >= REMEMBERED {
+            *before = std::mem::take(latest);
+        }
+        let count = latest.entry(content).or_insert_with(|| before.get(&content).copied().unwrap_or(0));
+        *count += 1;
+        MessageKey::of(&[&content.0[..], &count.to_le_bytes()])
+    }
+}
