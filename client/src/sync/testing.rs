@@ -23,8 +23,8 @@ pub(crate) async fn take_in(
     pushes: &[Push],
 ) -> Result<(), ClientError> {
     let (emitter, mut held) = (Emitter::new(events), super::receive::Held::default());
-    super::receive::take_in(context, &emitter, &mut held, pushes).await?;
-    held.release(context, &emitter).await
+    let taken = super::receive::take_in(context, &emitter, &mut held, pushes).await;
+    taken.and(held.release(context, &emitter).await)
 }
 
 /// Runs one pass over rooms and members.

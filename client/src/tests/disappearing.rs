@@ -8,9 +8,11 @@ use super::world::{Person, World};
 use crate::Conversation;
 use crate::clock;
 use crate::history::retention::{delete_expired, delete_old};
+use crate::model::event::Event;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::device_room;
 use crate::vault::account::records::{self, Record};
+use crate::vault::db::sql;
 
 /// The timer in these tests, milliseconds.
 const HOUR: u64 = 60 * 60 * 1000;
@@ -112,4 +114,15 @@ async fn an_import_does_not_make_a_disappearing_message_stay() {
     let imported = history(&laptop, &alice).await;
     assert!(imported[0].expires.is_some_and(|expires| expires > soon), "{imported:?}");
     assert_eq!(imported[1].expires, Some(soon));
+}
+
+#[tokio::test]
+async fn a_stored_message_is_reported_even_if_deleting_expired_ones_fails() {
+    let (world, alice, bob) = with_timer().await;
+    let (delivery, record) = writes(&world, &alice, &bob, "soon gone").await;
+    hears(&bob, &record, clock::now().after(HOUR / 2), ago(HOUR / 2)).await;
+    let damage = sql::query("ALTER TABLE blobs RENAME TO damaged");
+    damage.execute(bob.context().vault.read().await.unwrap().db().unwrap()).await.unwrap();
+    bob.tries_to_get(&[delivery]).await.expect_err("the files of expired messages cannot be deleted");
+    assert_eq!(bob.events().iter().filter(|event| matches!(event, Event::Message(_))).count(), 1);
 }

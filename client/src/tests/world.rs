@@ -428,12 +428,16 @@ impl Person {
 
     /// Receives items as new ones of the mailbox.
     pub(crate) async fn gets(&self, items: &[Delivery]) {
+        self.tries_to_get(items).await.expect("taken in");
+    }
+
+    pub(crate) async fn tries_to_get(&self, items: &[Delivery]) -> Result<(), crate::ClientError> {
         let push = |item: &Delivery| Push {
             seq: MailboxSeq(self.next.fetch_add(1, Ordering::Relaxed)),
             item: Octets::new(item.to_cbor()).expect("within the limit"),
         };
         let pushes: Vec<Push> = items.iter().map(push).collect();
-        testing::take_in(self.context(), self.sender.clone(), &pushes).await.expect("taken in");
+        testing::take_in(self.context(), self.sender.clone(), &pushes).await
     }
 
     /// Receives an item again, at the last position of the mailbox.
