@@ -9,7 +9,7 @@ use std::sync::Arc;
 use posthouse_media::FileContent;
 
 use crate::error::ExportError;
-use crate::files::{Entry, Files};
+use crate::files::{Entry, Files, JOINED};
 use crate::formats::{Format, Reader, Source, whatsapp};
 use crate::limits::MAX_NESTED_FILES;
 use crate::options::Options;
@@ -52,6 +52,9 @@ impl Export {
         let start = TextFile::start(&main)?;
         if start.starts_with("PK\x03\x04") || start.starts_with("PK\x05\x06") {
             return Self::among(name, Files::of_zip(&main, main.size)?, Some(main.size));
+        }
+        if start.starts_with(JOINED) {
+            return Self::among(name, Files::of_joined(&main)?, Some(main.size));
         }
         let format = Format::of(&start).ok_or_else(|| match start.trim_start().lines().next() {
             None => ExportError::Empty,

@@ -60,7 +60,7 @@ impl Person {
     }
 }
 
-/// Identifies a message within its chat, also in a later export.
+/// Identifies a message within its chat, also in a later export. In most formats, later messages have higher keys.
 ///
 /// WhatsApp has no ids. There the key changes with the text, the name of the sender, and the zone of the phone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -74,6 +74,12 @@ impl MessageKey {
             hash.update(part);
         }
         Self(hash.finalize().into())
+    }
+
+    /// Puts a number in front that grows with time. An index of such keys grows only at its end.
+    pub(crate) fn at(mut self, position: i64) -> Self {
+        self.0[..8].copy_from_slice(&position.to_be_bytes());
+        self
     }
 }
 

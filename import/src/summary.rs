@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use crate::error::{ExportError, check_count};
 use crate::limits::MAX_NAMES;
-use crate::record::{Chat, Kind, Message, Problem, Record};
+use crate::record::{Chat, Kind, Message, MessageKey, Problem, Record};
 
 /// Number of problems that are kept.
 const SHOWN_PROBLEMS: usize = 10;
@@ -33,6 +33,8 @@ pub struct ChatSummary {
     pub chat: Chat,
     /// Number of messages and events.
     pub messages: u64,
+    /// The key of the first message that has an author.
+    pub first_key: Option<MessageKey>,
     /// The earliest time.
     pub first: Option<Timestamp>,
     /// The latest time.
@@ -75,6 +77,7 @@ impl Summary {
 impl ChatSummary {
     fn add(&mut self, message: &Message) {
         self.messages += 1;
+        self.first_key = self.first_key.or(message.sender.as_ref().map(|_| message.key));
         self.first = Some(self.first.unwrap_or(message.time).min(message.time));
         self.last = self.last.max(Some(message.time));
         self.missing_files += u64::from(message.kind == Kind::Omitted && message.files.is_empty());

@@ -1,21 +1,25 @@
 //! The list of the files. A path from a message is only ever looked up in it, so it cannot lead anywhere else.
 
 use std::fs::{self, File};
-use std::io;
+use std::io::{self, BufRead as _, BufReader, Read as _};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use posthouse_media::FileContent;
+use posthouse_media::{ContentReader, FileContent};
 use rawzip::{CompressionMethod, ZipLocator};
 use unicode_normalization::UnicodeNormalization as _;
 
-use super::packed::{Packed, ZipContent};
+use super::packed::{Packed, Slice, ZipContent};
 use crate::error::{ExportError, check_count};
 use crate::limits::{MAX_EXPANSION, MAX_FILES};
 use crate::record::{Attachment, short_name};
 
 /// Maximum length of an entry in the directory of a zip, bytes: three fields of 64 KiB, and a header.
 const MAX_ZIP_ENTRY: usize = 256 * 1024;
+/// The first line of a folder that was joined into one file, because a page cannot pass a folder on.
+pub(crate) const JOINED: &str = "posthouse-folder\n";
+/// Maximum length of its list of files, bytes.
+const MAX_LIST: u64 = 256 * 1024 * 1024;
 
 /// A file.
 #[derive(Clone)]
@@ -98,6 +102,21 @@ impl Files {
             }
         }
         Ok(Self::new(entries))
+    }
+
+    /// Lists a joined folder. Its second line is a JSON list of `[path, size]`, and the contents follow.
+    pub(crate) fn of_joined(file: &Entry) -> Result<Self, ExportError> {
+        let (content, mut list) = (file.open()?, Vec::new());
+        let mut lines = BufReader::new(ContentReader::new(&*content).take(MAX_LIST));
+        let mut end = (lines.skip_until(b'\n')? + lines.read_until(b'\n', &mut list)?) as u64;
+        let list: Vec<(String, u64)> = serde_json::from_slice(&list).map_err(io::Error::other)?;
+        check_count(list.len(), "files", MAX_FILES)?;
+        let entries = list.into_iter().map(|(path, size)| {
+            let range = end..end.saturating_add(size).min(file.size);
+            end = range.end;
+            Entry::new(&path, Arc::new(Slice { content: content.clone(), range }))
+        });
+        Ok(Self::new(entries.collect::<Result<_, _>>()?))
     }
 
     /// Lists a zip. `packed_size` is its size, or that of the zip around it.

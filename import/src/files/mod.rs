@@ -3,4 +3,4 @@
 mod listing;
 mod packed;
 
-pub(crate) use listing::{Entry, Files};
+pub(crate) use listing::{Entry, Files, JOINED};

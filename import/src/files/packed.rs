@@ -83,12 +83,16 @@ impl FileContent for Unpacked {
     }
 }
 
-struct Slice {
-    content: Arc<dyn FileContent>,
-    range: Range<u64>,
+pub(super) struct Slice {
+    pub(super) content: Arc<dyn FileContent>,
+    pub(super) range: Range<u64>,
 }
 
-impl Slice {
+impl FileContent for Slice {
+    fn size(&self) -> io::Result<u64> {
+        Ok(self.range.end - self.range.start)
+    }
+
     fn read_at(&self, position: u64, buffer: &mut [u8]) -> io::Result<usize> {
         let position = self.range.start.saturating_add(position);
         self.content.read_at(position, at_most(buffer, self.range.end.saturating_sub(position)))

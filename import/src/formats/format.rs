@@ -32,6 +32,18 @@ pub enum Format {
 }
 
 impl Format {
+    /// Returns the name of the program.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::WhatsApp => "WhatsApp",
+            Self::Telegram => "Telegram",
+            Self::Signal => "Signal",
+            Self::Element => "Element",
+            Self::Slack => "Slack",
+        }
+    }
+
     /// Recognises a file by its beginning.
     pub(crate) fn of(start: &str) -> Option<Self> {
         let has_key = |key: &&str| {

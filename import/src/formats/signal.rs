@@ -135,7 +135,9 @@ impl Signal {
     }
 
     fn message(&mut self, item: &Value, out: &mut VecDeque<Record>) -> Result<Message, Cause> {
-        let key = |author: &Person, sent: &Value| Some(MessageKey::of(&[&author.id, &sent.id()?]));
+        let key = |author: &Person, sent: &Value| {
+            Some(MessageKey::of(&[&author.id, &sent.id()?]).at(sent.id()?.parse().unwrap_or(0)))
+        };
         let (author, chat) = self.person(&item["authorId"]).zip(item["chatId"].id()).ok_or(Cause::Unknown)?;
         // An edit has a time of its own. The first version identifies the message.
         let first = item["revisions"].items().next();

@@ -155,7 +155,8 @@ impl Slack {
     }
 
     fn message(&self, value: &Value) -> Result<Message, Cause> {
-        let key = |time: Timestamp| MessageKey::of(&[time.as_microsecond().to_le_bytes()]);
+        let key =
+            |time: Timestamp| MessageKey::of(&[time.as_microsecond().to_le_bytes()]).at(time.as_second());
         let time = timestamp(&value["ts"]).ok_or(Cause::Time)?;
         let mut message = Message::new(self.number, key(time), time);
         let (subtype, text) = (value["subtype"].text().unwrap_or_default(), self.plain(&marked_text(value)));

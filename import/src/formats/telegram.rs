@@ -71,7 +71,7 @@ impl Telegram {
     }
 
     fn message(&mut self, value: &Value) -> Result<Message, Cause> {
-        let key = |id: &Value| Some(MessageKey::of(&[id.id()?]));
+        let key = |id: &Value| Some(MessageKey::of(&[id.id()?]).at(id.id()?.parse().unwrap_or(0)));
         let own_key = key(&value["id"]).filter(|_| value["type"] != "unsupported").ok_or(Cause::Unknown)?;
         let mut message = Message::new(self.chat.number, own_key, self.time(value)?);
         self.last_time = Some(message.time);

@@ -98,3 +98,14 @@ fn a_large_file_of_a_zip_can_be_read_in_any_order() {
         assert!(all == video);
     }
 }
+
+#[test]
+fn a_folder_that_a_page_has_joined_is_read_like_a_zip() {
+    let chat = "15/03/2024, 10:06 - Bob: plan.pdf (file attached)\n";
+    let joined =
+        format!("posthouse-folder\n[[\"a/plan.pdf\",4],[\"a/chat.txt\",{}]]\nplan{chat}", chat.len());
+    let (export, mut content) = (open(joined.as_str()).unwrap(), [0; 9]);
+    assert_eq!(export.file("plan.pdf").unwrap().read_at(0, &mut content).unwrap(), 4);
+    assert!(content.starts_with(b"plan") && read(joined.as_str()).unwrap().summary.chats[&0].files == 1);
+    assert!(open(&joined[..30]).is_err());
+}

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use jiff::civil::DateTime;
 use unicode_normalization::UnicodeNormalization as _;
 
-use super::body::Body;
+use super::body::{Body, attached_name};
 use super::dates::Dates;
 use super::head::Head;
 use super::words::chat_name;
@@ -104,6 +104,8 @@ impl WhatsApp {
         let sender = message.sender.as_ref().map_or("", |sender| &sender.id);
         let text = match message.kind {
             Kind::File | Kind::Omitted => "",
+            // A document whose file is not there cannot be told from a text.
+            Kind::Text if message.text.lines().next().and_then(attached_name).is_some() => "",
             // No text ends like this.
             Kind::Deleted => "\n",
             // The question, because the votes change.
@@ -117,5 +119,6 @@ impl WhatsApp {
         let count = latest.entry(content).or_insert_with(|| before.get(&content).copied().unwrap_or(0));
         *count += 1;
         MessageKey::of(&[&content.0[..], &count.to_le_bytes()])
+            .at(local.duration_since(DateTime::ZERO).as_mins())
     }
 }
