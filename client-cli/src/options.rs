@@ -38,7 +38,7 @@ pub(crate) struct GlobalOptions {
     pub(crate) color: ColorChoice,
     /// Does what is asked for without a question, also at a terminal.
     #[arg(long, global = true)]
-    yes: bool,
+    pub(crate) yes: bool,
     /// Prints the help of the command.
     #[arg(short, long, global = true, action = clap::ArgAction::HelpShort)]
     help: Option<bool>,
@@ -68,9 +68,17 @@ impl GlobalOptions {
         Duration::from_secs(self.timeout)
     }
 
+    /// Returns whether a person can be asked, and wants that.
+    pub(crate) fn asks(&self) -> bool {
+        !self.json && !self.yes && is_typed() && stdin().is_terminal() && stderr().is_terminal()
+    }
+
     /// Returns a request with the timeout of the command line.
     pub(crate) fn timed(&self, request: Request) -> TimedRequest {
-        let asks = !self.json && !self.yes && is_typed() && stdin().is_terminal() && stderr().is_terminal();
-        TimedRequest { asks, unquoted: self.unquoted.clone(), ..TimedRequest::new(request, self.timeout()) }
+        TimedRequest {
+            asks: self.asks(),
+            unquoted: self.unquoted.clone(),
+            ..TimedRequest::new(request, self.timeout())
+        }
     }
 }

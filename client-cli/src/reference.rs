@@ -184,7 +184,6 @@ const NOT_METHODS: &[(&str, &str)] = &[
     ("link", "creates a vault, in steps: `setup.link`"),
     ("recover", "creates a vault: `setup.recover`"),
     ("listen", "its lines are the events"),
-    ("import", "imports a whole file, which a person does once"),
     ("backup_create", "may have to ask for the 24 words"),
     ("backup_verify", "reports to the person who keeps the backup"),
     ("backup_restore", "creates a vault"),

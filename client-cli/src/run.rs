@@ -22,7 +22,7 @@ use crate::args::parse::CommandLine;
 use crate::args::{Cli, Command, generated, names};
 use crate::local::account_deletion::{self, Deletion};
 use crate::local::send::{self, TypedText};
-use crate::local::{backups, devices, export, listen, moving, open, register};
+use crate::local::{backups, devices, export, import, listen, moving, open, register};
 use crate::options::GlobalOptions;
 use crate::output::{Output, layout, question};
 use crate::vault::{Vault, run_one};
@@ -47,6 +47,7 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
     }
     let profile = Profile::locate(global.home.as_deref(), global.profile())?;
     let stop = on_signal()?;
+    let is_import = matches!(command, Command::Vault(Request::Import(_)));
     match command {
         // These end in their own way when they are stopped.
         Command::Vault(Request::History(HistoryCommand::Listen { .. })) => {
@@ -60,6 +61,8 @@ pub(crate) async fn run(typed: CommandLine, output: &mut Output) -> Result<(), F
             is_asking = stopped(&stop) => {
                 let message = if is_asking {
                     "stopped at the question: nothing was done"
+                } else if is_import {
+                    "stopped before the end: run it again to continue; `imports list` shows what was stored"
                 } else {
                     "stopped before the end; the next command sends what is queued, and `retry` finishes an upload"
                 };
@@ -151,6 +154,7 @@ async fn dispatch(
         Request::Person(PersonCommand::Whoami { link: true }) => {
             run_one(Request::Person(PersonCommand::ContactLink), global, profile, output).await
         }
+        Request::Import(command) => Box::pin(import::run(command, global, profile, output)).await,
         Request::Backup(command) => backups::run(command, global, profile, output).await,
         request => run_one(request, global, profile, output).await,
     }

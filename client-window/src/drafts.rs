@@ -160,7 +160,9 @@ async fn send(app: &App, uploads: &[Upload], wanted: &SendFilesParams) -> Result
     if let Some(message) = wanted.reply_to {
         params["reply_to"] = json!(message);
     }
-    app.service.send_streams(params, uploads.iter().cloned().map(FileStream::new).collect()).await
+    app.service
+        .call_with_streams("send", params, uploads.iter().cloned().map(FileStream::new).collect())
+        .await
 }
 
 pub(crate) fn upload_failed(error: anyhow::Error) -> Failure {

@@ -17,6 +17,7 @@ mod emoji;
 mod emoji_choices;
 mod files;
 pub mod folder;
+mod imports;
 mod notifications;
 mod page;
 mod qr;

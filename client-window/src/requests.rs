@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 use crate::accounts::{Accounts, failed};
 use crate::app::App;
 use crate::settings::{SettingChanges, SettingValues};
-use crate::{account_requests, backup, drafts, emoji, qr};
+use crate::{account_requests, backup, drafts, emoji, imports, qr};
 
 /// Beginning of the names of these methods.
 pub(crate) const PREFIX: &str = "desktop.";
@@ -65,6 +65,8 @@ pub(crate) static METHODS: LazyLock<Vec<TypedMethod<App>>> = LazyLock::new(|| {
             drafts::set_options,
             "Notes how the uploads in the draft of a chat are to be sent.",
         ),
+        TypedMethod::new("desktop.import_preview", imports::preview, "Calls `import_preview` for an upload."),
+        TypedMethod::new("desktop.import", imports::import, "Calls `import` for an upload."),
         TypedMethod::new("desktop.emoji", emoji::list, "Returns all emoji, or searches them."),
         TypedMethod::new("desktop.choose_emoji", emoji::choose, "Remembers an emoji or a skin tone."),
         TypedMethod::new(

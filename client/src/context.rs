@@ -18,6 +18,7 @@ use crate::connection::{Domains, Relay};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::error::history::HistoryError;
+use crate::model::import::ImportProgress;
 use crate::vault::Vault;
 use crate::vault::account::owner::Owner;
 
@@ -38,6 +39,10 @@ pub(crate) struct Context {
     pub(crate) transfers: Arc<Transfers>,
     /// Number of items that remain of those that waited at the relay.
     pub(crate) backlog: watch::Sender<u64>,
+    /// Progress of the import from another program.
+    pub(crate) import_progress: watch::Sender<ImportProgress>,
+    /// Held while it runs.
+    pub(crate) importing: Mutex<()>,
     /// Accounts with which a direct room is being created. Prevents two rooms if an account has two
     /// aliases.
     pub(crate) founders: KeyedLocks<AccountId>,
@@ -84,6 +89,8 @@ impl Context {
             typing: Typing::default(),
             transfers: Arc::default(),
             backlog: watch::Sender::default(),
+            import_progress: watch::Sender::default(),
+            importing: Mutex::default(),
             founders: KeyedLocks::default(),
             changing: KeyedLocks::default(),
             syncing: Arc::default(),
@@ -101,6 +108,7 @@ impl Context {
             Box::new(Self {
                 transfers: Arc::clone(&self.transfers),
                 backlog: self.backlog.clone(),
+                import_progress: self.import_progress.clone(),
                 syncing: Arc::clone(&self.syncing),
                 backing_up: Arc::clone(&self.backing_up),
                 ..Self::new(Arc::clone(&self.vault), relay, self.domains.clone(), owner)
@@ -191,6 +199,8 @@ pub(crate) struct Signals {
     pub(crate) moved: Notify,
     /// Set if the relay has a directory: whether its people need not accept each other.
     pub(crate) colleagues: parking_lot::Mutex<Option<bool>>,
+    /// Whether imported messages cannot be exchanged with the relay now.
+    pub(crate) imports_stalled: AtomicBool,
     work: Notify,
     wanted: AtomicU64,
     done: AtomicU64,

@@ -49,6 +49,7 @@ mod files;
 mod former_names;
 mod history;
 mod identity;
+mod imports;
 mod link_preview;
 mod model;
 pub mod private_files;
@@ -80,6 +81,7 @@ pub use former_names::*;
 pub use history::calendar::{Moment, now};
 pub use history::import::Imported;
 pub use history::search::{Found, Search};
+pub use imports::export::{ChatExport, ExportTimes};
 pub use model::address::{address, new_address};
 pub use model::broadcast_list::{BroadcastList, ListFault};
 pub use model::chat::{ChangedChats, ChatRoom, UnsentInChat};
@@ -89,6 +91,9 @@ pub use model::event::{
     Event, HistoryProgress, MessageUpdate, MessageUpdateKind, Notice, SyncReport, UnsentMessage, Until,
 };
 pub use model::file::{Attachment, size_in_words};
+pub use model::import::{
+    DateChoice, DateOrder, ExportedChat, ImportOutcome, ImportPreview, ImportProgress, Origin, PastImport,
+};
 pub use model::invite_link::{Applicant, Join, JoinState, LinkFault, LinkTerms, RoomLink};
 pub use model::link_preview::LinkPreview;
 pub use model::message::Conversation;

@@ -356,6 +356,8 @@ export interface Methods {
       after?: number | null;
       /** Only messages before this one: its number, which is `local` in JSON. */
       before?: number | null;
+      /** As `after`, but with this message itself. */
+      from?: number | null;
       /** Maximum number of messages: the last ones [JSON-RPC: 100 by default, at most 1000]. */
       limit?: number | null;
       /**
@@ -456,6 +458,83 @@ export interface Methods {
     result: {
       messages: Message[];
       more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /** Imports chats from WhatsApp, Telegram, Signal, Element or Slack, or the JSON lines of `export`. */
+  import: {
+    params: {
+      /** The export: a file, a zip or a folder. */
+      file: string;
+      /** The order in dates that can be read in several ways: `day-first`, `month-first` or `year-first`. */
+      dates?: string | null;
+      /**
+       * The contact or group that continues the chat. For one of several chats, put its number and `=` in front;
+       * with nothing after that, the chat stands alone.
+       */
+      into?: string[] | null;
+      /** Your name in the export, or `nobody`. */
+      me?: string | null;
+      /** Imports only the chats with these numbers. */
+      only?: number[] | null;
+      /** Skips invalid JSON lines of `export`, instead of importing nothing. */
+      skip_bad?: boolean | null;
+      /** The zone of times that name none, such as Europe/Berlin. The default is that of this machine. */
+      zone?: string | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['imported'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Returns what an export of another program contains. */
+  import_preview: {
+    params: {
+      /** The export: a file, a zip or a folder. */
+      file: string;
+      /** As for `import`. */
+      dates?: string | null;
+      /** As for `import`. */
+      zone?: string | null;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['import-preview'] & {
+      warnings: Warning[];
+    };
+  };
+  /** Stops the running import from another program. What it has stored stays. */
+  import_cancel: {
+    params: {
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      warnings: Warning[];
+    };
+  };
+  /** Lists the imports from other programs. */
+  imports_list: {
+    params: {
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: {
+      imports: Lines['past-import'][];
+      more: boolean;
+      warnings: Warning[];
+    };
+  };
+  /** Deletes the messages and files that an import has added, on all your devices. */
+  imports_remove: {
+    params: {
+      /** The id of the import. */
+      import: string;
+      /** How long to try to reach the relay, milliseconds. */
+      timeout_ms?: number | null;
+    };
+    result: Lines['import-removed'] & {
       warnings: Warning[];
     };
   };
@@ -1954,6 +2033,38 @@ export interface Methods {
     };
     result: Empty;
   };
+  /** Calls `import_preview` for an upload. */
+  'desktop.import_preview': {
+    params: {
+      /** The id of the upload. It stays until `desktop.forget_upload`. */
+      upload: string;
+      /** As for `import`. */
+      dates?: DateOrder | null;
+      /** As for `import`. */
+      me?: string | null;
+      /** As for `import`. */
+      into?: string[] | null;
+      /** As for `import`. */
+      only?: number[] | null;
+    };
+    result: ImportPreview;
+  };
+  /** Calls `import` for an upload. */
+  'desktop.import': {
+    params: {
+      /** The id of the upload. It stays until `desktop.forget_upload`. */
+      upload: string;
+      /** As for `import`. */
+      dates?: DateOrder | null;
+      /** As for `import`. */
+      me?: string | null;
+      /** As for `import`. */
+      into?: string[] | null;
+      /** As for `import`. */
+      only?: number[] | null;
+    };
+    result: ImportCounts;
+  };
   /** Returns all emoji, or searches them. */
   'desktop.emoji': {
     params: {
@@ -2164,6 +2275,8 @@ export interface Events {
   applicant: Lines['applicant'];
   /** The state of a followed invite link has changed. */
   join: Lines['join'];
+  /** Progress of an import from another program. */
+  'import-progress': Lines['import-progress'];
   /** Progress of a history transfer between two devices of the account. */
   'history-news': Lines['history-news'];
   /** Something that the user should know. */
@@ -2535,7 +2648,27 @@ export interface Lines {
     known: number;
     /** Number of invalid lines that were skipped. */
     skipped: number;
+    /** Number of files that were left out, because they are damaged in the export. */
+    damaged_files: number;
+    /** The id for `imports remove`, if messages from another program were added. */
+    import?: string;
   };
+  /** What an export of another program contains. Printed by `import`. */
+  'import-preview': {
+    type: 'import-preview';
+  } & ImportPreview;
+  /** Progress of an import from another program. */
+  'import-progress': {
+    type: 'import-progress';
+  } & ImportProgress;
+  /** An import from another program. Printed by `imports list`. */
+  'past-import': {
+    type: 'past-import';
+  } & PastImport;
+  /** An import was removed. Printed by `imports remove`. */
+  'import-removed': {
+    type: 'import-removed';
+  } & PastImport;
   /** A backup and its content. Printed by `backup`. */
   backup: {
     type: 'backup';
@@ -2959,6 +3092,8 @@ export interface Chat {
    * Never for a colleague.
    */
   awaits_acceptance: boolean;
+  /** Whether it is a chat from another program that can only be read. Its `state` is `left`. */
+  imported: boolean;
 }
 
 /** A line in a chat about a move, a team, a loss or a relay's conduct. */
@@ -3147,6 +3282,25 @@ export interface Contents {
 /** A chat: the alias of a person, or the id of a room. */
 export type Conversation = string;
 
+/** One way to read the dates of an export. */
+export interface DateChoice {
+  /** The order of the numbers. */
+  order: DateOrder;
+  /** Noon of the first day, by the clock of this device. */
+  first: Millis;
+  /** Noon of the last day. */
+  last: Millis;
+}
+
+/** The order of the numbers in a date. */
+export type DateOrder =
+  /** Day, month, year. */
+  | 'day-first'
+  /** Month, day, year. */
+  | 'month-first'
+  /** Year, month, day. */
+  | 'year-first';
+
 /** A new state of an own message. */
 export interface DeliveryLine {
   /** The `local` of the message. */
@@ -3301,6 +3455,30 @@ export interface Enrolled {
 /** Number of the last change of a room's members or keys. */
 export type Epoch = number;
 
+/** A chat in an export. */
+export interface ExportedChat {
+  /** Its number in this export, from 1. */
+  number: number;
+  /** Its name. */
+  name: string | null;
+  /** Number of messages and events. */
+  messages: number;
+  /** The earliest time. */
+  first: Millis;
+  /** The latest time. */
+  last: Millis;
+  /** Number of files that the export has. */
+  files: number;
+  /** Their size, bytes. */
+  bytes: number;
+  /** Number of files that it lacks. */
+  missing_files: number;
+  /** The `key` of the chat that continues it since an earlier import. It is the default. */
+  into: string | null;
+  /** The `key` of a chat with the same name. It is only a proposal. */
+  proposed: string | null;
+}
+
 /** How the files of a message are sent. */
 export interface FileOptions {
   /** Sends pictures as files, in their full size. */
@@ -3344,6 +3522,42 @@ export interface HistoryProgress {
   incoming: boolean;
   /** Transferred part, percent. */
   percent: number;
+}
+
+/** The result of an import. */
+export interface ImportCounts {
+  /** Number of new messages. */
+  added: number;
+  /** Number of messages that the vault already had. */
+  known: number;
+  /** Number of files that are damaged in the export. */
+  damaged_files: number;
+}
+
+/** What an export of another program contains. */
+export interface ImportPreview {
+  /** The program. */
+  program: string;
+  /** The ways to read its dates, if the user has to choose one. Then all other fields are empty. */
+  dates: DateChoice[];
+  /** The chats that have messages. */
+  chats: ExportedChat[];
+  /** The names of the authors, by their ids in the export. */
+  people: Record<string, string>;
+  /** The id of the user, if the export says it. */
+  me: string | null;
+  /** Number of lines and records that were not understood. */
+  problems: number;
+  /** The first of them, in words. */
+  first_problems: string[];
+}
+
+/** The progress of an import. */
+export interface ImportProgress {
+  /** Number of messages that are done. */
+  done: number;
+  /** Number of all messages. It is 0 when the import has ended. */
+  total: number;
 }
 
 export interface InvitedPerson {
@@ -3574,6 +3788,8 @@ export interface Message {
   matched_file?: string;
   /** What a system message without `news` says. */
   notice?: ChatNotice;
+  /** The other program from which it was imported. Such a message has no `account`, and only this account has it. */
+  origin?: Origin;
 }
 
 /** An action on a message. The rules of a group may still refuse it. */
@@ -3843,6 +4059,18 @@ export interface OpenGroup {
   approve: boolean;
 }
 
+/** Where a message from another program comes from. Nothing proves any of it. */
+export interface Origin {
+  /** The program, such as `WhatsApp`. */
+  program: string;
+  /** The id of its import. */
+  import: string;
+  /** The name of its author there. Absent for the user, and in an event. */
+  author?: string;
+  /** The `author` of the message that it answers. */
+  quoted_author?: string;
+}
+
 export interface OtherProfiles {
   /** Their names, in the order of the alphabet. */
   profiles: string[];
@@ -3858,6 +4086,22 @@ export interface Param {
   required: boolean;
   /** What it means. */
   is: string;
+}
+
+/** An earlier import from another program. */
+export interface PastImport {
+  /** Its id. */
+  import: string;
+  /** The program. */
+  program: string;
+  /** The name of the export. */
+  name: string;
+  /** When it began. */
+  time: Millis;
+  /** Whether it has run to its end. If not, importing the export again continues it. */
+  complete: boolean;
+  /** Number of its messages on this device. */
+  messages: number;
 }
 
 /** Reference to an account. */

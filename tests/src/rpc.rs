@@ -61,6 +61,12 @@ impl CliUser {
 }
 
 impl RpcProcess {
+    /// Returns the id of the process, unless it has ended.
+    #[must_use]
+    pub fn pid(&self) -> Option<u32> {
+        self.child.id()
+    }
+
     /// Writes a request and returns its id.
     ///
     /// # Errors

@@ -39,7 +39,10 @@ const TOPICS: &[Topic] = &[
     Topic { title: "People", commands: &["contact"], family: Some(PersonCommand::has_subcommand) },
     Topic {
         title: "Account, devices and data",
-        commands: &["profile", "privacy", "audit", "device", "wake", "backup", "export", "import", "account"],
+        commands: &[
+            "profile", "privacy", "audit", "device", "wake", "backup", "export", "import", "imports",
+            "account",
+        ],
         family: None,
     },
     Topic { title: "Programs and shells", commands: &["rpc", "completions", "man", "help"], family: None },

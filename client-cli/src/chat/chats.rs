@@ -20,6 +20,7 @@ pub(crate) fn title(chat: &Chat) -> &str {
 pub(crate) fn trouble(chat: &Chat) -> Option<String> {
     Some(match chat.state {
         RoomState::Active | RoomState::Founding => return None,
+        RoomState::Left if chat.imported => "this chat was imported, and can only be read".to_owned(),
         RoomState::Left => "you have left this group".to_owned(),
         RoomState::Removed => "you were removed from this group".to_owned(),
         RoomState::Waiting => "a member has to let this device in, which happens by itself".to_owned(),

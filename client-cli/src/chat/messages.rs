@@ -72,15 +72,17 @@ impl Messages {
         if let Some(message) = self.thread {
             return HistoryCommand::Thread { message, mark_read: false };
         }
-        let lowest = self.list.iter().map(|message| message.local).min();
-        let highest = self.list.iter().map(|message| message.local).max();
+        // The order of `after`: imported messages by their time, then the others by their arrival.
+        let arrival = |it: &&MessageView| (!it.imported, it.written.filter(|_| it.imported), it.local);
+        let lowest = self.list.iter().min_by_key(arrival).map(|message| message.local);
+        let highest = self.list.iter().max_by_key(arrival).map(|message| message.local);
         let loaded = (self.list.len() as u64).max(PAGE);
-        let (after, before, limit) = match load {
-            Load::Latest => (None, None, loaded),
-            Load::Again => (lowest.map(|lowest| lowest - 1), highest.map(|highest| highest + 1), loaded),
-            Load::Earlier => (None, self.list.first().map(|first| first.local), PAGE),
-            Load::Later => (highest, None, PAGE),
-            Load::From(message) => (Some(message.saturating_sub(1)), None, PAGE),
+        let (from, after, before, limit) = match load {
+            Load::Latest => (None, None, None, loaded),
+            Load::Again => (lowest, None, None, loaded),
+            Load::Earlier => (None, None, self.list.first().map(|first| first.local), PAGE),
+            Load::Later => (None, highest, None, PAGE),
+            Load::From(message) => (Some(message), None, None, PAGE),
         };
         let limit = Some(limit);
         HistoryCommand::History {
@@ -88,6 +90,7 @@ impl Messages {
             limit,
             before,
             after,
+            from,
             since: None,
             pinned: false,
             starred: false,

@@ -54,16 +54,25 @@ pub(crate) async fn words() -> Result<Zeroizing<String>, Failure> {
 /// # Errors
 /// Nothing was typed, or standard input cannot be read.
 pub(crate) async fn answer(question: &str) -> Result<String, Failure> {
+    Some(optional_answer(question).await?).filter(|answer| !answer.is_empty()).ok_or_else(nothing_typed)
+}
+
+fn nothing_typed() -> Failure {
+    Failure::new(Exit::Interrupted, "interrupted", "nothing was typed: nothing was done")
+}
+
+/// Asks for a line of text that may be empty.
+///
+/// # Errors
+/// Standard input has ended, or cannot be read.
+pub(crate) async fn optional_answer(question: &str) -> Result<String, Failure> {
     let _open = OpenQuestion::begin();
     // If standard error is closed, the question is lost.
     let _ = write!(std::io::stderr(), "{question}");
     let mut answer = String::new();
     let from = BufReader::with_capacity(1, tokio::io::stdin());
     from.take(MAX_ADDRESS).read_line(&mut answer).await.map_err(unreadable)?;
-    match answer.trim() {
-        "" => Err(Failure::new(Exit::Interrupted, "interrupted", "nothing was typed: nothing was done")),
-        typed => Ok(typed.to_owned()),
-    }
+    if answer.is_empty() { Err(nothing_typed()) } else { Ok(answer.trim().to_owned()) }
 }
 
 /// Asks a yes-or-no question. Anything but a yes is a no.

@@ -5,6 +5,7 @@ pub(crate) mod backups;
 pub(crate) mod devices;
 pub(crate) mod export;
 mod harmless;
+pub(crate) mod import;
 mod input;
 pub(crate) mod listen;
 pub(crate) mod moving;

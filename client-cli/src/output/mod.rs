@@ -110,7 +110,7 @@ impl Output {
                 self.picture(&picture.0, PictureLayout::here(0, 2 * PICTURE_COLUMNS, 2 * PICTURE_ROWS))?;
                 self.print(&text)
             }
-            Line::Transfer(_) if !self.json => self.progress(&text),
+            Line::Transfer(_) | Line::ImportProgress(_) if !self.json => self.progress(&text),
             Line::HistoryNews(news) if !self.json && news.percent < 100 => self.progress(&text),
             _ => self.print(&text),
         }

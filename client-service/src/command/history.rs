@@ -1,4 +1,4 @@
-//! Commands that read messages: `listen`, `inbox`, `rooms`, `chats`, `history`, `thread`, `search`, `receipts`, `export`, `import`.
+//! Commands that read messages: `listen`, `inbox`, `rooms`, `chats`, `history`, `thread`, `search`, `receipts`, `export`.
 
 use std::path::PathBuf;
 
@@ -9,7 +9,7 @@ use posthouse_spec::client::http::Base64;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::values::{ExportFormat, PictureChoice, absolute, message_number, moment};
+use super::values::{ExportFormat, PictureChoice, message_number, moment};
 use super::{chats, export, receipts};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
@@ -108,6 +108,10 @@ pub enum HistoryCommand {
         /// Only messages after this one. With a limit, the first of them, unless `before` is given too.
         #[arg(long, value_name = "ID")]
         after: Option<u64>,
+        /// As `after`, but with this message itself.
+        #[arg(skip)]
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        from: Option<u64>,
         /// Only messages since this day, such as 2026-11-20. With a limit, the first of them.
         #[arg(long, value_name = "DATE", value_parser = moment, conflicts_with = "after")]
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -228,30 +232,14 @@ A message's number is the `local` of `--json send` and `--json history`."
         #[arg(skip)]
         limit: Option<u64>,
     },
-    /// Imports the JSON lines of an export.
-    #[command(
-        after_help = "Examples:\n  posthouse import letters.jsonl\n  posthouse import letters.jsonl --skip-bad\n\n\
-Imported messages are marked, because a file does not prove who wrote them. Importing a file twice changes nothing."
-    )]
-    Import {
-        /// A file that `export` has written as JSON lines.
-        #[schema(ignore)]
-        file: PathBuf,
-        /// Skips invalid lines, instead of importing nothing.
-        #[arg(long)]
-        skip_bad: bool,
-    },
 }
 
 impl HistoryCommand {
-    /// Makes the path of an import absolute, and takes `-` of an export for standard output.
-    pub(super) fn resolve(&mut self) -> Result<(), Failure> {
-        match self {
-            Self::Import { file, .. } => *file = absolute(file)?,
-            Self::Export { file, .. } => *file = file.take().filter(|file| file.as_os_str() != "-"),
-            _ => {}
+    /// Takes `-` of an export for standard output.
+    pub(super) fn resolve(&mut self) {
+        if let Self::Export { file, .. } = self {
+            *file = file.take().filter(|file| file.as_os_str() != "-");
         }
-        Ok(())
     }
 
     pub(super) async fn run(
@@ -285,6 +273,7 @@ impl HistoryCommand {
                 limit,
                 before,
                 after,
+                from,
                 since,
                 pinned,
                 starred,
@@ -294,12 +283,12 @@ impl HistoryCommand {
                 ..
             } => {
                 let page = Page { after, before, limit, pinned, starred };
-                let how = Shown { since, mark_read, previews };
+                let how = Shown { from, since, mark_read, previews };
                 history(session, &with, page, how, options.offline(offline), output).await
             }
             Self::Thread { message, mark_read } => {
                 let messages = session.client().thread(message).await?;
-                show(session, messages, Shown { since: None, mark_read, previews: false }, output)
+                show(session, messages, Shown { from: None, since: None, mark_read, previews: false }, output)
                     .await
                     .map(drop)
             }
@@ -318,19 +307,6 @@ impl HistoryCommand {
             }
             Self::Export { file, format, after, limit: _ } => {
                 export::run(session, format, file, after, output).await
-            }
-            Self::Import { file, skip_bad } => {
-                let done = session.client().import(&file, skip_bad).await?;
-                for bad in &done.bad {
-                    output.warn("bad-line", format!("line {} was left out: {}", bad.number, bad.why)).await?;
-                }
-                if done.expired > 0 {
-                    let message =
-                        format!("disappearing messages whose time is over were left out: {}", done.expired);
-                    output.warn("import-expired", message).await?;
-                }
-                let (file, added, known) = (file.display().to_string(), done.added, done.known);
-                output.line(Line::Imported { file, added, known, skipped: done.skipped }).await
             }
         }
     }
@@ -387,6 +363,8 @@ async fn inbox(
 /// What happens to the messages of a `history`.
 #[derive(Debug, Clone, Copy)]
 struct Shown {
+    /// Only this message and later ones.
+    from: Option<u64>,
     /// Only messages since this time.
     since: Option<Millis>,
     /// Whether the timers of the messages start.
@@ -398,7 +376,7 @@ struct Shown {
 async fn history(
     session: &VaultSession,
     with: &str,
-    mut page: Page,
+    page: Page,
     how: Shown,
     options: RequestOptions,
     output: &OutputSender,
@@ -409,13 +387,17 @@ async fn history(
     if how.mark_read {
         session.client().clear_unread_mark(&conversation).await?;
     }
+    let mut from = how.from;
     if let Some(since) = how.since {
         match session.client().first_since(&conversation, since).await? {
-            Some(first) => page.after = Some(first.saturating_sub(1)),
+            Some(first) => from = Some(first),
             None => return Ok(()),
         }
     }
-    let messages = session.client().history(&conversation, page).await?;
+    let messages = match from {
+        Some(first) => session.client().history_from(&conversation, first, page).await?,
+        None => session.client().history(&conversation, page).await?,
+    };
     let has_started_timers = show(session, messages, how, output).await?;
     // The account's other devices must learn now when the messages disappear.
     if has_started_timers && is_connected && session.live().is_none() {

@@ -20,6 +20,7 @@ pub mod emoji;
 mod export;
 mod files;
 pub mod history;
+pub mod import;
 pub mod invite_link;
 pub mod message;
 mod moving;
@@ -51,6 +52,7 @@ use utoipa::PartialSchema as _;
 use utoipa::openapi::{RefOr, Schema};
 use wake::WakeCommand;
 
+use self::import::{ImportCommand, ImportsCommand};
 use crate::failure::Failure;
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
@@ -72,6 +74,12 @@ pub enum Request {
     /// Commands that read messages.
     #[command(flatten)]
     History(HistoryCommand),
+    /// Commands that import messages.
+    #[command(flatten)]
+    Import(ImportCommand),
+    /// Lists and removes imports from other programs.
+    #[command(subcommand, arg_required_else_help = true, after_help = import::EXAMPLES)]
+    Imports(ImportsCommand),
     /// Commands on the settings of a conversation.
     #[command(flatten)]
     Conversation(ConversationCommand),
@@ -134,7 +142,11 @@ impl Request {
     pub fn resolve(&mut self) -> Result<(), Failure> {
         match self {
             Self::Message(command) => command.resolve(),
-            Self::History(command) => command.resolve(),
+            Self::History(command) => {
+                command.resolve();
+                Ok(())
+            }
+            Self::Import(command) => command.resolve(),
             Self::Conversation(command) => command.resolve(),
             Self::Profile(command) => command.resolve(),
             Self::Room(RoomCommand::Group(command)) => command.resolve(),
@@ -146,14 +158,21 @@ impl Request {
     /// Returns the streams that the command reads.
     pub fn streams(&self) -> &[FileStream] {
         match self {
-            Self::Message(MessageCommand::Send { streams, .. }) => streams,
+            Self::Message(MessageCommand::Send { streams, .. })
+            | Self::Import(
+                ImportCommand::Import { streams, .. } | ImportCommand::ImportPreview { streams, .. },
+            ) => streams,
             _ => &[],
         }
     }
 
-    /// Sets the content of the files of a `send`. JSON cannot carry it.
+    /// Sets the content of the files of a `send` or an `import`. JSON cannot carry it.
     pub fn set_streams(&mut self, contents: Vec<FileStream>) {
-        if let Self::Message(MessageCommand::Send { streams, .. }) = self {
+        if let Self::Message(MessageCommand::Send { streams, .. })
+        | Self::Import(
+            ImportCommand::Import { streams, .. } | ImportCommand::ImportPreview { streams, .. },
+        ) = self
+        {
             *streams = contents;
         }
     }
@@ -171,6 +190,7 @@ impl Request {
             Self::Person(PersonCommand::Presence { .. } | PersonCommand::Reject { .. }) => "Nobody.",
             Self::Contact(ContactCommand::Pin { off: false, .. }) => "The account is pinned.",
             Self::Contact(ContactCommand::Pin { .. }) => "The link is forgotten.",
+            Self::Imports(ImportsCommand::List) => "No imports. See `posthouse import --help`",
             Self::Contact(ContactCommand::List) => "No contacts yet.",
             Self::List(ListCommand::Show { .. }) => {
                 "No broadcast lists yet. See `posthouse list create --help`"
@@ -185,6 +205,8 @@ impl Request {
         vec![
             MessageCommand::schema(),
             HistoryCommand::schema(),
+            ImportCommand::schema(),
+            ImportsCommand::schema(),
             ConversationCommand::schema(),
             PersonCommand::schema(),
             ContactCommand::schema(),
@@ -227,6 +249,8 @@ impl TimedRequest {
         let running: Running<'_> = match self.request {
             Request::Message(command) => Box::pin(command.run(session, options, output)),
             Request::History(command) => Box::pin(command.run(session, options, output)),
+            Request::Import(command) => Box::pin(command.run(session, options, output)),
+            Request::Imports(command) => Box::pin(command.run(session, options, output)),
             Request::Conversation(command) => Box::pin(command.run(session, options, output)),
             Request::Person(command) => Box::pin(command.run(session, options, output)),
             Request::Contact(command) => Box::pin(command.run(session, options, output)),

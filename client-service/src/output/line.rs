@@ -4,11 +4,11 @@
 //! types in the lines, are the text of `docs/integrate/json-output.md` and of the page's TypeScript types.
 
 use posthouse_client::{
-    AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, DirectoryEntries, HistoryProgress, Join,
-    LinkPreview, Message, MessageReceipts, MessageState, MessageUpdate, MovePlan, Notice, PeerRef, Person,
-    PersonProfile, Presence, Privacy, ReceiptUpdate, Report, Request, RevokedDevice, RoomLink, RoomMember,
-    RoomMoves, RoomProfile, RoomRules, RoomSummary, RoomTeams, SafetyNumber, ShownName, Transfer,
-    TypingUpdate, WaitingChat, Whoami,
+    AbuseReport, Applicant, BroadcastList, ChangeStatus, Device, DirectoryEntries, HistoryProgress,
+    ImportPreview, ImportProgress, Join, LinkPreview, Message, MessageReceipts, MessageState, MessageUpdate,
+    MovePlan, Notice, PastImport, PeerRef, Person, PersonProfile, Presence, Privacy, ReceiptUpdate, Report,
+    Request, RevokedDevice, RoomLink, RoomMember, RoomMoves, RoomProfile, RoomRules, RoomSummary, RoomTeams,
+    SafetyNumber, ShownName, Transfer, TypingUpdate, WaitingChat, Whoami,
 };
 use posthouse_spec::client::http::{Base64, QuietTime, WakeHop};
 use posthouse_spec::{AccountId, Alias, DeviceId, Domain, MessageId, Millis, RoomId};
@@ -270,7 +270,21 @@ pub enum Line {
         known: u64,
         /// Number of invalid lines that were skipped.
         skipped: u64,
+        /// Number of files that were left out, because they are damaged in the export.
+        #[serde(default)]
+        damaged_files: u64,
+        /// The id for `imports remove`, if messages from another program were added.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        import: Option<String>,
     },
+    /// What an export of another program contains. Printed by `import`.
+    ImportPreview(ImportPreview),
+    /// Progress of an import from another program.
+    ImportProgress(ImportProgress),
+    /// An import from another program. Printed by `imports list`.
+    PastImport(PastImport),
+    /// An import was removed. Printed by `imports remove`.
+    ImportRemoved(PastImport),
     /// A backup and its content. Printed by `backup`.
     Backup(BackupLine),
     /// The first line of `listen`.

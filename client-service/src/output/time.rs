@@ -15,6 +15,11 @@ pub fn day(at: Millis, now: Millis) -> String {
     format_day(at, if is_this_year { "%A %-d %B" } else { "%A %-d %B %Y" })
 }
 
+/// Returns a day by the reader's clock, such as `21 December 2026`.
+pub fn long_day(at: Millis) -> String {
+    format_day(at, "%-d %B %Y")
+}
+
 /// Returns a day by the reader's clock, such as `21 Dec`.
 pub fn short_day(at: Millis) -> String {
     format_day(at, "%-d %b")

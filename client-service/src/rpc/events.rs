@@ -35,6 +35,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("change", "A requested change of a room was done or refused, or waits for another reason than before."),
     ("applicant", "Somebody asks to be let into a room by an invite link."),
     ("join", "The state of a followed invite link has changed."),
+    ("import-progress", "Progress of an import from another program."),
     ("history-news", "Progress of a history transfer between two devices of the account."),
     ("notice", "Something that the user should know."),
     ("vault-opened", "With `--setup`: the vault is open, and all methods work."),

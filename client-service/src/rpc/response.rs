@@ -37,7 +37,7 @@ impl CollectedOutput {
                 }
                 OutputItem::Line(Line::More { before, after }) => collected.next = before.or(after),
                 // Progress is an event.
-                OutputItem::Line(Line::Transfer(_)) => {}
+                OutputItem::Line(Line::Transfer(_) | Line::ImportProgress(_)) => {}
                 OutputItem::Line(line) => {
                     collected.take(&serde_json::to_string(&line).map_err(no_json)?, limit)?
                 }

@@ -83,12 +83,17 @@ impl RpcService {
         Ok(self.server(lines, CancellationToken::new()).outcome(method, Some(params)).await?)
     }
 
-    /// Calls `send` with the content of its files. The paths in `files` then only give the names.
+    /// Calls a method with the content of its files. Their paths then only give the names.
     ///
     /// # Errors
     /// The method fails.
-    pub async fn send_streams(&self, params: Value, streams: Vec<FileStream>) -> Result<Value, Failure> {
-        let method = method::find("send").ok_or_else(|| Fault::unknown_method("send"))?;
+    pub async fn call_with_streams(
+        &self,
+        name: &str,
+        params: Value,
+        streams: Vec<FileStream>,
+    ) -> Result<Value, Failure> {
+        let method = method::find(name).ok_or_else(|| Fault::unknown_method(name))?;
         let mut call = method_call(method, Some(params), self.timeout)?;
         call.request.request.set_streams(streams);
         Ok(run_in(&self.account, method, call).await?)

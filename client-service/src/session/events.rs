@@ -1,6 +1,9 @@
 //! Events of a live sync as output lines: for the `listen` that owns the vault, and for those that follow it.
 
-use posthouse_client::{ChangedChats, ChatChanges, Conversation, Event, MessageState, Notice, Transfer};
+use posthouse_client::{
+    ChangedChats, ChatChanges, Client, Conversation, Event, ImportProgress, MessageState, Notice, Transfer,
+};
+use posthouse_runtime::time::sleep;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::watch;
@@ -19,7 +22,7 @@ const MAX_NAMED_CHATS: usize = 32;
 const LONG_BACKLOG: u64 = 100;
 
 /// Reports the state of the connection, and every event until the receiver of the output is dropped. `chats` adds the changes
-/// of the list of chats, and the progress of catching up.
+/// of the list of chats, and the progress of catching up and of imports.
 pub(crate) async fn follow(
     session: &VaultSession,
     chats: bool,
@@ -29,8 +32,7 @@ pub(crate) async fn follow(
         .live()
         .ok_or_else(|| Failure::new(Exit::Other, "not-live", "nothing is live here: run `listen` again"))?;
     let (mut events, transfers) = (live.events(), session.client().transfers());
-    let chats =
-        if chats { Some((session.client().chat_changes().await?, session.client().backlog())) } else { None };
+    let chats = if chats { Some((session.client().chat_changes().await?, session.client())) } else { None };
     output.line(Line::Listening { owner: false }).await?;
     let state = live.state().borrow().clone();
     if let ConnectionState::Up { relay_url, caught_up } = state {
@@ -49,15 +51,16 @@ pub(crate) async fn follow(
 pub(crate) async fn report(
     events: &mut Receiver<Event>,
     transfers: Receiver<Transfer>,
-    chats: Option<(ChatChanges, watch::Receiver<u64>)>,
+    chats: Option<(ChatChanges, &Client)>,
     output: &OutputSender,
 ) -> Result<(), Failure> {
-    let (chats, backlog) = chats.unzip();
+    let (chats, client) = chats.unzip();
     tokio::select! {
         reported = report_events(events, output) => reported,
         closed = transfers::report(transfers, output) => Err(closed),
         reported = report_chats(chats, output) => reported,
-        reported = report_backlog(backlog, output) => reported,
+        reported = report_backlog(client.map(Client::backlog), output) => reported,
+        reported = report_import(client.map(Client::import_progress), output) => reported,
     }
 }
 
@@ -74,6 +77,20 @@ async fn report_backlog(backlog: Option<watch::Receiver<u64>>, output: &OutputSe
             return std::future::pending().await;
         }
     }
+}
+
+/// Reports the progress of imports until the output is closed.
+pub(crate) async fn report_import(
+    progress: Option<watch::Receiver<ImportProgress>>,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let Some(mut progress) = progress else { return std::future::pending().await };
+    while progress.changed().await.is_ok() {
+        let line = Line::ImportProgress(*progress.borrow_and_update());
+        output.line(line).await?;
+        sleep(transfers::INTERVAL).await;
+    }
+    std::future::pending().await
 }
 
 async fn report_chats(changes: Option<ChatChanges>, output: &OutputSender) -> Result<(), Failure> {

@@ -12,7 +12,7 @@ use crate::output::channel::OutputSender;
 use crate::output::line::Line;
 
 /// Time between two reports on one file.
-const INTERVAL: Duration = Duration::from_millis(200);
+pub(super) const INTERVAL: Duration = Duration::from_millis(200);
 
 /// Runs some work, and reports the progress of its transfers.
 ///

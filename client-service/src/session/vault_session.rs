@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use posthouse_client::{Category, Client, ClientError, Event, RoomFault, Until};
 use posthouse_runtime::time::{sleep, timeout};
-use tokio::sync::{broadcast, mpsc, watch};
+use tokio::sync::{Notify, broadcast, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::link_previews::LinkPreviews;
@@ -61,17 +61,18 @@ pub(crate) struct VaultSession {
     client: Client,
     live: Option<LiveSync>,
     pub(crate) previews: LinkPreviews,
+    pub(crate) import_cancelled: Notify,
 }
 
 impl VaultSession {
     /// A vault that commands synchronise when they need it.
     pub(crate) fn on_demand(client: Client) -> Self {
-        Self { client, live: None, previews: LinkPreviews::default() }
+        Self { client, live: None, previews: LinkPreviews::default(), import_cancelled: Notify::new() }
     }
 
     /// A vault that a live sync keeps up to date.
     pub(crate) fn with_live_sync(client: Client, live: LiveSync) -> Self {
-        Self { client, live: Some(live), previews: LinkPreviews::default() }
+        Self { client, live: Some(live), previews: LinkPreviews::default(), import_cancelled: Notify::new() }
     }
 
     pub(crate) fn client(&self) -> &Client {

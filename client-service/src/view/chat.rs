@@ -88,6 +88,9 @@ pub struct Chat {
     /// Whether the other person has neither accepted nor answered the first message, as far as this device knows. Never for a colleague.
     #[serde(default)]
     pub awaits_acceptance: bool,
+    /// Whether it is a chat from another program that can only be read. Its `state` is `left`.
+    #[serde(default)]
+    pub imported: bool,
 }
 
 /// A role in a group.
@@ -190,6 +193,7 @@ impl Chat {
             applicants: 0,
             failed: 0,
             awaits_acceptance: false,
+            imported: false,
         }
     }
 
@@ -263,6 +267,7 @@ impl Entry {
             applicants: if is_in_use(room.state) { listed.applicants } else { 0 },
             failed: 0,
             awaits_acceptance: false,
+            imported: false,
         };
         Self { chat, used, answered: listed.answered }
     }
@@ -305,6 +310,7 @@ impl Entry {
         };
         let has_written = chat.last.as_ref().is_some_and(|last| {
             last.direction == Direction::Out
+                && last.origin.is_none()
                 && last.kind == MessageKind::Text
                 && last.state != MessageState::Failed
         });
@@ -313,6 +319,7 @@ impl Entry {
         // A chat that so far has only a draft is being written in.
         let is_new = chat.rooms.is_empty() && !chat.draft.is_empty();
         Chat {
+            imported: chat.reason.as_deref() == Some(RoomSummary::IMPORTED),
             order: order(shelf, used.or(is_new.then_some(Millis(u64::MAX)))),
             awaits_acceptance: needs_consent && chat.may_write && has_written && !answered,
             ..chat

@@ -224,7 +224,7 @@ fn reaction_groups(message: &Message, is_poll: bool) -> Vec<ReactionGroup> {
 }
 
 fn progress(message: &Message) -> Option<Progress> {
-    if message.direction == Direction::In || message.kind == MessageKind::Room {
+    if message.direction == Direction::In || message.kind == MessageKind::Room || message.origin.is_some() {
         return None;
     }
     Some(match (message.state, message.receipts.filter(|counts| counts.people > 0)) {
@@ -264,5 +264,10 @@ fn actions(message: &Message, content: MessageContent) -> Vec<MessageAction> {
         (MessageAction::Moderate, is_deletable && !is_own && has_id && is_in_group),
         (MessageAction::DeleteHere, true),
     ];
-    possible.into_iter().filter_map(|(action, is_possible)| is_possible.then_some(action)).collect()
+    let is_private = |action| action != MessageAction::Receipts && !MessageAction::WRITING.contains(&action);
+    possible
+        .into_iter()
+        .filter_map(|(action, is_possible)| is_possible.then_some(action))
+        .filter(|action| message.origin.is_none() || is_private(*action))
+        .collect()
 }

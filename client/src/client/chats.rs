@@ -13,6 +13,7 @@ use super::{Client, summary};
 use crate::error::{ClientError, VaultError};
 use crate::files::kept::delete_unused;
 use crate::identity::verification;
+use crate::imports::run::remove_pending;
 use crate::model::chat::{ChangedChats, ChatRoom, UnsentInChat};
 use crate::model::message::{Conversation, Message};
 use crate::model::person::Person;
@@ -24,7 +25,7 @@ use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::clearing::Cleared;
 use crate::vault::messages::retention::ConversationId;
-use crate::vault::messages::{clearing, message, notes};
+use crate::vault::messages::{clearing, foreign, message, notes};
 use crate::vault::people::{contacts, person};
 use crate::vault::rooms::chats::ChatRow;
 use crate::vault::rooms::{chat_log, chats};
@@ -201,6 +202,7 @@ impl Client {
         };
         tx.commit().await?;
         self.share_changes();
+        remove_pending(&self.0).await?;
         delete_unused(&self.0.vault).await?;
         Ok(deleted)
     }
@@ -262,6 +264,7 @@ async fn clear_everywhere(
     let before = records::find(tx.vault.db()?, &name).await?.as_ref().and_then(cleared_record::read);
     let before = Cleared { at: tx.time(), ..before.unwrap_or_default() };
     let (deleted, cleared) = clearing::all(tx.vault.db()?, Some(within.id()), alias, before).await?;
+    let deleted = deleted + foreign::clear(tx.vault.db()?, within.id(), cleared.at).await?;
     let value = serde_json::to_string(&cleared).map_err(|error| VaultError::Content(error.to_string()))?;
     records::set(tx.vault.db()?, &name, Some(value), now).await?;
     set_flag(tx, "removed", within, remove).await?;

@@ -5,16 +5,14 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use posthouse_media::{
-    FileContent, PrepareError, Prepared, Source, Treatment, picture_preview, prepare, voice,
-};
+use posthouse_media::{FileContent, PrepareError, Prepared, Source, Treatment, prepare, voice};
 use posthouse_runtime::task::spawn_steps;
 use posthouse_runtime::time::timeout;
 use posthouse_spec::Millis;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::client::http::{Base64, WhoamiResponse};
-use posthouse_spec::limits::{MAX_FILES, MAX_PREVIEW};
+use posthouse_spec::client::http::WhoamiResponse;
+use posthouse_spec::limits::MAX_FILES;
 use reqwest::Method;
 use tokio::sync::broadcast;
 
@@ -25,9 +23,9 @@ use crate::clock;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
 use crate::files::kept::delete_unused;
-use crate::files::seal::{SealedFile, seal};
+use crate::files::seal::{SealedFile, fit_preview, seal};
 use crate::model::body::MessageBody;
-use crate::model::file::StoredFile;
+
 use crate::model::message::Conversation;
 use crate::model::transfer::{Transfer, TransferStep};
 use crate::rooms::client_tx::ClientTx;
@@ -38,10 +36,7 @@ use crate::vault::files::{blobs, uploads};
 
 /// Maximum length of a message with files before it is padded, bytes.
 const MAX_CONTENT: usize = 60 * 1024;
-/// Maximum length of all previews of a message, bytes.
-const MAX_PREVIEWS: usize = 40 * 1024;
-/// Longest side of a preview, pixels.
-const PREVIEW_SIDE: u32 = 240;
+
 /// Size from which the relay is asked for its limit before a file is encrypted, bytes: 4 MiB.
 const LARGE_FILE: u64 = 4 * 1024 * 1024;
 /// Timeout of this question. Without an answer the file is stored, and the relay decides later.
@@ -50,8 +45,8 @@ const LIMIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Limits for one file of a message.
 #[derive(Debug, Clone, Copy)]
 struct Limits {
-    /// Maximum length of its preview, bytes.
-    preview: usize,
+    /// Number of files that share the space for previews.
+    files: usize,
     /// Maximum length of the file, bytes.
     size: u64,
 }
@@ -82,7 +77,7 @@ pub struct FileToSend {
 
 /// The content of a file to send that is not read from a path, for example because it is in memory or encrypted.
 #[derive(Clone)]
-pub struct FileStream(Arc<dyn FileContent>);
+pub struct FileStream(pub(super) Arc<dyn FileContent>);
 
 impl FileStream {
     /// Returns a stream. The content must not change while it is sent.
@@ -230,13 +225,13 @@ impl Client {
             return Err(FileFault::TooMany { limit: MAX_FILES }.into());
         }
         let max_size = self.max_size(&files).await?;
-        let budget = (MAX_PREVIEWS / files.len().max(1)).min(MAX_PREVIEW);
+        let count = files.len();
         let (mut stored, mut sealed, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for file in files {
             let once = file.0.once;
-            let (prepared, file) = self.encrypt(file, Limits { preview: budget, size: max_size }).await?;
+            let (prepared, file) = self.encrypt(file, Limits { files: count, size: max_size }).await?;
             notes.extend(prepared.notes.iter().map(|note| format!("{}: {note}", prepared.name)));
-            let mut about = self.stored(prepared, &file);
+            let mut about = file.stored(prepared, self.0.owner.alias.domain.clone());
             if once {
                 // It would stay visible.
                 (about.once, about.preview, about.thumbhash) = (true, None, None);
@@ -279,21 +274,6 @@ impl Client {
         let report = move |transfer| transfers.report(transfer);
         let work = spawn_steps(async move { encrypt(&folder, &file, limits, report).await });
         work.await.map_err(|error| VaultError::Content(format!("file processing failed: {error}")))?
-    }
-
-    fn stored(&self, prepared: Prepared, sealed: &SealedFile) -> StoredFile {
-        let Prepared { name, media_type, about, .. } = prepared;
-        let relay = self.0.owner.alias.domain.clone();
-        StoredFile {
-            width: about.width,
-            height: about.height,
-            duration: about.duration_ms,
-            thumbhash: about.thumbhash.map(Base64),
-            waveform: about.waveform.map(|waveform| Base64(waveform.to_vec())),
-            preview: about.preview.map(Base64),
-            voice: about.voice,
-            ..StoredFile::new(name, media_type, sealed.size, relay, sealed.blob.blob, sealed.secret.clone())
-        }
     }
 
     /// Returns the reports on uploads and downloads from now on. A slow reader misses older ones.
@@ -355,7 +335,7 @@ impl Client {
 async fn encrypt(
     folder: &ChunkFolder,
     Attached(file, stream): &Attached,
-    Limits { preview, size }: Limits,
+    Limits { files, size }: Limits,
     report: impl Fn(Transfer),
 ) -> Result<(Prepared, SealedFile), ClientError> {
     let name = match (&file.name, file.path.file_name()) {
@@ -377,11 +357,7 @@ async fn encrypt(
     };
     let encrypted = async {
         let mut prepared = prepared.map_err(|why| unsuitable(&name, &why))?;
-        // Several files share the space in the message.
-        if prepared.about.preview.as_ref().is_some_and(|bytes| bytes.len() > preview) {
-            let bytes = prepared.about.preview.take().unwrap_or_default();
-            prepared.about.preview = picture_preview(&bytes, PREVIEW_SIDE, preview).ok();
-        }
+        fit_preview(&mut prepared.about, files);
         let source = std::mem::replace(&mut prepared.source, Source::Bytes(Vec::new()));
         let report = |done, total| {
             report(Transfer {
@@ -456,7 +432,7 @@ mod tests {
             writer.set_modified(SystemTime::UNIX_EPOCH).unwrap();
             let folder = ChunkFolder::new(chunks.clone());
             let error =
-                encrypt(&folder, &to_send(path), Limits { preview: 0, size: u64::MAX }, |_| change(&writer))
+                encrypt(&folder, &to_send(path), Limits { files: 1, size: u64::MAX }, |_| change(&writer))
                     .await
                     .err()
                     .unwrap();

@@ -17,10 +17,11 @@ use crate::history::{html, retention as keeping};
 use crate::model::message::Conversation;
 use crate::model::message::Message;
 use crate::model::message::Page;
-use crate::vault::account::owner;
+use crate::vault::account::{import_parts, owner};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::delivery::receipts;
+use crate::vault::messages::foreign::{self, ForeignMessage};
 use crate::vault::messages::pages::{Filter, Order, Scope};
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::{expiry, imports, message, pages, retention, threads};
@@ -54,10 +55,33 @@ impl Client {
     /// # }
     /// ```
     pub async fn history(&self, of: &Conversation, page: Page) -> Result<Vec<Message>, ClientError> {
+        self.read_history(of, page, false).await
+    }
+
+    /// Returns messages as [`Client::history`] does with [`Page::after`], but with that message itself. The number before it would
+    /// not do: imported messages are shown first, whatever their numbers.
+    ///
+    /// # Errors
+    /// As for [`Client::history`].
+    pub async fn history_from(
+        &self,
+        of: &Conversation,
+        first: u64,
+        page: Page,
+    ) -> Result<Vec<Message>, ClientError> {
+        self.read_history(of, Page { after: Some(first), ..page }, true).await
+    }
+
+    async fn read_history(
+        &self,
+        of: &Conversation,
+        page: Page,
+        is_inclusive: bool,
+    ) -> Result<Vec<Message>, ClientError> {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
         let (scope, known) = scope_of(db, of).await?;
-        let mut messages = pages::page(db, &scope, page).await?;
+        let mut messages = pages::page_from(db, &scope, page, is_inclusive).await?;
         receipts::count(db, &self.0.owner.account.id(), &mut messages).await?;
         // Other pages may have messages, even if this one is empty.
         let known = known || !messages.is_empty() || !pages::page(db, &scope, ONE).await?.is_empty();
@@ -210,12 +234,8 @@ impl Client {
             let page = message::behind(self.0.vault.read().await?.db()?, after, PAGE).await?;
             let Some(last) = page.last() else { break };
             after = last.local;
-            for mut message in page {
-                if !message.files.is_empty() {
-                    let details = message::details(self.0.vault.read().await?.db()?, message.local).await?;
-                    message.files =
-                        (1..).zip(&details.files).map(|(number, file)| file.exported(number)).collect();
-                }
+            for message in page {
+                let message = message::exported(self.0.vault.read().await?.db()?, message).await?;
                 serde_json::to_writer(&mut *out, &message)
                     .map_err(|error| HistoryError::Export(error.into()))?;
                 out.write_all(b"\n").map_err(HistoryError::Export)?;
@@ -324,6 +344,18 @@ impl Client {
         while let Some(line) = lines.next().map_err(unreadable(path))? {
             // The first pass has counted the invalid lines.
             let Ok(mut message) = line else { continue };
+            if let Some(mut row) = ForeignMessage::of_export(&message) {
+                row.imported = now;
+                foreign::revive(tx.db()?, &row.origin, now).await?;
+                match foreign::store(tx.db()?, &self.0.owner, &row).await? {
+                    Some(local) => {
+                        import_parts::queue(tx.db()?, local).await?;
+                        done.added += 1;
+                    }
+                    None => done.known += 1,
+                }
+                continue;
+            }
             // Imported messages count as read.
             let from_now = message.timer.map(|seconds| now.after(seconds.saturating_mul(1000)));
             message.expires = message.expires.or(from_now);
@@ -339,6 +371,7 @@ impl Client {
         }
         tx.commit().await?;
         self.0.signals.timers.notify_one();
+        self.0.signals.files.notify_waiters();
         while self.0.vault.index_ahead().await {}
         Ok(done)
     }

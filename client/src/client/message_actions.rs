@@ -152,7 +152,7 @@ impl Client {
             self.finish(tx).await?;
             return Ok(local);
         }
-        let id = message.id.ok_or(MarkFault::NotSent(local))?;
+        let id = message.shared_id()?;
         let within = conversation(&message)?;
         let stands = actions::target(tx.vault.db()?, &within, &id).await?;
         let revision = stands.map_or(0, |target| target.revision.0) + 1;
@@ -183,7 +183,7 @@ impl Client {
         if message.kind != MessageKind::Text || message.deleted.is_some() {
             return Err(MarkFault::NoText(local).into());
         }
-        let Some(id) = message.id else {
+        let Some(id) = message.id.filter(|_| message.origin.is_none()) else {
             // Nobody else has the message, or it could not be decrypted.
             self.delete_here(local).await?;
             return Ok(None);
@@ -250,7 +250,7 @@ impl Client {
         if message.kind != MessageKind::Text || message.deleted.is_some() {
             return Err(MarkFault::NoText(local).into());
         }
-        let id = message.id.ok_or(MarkFault::NotSent(local))?;
+        let id = message.shared_id()?;
         let to = self.reply_target(&message).await?;
         Ok((message, id, to))
     }
@@ -300,7 +300,7 @@ async fn apply_and_queue(
     let content = content.to_cbor();
     // If the room does not exist yet, the id is corrected when the notification is encrypted.
     let id = message_id(&own, &room.unwrap_or(RoomId::new([0; 32])), &content);
-    let about = message.id.ok_or(MarkFault::NotSent(message.local))?;
+    let about = message.shared_id()?;
     let mark = outgoing::Outgoing {
         to,
         author: &own,

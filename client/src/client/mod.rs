@@ -18,6 +18,7 @@ mod directory;
 mod enrolment;
 mod files;
 mod history;
+mod imports;
 mod invite_links;
 mod link_previews;
 mod local_values;
@@ -272,6 +273,12 @@ impl Client {
         if self.0.owner.account.now().devices().len() > 1 {
             self.0.signals.want_work();
         }
+    }
+
+    /// Returns whether this is one of several active devices of the account, as far as the vault knows.
+    #[must_use]
+    pub fn has_other_devices(&self) -> bool {
+        self.0.enrolled().is_ok() && self.0.owner.account.now().devices().len() > 1
     }
 
     #[cfg(test)]

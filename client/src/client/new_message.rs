@@ -159,7 +159,7 @@ impl Client {
         if let Some(local) = message.reply_to {
             let quoted = self.message(local).await?;
             let is_in_room = quoted.room.is_some_and(|room| *to == Conversation::Room(room));
-            body.in_reply_to = Some(quoted.id.ok_or(MarkFault::NotSent(local))?);
+            body.in_reply_to = Some(quoted.shared_id()?);
             if quoted.text.is_none() {
                 return Err(MarkFault::NoText(local).into());
             }

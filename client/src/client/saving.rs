@@ -113,6 +113,9 @@ impl Client {
 
     /// Returns the relays that may have the files of a message.
     async fn relays_with(&self, message: &Message) -> Result<BTreeSet<Domain>, ClientError> {
+        if message.origin.is_some() {
+            return Ok(BTreeSet::new());
+        }
         let mut relays = members::relays_with(self.0.vault.read().await?.db()?, message.local).await?;
         relays.extend(message.peer.iter().map(|peer| peer.domain.clone()));
         Ok(relays)
@@ -160,6 +163,7 @@ impl Client {
         let (message, file) = self.stored_file(local, number).await?;
         let mut tx = ClientTx::begin(&self.0).await?;
         let room = match (message.peer_account, message.room) {
+            _ if message.origin.is_some() => room::device_room(tx.vault.db()?).await?,
             (Some(peer), _) if peer == tx.owner.account.id() => room::device_room(tx.vault.db()?).await?,
             (Some(peer), _) => room::direct(tx.vault.db()?, &peer).await?.map(|room| room.room),
             (None, Some(room)) => Some(room::current_id(tx.vault.db()?, &room).await?),

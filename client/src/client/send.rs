@@ -96,7 +96,7 @@ impl Client {
     /// [`Client::send_to_room`].
     pub async fn reply(&self, local: u64, text: &str) -> Result<u64, ClientError> {
         let message = self.message(local).await?;
-        let in_reply_to = Some(message.id.ok_or(MarkFault::NotSent(local))?);
+        let in_reply_to = Some(message.shared_id()?);
         if message.text.is_none() {
             return Err(MarkFault::NoText(local).into());
         }
@@ -140,7 +140,7 @@ impl Client {
             return Err(MarkFault::NoText(local).into());
         }
         Ok(MessageBody {
-            details: Details { forwarded: true, failure: None, ..details },
+            details: Details { forwarded: true, failure: None, origin: None, ..details },
             ..MessageBody::of(&text)
         })
     }

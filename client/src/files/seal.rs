@@ -3,18 +3,26 @@
 use std::io::Read;
 
 use posthouse_crypto::{BlobSealer, BlobSecret, FileHash, SealedChunk};
-use posthouse_media::{ContentReader, FileContent, Source};
+use posthouse_media::{About, ContentReader, FileContent, Prepared, Source, picture_preview};
 use posthouse_spec::BlobName;
+use posthouse_spec::Domain;
 use posthouse_spec::blob::BlobShape;
 use posthouse_spec::client::Refusal;
-use posthouse_spec::limits::BLOB_CHUNK;
+use posthouse_spec::client::http::Base64;
+use posthouse_spec::limits::{BLOB_CHUNK, MAX_PREVIEW};
 use zeroize::Zeroizing;
 
 use super::download::blocking;
 use crate::error::file::FileFault;
 use crate::error::{ClientError, VaultError};
+use crate::model::file::StoredFile;
 use crate::vault::files::blobs::BlobRow;
 use crate::vault::files::folder::ChunkFolder;
+
+/// Maximum length of all previews of a message, bytes.
+const MAX_PREVIEWS: usize = 40 * 1024;
+/// Longest side of a preview, pixels.
+const PREVIEW_SIDE: u32 = 240;
 
 /// Chunks that were written for a message. If the message is not stored, they are deleted.
 pub(crate) struct WrittenChunks {
@@ -51,6 +59,31 @@ pub(crate) struct SealedFile {
     pub(crate) digest: [u8; 32],
     /// Length of its content, bytes.
     pub(crate) size: u64,
+}
+
+impl SealedFile {
+    /// Returns the file as a message has it.
+    pub(crate) fn stored(&self, prepared: Prepared, relay: Domain) -> StoredFile {
+        let Prepared { name, media_type, about, .. } = prepared;
+        StoredFile {
+            width: about.width,
+            height: about.height,
+            duration: about.duration_ms,
+            thumbhash: about.thumbhash.map(Base64),
+            waveform: about.waveform.map(|waveform| Base64(waveform.to_vec())),
+            preview: about.preview.map(Base64),
+            voice: about.voice,
+            ..StoredFile::new(name, media_type, self.size, relay, self.blob.blob, self.secret.clone())
+        }
+    }
+}
+
+/// Makes a preview small enough for a message with this number of files.
+pub(crate) fn fit_preview(about: &mut About, files: usize) {
+    let limit = (MAX_PREVIEWS / files.max(1)).min(MAX_PREVIEW);
+    if let Some(bytes) = about.preview.take_if(|bytes| bytes.len() > limit) {
+        about.preview = picture_preview(&bytes, PREVIEW_SIDE, limit).ok();
+    }
 }
 
 /// Encrypts a file, and stores its chunks durably. `report` gets the bytes that are done, and the total. Blocks for one

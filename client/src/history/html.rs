@@ -144,7 +144,7 @@ fn who(message: &Message) -> String {
         (Direction::Out, ..) => "you".to_owned(),
         (_, Some(alias), _) => alias.to_string(),
         (_, None, Some(account)) => account.to_string(),
-        (_, None, None) => "somebody".to_owned(),
+        (_, None, None) => message.shown_sender().map_or_else(|| "somebody".to_owned(), |shown| shown.name),
     }
 }
 
@@ -166,7 +166,9 @@ fn note(message: &Message) -> String {
     if message.edited.is_some() {
         notes.push("edited".to_owned());
     }
-    if message.imported {
+    if let Some(origin) = &message.origin {
+        notes.push(format!("imported from {}", origin.program));
+    } else if message.imported {
         notes.push("imported from a file; nothing proves who wrote it".to_owned());
     }
     notes.join("; ")

@@ -145,6 +145,11 @@ fn parse(line: &[u8], owner: &AccountId) -> Result<Box<Message>, String> {
     {
         return Err("its time is after the year 9999".to_owned());
     }
+    if let Some(origin) = &message.origin {
+        let has_chat = message.room.is_some() || message.peer_account.is_some();
+        let is_valid = has_chat && message.id.is_some() && message.account.is_none() && origin.is_valid();
+        return if is_valid { Ok(Box::new(message)) } else { Err("its origin is invalid".to_owned()) };
+    }
     if message.direction == Direction::Out && message.account != Some(*owner) {
         return Err("it is an outgoing message of another account".to_owned());
     }

@@ -8,7 +8,7 @@ use crate::clock;
 use crate::error::ClientError;
 use crate::files::kept::delete_unused;
 use crate::vault::Vault;
-use crate::vault::account::records;
+use crate::vault::account::{import_parts, records};
 use crate::vault::messages::{actions, expiry, retention};
 
 /// Maximum retention time, days: a hundred years.
@@ -23,6 +23,7 @@ pub(crate) async fn delete_old(vault: &Vault) -> Result<u64, ClientError> {
     let oldest = Millis(clock::now().0.saturating_sub(RETENTION_MS));
     actions::forget_strays(tx.db()?, oldest).await?;
     records::forget_expired(tx.db()?, oldest).await?;
+    import_parts::forget(tx.db()?, oldest).await?;
     tx.commit().await?;
     let mut deleted = 0;
     for _ in 0..MAX_BATCHES {

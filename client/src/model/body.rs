@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::file::StoredFile;
 use super::link_preview::LinkPreview;
+use crate::model::import::Origin;
 use crate::model::moving::ChatNotice;
 
 /// Maximum length of a text that is sent with its preview, bytes. Both must fit into one message.
@@ -74,6 +75,9 @@ pub(crate) struct Details {
     /// Stable code of the reason why it has failed. This is not sent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) failure: Option<String>,
+    /// The other program from which it was imported. This is not sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) origin: Option<Origin>,
 }
 
 impl MessageBody {

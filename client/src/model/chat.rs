@@ -71,6 +71,6 @@ pub struct UnsentInChat {
 pub struct ChangedChats {
     /// The chats.
     pub chats: Vec<Conversation>,
-    /// Those of them that have lost messages, or were removed from the list.
+    /// Those of them that have lost messages, have got imported ones, or were removed from the list.
     pub erased: Vec<Conversation>,
 }

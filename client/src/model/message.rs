@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::str::FromStr;
 
+use posthouse_spec::client::Refusal;
 use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
@@ -14,6 +15,8 @@ use super::reaction::{Quote, Reaction};
 use super::room::{MessageKind, RoomEvent};
 use super::shown_name::{Names, ShownName};
 use crate::error::ClientError;
+use crate::error::message::MarkFault;
+use crate::model::import::Origin;
 use crate::model::moving::ChatNotice;
 
 /// Direction of a message.
@@ -197,6 +200,9 @@ pub struct Message {
     /// What a system message without `news` says.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notice: Option<ChatNotice>,
+    /// The other program from which it was imported. Such a message has no `account`, and only this account has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub origin: Option<Origin>,
 }
 
 /// A person whom a text mentions.
@@ -223,6 +229,20 @@ impl Message {
         self.sender_shown.clone().or_else(|| names.shown())
     }
 
+    /// Returns the id by which other people know it.
+    pub(crate) fn shared_id(&self) -> Result<MessageId, ClientError> {
+        if self.origin.is_some() {
+            let detail =
+                "it was imported, so nobody else has it: `forward` it, or `delete --here`".to_owned();
+            return Err(ClientError::Refused {
+                doing: format!("refer to message {}", self.local),
+                reason: Refusal::Policy,
+                detail,
+            });
+        }
+        Ok(self.id.ok_or(MarkFault::NotSent(self.local))?)
+    }
+
     /// Returns whether its author may change its text to this one. Votes refer to the answers of a poll, so those stay.
     #[must_use]
     pub fn admits_edit(&self, text: &str) -> bool {
@@ -235,6 +255,7 @@ impl Message {
     pub fn time(&self) -> Millis {
         match (self.kind, self.state) {
             (MessageKind::Room, _) | (_, MessageState::Undecryptable) => self.sent,
+            _ if self.origin.is_some() => self.sent,
             _ => self.written.unwrap_or(self.sent),
         }
     }

@@ -9,6 +9,7 @@ pub(crate) mod device;
 pub(crate) mod directory;
 pub(crate) mod event;
 pub(crate) mod file;
+pub(crate) mod import;
 pub(crate) mod invite_link;
 pub(crate) mod link_preview;
 pub(crate) mod message;

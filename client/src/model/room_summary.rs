@@ -91,6 +91,8 @@ pub struct RoomSummary {
 impl RoomSummary {
     /// The [`reason`](Self::reason) of a direct room that another one replaces, as after a move. Vaults store this text.
     pub const REPLACED: &str = "the chat continues in a new room";
+    /// The [`reason`](Self::reason) of a chat from another program that no chat continues. It is a group in the state `left`.
+    pub const IMPORTED: &str = "it was imported, and can only be read";
 }
 
 /// Permissions of a room, and banned people.

@@ -9,6 +9,7 @@ use crate::vault::account::records;
 use crate::vault::account::records::Record;
 use crate::vault::messages::clearing;
 use crate::vault::messages::clearing::Cleared;
+use crate::vault::messages::foreign;
 use crate::vault::messages::retention::ConversationId;
 
 /// Beginning of the names of the records.
@@ -34,6 +35,10 @@ pub(super) async fn follow(
 ) -> Result<bool, ClientError> {
     let conversation = record.name.strip_prefix(PREFIX).and_then(|id| hex::decode(id).ok());
     let (Some(conversation), Some(cleared)) = (conversation, read(record)) else { return Ok(false) };
+    // Imports that arrive later compare themselves with the record.
+    if locals == EVERYTHING {
+        tx.files |= foreign::clear(tx.vault.db()?, &conversation, cleared.at).await? > 0;
+    }
     let at_here = tx.local_time(cleared.at);
     let any = clearing::follow(tx.vault.db()?, &conversation, &cleared, at_here, locals).await?;
     // The task that deletes expired messages also deletes the files that no message has any more.

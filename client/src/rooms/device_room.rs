@@ -208,6 +208,7 @@ async fn apply(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), ClientError
                 successor::relink(tx, &succession.previous).await?;
             }
         }
+        "import" | "import-part" => tx.files = true,
         "hidden" => {
             if let (Some(id), Some(how)) = (MessageId::from_slice(&decode_hex(of)), value) {
                 actions::hide_named(tx.vault.db()?, &id, how).await?;

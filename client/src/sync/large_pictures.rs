@@ -2,18 +2,15 @@
 //!
 //! No message waits for this: without the large version, readers have the small one.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use posthouse_runtime::time::timeout;
 use posthouse_spec::Millis;
-use posthouse_spec::blob::BlobShape;
-use posthouse_spec::client::http::BlobStatus;
 
 use crate::clock;
 use crate::context::Context;
-use crate::error::{ClientError, VaultError};
-use crate::files::announcement::announce;
+use crate::error::ClientError;
+use crate::files::announcement::upload_chunk;
 use crate::rooms::large_picture;
 use crate::vault::files::large_pictures::{self, LargePicture};
 
@@ -70,17 +67,7 @@ async fn upload_due(context: &Context) -> Result<(), ClientError> {
 
 /// Uploads a picture unless the relay has it. Returns until when the relay keeps it.
 async fn upload(context: &Context, picture: &LargePicture) -> Result<Millis, ClientError> {
-    let file = &picture.file;
-    let shape = BlobShape::of_file(file.size);
-    let shape = shape.ok_or_else(|| VaultError::Content("the length of a picture".to_owned()))?;
     // If another device has chosen the picture, this one gets it first, to be able to upload it again.
     let sealed = large_picture::chunk(context, picture).await?;
-    let BlobStatus { missing, expires } = announce(context, file, shape, &[file.blob]).await?;
-    if missing.is_empty() {
-        return Ok(expires);
-    }
-    let path = format!("/v1/blobs/{0}/{0}", file.blob);
-    let transfers = Arc::clone(&context.transfers);
-    context.relay.put_chunk(&context.owner, &path, sealed.into(), move |_| transfers.note_progress()).await?;
-    Ok(announce(context, file, shape, &[file.blob]).await?.expires)
+    upload_chunk(context, &picture.file, sealed).await
 }

@@ -21,6 +21,7 @@ mod expiry;
 mod file_probe;
 mod heirs;
 mod history;
+mod imports;
 mod key_packages;
 mod large_pictures;
 mod notices;

@@ -14,7 +14,7 @@ use super::emitter::Emitter;
 use super::slots::Slots;
 use super::submit::{Submitter, nothing_to_send};
 use super::upload_wait::{GRACE, UploadWait, has_small_work};
-use super::{receive, room_changes, slots, uploads, work};
+use super::{imports, receive, room_changes, slots, uploads, work};
 use crate::connection::socket;
 use crate::connection::socket::{Reader, Received, Writer};
 use crate::context::Context;
@@ -94,6 +94,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         result = write(context, &mut writer, frames) => result,
         result = Box::pin(work::run(context, emitter, !once)) => result,
         result = Box::pin(uploads::run(context, emitter)) => result,
+        result = Box::pin(imports::run(context, emitter)) => result,
     };
     context.backlog.send_replace(0);
     // A broken connection cannot be closed properly.
@@ -330,7 +331,11 @@ impl Connection<'_> {
             return Ok(false);
         }
         // Checked before the messages, because a finished upload makes its message ready to be sent.
-        let has_uploads = !uploads::is_done(self.context).await?;
+        let has_uploads = !uploads::is_done(self.context).await? || !imports::is_done(self.context).await?;
+        // The last part of an import may have been uploaded just now, and its record is still to be sent.
+        if !self.context.signals.is_quiet() {
+            return Ok(false);
+        }
         if has_uploads && (!self.is_brief || has_small_work(self.context).await?) {
             return Ok(false);
         }

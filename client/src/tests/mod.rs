@@ -20,6 +20,7 @@ mod http_server;
 mod hub;
 mod hub_contradiction;
 mod hub_key_rotation;
+mod imports;
 mod members;
 mod message_actions;
 mod message_order;

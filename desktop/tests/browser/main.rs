@@ -179,6 +179,11 @@ async fn accounts_are_set_up_and_share_a_window() -> Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn an_export_is_dropped_and_found_on_a_second_device() -> Result<()> {
+    run_with("import.mjs", &["a.localhost"]).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn chats_are_listed_and_managed() -> Result<()> {
     run("chats.mjs").await
 }
@@ -252,6 +257,7 @@ mod web {
         composer: "composer.mjs" in "phone";
         everyday: "everyday.mjs" in "phone";
         holiday: "holiday.mjs" in "phone";
+        import: "import.mjs" in "phone";
         measure: "measure.mjs" in "phone";
         media: "media.mjs" in "phone";
         moving: "moving.mjs" in "phone";

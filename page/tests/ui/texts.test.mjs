@@ -65,7 +65,8 @@ test('a failed message says why, by its code', () => {
 });
 
 test('every documented error code has a text, unless only the command line can meet it', () => {
-  const commandLineOnly = `bad-import bad-retention bad-time empty-policy export-failed input is-program man-failed
+  const commandLineOnly = `bad-retention bad-time empty-policy export-failed import-needs-dates import-needs-me
+    input is-program man-failed
     no-terminal not-a-group not-confirmed not-text output setup-not-served signals swapped terminal`;
   const reference = readFileSync(new URL('../../../docs/integrate/json-output.md', import.meta.url), 'utf8');
   const cells = reference.split('\n## Error codes')[1].match(/^\| `.*? \|/gm);

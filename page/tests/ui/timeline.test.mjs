@@ -139,3 +139,13 @@ test('a block ends with another sender, an event, a pause or the day', () => {
   assert.ok(grouping(after(1), {...first, content: 'event'}).isFirst);
   assert.deepEqual(grouping(after(24 * 60), first), {isNewDay: true, isFirst: true});
 });
+
+test('the window slides from imported messages to later ones, although those have lower numbers', async () => {
+  const {vault, timeline} = setUp(500);
+  const old = Array.from({length: 70}, (_, index) => message(501 + index, {imported: true, order: `-${501 + index}`}));
+  vault.messages.unshift(...old);
+  assert.ok(await timeline.loadAround(501));
+  for (let page = 0; page < 2; page++) await timeline.extend('later');
+  await timeline.refresh();
+  assert.deepEqual(locals(timeline), locals(vault).slice(0, 3 * PAGE_SIZE));
+});

@@ -67,6 +67,7 @@ const LAST_CALLS = 3000;
 /** Methods that would have their effect twice if they were repeated, beside the steps of the first run. */
 const UNREPEATABLE = [
   'desktop.add_account',
+  'desktop.import',
   'desktop.recover',
   'device_confirm',
   'device_link',

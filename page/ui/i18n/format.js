@@ -24,6 +24,12 @@ export const formatTime = (time) => format(time, {hour: '2-digit', minute: '2-di
 export const formatDateTime = (time) => format(time, {dateStyle: 'full', timeStyle: 'short'});
 
 /**
+ * Returns the date in words, with its year.
+ * @param {number} time
+ */
+export const formatDate = (time) => format(time, {dateStyle: 'long'});
+
+/**
  * Returns "Today", "Yesterday" or the date.
  * @param {number} time
  */

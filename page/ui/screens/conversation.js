@@ -9,6 +9,7 @@ import {readHistory} from '../api/history.js';
 import {Composer} from '../composer/composer.js';
 import {t} from '../i18n/texts.js';
 import {announce, fill, h} from '../lib/dom.js';
+import {acceptDrops} from '../lib/drops.js';
 import {redirectTyping} from '../lib/redirect-typing.js';
 import {withShortcut} from '../lib/touch.js';
 import {chats, isOnline, onlineChanged} from '../state/account.js';
@@ -25,6 +26,7 @@ import {nameElement} from '../widgets/name.js';
 import {attempt} from '../widgets/toast.js';
 import {applicantBar} from './details/applicants.js';
 import {followQuestions} from './details/moves.js';
+import {importDropped, isNamedLikeExport} from './import/drop.js';
 
 /**
  * @typedef {object} Host
@@ -107,7 +109,7 @@ export class Conversation {
     const leavers = h('p.leavers', {role: 'status', hidden: true});
     this.#awaiting.after(leavers);
     this.#warning.after(applicantBar(chat, host), questions);
-    acceptDrops(this.element, (transfer) => this.#composer.receive(transfer));
+    acceptDrops(this.element, (transfer) => this.#receive(transfer));
     this.#subscriptions = [
       ...followQuestions(chat, questions, leavers),
       chats.changed.subscribe(() => this.#renderHeader()),
@@ -151,6 +153,13 @@ export class Conversation {
     for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
 
+  /** @param {DataTransfer} transfer */
+  #receive(transfer) {
+    // An old chat must not be sent to somebody by mistake. The button for files still attaches it.
+    if (isNamedLikeExport(transfer)) importDropped(transfer);
+    else this.#composer.receive(transfer);
+  }
+
   #onChanged() {
     this.#list.refresh();
     this.#pinned.recheck();
@@ -189,7 +198,8 @@ export class Conversation {
     this.#composer.element.hidden = !chat.may_write;
     // The warning gives the reason if there is one.
     this.#readOnly.hidden = chat.may_write || Boolean(warning);
-    this.#readOnly.textContent = t(chat.kind === 'direct' ? 'chat.unreachable' : 'chat.read-only');
+    const reason = chat.imported ? 'import.read-only' : 'chat.read-only';
+    this.#readOnly.textContent = t(chat.kind === 'direct' ? 'chat.unreachable' : reason);
   }
 
   /** @param {MessageView} message */
@@ -201,7 +211,7 @@ export class Conversation {
 
 /**
  * @param {Chat} chat
- * @param {{before?: number, after?: number, limit: number}} range
+ * @param {import('../state/timeline.js').Range} range
  */
 async function readChat(chat, range) {
   try {
@@ -220,26 +230,4 @@ async function readChat(chat, range) {
 function isCovered(element) {
   const {x, y, width, height} = element.getBoundingClientRect();
   return Boolean(document.elementFromPoint(x + width / 2, y + height / 2)?.closest('.side'));
-}
-
-/**
- * @param {HTMLElement} element
- * @param {(transfer: DataTransfer) => void} onDrop
- */
-function acceptDrops(element, onDrop) {
-  element.addEventListener('dragover', (event) => {
-    if (!event.dataTransfer?.types.includes('Files')) return;
-    event.preventDefault();
-    element.classList.add('dragging');
-  });
-  element.addEventListener('dragleave', ({relatedTarget}) => {
-    if (!element.contains(/** @type {Node | null} */ (relatedTarget))) element.classList.remove('dragging');
-  });
-  element.addEventListener('drop', (event) => {
-    // A text is dropped into the field as usual.
-    if (!event.dataTransfer?.types.includes('Files')) return;
-    event.preventDefault();
-    element.classList.remove('dragging');
-    onDrop(event.dataTransfer);
-  });
 }

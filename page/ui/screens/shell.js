@@ -18,6 +18,7 @@ import {attempt} from '../widgets/toast.js';
 import {catchingUpNote} from './catching-up.js';
 import {ChatList} from './chat-list.js';
 import {Conversation} from './conversation.js';
+import {importNote, takingExports} from './import/drop.js';
 import {offlineNote} from './offline.js';
 import {ownAddress, ownButton} from './own-button.js';
 import {requestScreen} from './request.js';
@@ -50,7 +51,7 @@ export class Shell {
   constructor(root) {
     this.#root = root;
     this.#soundBar = new SoundBar(root, settings.voice_speed, (chat, local) => this.openChat(chat, local));
-    fill(root, this.#sidebar(), this.#main, this.#panel);
+    fill(root, takingExports(this.#sidebar()), this.#main, this.#panel);
     this.closeChat();
     chats.keyChanged.subscribe(({from, to}) => {
       drafts.share(from, to);
@@ -106,8 +107,9 @@ export class Shell {
       h('p', {}, t(isFirst ? 'chat.first' : choose)),
       isFirst && button(t('chat.new'), () => this.#newChat(), 'main'),
       ownAddress(),
+      isFirst && !isTouch() && h('p.quiet', {}, t('import.hint')),
     ]);
-    this.#show('', placeholder);
+    this.#show('', takingExports(placeholder));
   }
 
   /** Ends the open conversation, which stores its draft. */
@@ -212,6 +214,7 @@ export class Shell {
       this.#list.element,
       // Below the list, so that no row moves under the pointer when it comes or goes.
       catchingUpNote(),
+      importNote(),
     ]);
   }
 

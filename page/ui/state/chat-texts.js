@@ -29,6 +29,7 @@ export function typingText(chat, names) {
  */
 export function subtitleOf(chat, {typing, isOnline}) {
   if (typing.length > 0) return typingText(chat, typing);
+  if (chat.imported) return t('import.chat');
   if (!isOnline) return t('chat.offline');
   if (chat.is_self) return t('self.about');
   if (chat.kind !== 'direct') return t('group.members', {n: chat.members});
@@ -41,7 +42,8 @@ export function subtitleOf(chat, {typing, isOnline}) {
  * Says why a chat cannot be used. It is empty if it can.
  * @param {Chat} chat
  */
-export function warningOf({state}) {
+export function warningOf({state, imported}) {
+  if (imported) return '';
   if (state === 'left' || state === 'removed' || state === 'waiting') return t(`chat.${state}`);
   return state === 'broken' ? t('chat.broken') : '';
 }

@@ -23,7 +23,8 @@ export const byOrder = (one, other) => Number(one.order > other.order) - Number(
  */
 export function grouping(message, previous) {
   if (!previous || !isSameDay(previous.time, message.time)) return {isNewDay: true, isFirst: true};
-  const isSameSender = previous.account === message.account && previous.direction === message.direction;
+  const isSameAuthor = previous.account === message.account && previous.origin?.author === message.origin?.author;
+  const isSameSender = isSameAuthor && previous.direction === message.direction;
   const continues = isSameSender && previous.content !== 'event' && message.time - previous.time <= MAX_BLOCK_PAUSE;
   return {isNewDay: false, isFirst: !continues};
 }

@@ -10,8 +10,9 @@ export const MAX_MESSAGES = 240;
 const MAX_UNREAD = 900;
 
 /**
- * Reads messages of the chat, oldest first. With `after` it returns the first `limit`, otherwise the last.
- * @typedef {(range: {before?: number, after?: number, limit: number}) => Promise<MessageView[]>} ReadHistory
+ * Reads messages of the chat, oldest first. With `after` or `from` it returns the first `limit`, otherwise the last.
+ * @typedef {{before?: number, after?: number, from?: number, limit: number}} Range
+ * @typedef {(range: Range) => Promise<MessageView[]>} ReadHistory
  */
 
 /**
@@ -19,9 +20,14 @@ const MAX_UNREAD = 900;
  * @param {MessageView[]} messages
  * @param {Parameters<ReadHistory>[0]} range
  */
-export function pageOf(messages, {before = Infinity, after, limit}) {
-  const found = messages.filter(({local}) => local < before && local > (after ?? 0));
-  return after === undefined ? found.slice(-limit) : found.slice(0, limit);
+export function pageOf(messages, {before, after, from, limit}) {
+  /** @type {(message: MessageView, local: number) => number} */
+  const compare = (message, local) => byArrival(message, byLocal.get(local) ?? {...message, local});
+  const byLocal = new Map(messages.map((message) => [message.local, message]));
+  const found = messages.filter((message) => before === undefined || compare(message, before) < 0);
+  const start = after ?? from;
+  if (start === undefined) return found.slice(-limit);
+  return found.filter((message) => message.local === from || compare(message, start) > 0).slice(0, limit);
 }
 
 /**
@@ -75,7 +81,9 @@ export class Timeline {
   async extend(direction) {
     const isEarlier = direction === 'earlier';
     if (this.isLoading || !(isEarlier ? this.hasEarlier : this.hasLater)) return false;
-    const range = isEarlier ? {before: this.messages[0].local} : {after: Math.max(...localsOf(this.messages))};
+    const range = isEarlier
+      ? {before: this.messages[0].local}
+      : {after: this.messages.toSorted(byArrival).at(-1)?.local};
     this.isLoading = true;
     try {
       const page = await this.#unlessStale(this.#read({...range, limit: PAGE_SIZE}));
@@ -97,14 +105,15 @@ export class Timeline {
   /** Reads the window again, for edits, reactions, receipts and deletions. */
   async refresh() {
     const locals = localsOf(this.messages);
+    const arrivals = this.messages.toSorted(byArrival);
     const range = this.hasLater
-      ? {after: Math.min(...locals) - 1, before: Math.max(...locals) + 1, limit: MAX_MESSAGES}
+      ? {from: arrivals[0]?.local, limit: Math.max(1, locals.length)}
       : {limit: Math.min(MAX_MESSAGES, Math.max(PAGE_SIZE, locals.length))};
     const fresh = await this.#unlessStale(this.#read(range));
     if (!fresh) return false;
     // A message that has arrived meanwhile is missing from the answer, but was not deleted.
-    const newest = Math.max(0, ...localsOf(fresh));
-    const arrived = this.messages.filter(({local}) => local > newest && !locals.includes(local));
+    const newest = Math.max(0, ...localsOf(fresh.filter(({imported}) => !imported)));
+    const arrived = this.messages.filter(({local, imported}) => !imported && local > newest && !locals.includes(local));
     if (!this.hasLater && fresh.length >= range.limit) this.hasEarlier = true;
     this.messages = merged(fresh, this.hasLater ? [] : arrived);
     return true;
@@ -128,7 +137,7 @@ export class Timeline {
     if (this.find(local)) return false;
     const [before, after] = await Promise.all([
       this.#read({before: local, limit: PAGE_SIZE / 2}),
-      this.#read({after: local - 1, limit: PAGE_SIZE}),
+      this.#read({from: local, limit: PAGE_SIZE}),
     ]);
     if (!localsOf(after).includes(local)) return false;
     this.#generation += 1;
@@ -200,3 +209,10 @@ const localsOf = (messages) => messages.map(({local}) => local);
  * @param {...MessageView[]} lists
  */
 const merged = (...lists) => [...new Map(lists.flat().map((one) => [one.local, one])).values()].sort(byOrder);
+
+/**
+ * Compares messages as `after` does: imported ones by their time, then the others by their arrival.
+ * @param {MessageView} one
+ * @param {MessageView} other
+ */
+const byArrival = (one, other) => ((one.imported || other.imported) && byOrder(one, other)) || one.local - other.local;

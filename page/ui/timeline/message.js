@@ -12,8 +12,8 @@ import {chats, me} from '../state/account.js';
 import {failureText} from '../state/error-text.js';
 import {eventText} from '../state/event-text.js';
 import {gist, nameIn, tally} from '../state/messages.js';
-import {nameText, senderOf} from '../state/names.js';
-import {avatar, colourOf} from '../widgets/avatar.js';
+import {nameText, plainName, senderOf} from '../state/names.js';
+import {avatar, colourOf, letterAvatar} from '../widgets/avatar.js';
 import {iconButton, linkButton, plainButton} from '../widgets/controls.js';
 import {icon} from '../widgets/icons.js';
 import {previewCard} from '../widgets/link-preview.js';
@@ -49,7 +49,8 @@ export function messageElement(message, place, actions) {
     isFirstUnread && h('div.unread-line', {role: 'separator'}, h('span', {}, t('chat.unread'))),
   ];
   if (message.content === 'event') {
-    const event = h('p.event', {dir: 'auto', title: formatDateTime(message.time)}, eventText(message, chats));
+    const text = [eventText(message, chats), message.origin?.program].filter(Boolean).join(' · ');
+    const event = h('p.event', {dir: 'auto', title: formatDateTime(message.time)}, text);
     return h('li.entry', {tabindex: -1}, separators, event);
   }
   const isOwn = message.direction === 'out';
@@ -57,8 +58,9 @@ export function messageElement(message, place, actions) {
   const sender = hasSender && isFirst && senderButton(message, actions);
   const bubble = h('div.bubble', {}, sender, content(message, place, actions));
   const tools = h('span.tools');
-  const senderAvatar =
-    hasSender && h('span.beside', {}, isFirst && avatar(message.sender ?? '?', senderOf(message).name, 'small'));
+  const {name} = senderOf(message);
+  const face = () => (message.origin ? letterAvatar(name) : avatar(message.sender ?? '?', name, 'small'));
+  const senderAvatar = hasSender && h('span.beside', {}, isFirst && face());
   const look = classes({own: isOwn, first: isFirst, mentioned: message.mentioned});
   const entry = h('li.entry.message', {'class': look, 'tabindex': -1, 'aria-label': spokenText(message)}, [
     separators,
@@ -105,7 +107,12 @@ function toolButtons(message, actions) {
  */
 function senderButton(message, actions) {
   const open = () => message.sender && actions.openChat(message.sender);
-  return plainButton(`who ${colourOf(message.sender ?? '?')}`, open, {tabindex: -1}, nameElement(senderOf(message)));
+  return plainButton(
+    `who ${colourOf(message.sender ?? message.origin?.author ?? '?')}`,
+    open,
+    {tabindex: -1},
+    nameElement(senderOf(message)),
+  );
 }
 
 /**
@@ -137,9 +144,12 @@ function quote(message, actions) {
   const quoted = message.answers.message;
   if (!quoted) return h('div.quote', {}, h('span.quiet', {}, t('message.elsewhere')));
   const {local, account, sender, deleted, text} = quoted;
-  const colour = account === me.account ? '' : colourOf(sender ?? '?');
+  const author = message.origin?.quoted_author;
+  const isOwn = message.origin ? !author : account === me.account;
+  const colour = isOwn ? '' : colourOf(author ?? sender ?? '?');
+  const name = message.origin ? plainName(author ?? t('you')) : nameIn(message, {account, alias: sender}, me.account);
   return plainButton(`quote ${colour}`, () => actions.jumpTo(local), {}, [
-    h('span.who', {}, nameElement(nameIn(message, {account, alias: sender}, me.account))),
+    h('span.who', {}, nameElement(name)),
     h('span.excerpt', {dir: 'auto'}, deleted ? t('message.deleted') : (message.quote_plain ?? text) || t('file')),
   ]);
 }
@@ -162,6 +172,7 @@ function repliesButton(message, {openThread}) {
 function meta(message, actions) {
   const {time, progress} = message;
   return h('span.meta', {dir: document.dir}, [
+    message.imported && h('span', {title: t('import.mark.about')}, message.origin?.program ?? t('import.mark')),
     message.pinned && icon('pin'),
     message.starred && icon('star'),
     Boolean(message.timer || message.expires) && icon('clock'),
@@ -212,5 +223,7 @@ function reactions(message, actions) {
  */
 function spokenText(message) {
   const sender = message.direction === 'out' ? t('you') : nameText(senderOf(message));
-  return [sender, gist(message).slice(0, MAX_SPOKEN), formatTime(message.time)].filter(Boolean).join(', ');
+  return [sender, gist(message).slice(0, MAX_SPOKEN), formatTime(message.time), message.imported && t('import.mark')]
+    .filter(Boolean)
+    .join(', ');
 }

@@ -143,7 +143,7 @@ class Playback {
   /** Goes on if a voice message directly follows the one that has ended. */
   async #playNext() {
     const ended = this.current;
-    const [message] = (ended?.file.voice && (await readAfter(ended.message, ended.message.local))) || [];
+    const [message] = (ended?.file.voice && (await readOne(ended.message, {after: ended.message.local}))) || [];
     if (this.current !== ended || !this.audio.ended) return;
     const file = message?.files?.find((file) => file.voice && isAudio(file));
     if (!message || message.deleted || !file) return this.stop();
@@ -160,7 +160,7 @@ class Playback {
   async #stopIfGone() {
     if (!this.current) return;
     const {message} = this.current;
-    const [found] = await readAfter(message, message.local - 1);
+    const [found] = await readOne(message, {from: message.local});
     if (found?.local !== message.local || found.deleted) this.#stopIfAmong([message.local]);
   }
 }
@@ -177,8 +177,8 @@ function pauseOthers({target}) {
 /**
  * Reads one message of the chat of another. A chat that cannot be read has none.
  * @param {MessageView} message
- * @param {number} after
+ * @param {{after?: number, from?: number}} start
  */
-const readAfter = (message, after) => readHistory({with: message.chat ?? '', after, limit: 1}).catch(() => []);
+const readOne = (message, start) => readHistory({with: message.chat ?? '', ...start, limit: 1}).catch(() => []);
 
 export const playback = new Playback();

@@ -54,6 +54,13 @@ export function fixedAvatar(key, name, picture) {
 }
 
 /**
+ * Returns the avatar of somebody who has no account.
+ * @param {string} name
+ */
+export const letterAvatar = (name) =>
+  h('span.avatar.small', {'class': colourOf(name), 'aria-hidden': 'true'}, initials(name));
+
+/**
  * Returns the small picture of a person or a group as base64url.
  * @param {string} key
  */

@@ -55,7 +55,9 @@ export class FileError {
 
   /** @param {unknown} error */
   report(error) {
-    this.#update({text: errorText(error), remedy: isGone(error) ? 'request' : 'retry'});
+    // An imported file waits on another own device until it is wanted.
+    if (isGone(error) && this.#message.origin) void this.#request();
+    else this.#update({text: errorText(error), remedy: isGone(error) ? 'request' : 'retry'});
   }
 
   clear() {
@@ -130,7 +132,7 @@ export class FileError {
 
   /** Asks the other members to upload the file again. */
   async #request() {
-    const waiting = {text: t('file.waiting'), isBusy: true};
+    const waiting = {text: t(this.#message.origin ? 'file.waiting.own' : 'file.waiting'), isBusy: true};
     this.#update(waiting);
     try {
       await call('request_file', {message: this.#message.local, file: this.#file.number});
@@ -161,7 +163,7 @@ export class FileError {
   }
 
   #arrived() {
-    this.#update({text: t('file.here')});
+    this.#update({text: t(this.#message.origin ? 'file.here.own' : 'file.here')});
     for (const instance of this.#shown()) instance.#reload();
   }
 

@@ -53,6 +53,8 @@ pub(crate) enum Scenario {
     Lossy,
     /// What grows in relays and clients during a month, with a clock that jumps. Runs only if it is named.
     Month,
+    /// `posthouse import` of a large export, and of a tenth of it. Runs only if it is named.
+    Import,
     /// An account with many chats and groups moves to another relay.
     Move,
     /// An organisation: searches in its directory, and a group that follows a team.
@@ -88,6 +90,7 @@ impl Scenario {
             Self::File => "file",
             Self::Lossy => "lossy",
             Self::Month => "month",
+            Self::Import => "import",
             Self::Move => "move",
             Self::Directory => "directory",
             Self::Media => "media",
@@ -180,6 +183,7 @@ impl Scenario {
             ],
             Self::File => &["send_to_sha256sum", "save_to_sha256sum"],
             Self::Lossy => &["cubic_quic_ratio_to_nginx", "bbr_tcp_ratio_to_nginx"],
+            Self::Import => &["time_growth", "memory_growth", "answer_p99_ms"],
             Self::Month => &[
                 "relay_memory_growth",
                 "relay_files_growth",
@@ -392,6 +396,9 @@ pub(crate) struct Args {
     /// Messages that wait in these groups (commands).
     #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub(crate) waiting: u32,
+    /// Messages in the export, which has 5 kB of files for each (import).
+    #[arg(long, default_value_t = 1_000_000, value_parser = clap::value_parser!(u32).range(1_000..=10_000_000))]
+    pub(crate) exported: u32,
     /// Lines that a bot sends (commands).
     #[arg(long, default_value_t = 3_000, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub(crate) lines: u32,
@@ -473,7 +480,7 @@ impl Args {
         }
         let can_run = |scenario: &Scenario| match scenario {
             Scenario::Takeover => self.nodes > 1,
-            Scenario::Lossy | Scenario::Month => false,
+            Scenario::Lossy | Scenario::Month | Scenario::Import => false,
             _ => true,
         };
         Scenario::value_variants().iter().copied().filter(can_run).collect()
@@ -514,7 +521,7 @@ mod tests {
     fn without_words_all_usual_scenarios_run() {
         let with_nodes = parse(&["--store", "postgres://", "--nodes", "3"]).unwrap();
         let mut usual = Scenario::value_variants().to_vec();
-        usual.retain(|scenario| !matches!(scenario, Scenario::Lossy | Scenario::Month));
+        usual.retain(|scenario| !matches!(scenario, Scenario::Lossy | Scenario::Month | Scenario::Import));
         assert_eq!(with_nodes.scenarios(), usual);
         assert_eq!(parse(&[]).unwrap().scenarios().len(), usual.len() - 1);
     }

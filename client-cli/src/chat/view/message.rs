@@ -13,6 +13,7 @@ use super::{attachments, text};
 use crate::chat::content::name;
 use crate::chat::messages::Messages;
 use crate::output::style::{clean, day};
+use crate::output::text::message::imported_quote_author;
 use crate::output::text::presence::tally;
 
 /// Time after which a message of the same person gets a new heading, milliseconds.
@@ -85,6 +86,7 @@ fn event(message: &MessageView, own: Option<AccountId>) -> String {
 
 fn goes_on(before: &MessageView, message: &MessageView) -> bool {
     (before.kind, before.account, before.direction) == (message.kind, message.account, message.direction)
+        && before.sender_shown == message.sender_shown
         && message.time.0.saturating_sub(before.time.0) < PAUSE
 }
 
@@ -151,7 +153,8 @@ fn quote(message: &MessageView, context: Context) -> Option<Row> {
         let who = if is_own {
             "you".to_owned()
         } else {
-            name(message, quoted.account.as_ref(), quoted.sender.as_ref())
+            imported_quote_author(message)
+                .unwrap_or_else(|| name(message, quoted.account.as_ref(), quoted.sender.as_ref()))
         };
         format!(
             "{who}: {}",

@@ -46,7 +46,7 @@ pub(super) fn whole(message: &Message, style: Style) -> String {
         let _ = write!(line, "  {note}");
     }
     if let Some(quote) = &message.answers {
-        let _ = write!(line, "\n    {}", style.dim(&format!("> {}", quoted(quote))));
+        let _ = write!(line, "\n    {}", style.dim(&format!("> {}", quoted(quote, message))));
     }
     let reactions = reactions(message);
     if !reactions.is_empty() {
@@ -101,7 +101,7 @@ fn who(message: &Message) -> String {
             // Commands take the address, so it also appears beside a name that the user gave.
             match message.shown_sender() {
                 // A self-chosen name never stands alone.
-                Some(shown) if shown.colleague => shown.name,
+                Some(shown) if shown.colleague || message.origin.is_some() => shown.name,
                 Some(shown) if shown.name != alias => format!("{} ({alias})", shown.name),
                 _ => alias,
             }
@@ -174,12 +174,19 @@ fn notes(message: &Message, style: Style) -> Vec<String> {
     notes
 }
 
-fn quoted(quote: &Quote) -> String {
+/// Returns whom a message from another program answers.
+pub(crate) fn imported_quote_author(answer: &Message) -> Option<String> {
+    Some(answer.origin.as_ref()?.quoted_author.clone().unwrap_or_else(|| "you".to_owned()))
+}
+
+fn quoted(quote: &Quote, answer: &Message) -> String {
     match &quote.message {
         Some(message) => {
             let text =
                 if message.deleted { "(deleted)" } else { message.text.as_deref().unwrap_or_default() };
-            format!("{}: {}", name(message.sender.as_ref(), message.account.as_ref()), hanging(text, QUOTED))
+            let who = imported_quote_author(answer)
+                .unwrap_or_else(|| name(message.sender.as_ref(), message.account.as_ref()));
+            format!("{who}: {}", hanging(text, QUOTED))
         }
         None => "a message that is not here".to_owned(),
     }

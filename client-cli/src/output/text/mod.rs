@@ -9,6 +9,7 @@ mod devices;
 pub(crate) mod directory;
 pub(crate) mod files;
 mod history;
+mod import;
 mod invite_link;
 pub(crate) mod message;
 pub(crate) mod moving;
@@ -45,7 +46,9 @@ pub(crate) fn is_housekeeping(line: &Line) -> bool {
     match line {
         Line::Delivery(delivery) => delivery.reason.is_none(),
         Line::Change(change) => matches!(change.change, RoomChange::Devices { .. }),
-        Line::Transfer(_) | Line::ChatsChanged { .. } | Line::CatchingUp { .. } => true,
+        Line::ImportProgress(_) | Line::Transfer(_) | Line::ChatsChanged { .. } | Line::CatchingUp { .. } => {
+            true
+        }
         // The history says what has changed.
         Line::RoomChanged { .. } => true,
         _ => false,
@@ -160,8 +163,20 @@ pub(crate) fn line(line: &Line, style: Style) -> String {
             style.dim(&format!("there may be more: add {option} {}", place.unwrap_or_default()))
         }
         Line::Retention { with, days, deleted } => history::retention(with, *days, *deleted),
-        Line::Imported { file, added, known, skipped } => {
-            history::imported(&clean(file), *added, *known, *skipped)
+        Line::Imported { file, added, known, skipped, damaged_files, import } => {
+            let undo = import
+                .as_ref()
+                .map(|import| style.dim(&format!("\n`posthouse imports remove {import}` undoes this")));
+            history::imported(&clean(file), *added, *known, *skipped, *damaged_files)
+                + &undo.unwrap_or_default()
+        }
+        Line::ImportPreview(preview) => import::preview(preview, style),
+        Line::ImportProgress(progress) => {
+            format!("{} of {} messages; Ctrl-C stops", progress.done, progress.total)
+        }
+        Line::PastImport(past) => import::past(past, style),
+        Line::ImportRemoved(past) => {
+            format!("{} removed", history::counted(past.messages, "message", "messages"))
         }
         Line::Backup(backup) => history::backup(backup, &clean(&backup.file), style),
         Line::Listening { owner: true } => {

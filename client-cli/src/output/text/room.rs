@@ -71,6 +71,9 @@ fn about(room: &RoomSummary, style: Style) -> String {
             notes.push(style.yellow(&clean(waits)));
         }
         RoomState::Broken => notes.push(style.red(&format!("broken{reason}"))),
+        RoomState::Left if room.reason.as_deref() == Some(RoomSummary::IMPORTED) => {
+            notes.push(style.dim("imported"))
+        }
         RoomState::Left => notes.push(style.dim(&format!("you left it{reason}"))),
         RoomState::Removed => notes.push(style.dim(&format!("you were removed{reason}"))),
     }

@@ -5,6 +5,7 @@ pub(crate) mod broadcast_lists;
 pub(crate) mod device_names;
 pub(crate) mod enrolments;
 pub(crate) mod history_transfers;
+pub(crate) mod import_parts;
 pub(crate) mod local_values;
 pub(crate) mod own_move;
 pub(crate) mod own_profile;

@@ -47,6 +47,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (30, "moving", include_str!("../../../migrations/0030_moving.sql")),
     (31, "directory", include_str!("../../../migrations/0031_directory.sql")),
     (32, "later index", include_str!("../../../migrations/0032_later_index.sql")),
+    (33, "imports", include_str!("../../../migrations/0033_imports.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -162,6 +162,10 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "colleagues",
     "team_lists",
     "own_move",
+    "unshared_imports",
+    "import_parts",
+    "cleared_imports",
+    "index_traces",
 ];
 
 /// Tables that only the device that wrote them can use.
@@ -293,11 +297,12 @@ impl Table {
     ) -> Result<Vec<NumberedRow>, VaultError> {
         let names = quoted(columns);
         let sql = format!(
-            "SELECT rowid AS place, {names} FROM {} WHERE ?1 IS NULL OR rowid > ?1 ORDER BY rowid LIMIT +?2",
+            "SELECT rowid AS place, {names} FROM {} WHERE rowid > ?1 ORDER BY rowid LIMIT +?2",
             self.name
         );
         // The names of tables and columns come from this program.
-        let rows = sql::query(AssertSqlSafe(sql)).bind(after).bind(limit).fetch_all(db).await?;
+        let rows =
+            sql::query(AssertSqlSafe(sql)).bind(after.unwrap_or(i64::MIN)).bind(limit).fetch_all(db).await?;
         numbered_rows(&rows, columns)
     }
 

@@ -102,8 +102,8 @@ async fn read_before(
     before: i64,
 ) -> Result<Option<MessageId>, VaultError> {
     let row = sql::query(
-        "SELECT id FROM messages WHERE room = ? AND +account = ? AND id IS NOT NULL AND local < ?
-         ORDER BY rank DESC, local DESC LIMIT 1",
+        "SELECT id FROM messages WHERE room = ? AND rank = 1 << 62 AND +account = ? AND id IS NOT NULL AND local < ?
+         ORDER BY local DESC LIMIT 1",
     )
     .bind(room.as_bytes().as_slice())
     .bind(account.as_bytes().as_slice())
@@ -177,7 +177,7 @@ pub(crate) async fn set_joined(
 ) -> Result<(), VaultError> {
     sql::query(
         "INSERT INTO arrivals (room, account, since) VALUES (?1, ?2,
-             (SELECT coalesce(max(local), 0) FROM messages WHERE room = ?1 AND outgoing = 1 AND id IS NOT NULL))
+             (SELECT coalesce(max(local), 0) FROM messages WHERE room = ?1 AND rank = 1 << 62 AND outgoing = 1 AND id IS NOT NULL))
          ON CONFLICT (room, account) DO UPDATE SET since = excluded.since",
     )
     .bind(room.as_bytes().as_slice())

@@ -83,7 +83,7 @@ pub(crate) async fn all_chunks(db: &mut SqliteConnection) -> Result<Vec<BlobName
 /// quarter of the limit go first: one video must not displace all pictures, which relays may not have any more.
 ///
 /// These stay, and do not count: blobs that wait to be uploaded, those of failed messages, unfinished downloads and one large
-/// file that were used since `recent`, and files that were added to the notes to self here, which nobody else may have.
+/// file that were used since `recent`, and files that were imported or added to the notes to self here, which nobody else may have.
 pub(crate) async fn take_unused(
     db: &mut SqliteConnection,
     limit: u64,
@@ -94,12 +94,14 @@ pub(crate) async fn take_unused(
             .fetch_all(&mut *db)
             .await?;
     let mut taken: Vec<BlobRow> = rows.iter().map(read).collect::<Result<_, _>>()?;
-    let all: i64 = sql::query_scalar("SELECT coalesce(sum(bytes), 0) FROM blobs").fetch_one(&mut *db).await?;
+    let all: i64 = sql::query_scalar("SELECT coalesce(sum(bytes), 0) FROM blobs WHERE imported = 0")
+        .fetch_one(&mut *db)
+        .await?;
     if all.unsigned_abs() <= limit {
         return Ok(taken);
     }
     let rows = sql::query(
-        "SELECT id, bytes, used FROM blobs WHERE (complete = 1 OR used < ?) AND blob NOT IN (SELECT blob FROM uploads)
+        "SELECT id, bytes, used FROM blobs WHERE imported = 0 AND (complete = 1 OR used < ?) AND blob NOT IN (SELECT blob FROM uploads)
              AND NOT EXISTS (SELECT 1 FROM file_references f CROSS JOIN messages m ON m.local = f.local
                  WHERE f.blob = blobs.blob AND (m.state = 'failed' OR (m.room = m.peer AND m.received IS NULL)))
          ORDER BY bytes > ?, used DESC",

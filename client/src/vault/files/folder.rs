@@ -87,8 +87,7 @@ impl ChunkFolder {
                 let file = file?;
                 let name = file.file_name();
                 let chunk = name.to_str().and_then(|name| name.parse().ok());
-                let is_old = file.metadata()?.modified()? < before;
-                if is_old && !chunk.is_some_and(|chunk| is_known(&chunk)) {
+                if !chunk.is_some_and(|chunk| is_known(&chunk)) && file.metadata()?.modified()? < before {
                     fs::remove_file(file.path())?;
                 }
             }

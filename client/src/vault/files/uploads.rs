@@ -52,7 +52,7 @@ pub(crate) async fn put(db: &mut SqliteConnection, local: u64, blob: &BlobName) 
 }
 
 /// Somebody in a room asks for a file. If a message there has it, it is uploaded again: at once if the message is
-/// an own one, otherwise from `later` on.
+/// an own one, otherwise from `later` on. A file from another program is only for the own devices.
 pub(crate) async fn request(
     db: &mut SqliteConnection,
     room: &RoomId,
@@ -62,10 +62,10 @@ pub(crate) async fn request(
 ) -> Result<(), VaultError> {
     sql::query(
         "INSERT OR IGNORE INTO uploads (local, blob, due)
-         SELECT m.local, f.blob, CASE WHEN m.outgoing = 1 THEN ?1 ELSE ?2 END
+         SELECT m.local, f.blob, CASE WHEN m.outgoing = 1 OR m.account IS NULL THEN ?1 ELSE ?2 END
          FROM file_references f JOIN messages m ON m.local = f.local JOIN blobs b ON b.blob = f.blob
-         WHERE f.blob = ?3 AND (m.room IN (SELECT room FROM rooms WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?4))
-             OR (m.room = m.peer AND EXISTS (SELECT 1 FROM rooms WHERE room = ?4 AND kind = 4)))
+         WHERE f.blob = ?3 AND (m.account IS NOT NULL AND m.room IN (SELECT room FROM rooms WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?4))
+             OR ((m.room = m.peer OR b.imported) AND EXISTS (SELECT 1 FROM rooms WHERE room = ?4 AND kind = 4)))
          ORDER BY m.outgoing DESC LIMIT 1",
     )
     .bind(int(now.0))
@@ -185,7 +185,7 @@ pub(crate) async fn release(db: &mut SqliteConnection, local: u64) -> Result<(),
              AND f.blob NOT IN (SELECT blob FROM large_pictures WHERE due IS NOT NULL)
              AND NOT EXISTS (SELECT 1 FROM shared_files s WHERE s.blob = f.blob AND s.messages > 0)
              AND NOT EXISTS (SELECT 1 FROM file_references g JOIN messages n USING (local)
-                 WHERE g.blob = f.blob AND g.local <> ?1 AND n.outgoing = 1 AND n.state <> 'failed')",
+                 WHERE g.blob = f.blob AND g.local <> ?1 AND n.outgoing = 1 AND n.account IS NOT NULL AND n.state <> 'failed')",
         "DELETE FROM shared_files WHERE messages <= 0",
     ] {
         let query = sql::query(change);

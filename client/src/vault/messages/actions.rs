@@ -87,7 +87,7 @@ pub(crate) struct Target {
     pub(crate) deleted: bool,
 }
 
-/// Returns the message with an id in a conversation.
+/// Returns the message with an id in a conversation. Nobody can act on one from another program, even with a guessed id.
 pub(crate) async fn target(
     db: &mut SqliteConnection,
     within: &ConversationId,
@@ -95,7 +95,7 @@ pub(crate) async fn target(
 ) -> Result<Option<Target>, VaultError> {
     let row = sql::query(
         "SELECT local, account, kind = 'text' AS is_text, revision, revised_by, deleted IS NOT NULL AS deleted
-         FROM messages WHERE id = ? AND coalesce(peer, room) = ? ORDER BY rank DESC LIMIT 1",
+         FROM messages WHERE id = ? AND coalesce(peer, room) = ? AND details ->> '$.origin.import' IS NULL ORDER BY rank DESC LIMIT 1",
     )
     .bind(named.as_bytes().as_slice())
     .bind(within.id())
@@ -341,10 +341,12 @@ pub(crate) async fn hide_named(
     named: &MessageId,
     how: &str,
 ) -> Result<(), VaultError> {
-    let rows = sql::query("SELECT local FROM messages WHERE id = ? AND kind = 'text'")
-        .bind(named.as_bytes().as_slice())
-        .fetch_all(&mut *db)
-        .await?;
+    let rows = sql::query(
+        "SELECT local FROM messages WHERE id = ? AND (kind = 'text' OR details -> 'origin' IS NOT NULL)",
+    )
+    .bind(named.as_bytes().as_slice())
+    .fetch_all(&mut *db)
+    .await?;
     for row in &rows {
         match (how, number(row, "local")?) {
             (OPENED, local) => set_opened(&mut *db, local).await?,

@@ -37,6 +37,7 @@ macro_rules! settled {
 }
 
 /// Deletes all messages that do not wait to be sent. Returns their number, and `before` moved past them.
+/// Those from other programs can be millions, and are [deleted in steps](super::foreign::clear).
 pub(crate) async fn all(
     db: &mut SqliteConnection,
     conversation: Option<&[u8]>,
@@ -55,7 +56,11 @@ pub(crate) async fn all(
         written: before.written.max(order::time(optional_number(&last, "written")?.unwrap_or_default())),
         at: before.at,
     };
-    let rows = sql::query(settled!("local", "")).bind(conversation).bind(&alias).fetch_all(&mut *db).await?;
+    let rows = sql::query(settled!("local", "AND details -> 'origin' IS NULL"))
+        .bind(conversation)
+        .bind(&alias)
+        .fetch_all(&mut *db)
+        .await?;
     for row in &rows {
         actions::hide(&mut *db, number(row, "local")?).await?;
     }

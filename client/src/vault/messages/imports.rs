@@ -114,7 +114,7 @@ pub(crate) async fn insert(
 }
 
 /// Returns the text and the files of a message. A file without a reference is named in the text.
-fn text_and_files(message: &Message) -> (Option<String>, Vec<StoredFile>) {
+pub(super) fn text_and_files(message: &Message) -> (Option<String>, Vec<StoredFile>) {
     let (mut text, mut files) = (message.text.clone(), Vec::new());
     for file in &message.files {
         match file.stored() {

@@ -7,6 +7,7 @@ use posthouse_spec::{AccountId, MessageId, Millis, Number, RoomId};
 use super::{actions, names, order, system_messages, undecrypted};
 use crate::error::VaultError;
 use crate::model::body::{Details, Expiry, MessageBody};
+use crate::model::import::Origin;
 use crate::model::message::Direction;
 use crate::model::message::Message;
 use crate::model::message::MessageState;
@@ -48,7 +49,7 @@ macro_rules! select {
                              SELECT group_concat(CASE WHEN file.value ->> 'once' THEN 'file to be seen once'
                                  WHEN file.value ->> 'voice' THEN 'voice message' ELSE file.value ->> 'name' END, ', ')
                              FROM json_each(q.details, '$.files') AS file), '') ELSE q.text END, 1, 160),
-                         'deleted', json(iif(q.deleted IS NULL, 'false', 'true')))
+                         'author', q.details ->> '$.origin.author', 'deleted', json(iif(q.deleted IS NULL, 'false', 'true')))
                      FROM messages q WHERE q.id = m.about AND q.kind = 'text'
                          AND coalesce(q.peer, q.room) = coalesce(m.peer, m.room) ORDER BY q.rank DESC LIMIT 1) END AS quoted,
                  (SELECT count(*) FROM messages a WHERE a.about = m.id AND a.kind = 'text'
@@ -85,6 +86,9 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
     let details: Details = json(row, "details")?.unwrap_or_default();
     let sender = optional_name(row, "sender_alias")?;
     let account = optional_id(row, "account", AccountId::from_slice)?;
+    let quote: Option<serde_json::Value> = json(row, "quoted")?;
+    let quoted_author = quote.and_then(|quote| Some(quote["author"].as_str()?.to_owned()));
+    let origin = details.origin.map(|origin| Origin { quoted_author, ..origin });
     let (given, chosen) = (row.try_get("given_name")?, row.try_get("chosen_name")?);
     let sender_shown = Names {
         given,
@@ -118,7 +122,7 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         news: system_messages::news(row)?,
         receipts: None,
         sender_name: given.or(chosen).map(str::to_owned),
-        sender_shown,
+        sender_shown: sender_shown.or_else(|| origin.as_ref()?.shown_author()),
         muted_until: optional_number(row, "muted_until")?.map(Millis),
         answers: quoted(row)?,
         reactions: json(row, "reactions")?.unwrap_or_default(),
@@ -141,6 +145,7 @@ fn read(row: &SqliteRow) -> Result<Message, VaultError> {
         names: BTreeMap::new(),
         matched_file: None,
         notice: details.notice,
+        origin,
     })
 }
 
@@ -159,6 +164,17 @@ pub(crate) async fn details(db: &mut SqliteConnection, local: u64) -> Result<Det
         .fetch_optional(db)
         .await?;
     Ok(row.map(|row| json(&row, "details")).transpose()?.flatten().unwrap_or_default())
+}
+
+/// Returns a message as an export has it: with the references to its files.
+pub(crate) async fn exported(db: &mut SqliteConnection, mut message: Message) -> Result<Message, VaultError> {
+    if !message.files.is_empty() {
+        message.files = (1..)
+            .zip(&details(db, message.local).await?.files)
+            .map(|(number, file)| file.exported(number))
+            .collect();
+    }
+    Ok(message)
 }
 
 /// A received message.
@@ -454,7 +470,7 @@ pub(crate) async fn has_written(db: &mut SqliteConnection, peer: &AccountId) -> 
 
 /// Returns true if the vault has a text of this account to a person.
 pub(crate) async fn was_written_to(db: &mut SqliteConnection, peer: &AccountId) -> Result<bool, VaultError> {
-    let query = "SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ? AND outgoing = 1 AND kind = 'text')";
+    let query = "SELECT EXISTS (SELECT 1 FROM messages WHERE peer = ? AND rank = 1 << 62 AND outgoing = 1 AND kind = 'text')";
     Ok(sql::query_scalar(query).bind(peer.as_bytes().as_slice()).fetch_one(db).await?)
 }
 

@@ -4,6 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod clearing;
 pub(crate) mod deferred;
 pub(crate) mod expiry;
+pub(crate) mod foreign;
 pub(crate) mod imports;
 pub(crate) mod message;
 mod names;

@@ -32,6 +32,10 @@ const COMMON_MATCH: &str = " AND CASE
 const ONLY_PINNED: &str = " AND pinned = 1 AND m.local IN (SELECT p.local FROM facts f CROSS JOIN messages p
     ON p.id = unhex(substr(f.subject, 5)) WHERE f.subject GLOB 'pin/*' AND f.value = 1)";
 
+/// The same for stars.
+const ONLY_STARRED: &str = " AND m.local IN (SELECT s.local FROM records r
+    CROSS JOIN messages s ON s.id = unhex(substr(r.name, 6)) WHERE r.name GLOB 'star/*' AND r.value IS NOT NULL)";
+
 /// Selection of conversations.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Scope {
@@ -113,6 +117,8 @@ pub(crate) struct Filter<'a> {
     /// Only messages with a higher local id. They are sorted by arrival, so that a caller who polls
     /// also gets messages that were written earlier but arrived late.
     pub(crate) after: Option<u64>,
+    /// Whether the message `after` itself counts.
+    pub(crate) is_inclusive: bool,
     /// Only messages before this one, by local id.
     pub(crate) before: Option<u64>,
     /// Only messages sent at this time or later.
@@ -146,6 +152,7 @@ pub(crate) async fn read(
     limit: u64,
 ) -> Result<Vec<Message>, VaultError> {
     let (after, before) = (position(&mut *db, filter.after).await?, position(&mut *db, filter.before).await?);
+    let after = after.map(|it| Position { local: it.local - i64::from(filter.is_inclusive), ..it });
     let is_common = match filter.indexed {
         Some(terms) => sql::query("SELECT 1 FROM message_text WHERE message_text MATCH ? LIMIT 1 OFFSET +?")
             .bind(terms)
@@ -176,7 +183,10 @@ pub(crate) async fn read(
 
 /// Returns the SQL statement. [`read`] binds its parameters.
 fn statement(scope: &Scope, filter: &Filter<'_>, order: Order, is_common: bool) -> String {
-    let mut sql = format!("{SELECT}WHERE {} AND m.kind NOT IN ('control', 'mark')", scope.condition());
+    // A plus keeps SQLite from going through the whole conversation for a few marked messages.
+    let plus = if filter.pinned || filter.starred { "+" } else { "" };
+    let mut sql =
+        format!("{SELECT}WHERE {plus}({}) AND m.kind NOT IN ('control', 'mark')", scope.condition());
     // Each bound must be the end of an index range.
     sql.push_str(match filter.after {
         Some(_) if order == Order::AsWritten => " AND (m.rank, m.moment, m.local) > (?3, ?4, ?5)",
@@ -198,11 +208,12 @@ fn statement(scope: &Scope, filter: &Filter<'_>, order: Order, is_common: bool) 
     });
     // SQLite allows conditions on the result columns.
     sql.push_str(if filter.pinned { ONLY_PINNED } else { "" });
-    sql.push_str(if filter.starred { " AND starred = 1" } else { "" });
+    sql.push_str(if filter.starred { ONLY_STARRED } else { "" });
+    sql.extend([" ORDER BY ", plus]);
     sql.push_str(match order {
-        Order::NewestFirst => " ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT +?12",
-        Order::OldestFirst if filter.after.is_some() => " ORDER BY m.rank, m.local LIMIT +?12",
-        Order::OldestFirst | Order::AsWritten => " ORDER BY m.rank, m.moment, m.local LIMIT +?12",
+        Order::NewestFirst => "m.rank DESC, m.moment DESC, m.local DESC LIMIT +?12",
+        Order::OldestFirst if filter.after.is_some() => "m.rank, m.local LIMIT +?12",
+        Order::OldestFirst | Order::AsWritten => "m.rank, m.moment, m.local LIMIT +?12",
     });
     sql
 }
@@ -271,8 +282,19 @@ pub(crate) async fn page(
     scope: &Scope,
     page: Page,
 ) -> Result<Vec<Message>, VaultError> {
+    page_from(db, scope, page, false).await
+}
+
+/// Returns such a page, which may begin with the message `after` itself.
+pub(crate) async fn page_from(
+    db: &mut SqliteConnection,
+    scope: &Scope,
+    page: Page,
+    is_inclusive: bool,
+) -> Result<Vec<Message>, VaultError> {
     let (pinned, starred) = (page.pinned, page.starred);
-    let filter = Filter { after: page.after, before: page.before, pinned, starred, ..Filter::default() };
+    let filter =
+        Filter { after: page.after, is_inclusive, before: page.before, pinned, starred, ..Filter::default() };
     let limit = page.limit.unwrap_or(u64::MAX);
     if page.after.is_some() && page.before.is_none() {
         return read(db, scope, filter, Order::OldestFirst, limit).await;

@@ -90,7 +90,7 @@ pub(crate) async fn delete_batch(db: &mut SqliteConnection, now: Millis) -> Resu
                  SELECT local FROM messages
                  WHERE ((peer = ?1 AND sent < ?2) OR (room = ?1 AND peer IS NULL AND sent < ?2)
                      OR (peer IS NULL AND sent < ?2 AND to_alias = (SELECT alias FROM contacts WHERE account = ?1)))
-                     AND coalesce(received, 0) < ?2
+                     AND (coalesce(received, 0) < ?2 OR details -> 'origin' IS NOT NULL)
                      AND local NOT IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)
                  LIMIT +?3)",
         )

@@ -3,7 +3,7 @@
 
 use crate::error::VaultError;
 use crate::text::folding::folded;
-use crate::vault::db::sql::{self, SqliteConnection};
+use crate::vault::db::sql::{self, Query, SqliteConnection, SqliteRow};
 
 /// Number of messages that one transaction indexes.
 const STEP: u32 = 500;
@@ -40,6 +40,44 @@ pub(crate) async fn make_some(db: &mut SqliteConnection) -> Result<(), VaultErro
         db.execute(INDEX_FORMS, [forms])?;
         db.execute(INDEX_OTHERS, [last])?;
         db.execute(FORGET_OTHERS, [last])?;
+        Ok(())
+    })
+    .await
+}
+
+/// Runs a statement that deletes many messages, and returns their number. Erasing each from the index takes the longer the larger that
+/// is. So they are only marked there, until [`erase_traces`].
+pub(crate) async fn delete_many(
+    db: &mut SqliteConnection,
+    delete: Query<SqliteRow>,
+) -> Result<u64, VaultError> {
+    const ERASES: &str = "INSERT INTO message_text (message_text, rank) VALUES ('secure-delete', ?)";
+    sql::query(ERASES).bind(false).execute(db).await?;
+    let deleted = delete.execute(db).await?.rows_affected();
+    sql::query(ERASES).bind(true).execute(db).await?;
+    if deleted > 0 {
+        sql::query("REPLACE INTO index_traces VALUES (1, FALSE)").execute(db).await?;
+    }
+    Ok(deleted)
+}
+
+/// Takes a step in merging the index into one segment, which drops what is marked as deleted.
+pub(crate) async fn erase_traces(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    /// Number of pages that a step writes. The negative number begins a merge of all segments.
+    const PAGES: i32 = 256;
+    let is_merging = sql::query_scalar("SELECT merging FROM index_traces").fetch_optional(db).await?;
+    let Some(is_merging) = is_merging else { return Ok(()) };
+    db.blocking(move |db| {
+        let before = db.total_changes();
+        db.execute(
+            "INSERT INTO message_text (message_text, rank) VALUES ('merge', ?)",
+            [if is_merging { PAGES } else { -PAGES }],
+        )?;
+        let is_done = db.total_changes() - before < 2;
+        db.execute(
+            if is_done { "DELETE FROM index_traces" } else { "UPDATE index_traces SET merging = TRUE" },
+            [],
+        )?;
         Ok(())
     })
     .await

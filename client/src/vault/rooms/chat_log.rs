@@ -17,6 +17,25 @@ pub(crate) async fn start(db: &mut SqliteConnection) -> Result<u64, VaultError> 
     number(&end, "position")
 }
 
+/// Notes that a conversation has got old messages. With `is_whole`, its timeline is read again.
+pub(crate) async fn note_import(
+    db: &mut SqliteConnection,
+    conversation: &[u8],
+    is_whole: bool,
+) -> Result<(), VaultError> {
+    if sql::query_scalar("SELECT EXISTS (SELECT 1 FROM sqlite_temp_schema WHERE name = 'chat_log')")
+        .fetch_one(db)
+        .await?
+    {
+        sql::query("INSERT INTO chat_log (conversation, erased) VALUES (?, ?)")
+            .bind(conversation)
+            .bind(is_whole)
+            .execute(db)
+            .await?;
+    }
+    Ok(())
+}
+
 /// Returns the chats that have changed after a position, and the new position. A person without a chat is left out.
 pub(crate) async fn after(
     db: &mut SqliteConnection,
@@ -30,7 +49,9 @@ pub(crate) async fn after(
                  WHEN EXISTS (SELECT 1 FROM rooms WHERE peer = chat_log.conversation) OR EXISTS (SELECT 1 FROM messages WHERE peer = conversation)
                      OR EXISTS (SELECT 1 FROM records WHERE name IN ('draft/' || lower(hex(conversation)), 'pinned/' || lower(hex(conversation))))
                      OR max(erased) THEN (SELECT alias FROM contacts WHERE account = conversation) END AS alias,
-             (SELECT coalesce(chat, room) FROM rooms WHERE (room = chat_log.conversation OR peer = chat_log.conversation) AND kind <> 4) AS room
+             coalesce((SELECT coalesce(chat, room) FROM rooms
+                    WHERE (room = chat_log.conversation OR peer = chat_log.conversation) AND kind <> 4),
+                iif(max(erased) AND substr(conversation, -8) = CAST('imported' AS BLOB), conversation, NULL)) AS room
          FROM chat_log WHERE position > ?2 GROUP BY conversation",
     )
     .bind(own.as_bytes().as_slice())

@@ -96,7 +96,7 @@ pub(crate) async fn of(db: &mut SqliteConnection, conversation: &[u8]) -> Result
 }
 
 /// Returns the chats without a room that belong in the list: the notes to self once there was one, and people with a
-/// draft, a pin or an unsent message. Their rooms get the code `suite`.
+/// draft, a pin, or an unsent or imported message. Their rooms get the code `suite`.
 pub(crate) async fn without_room(
     db: &mut SqliteConnection,
     own: &AccountId,
@@ -107,6 +107,8 @@ pub(crate) async fn without_room(
             "SELECT ?1 AS account WHERE EXISTS (SELECT 1 FROM messages WHERE peer = ?1)
              UNION SELECT unhex(substr(name, 7)) FROM records WHERE name GLOB 'draft/*' AND value IS NOT NULL
              UNION SELECT unhex(substr(name, 8)) FROM records WHERE name GLOB 'pinned/*' AND value IS NOT NULL
+             UNION SELECT account FROM contacts c WHERE EXISTS
+                (SELECT 1 FROM messages m WHERE m.peer = c.account AND m.rank < 1 << 62 AND m.kind = 'text')
              UNION SELECT peer FROM messages WHERE state IN ('queued', 'sealed', 'failed') AND kind = 'text'"
         ),
         "rooms.peer = ?1 OR contacts.alias IS NOT NULL"

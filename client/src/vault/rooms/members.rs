@@ -115,7 +115,7 @@ pub(crate) async fn relays_with(
 ) -> Result<BTreeSet<Domain>, VaultError> {
     let rows = sql::query(
         "SELECT home FROM members WHERE room IN (SELECT room FROM rooms WHERE conversation =
-             (SELECT conversation FROM messages JOIN rooms USING (room) WHERE local = ?)) GROUP BY home",
+             (SELECT conversation FROM messages JOIN rooms USING (room) WHERE local = ? AND account IS NOT NULL)) GROUP BY home",
     )
     .bind(int(local))
     .fetch_all(db)

@@ -399,7 +399,9 @@ macro_rules! listed_columns {
                  + (SELECT count(home) FROM awaited_members w WHERE w.chat = rooms.room) AS members,
              (SELECT count(*) FROM messages m WHERE m.room = rooms.room AND m.unread = 1) AS unread,
              coalesce((SELECT local FROM messages m WHERE m.room = rooms.room AND m.kind NOT IN ('control', 'mark')
-                 ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT 1), 0) AS last"
+                 ORDER BY m.rank DESC, m.moment DESC, m.local DESC LIMIT 1),
+            (SELECT local FROM messages m WHERE m.peer = rooms.peer AND m.rank < 1 << 62 AND m.kind = 'text'
+                ORDER BY m.rank DESC LIMIT 1), 0) AS last"
     };
 }
 pub(super) use listed_columns;

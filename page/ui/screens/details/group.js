@@ -81,7 +81,7 @@ export async function groupDetails(chat, panel) {
       render: () => titled(t('applicants'), applicants.map(applicantRow)),
     },
     ...files,
-    memberSection(group, panel),
+    !chat.imported && memberSection(group, panel),
     isMember && organisationSection(group, details.organisation, panel),
     bannedSection(group, details.banned),
     await settingsSection(chat, {maySetTimer: mayChange, actions, state: [rules, own, description]}),

@@ -17,6 +17,7 @@ import {privacyPage, profilePage} from './account.js';
 import {accountsPage} from './accounts.js';
 import {backupPage} from './backup.js';
 import {devicesPage} from './devices.js';
+import {importsPage} from './imports.js';
 import {aboutPage, appearancePage, keysPage, notificationsPage} from './program.js';
 import {relayPage} from './relay.js';
 
@@ -30,6 +31,7 @@ const PAGES = [
   {title: 'appearance', icon: 'eye', render: appearancePage},
   {title: 'keys', icon: 'keyboard', render: keysPage},
   {title: 'backup', icon: 'download', render: backupPage},
+  {title: 'import', icon: 'archive', render: importsPage},
   {title: 'relay.own', icon: 'forward', render: relayPage},
   {title: 'about.title', icon: 'info', render: aboutPage},
 ];

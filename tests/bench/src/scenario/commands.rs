@@ -100,7 +100,7 @@ async fn groups(writer: &CliUser, builds: &[Build], count: u32) -> Result<Vec<Ro
 }
 
 /// Returns texts of random words, because one repeated letter would cost the search index next to nothing.
-fn texts(count: u32) -> Vec<String> {
+pub(super) fn texts(count: u32) -> Vec<String> {
     const LETTERS: &[u8] = b"eeettaaooinnsshrdlucmw";
     let letter =
         |at: usize| if at % 6 == 5 { ' ' } else { char::from(LETTERS[rand::random_range(..LETTERS.len())]) };

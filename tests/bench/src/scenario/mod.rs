@@ -11,6 +11,7 @@ mod fanout;
 mod file;
 mod flood;
 mod idle;
+mod import;
 mod kill;
 mod latency;
 mod live_clients;
@@ -85,6 +86,7 @@ async fn run_once(scenario: Scenario, args: &Args, setup: &Setup) -> Result<Row>
         Scenario::File => Box::pin(file::run(args, setup)).await,
         Scenario::Lossy => Box::pin(lossy::run(args)).await,
         Scenario::Month => Box::pin(month::run(args, setup)).await,
+        Scenario::Import => Box::pin(import::run(args, setup)).await,
         Scenario::Move => Box::pin(moving::run(args, setup)).await,
         Scenario::Directory => Box::pin(directory::run(args, setup)).await,
         Scenario::Media => Box::pin(media::run(args, setup)).await,

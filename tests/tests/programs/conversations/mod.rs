@@ -12,6 +12,7 @@ mod event_times;
 mod fixture;
 mod group_outages;
 mod groups;
+mod imports;
 mod invite_links;
 mod messages;
 mod move_commands;

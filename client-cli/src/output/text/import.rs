@@ -1,0 +1,81 @@
+//! Lines about imports from other programs.
+
+use posthouse_client::{DateOrder, ExportedChat, ImportPreview, PastImport, size_in_words};
+use posthouse_service::output::time::{long_day, time};
+
+use super::history::counted;
+use crate::output::style::{Style, clean};
+
+/// Maximum number of people that a preview names.
+const MAX_PEOPLE: usize = 50;
+
+pub(super) fn preview(preview: &ImportPreview, style: Style) -> String {
+    if !preview.dates.is_empty() {
+        let mut lines = vec!["The dates of this export can be read in several ways:".to_owned()];
+        for (number, choice) in (1..).zip(&preview.dates) {
+            let order = match choice.order {
+                DateOrder::DayFirst => "day-first",
+                DateOrder::MonthFirst => "month-first",
+                DateOrder::YearFirst => "year-first",
+            };
+            lines.push(format!(
+                "{number:>3}  {} to {} ({order})",
+                long_day(choice.first),
+                long_day(choice.last)
+            ));
+        }
+        return lines.join("\n");
+    }
+    let mut lines = vec![style.bold(&format!(
+        "{} from {}",
+        counted(preview.chats.len() as u64, "chat", "chats"),
+        preview.program
+    ))];
+    lines.extend(preview.chats.iter().map(chat));
+    lines.push(style.bold(&counted(preview.people.len() as u64, "person", "people")));
+    for (number, (id, name)) in (1..).zip(&preview.people).take(MAX_PEOPLE) {
+        lines.push(format!(
+            "{number:>3}  {name}{}",
+            if preview.me.as_ref() == Some(id) { " (you)" } else { "" }
+        ));
+    }
+    lines.extend((preview.people.len() > MAX_PEOPLE).then(|| "     …".to_owned()));
+    if preview.problems > 0 {
+        lines.push(style.yellow(&format!("{} not understood", counted(preview.problems, "line", "lines"))));
+        lines.extend(preview.first_problems.iter().map(|problem| format!("     {}", clean(problem))));
+    }
+    lines.join("\n")
+}
+
+fn chat(chat: &ExportedChat) -> String {
+    let facts = [
+        Some(counted(chat.messages, "message", "messages")),
+        Some(format!("{} to {}", long_day(chat.first), long_day(chat.last))),
+        (chat.files > 0)
+            .then(|| format!("{} ({})", counted(chat.files, "file", "files"), size_in_words(chat.bytes))),
+        (chat.missing_files > 0)
+            .then(|| format!("{} not in the export", counted(chat.missing_files, "file", "files"))),
+        chat.into
+            .as_ref()
+            .map(|key| format!("continued by {}", if key.contains('@') { key } else { "a group" })),
+    ];
+    let facts: Vec<String> = facts.into_iter().flatten().collect();
+    format!(
+        "{:>3}  {}\n     {}",
+        chat.number,
+        chat.name.as_deref().unwrap_or("without a name"),
+        facts.join(", ")
+    )
+}
+
+pub(super) fn past(import: &PastImport, style: Style) -> String {
+    let rest = if import.complete { String::new() } else { style.yellow("; not complete: import it again") };
+    format!(
+        "{}  {}  {}: {} from {}{rest}",
+        clean(&import.import),
+        style.dim(&time(import.time)),
+        clean(&import.name),
+        counted(import.messages, "message", "messages"),
+        clean(&import.program)
+    )
+}

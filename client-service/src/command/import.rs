@@ -1,0 +1,335 @@
+//! `import` and `imports …`: own exports, and chats from other programs.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use clap::Subcommand;
+use posthouse_client::{
+    ChatExport, Conversation, DateOrder, ExportTimes, ExportedChat, FileStream, ImportPreview,
+};
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::values::absolute;
+use crate::failure::{Exit, Failure};
+use crate::output::channel::OutputSender;
+use crate::output::line::Line;
+use crate::session::room_changes::send_pending;
+use crate::session::vault_session::{RequestOptions, VaultSession};
+use crate::session::{events, resolve};
+
+/// End of the help of `imports`.
+pub(super) const EXAMPLES: &str = "Examples:\n  posthouse imports list\n  posthouse imports remove 5f3a09c2";
+/// Stands for the user if they have written nothing in an export.
+pub const NOBODY: &str = "nobody";
+/// Maximum number of names in an error.
+const MAX_NAMED: usize = 20;
+
+/// Commands that import messages.
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command", rename_all = "kebab-case")]
+pub enum ImportCommand {
+    /// Imports chats from WhatsApp, Telegram, Signal, Element or Slack, or the JSON lines of `export`.
+    #[command(
+        after_help = "Examples:\n  posthouse import WhatsApp-Chat.zip\n  posthouse import chat.txt --me Alice --dates day-first --into bob --yes\n  \
+posthouse import letters.jsonl --skip-bad\n\n\
+An export of another program is shown first, with questions. Imported messages are marked, because a file does not prove who wrote \
+them, and are sent to nobody else. Importing a file twice changes nothing; `imports remove` undoes it."
+    )]
+    #[schema(title = "imported")]
+    Import {
+        /// The export: a file, a zip or a folder.
+        #[schema(value_type = String)]
+        file: PathBuf,
+        /// Its content, if it is not read from its path.
+        #[arg(skip)]
+        #[serde(skip)]
+        streams: Vec<FileStream>,
+        /// Your name in the export, or `nobody`.
+        #[arg(long, value_name = "NAME")]
+        me: Option<String>,
+        /// The order in dates that can be read in several ways: `day-first`, `month-first` or `year-first`.
+        #[arg(long, value_name = "ORDER", value_parser = date_order)]
+        #[schema(value_type = Option<String>)]
+        dates: Option<DateOrder>,
+        /// The zone of times that name none, such as Europe/Berlin. The default is that of this machine.
+        #[arg(long)]
+        zone: Option<String>,
+        /// The contact or group that continues the chat. For one of several chats, put its number and `=` in front; with nothing
+        /// after that, the chat stands alone.
+        #[arg(long, value_name = "CHAT")]
+        #[serde(default)]
+        into: Vec<String>,
+        /// Imports only the chats with these numbers.
+        #[arg(long, value_name = "NUMBERS", value_delimiter = ',')]
+        #[serde(default)]
+        only: Vec<u64>,
+        /// Shows what the export contains, and imports nothing.
+        #[arg(long)]
+        #[serde(skip)]
+        preview: bool,
+        /// Skips invalid JSON lines of `export`, instead of importing nothing.
+        #[arg(long)]
+        #[serde(default)]
+        skip_bad: bool,
+    },
+    /// Returns what an export of another program contains.
+    #[command(skip)]
+    #[schema(title = "import-preview")]
+    ImportPreview {
+        /// The export: a file, a zip or a folder.
+        #[schema(value_type = String)]
+        file: PathBuf,
+        /// Its content, if it is not read from its path.
+        #[serde(skip)]
+        streams: Vec<FileStream>,
+        /// As for `import`.
+        #[schema(value_type = Option<String>)]
+        dates: Option<DateOrder>,
+        /// As for `import`.
+        zone: Option<String>,
+    },
+    /// Stops the running import from another program. What it has stored stays.
+    #[command(skip)]
+    #[schema(title = "nothing")]
+    ImportCancel,
+}
+
+/// `imports …`
+#[derive(Debug, Clone, PartialEq, Eq, Subcommand, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "command")]
+pub enum ImportsCommand {
+    /// Lists the imports from other programs.
+    #[command(after_help = "Examples:\n  posthouse imports list")]
+    #[serde(rename = "imports-list")]
+    #[schema(title = "imports: [past-import]")]
+    List,
+    /// Deletes the messages and files that an import has added, on all your devices.
+    #[command(after_help = "Examples:\n  posthouse imports remove 5f3a09c2")]
+    #[serde(rename = "imports-remove")]
+    #[schema(title = "import-removed")]
+    Remove {
+        /// The id of the import.
+        import: String,
+    },
+}
+
+impl ImportCommand {
+    pub(super) fn resolve(&mut self) -> Result<(), Failure> {
+        if let Self::Import { file, .. } = self {
+            *file = absolute(file)?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let client = session.client();
+        match self {
+            Self::ImportCancel => {
+                session.import_cancelled.notify_waiters();
+                Ok(())
+            }
+            Self::ImportPreview { file, mut streams, dates, zone } => {
+                let (_, preview) = client.read_export(&file, streams.pop(), &times(dates, zone)).await?;
+                output.line(Line::ImportPreview(preview)).await
+            }
+            Self::Import { file, mut streams, me, dates, zone, into, only, skip_bad, preview: _ } => {
+                let has_answers = me.is_some() || !into.is_empty() || !only.is_empty();
+                if streams.is_empty() && !has_answers && !ChatExport::is_meant(&file, skip_bad).await {
+                    return own_export(session, &file, skip_bad, output).await;
+                }
+                let import = async {
+                    let (export, preview) =
+                        client.read_export(&file, streams.pop(), &times(dates, zone)).await?;
+                    let me = check_answers(&preview, me.as_deref())?;
+                    let chats = places(session, &preview.chats, (&into, &only), options, output).await?;
+                    Ok::<_, Failure>((client.import_chats(&export, me, chats).await?, preview.problems))
+                };
+                let (done, skipped) = tokio::select! {
+                    done = import => done?,
+                    Err(closed) = events::report_import(Some(client.import_progress()), output) => return Err(closed),
+                    () = session.import_cancelled.notified() => return Err(cancelled()),
+                };
+
+                let (file, added, known) = (file.display().to_string(), done.added, done.known);
+                output
+                    .line(Line::Imported {
+                        file,
+                        added,
+                        known,
+                        skipped,
+                        damaged_files: done.damaged_files,
+                        import: done.import,
+                    })
+                    .await?;
+                share(session, options, output).await
+            }
+        }
+    }
+}
+
+impl ImportsCommand {
+    pub(super) async fn run(
+        self,
+        session: &VaultSession,
+        options: RequestOptions,
+        output: &OutputSender,
+    ) -> Result<(), Failure> {
+        let all = session.client().imports().await?;
+        let Self::Remove { import } = self else {
+            for import in all {
+                output.line(Line::PastImport(import)).await?;
+            }
+            return Ok(());
+        };
+        let unknown = || {
+            Failure::new(
+                Exit::NotFound,
+                "unknown-import",
+                format!("there is no import {import}: see `imports list`"),
+            )
+        };
+        let found = all.into_iter().find(|known| known.import == import).ok_or_else(unknown)?;
+        options
+            .confirm(
+                output,
+                format!("Delete the {} messages from {}, on all your devices?", found.messages, found.name),
+            )
+            .await?;
+        session.client().remove_import(&import).await?;
+        output.line(Line::ImportRemoved(found)).await?;
+        share(session, options, output).await
+    }
+}
+
+fn cancelled() -> Failure {
+    let message = "the import was stopped: run it again to continue, or remove what it has stored with `imports remove`";
+    Failure::new(Exit::Interrupted, "import-cancelled", message)
+}
+
+/// Returns the user's id in an export.
+///
+/// # Errors
+/// The order of the dates or the user is unknown.
+pub fn check_answers(preview: &ImportPreview, me: Option<&str>) -> Result<Option<String>, Failure> {
+    if !preview.dates.is_empty() {
+        let message =
+            "the dates can be read in several ways: add --dates day-first, month-first or year-first";
+        return Err(Failure::usage("import-needs-dates", message));
+    }
+    let people = &preview.people;
+    let mut called = people.iter().filter(|(_, name)| me.is_some_and(|me| resolve::is_called(name, me)));
+    let choices: Vec<&str> = match (me, called.next(), called.next()) {
+        (None, ..) if preview.me.is_some() || people.is_empty() => return Ok(preview.me.clone()),
+        (Some(id), ..) if people.contains_key(id) => return Ok(Some(id.to_owned())),
+        (Some(NOBODY), ..) => return Ok(None),
+        (_, Some((id, _)), None) => return Ok(Some(id.clone())),
+        (_, Some(one), Some(other)) => {
+            [one, other].into_iter().chain(called).map(|(id, _)| id.as_str()).collect()
+        }
+        _ => people.values().map(String::as_str).collect(),
+    };
+    let (named, more) = (
+        choices[..choices.len().min(MAX_NAMED)].join(", "),
+        if choices.len() > MAX_NAMED { ", …" } else { "" },
+    );
+    Err(Failure::usage(
+        "import-needs-me",
+        format!("say with --me who you are in this export: {named}{more}, or {NOBODY}"),
+    ))
+}
+
+/// Returns the wanted chats by number, each with the conversation that continues it.
+async fn places(
+    session: &VaultSession,
+    chats: &[ExportedChat],
+    (into, only): (&[String], &[u64]),
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<BTreeMap<u64, Option<Conversation>>, Failure> {
+    let wanted = chats.iter().filter(|chat| only.is_empty() || only.contains(&chat.number));
+    let mut names: BTreeMap<u64, &str> =
+        wanted.map(|chat| (chat.number, chat.into.as_deref().unwrap_or_default())).collect();
+    let unknown = |number: &u64| {
+        Failure::usage("usage", format!("there is no chat {number} to import: --preview shows the numbers"))
+    };
+    if let Some(number) = only.iter().find(|number| !names.contains_key(number)) {
+        return Err(unknown(number));
+    }
+    for choice in into {
+        let numbered = choice
+            .split_once('=')
+            .and_then(|(number, name)| Some((number.trim().parse().ok()?, name.trim())));
+        let single =
+            names.keys().next().filter(|_| names.len() == 1).map(|number| (*number, choice.as_str()));
+        let several = || {
+            Failure::usage(
+                "usage",
+                format!("the export has several chats: say which one, as in --into 1={choice}"),
+            )
+        };
+        let (number, name) = numbered.or(single).ok_or_else(several)?;
+        *names.get_mut(&number).ok_or_else(|| unknown(&number))? = name;
+    }
+    let mut places = BTreeMap::new();
+    for (number, name) in names {
+        let place = if name.is_empty() {
+            None
+        } else {
+            Some(resolve::conversation(session, name, options.offline(true), output).await?)
+        };
+        if let Some(Conversation::With(alias)) = &place {
+            // The user may not have written to them yet.
+            session.client().look_up(alias).await?;
+        }
+        places.insert(number, place);
+    }
+    Ok(places)
+}
+
+/// Passes a change to the account's other devices, if it has any.
+async fn share(
+    session: &VaultSession,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    if session.client().has_other_devices() { send_pending(session, options, output).await } else { Ok(()) }
+}
+
+async fn own_export(
+    session: &VaultSession,
+    file: &Path,
+    skip_bad: bool,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    let done = session.client().import(file, skip_bad).await?;
+    for bad in &done.bad {
+        output.warn("bad-line", format!("line {} was left out: {}", bad.number, bad.why)).await?;
+    }
+    if done.expired > 0 {
+        let message = format!("disappearing messages whose time is over were left out: {}", done.expired);
+        output.warn("import-expired", message).await?;
+    } else if done.added + done.known + done.skipped == 0 {
+        output.warn("import-empty", "the file is empty: export the chat again").await?;
+    }
+    let (file, added, known) = (file.display().to_string(), done.added, done.known);
+    output
+        .line(Line::Imported { file, added, known, skipped: done.skipped, damaged_files: 0, import: None })
+        .await
+}
+
+fn times(dates: Option<DateOrder>, zone: Option<String>) -> ExportTimes {
+    let mut times = ExportTimes::default();
+    (times.dates, times.zone) = (dates, zone);
+    times
+}
+
+fn date_order(text: &str) -> Result<DateOrder, &'static str> {
+    serde_json::from_value(text.into()).map_err(|_| "write day-first, month-first or year-first")
+}

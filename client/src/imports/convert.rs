@@ -1,0 +1,106 @@
+//! Turns the messages of an export into those of the vault.
+
+use posthouse_crypto::sha256;
+use posthouse_import::{Attachment, Kind, Message, MessageKey};
+use posthouse_spec::limits::{MAX_FILES, MAX_TEXT};
+use posthouse_spec::{MessageId, Millis};
+
+use super::export::{label, millis};
+use crate::model::import::Origin;
+use crate::model::room::MessageKind;
+use crate::vault::messages::foreign::{ForeignMessage, Place};
+
+/// Maximum length of a text beside files, bytes. The rest is for the names of those that turn out to be damaged.
+const MAX_CAPTION: usize = 16 * 1024;
+
+/// What all messages of an import share.
+pub(super) struct Common {
+    pub(super) origin: Origin,
+    /// The id of the user in the export.
+    pub(super) me: Option<String>,
+}
+
+/// Converts the messages of one chat, in their order.
+pub(super) struct Converter {
+    place: Place,
+    seed: [u8; 32],
+    last_rank: Millis,
+}
+
+impl Converter {
+    /// `chat` is its id in the program.
+    pub(super) fn new(place: Place, program: &str, chat: Option<&str>) -> Self {
+        let seed = sha256(&[&place.id(), program.as_bytes(), chat.unwrap_or_default().as_bytes()].concat());
+        Self { place, seed, last_rank: Millis(0) }
+    }
+
+    /// Returns one message with the files that it is to get, or several if it exceeds the limits of one.
+    pub(super) fn convert(
+        &mut self,
+        common: &Common,
+        message: Message,
+    ) -> Vec<(ForeignMessage, Vec<Attachment>)> {
+        let is_own = message.sender.as_ref().is_some_and(|sender| Some(&sender.id) == common.me.as_ref());
+        let author = message.sender.as_ref().filter(|_| !is_own).map(|sender| label(&sender.name));
+        let (text, sent) = (text(&message), millis(message.time));
+        let mut files = message.files.into_iter().filter(|file| file.size.is_some()).peekable();
+        let (mut rest, mut parts) = (text.as_str(), Vec::new());
+        while parts.is_empty() || !rest.is_empty() || files.peek().is_some() {
+            let piece;
+            (piece, rest) = rest.split_at(rest.floor_char_boundary(if files.peek().is_some() {
+                MAX_CAPTION
+            } else {
+                MAX_TEXT
+            }));
+            // The order is that of the export, even where its times are equal or go back.
+            self.last_rank = sent.max(self.last_rank.after(1));
+            let part = ForeignMessage {
+                place: self.place.clone(),
+                id: self.id(&message.key, parts.len() as u64),
+                origin: Origin { author: author.clone(), ..common.origin.clone() },
+                is_own,
+                kind: if message.kind == Kind::System { MessageKind::Room } else { MessageKind::Text },
+                sent,
+                rank: self.last_rank,
+                imported: Millis(0),
+                has_content: true,
+                text: (message.kind != Kind::Deleted || !text.is_empty()).then(|| piece.to_owned()),
+                files: Vec::new(),
+                answers: message.reply_to.map(|key| self.id(&key, 0)),
+                edited: message.edited,
+                forwarded: message.forwarded_from.is_some(),
+            };
+            parts.push((part, files.by_ref().take(MAX_FILES).collect()));
+        }
+        parts
+    }
+
+    /// The ids of a chat are near each other, and rise with its keys. With random ones, each message would change other pages of the
+    /// indexes.
+    fn id(&self, key: &MessageKey, part: u64) -> MessageId {
+        let mut id = sha256(&[&self.seed[..], &key.0, &part.to_le_bytes()].concat());
+        id[..4].copy_from_slice(&self.seed[..4]);
+        id[4..12].copy_from_slice(&key.0[..8]);
+        MessageId::new(id)
+    }
+}
+
+/// Returns the text, with what the export lacks.
+fn text(message: &Message) -> String {
+    let mut text = message.placeholder.clone().unwrap_or_default();
+    add_line(&mut text, &message.text);
+    for file in message.files.iter().filter(|file| file.size.is_none()) {
+        add_line(
+            &mut text,
+            &format!("[{}, not in the export]", if file.name.is_empty() { "a file" } else { &file.name }),
+        );
+    }
+    if text.is_empty() && message.kind == Kind::Omitted { "[not in the export]".to_owned() } else { text }
+}
+
+pub(super) fn add_line(text: &mut String, line: &str) {
+    if !text.is_empty() && !line.is_empty() {
+        text.push('\n');
+    }
+    text.push_str(line);
+}

@@ -1,0 +1,204 @@
+//! Stores an export in batches. Each is durable, and other tasks get the vault in between.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::time::Duration;
+
+use posthouse_import::{Attachment, Record};
+use posthouse_runtime::time::Instant;
+
+use super::convert::{Common, Converter, add_line};
+use super::export::{ChatExport, refusal};
+use super::files;
+use crate::clock;
+use crate::context::Context;
+use crate::error::ClientError;
+use crate::error::history::HistoryError;
+use crate::files::kept::delete_unused;
+use crate::files::seal::SealedFile;
+use crate::model::import::{ImportOutcome, ImportProgress, Origin};
+use crate::vault::account::{import_parts, records};
+use crate::vault::files::blobs;
+use crate::vault::messages::foreign::{self, ForeignMessage, ImportRecord, Place};
+use crate::vault::rooms::chat_log;
+
+/// Time after which a batch is stored, however few messages it has.
+const MAX_BATCH_TIME: Duration = Duration::from_secs(1);
+
+/// Imports the chats that have a place.
+pub(crate) async fn import(
+    context: &Context,
+    export: &ChatExport,
+    places: BTreeMap<usize, Place>,
+    me: Option<String>,
+) -> Result<ImportOutcome, ClientError> {
+    let mut batches = export.batches().await.map_err(|error| refusal(&export.name, error))?;
+    let about = &export.summary.chats;
+    let total = places.keys().map(|number| about[number].messages).sum();
+    let converter = |(number, place)| {
+        (number, Converter::new(place, export.program(), about[&number].chat.id.as_deref()))
+    };
+    let mut chats: BTreeMap<usize, Converter> = places.into_iter().map(converter).collect();
+    // Otherwise messages would count as known, and be deleted afterwards.
+    remove_pending(context).await?;
+    let mut run = Run::begin(context, export, me, total).await?;
+    while let Some(batch) = batches.next().await.map_err(|error| interrupted(export, error))? {
+        for record in batch {
+            let Record::Message(message) = record else { continue };
+            let Some(chat) = chats.get_mut(&message.chat) else { continue };
+            for (message, files) in chat.convert(&run.common, message) {
+                run.add(message, files).await?;
+            }
+            run.progress.done += 1;
+        }
+        run.store(false).await?;
+    }
+    run.store(true).await?;
+    Ok(std::mem::take(&mut run.outcome))
+}
+
+/// Deletes the messages and files of removed imports and cleared chats.
+pub(crate) async fn remove_pending(context: &Context) -> Result<(), ClientError> {
+    while foreign::any_removed(context.vault.read().await?.db()?).await? {
+        let mut tx = context.vault.begin().await?;
+        foreign::remove_some(tx.db()?).await?;
+        tx.commit().await?;
+        delete_unused(&context.vault).await?;
+    }
+    Ok(())
+}
+
+struct Run<'a> {
+    context: &'a Context,
+    export: &'a ChatExport,
+    common: Common,
+    record: ImportRecord,
+    batch: Vec<(ForeignMessage, Vec<SealedFile>)>,
+    batch_began: Instant,
+    /// The conversations that have got messages.
+    changed: BTreeSet<[u8; 32]>,
+    progress: ImportProgress,
+    outcome: ImportOutcome,
+}
+
+impl<'a> Run<'a> {
+    /// Begins an import, or continues an interrupted one of the same export.
+    async fn begin(
+        context: &'a Context,
+        export: &'a ChatExport,
+        me: Option<String>,
+        total: u64,
+    ) -> Result<Self, ClientError> {
+        let (program, now) = (export.program().to_owned(), context.signals.correct_time(clock::now()));
+        let earlier = foreign::list(context.vault.read().await?.db()?).await?;
+        let continued = earlier
+            .into_iter()
+            .find(|it| !it.complete && it.name == export.name && it.program == program)
+            .map(|it| it.import);
+        let import = continued.clone().unwrap_or_else(|| hex::encode(rand::random::<[u8; 4]>()));
+        let progress = ImportProgress { done: 0, total };
+        context.import_progress.send_replace(progress);
+        Ok(Self {
+            context,
+            export,
+            record: ImportRecord {
+                program: program.clone(),
+                name: export.name.clone(),
+                time: now,
+                complete: false,
+            },
+            common: Common { origin: Origin { program, import, author: None, quoted_author: None }, me },
+            batch: Vec::new(),
+            batch_began: Instant::now(),
+            changed: BTreeSet::new(),
+            progress,
+            outcome: ImportOutcome { import: continued, ..ImportOutcome::default() },
+        })
+    }
+
+    async fn add(&mut self, mut message: ForeignMessage, files: Vec<Attachment>) -> Result<(), ClientError> {
+        let (count, mut all) = (files.len(), Vec::new());
+        if count > 0
+            && foreign::is_new(self.context.vault.read().await?.db()?, &message.id, count, true).await?
+        {
+            for file in files {
+                if let Some((stored, sealed)) =
+                    files::encrypt(self.context, self.export.export.clone(), file.clone(), count).await?
+                {
+                    message.files.push(stored);
+                    all.push(sealed);
+                } else {
+                    add_line(
+                        message.text.get_or_insert_default(),
+                        &format!("[{}, damaged in the export]", file.name),
+                    );
+                    self.outcome.damaged_files += 1;
+                }
+            }
+        }
+        self.batch.push((message, all));
+        if self.batch_began.elapsed() < MAX_BATCH_TIME { Ok(()) } else { self.store(false).await }
+    }
+
+    async fn store(&mut self, is_last: bool) -> Result<(), ClientError> {
+        let (Context { vault, owner, .. }, import, now) =
+            (self.context, &self.common.origin.import, clock::now());
+        let mut tx = vault.begin().await?;
+        let db = tx.db()?;
+        if foreign::is_removed(db, import).await? {
+            return Err(interrupted(self.export, "the import was removed meanwhile"));
+        }
+        let is_shared = owner.account.now().devices().len() > 1;
+        let (mut kept, mut changed) = (Vec::new(), BTreeSet::new());
+        for (mut message, files) in self.batch.drain(..) {
+            message.imported = self.context.signals.correct_time(now);
+            let Some(local) = foreign::store(db, owner, &message).await? else {
+                self.outcome.known += 1;
+                continue;
+            };
+            self.outcome.added += 1;
+            changed.insert(message.place.id());
+            if is_shared {
+                import_parts::queue(db, local).await?;
+            }
+            for file in files {
+                blobs::put(db, &file.blob, true, now).await?;
+                kept.push(file.written);
+            }
+        }
+        self.changed.extend(&changed);
+        for chat in if is_last { &self.changed } else { &changed } {
+            records::clear(db, &format!("removed/{}", hex::encode(chat)), now).await?;
+            chat_log::note_import(db, chat, is_last).await?;
+        }
+        if self.outcome.import.as_ref().map_or(self.outcome.added > 0, |_| is_last) {
+            self.record.complete = is_last;
+            foreign::set_record(db, import, &self.record, now).await?;
+            self.outcome.import = Some(import.clone());
+        }
+        // A commit goes on if this future is dropped.
+        kept.iter_mut().for_each(|chunks| chunks.keep());
+        tx.commit().await?;
+        self.context.import_progress.send_replace(self.progress);
+        while vault.index_ahead().await {}
+        self.batch_began = Instant::now();
+        Ok(())
+    }
+}
+
+impl Drop for Run<'_> {
+    fn drop(&mut self) {
+        self.context.import_progress.send_replace(ImportProgress::default());
+        self.context.signals.files.notify_waiters();
+        self.context.signals.want_work();
+    }
+}
+
+fn interrupted(export: &ChatExport, why: impl std::fmt::Display) -> ClientError {
+    HistoryError::File {
+        doing: "import the rest of",
+        path: export.name.clone().into(),
+        source: io::Error::other(why.to_string()),
+    }
+    .into()
+}

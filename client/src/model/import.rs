@@ -1,0 +1,153 @@
+//! Imports from other programs. The field names are stable: they appear in JSON output and in the vault.
+
+use std::collections::BTreeMap;
+
+use posthouse_import::limits::MAX_NAME;
+use posthouse_spec::Millis;
+use serde::{Deserialize, Serialize};
+
+use crate::model::shown_name::ShownName;
+use crate::text::printable::legible_line;
+
+/// Where a message from another program comes from. Nothing proves any of it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Origin {
+    /// The program, such as `WhatsApp`.
+    pub program: String,
+    /// The id of its import.
+    pub import: String,
+    /// The name of its author there. Absent for the user, and in an event.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub author: Option<String>,
+    /// The `author` of the message that it answers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub quoted_author: Option<String>,
+}
+
+impl Origin {
+    pub(crate) fn shown_author(&self) -> Option<ShownName> {
+        Some(ShownName { name: self.author.clone()?, address: None, colleague: false })
+    }
+
+    /// Checks that it could come from an import.
+    pub(crate) fn is_valid(&self) -> bool {
+        let is_name = |name: &String| name.chars().count() <= MAX_NAME && legible_line(name) == *name;
+        self.import.len() == 8
+            && hex::decode(&self.import).is_ok()
+            && is_name(&self.program)
+            && self.author.iter().all(is_name)
+    }
+}
+
+/// What an export of another program contains.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ImportPreview {
+    /// The program.
+    pub program: String,
+    /// The ways to read its dates, if the user has to choose one. Then all other fields are empty.
+    pub dates: Vec<DateChoice>,
+    /// The chats that have messages.
+    pub chats: Vec<ExportedChat>,
+    /// The names of the authors, by their ids in the export.
+    pub people: BTreeMap<String, String>,
+    /// The id of the user, if the export says it.
+    pub me: Option<String>,
+    /// Number of lines and records that were not understood.
+    pub problems: u64,
+    /// The first of them, in words.
+    pub first_problems: Vec<String>,
+}
+
+/// The order of the numbers in a date.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DateOrder {
+    /// Day, month, year.
+    DayFirst,
+    /// Month, day, year.
+    MonthFirst,
+    /// Year, month, day.
+    YearFirst,
+}
+
+/// One way to read the dates of an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DateChoice {
+    /// The order of the numbers.
+    pub order: DateOrder,
+    /// Noon of the first day, by the clock of this device.
+    pub first: Millis,
+    /// Noon of the last day.
+    pub last: Millis,
+}
+
+/// A chat in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ExportedChat {
+    /// Its number in this export, from 1.
+    pub number: u64,
+    /// Its name.
+    pub name: Option<String>,
+    /// Number of messages and events.
+    pub messages: u64,
+    /// The earliest time.
+    pub first: Millis,
+    /// The latest time.
+    pub last: Millis,
+    /// Number of files that the export has.
+    pub files: u64,
+    /// Their size, bytes.
+    pub bytes: u64,
+    /// Number of files that it lacks.
+    pub missing_files: u64,
+    /// The `key` of the chat that continues it since an earlier import. It is the default.
+    pub into: Option<String>,
+    /// The `key` of a chat with the same name. It is only a proposal.
+    pub proposed: Option<String>,
+}
+
+/// The progress of an import.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ImportProgress {
+    /// Number of messages that are done.
+    pub done: u64,
+    /// Number of all messages. It is 0 when the import has ended.
+    pub total: u64,
+}
+
+/// The result of an import.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub struct ImportOutcome {
+    /// Its id, unless it has added nothing.
+    pub import: Option<String>,
+    /// Number of messages that are new, or have got their files.
+    pub added: u64,
+    /// Number of messages that were here already, or that the user has deleted.
+    pub known: u64,
+    /// Number of files that the export has, but that cannot be read.
+    pub damaged_files: u64,
+}
+
+/// An earlier import from another program.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PastImport {
+    /// Its id.
+    pub import: String,
+    /// The program.
+    pub program: String,
+    /// The name of the export.
+    pub name: String,
+    /// When it began.
+    pub time: Millis,
+    /// Whether it has run to its end. If not, importing the export again continues it.
+    pub complete: bool,
+    /// Number of its messages on this device.
+    pub messages: u64,
+}

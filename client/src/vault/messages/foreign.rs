@@ -1,0 +1,357 @@
+//! Messages from other programs, and the imports that brought them.
+//!
+//! Such a message has an [`Origin`] and no account. Its rank orders it, `sent` is its time, and `received` is that of its import.
+//! In a direct chat it has no room.
+
+use posthouse_spec::room::{RoomKind, Suite};
+use posthouse_spec::{AccountId, Alias, MessageId, Millis, RoomId};
+use serde::{Deserialize, Serialize};
+
+use super::{imports, order, search_forms};
+use crate::error::VaultError;
+use crate::model::body::Details;
+use crate::model::file::StoredFile;
+use crate::model::import::{Origin, PastImport};
+use crate::model::message::{Direction, Message};
+use crate::model::room::MessageKind;
+use crate::model::room_summary::RoomSummary;
+use crate::vault::account::owner::Owner;
+use crate::vault::account::records;
+use crate::vault::db::columns::{int, json, json_column, number};
+use crate::vault::db::sql::{self, SqliteConnection};
+
+/// The end of the id of a chat that exists only as an import.
+const READ_ONLY: &[u8; 8] = b"imported";
+/// Number of messages that one transaction removes.
+const REMOVED_AT_ONCE: u32 = 500;
+
+/// The value of the record `import/IMPORT`.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct ImportRecord {
+    pub(crate) program: String,
+    pub(crate) name: String,
+    pub(crate) time: Millis,
+    pub(crate) complete: bool,
+}
+
+/// The chat of a message.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Place {
+    pub(crate) room: Option<RoomId>,
+    pub(crate) peer: Option<AccountId>,
+    pub(crate) alias: Option<Alias>,
+    /// The name of a chat that exists only as an import.
+    pub(crate) name: Option<String>,
+}
+
+impl Place {
+    /// Returns the id of the conversation.
+    pub(crate) fn id(&self) -> [u8; 32] {
+        self.peer.map(|peer| *peer.as_bytes()).or(self.room.map(|room| *room.as_bytes())).unwrap_or_default()
+    }
+}
+
+/// Returns the id of a chat that exists only as an import.
+pub(crate) fn read_only_room(mut hash: [u8; 32]) -> RoomId {
+    hash[24..].copy_from_slice(READ_ONLY);
+    RoomId::new(hash)
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct ForeignMessage {
+    pub(crate) place: Place,
+    pub(crate) id: MessageId,
+    pub(crate) origin: Origin,
+    pub(crate) is_own: bool,
+    pub(crate) kind: MessageKind,
+    pub(crate) sent: Millis,
+    pub(crate) rank: Millis,
+    pub(crate) imported: Millis,
+    /// `None` if it was deleted.
+    pub(crate) text: Option<String>,
+    pub(crate) files: Vec<StoredFile>,
+    /// Whether the content of the files comes with it.
+    pub(crate) has_content: bool,
+    pub(crate) answers: Option<MessageId>,
+    pub(crate) edited: bool,
+    pub(crate) forwarded: bool,
+}
+
+impl ForeignMessage {
+    /// Converts a line of an own export, if it is such a message.
+    pub(crate) fn of_export(message: &Message) -> Option<Self> {
+        let origin = Origin { quoted_author: None, ..message.origin.clone()? };
+        let (text, files) = imports::text_and_files(message);
+        Some(Self {
+            place: Place {
+                room: message.room,
+                peer: message.peer_account,
+                alias: message.peer.clone(),
+                name: message.room_name.clone(),
+            },
+            id: message.id?,
+            origin,
+            is_own: message.direction == Direction::Out,
+            kind: message.kind,
+            sent: message.sent,
+            rank: message.written.unwrap_or(message.sent),
+            imported: message.received.unwrap_or_default(),
+            text,
+            files,
+            has_content: false,
+            answers: message.answers.as_ref().map(|quote| quote.id),
+            edited: message.edited.is_some(),
+            forwarded: message.forwarded,
+        })
+    }
+}
+
+/// Checks that the user has not deleted a message, and that it is not here with as many files. With `has_content`, only files count
+/// that are on this device: the one that had them may be lost.
+pub(crate) async fn is_new(
+    db: &mut SqliteConnection,
+    id: &MessageId,
+    files: usize,
+    has_content: bool,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT NOT EXISTS (SELECT 1 FROM records WHERE name = 'hidden/' || lower(hex(?1)) AND value IS NOT NULL)
+            AND NOT EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND (rank = 1 << 62
+                OR kind <> 'control' AND ?2 <= (SELECT count(*) FROM file_references f WHERE f.local = messages.local
+                    AND (NOT ?3 OR EXISTS (SELECT 1 FROM blobs b WHERE b.blob = f.blob)))))");
+    Ok(query.bind(id.as_bytes().as_slice()).bind(int(files as u64)).bind(has_content).fetch_one(db).await?)
+}
+
+/// Stores a message if it [is new](is_new), and returns its local number. One that only gets its files stays with its first import.
+pub(crate) async fn store(
+    db: &mut SqliteConnection,
+    owner: &Owner,
+    message: &ForeignMessage,
+) -> Result<Option<u64>, VaultError> {
+    if !is_new(db, &message.id, message.files.len(), message.has_content).await? {
+        return Ok(None);
+    }
+    let (id, place, mut origin) = (message.id.as_bytes().as_slice(), &message.place, message.origin.clone());
+    if let Some(row) =
+        sql::query("SELECT details FROM messages WHERE id = ?").bind(id).fetch_optional(db).await?
+    {
+        origin = json::<Details>(&row, "details")?.and_then(|details| details.origin).unwrap_or(origin);
+        sql::query("DELETE FROM messages WHERE id = ?").bind(id).execute(db).await?;
+    }
+    if let Some(room) = place.room.filter(|room| room.as_bytes().ends_with(READ_ONLY)) {
+        create_room(db, owner, &room, message).await?;
+    }
+    let details = Details {
+        forwarded: message.forwarded,
+        files: message.files.clone(),
+        origin: Some(origin),
+        ..Details::default()
+    };
+    let inserted = sql::query(
+        "INSERT INTO messages (room, peer, to_alias, id, outgoing, sent, received, text, rank, moment, kind, about, details,
+            edited, deleted, state)
+         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13,
+            iif(?14, ?6, NULL), iif(?8 IS NULL, ?6, NULL), iif(?5, 'accepted', 'received'))")
+.bind(place.room.as_ref().map(|room| room.as_bytes().as_slice())).bind(place.peer.as_ref().map(|peer| peer.as_bytes().as_slice()))
+.bind(place.alias.as_ref().map(ToString::to_string)).bind(id).bind(message.is_own).bind(int(message.sent.0)).bind(int(message.imported.0))
+.bind(&message.text).bind(int(message.rank.0)).bind(order::of_imported(message.rank, 0)).bind(message.kind.name())
+.bind(message.answers.as_ref().map(|id| id.as_bytes().as_slice())).bind(json_column(&details)?).bind(message.edited).execute(db).await?;
+    Ok(inserted.new_row())
+}
+
+/// Of two devices that have imported one message at the same time, the import with the lower id gets it. So all remove the same.
+pub(crate) async fn settle_import(
+    db: &mut SqliteConnection,
+    message: &ForeignMessage,
+) -> Result<(), VaultError> {
+    sql::query(
+        "UPDATE messages SET details = json_set(details, '$.origin.import', ?2)
+         WHERE id = ?1 AND details ->> '$.origin.import' > ?2",
+    )
+    .bind(message.id.as_bytes().as_slice())
+    .bind(&message.origin.import)
+    .execute(db)
+    .await?;
+    Ok(())
+}
+
+/// Creates a group that is over, unless it exists. So lists, backups and earlier versions need no other kind of chat.
+async fn create_room(
+    db: &mut SqliteConnection,
+    owner: &Owner,
+    room: &RoomId,
+    first: &ForeignMessage,
+) -> Result<(), VaultError> {
+    let room = room.as_bytes().as_slice();
+    if sql::query_scalar("SELECT EXISTS (SELECT 1 FROM rooms WHERE room = ?)")
+        .bind(room)
+        .fetch_one(db)
+        .await?
+    {
+        return Ok(());
+    }
+    sql::query(
+        "INSERT INTO rooms (room, kind, suite, state, hub, epoch, first_epoch, reason, created)
+         VALUES (?, ?, ?, 'left', ?, 0, 0, ?, ?)",
+    )
+    .bind(room)
+    .bind(int(RoomKind::Group.code()))
+    .bind(int(Suite::ALL[0].code()))
+    .bind(owner.alias.domain.as_str())
+    .bind(RoomSummary::IMPORTED)
+    .bind(int(first.imported.0))
+    .execute(db)
+    .await?;
+    sql::query("REPLACE INTO room_infos (room, version, id, name, description) VALUES (?1, 0, ?1, ?2, '')")
+        .bind(room)
+        .bind(first.place.name.as_ref().unwrap_or(&first.origin.program))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Selects the messages of the conversation `?1` that were imported until `?2`.
+macro_rules! in_conversation {
+    () => {
+        "SELECT local FROM (SELECT local, received, details FROM messages WHERE peer = ?1 AND rank < 1 << 62
+            UNION ALL SELECT local, received, details FROM messages WHERE room = ?1 AND rank < 1 << 62 AND +peer IS NULL)
+         WHERE received <= ?2 AND details -> 'origin' IS NOT NULL"
+    };
+}
+
+/// Checks whether a conversation has messages from another program.
+pub(crate) async fn any_in(db: &mut SqliteConnection, conversation: &[u8]) -> Result<bool, VaultError> {
+    Ok(sql::query(in_conversation!()).bind(conversation).bind(i64::MAX).fetch_optional(db).await?.is_some())
+}
+
+/// Leaves the messages of a conversation that were imported until a time to [`remove_some`]. Returns their number.
+pub(crate) async fn clear(
+    db: &mut SqliteConnection,
+    conversation: &[u8],
+    at: Millis,
+) -> Result<u64, VaultError> {
+    let count = sql::query_scalar::<i64>(concat!("SELECT count(*) FROM (", in_conversation!(), ")"));
+    let count = count.bind(conversation).bind(int(at.0)).fetch_one(db).await?.unsigned_abs();
+    if count > 0 {
+        sql::query("INSERT INTO cleared_imports (conversation, at) VALUES (?, ?)")
+            .bind(conversation)
+            .bind(int(at.0))
+            .execute(db)
+            .await?;
+    }
+    Ok(count)
+}
+
+/// Returns the name of the record of an import.
+pub(crate) fn record(import: &str) -> String {
+    format!("import/{import}")
+}
+
+pub(crate) async fn set_record(
+    db: &mut SqliteConnection,
+    import: &str,
+    value: &ImportRecord,
+    now: Millis,
+) -> Result<(), VaultError> {
+    let value = serde_json::to_string(value).map_err(|error| VaultError::Content(error.to_string()))?;
+    records::set(db, &record(import), Some(value), now).await
+}
+
+/// Lists the import of a message from an own export, if it is unknown or was removed.
+pub(crate) async fn revive(
+    db: &mut SqliteConnection,
+    origin: &Origin,
+    now: Millis,
+) -> Result<(), VaultError> {
+    if records::find(db, &record(&origin.import)).await?.is_some_and(|record| record.value.is_some()) {
+        return Ok(());
+    }
+    let value = ImportRecord {
+        program: origin.program.clone(),
+        name: origin.program.clone(),
+        time: now,
+        complete: true,
+    };
+    set_record(db, &origin.import, &value, now).await
+}
+
+pub(crate) async fn is_removed(db: &mut SqliteConnection, import: &str) -> Result<bool, VaultError> {
+    Ok(records::find(db, &record(import)).await?.is_some_and(|record| record.value.is_none()))
+}
+
+/// Returns the imports, the oldest first.
+pub(crate) async fn list(db: &mut SqliteConnection) -> Result<Vec<PastImport>, VaultError> {
+    let query = sql::query(
+        "SELECT substr(name, 8) AS import, value, (SELECT count(*) FROM messages INDEXED BY messages_of_import
+            WHERE account IS NULL AND details ->> '$.origin.import' = substr(r.name, 8)) AS messages
+         FROM records r WHERE name GLOB 'import/*' AND value IS NOT NULL ORDER BY value ->> 'time'");
+    let mut all = Vec::new();
+    for row in query.fetch_all(db).await? {
+        if let Ok(Some(ImportRecord { program, name, time, complete })) = json(&row, "value") {
+            all.push(PastImport {
+                import: row.try_get("import")?,
+                program,
+                name,
+                time,
+                complete,
+                messages: number(&row, "messages")?,
+            });
+        }
+    }
+    Ok(all)
+}
+
+/// Selects the messages whose import was removed.
+macro_rules! removed {
+    () => {
+        "SELECT local FROM records r CROSS JOIN messages INDEXED BY messages_of_import
+         WHERE r.name GLOB 'import/*' AND r.value IS NULL
+            AND account IS NULL AND details ->> '$.origin.import' = substr(r.name, 8)"
+    };
+}
+
+/// Checks whether [`remove_some`] has work.
+pub(crate) async fn any_removed(db: &mut SqliteConnection) -> Result<bool, VaultError> {
+    Ok(any_to_delete(db).await?
+        || sql::query("SELECT 1 FROM index_traces").fetch_optional(db).await?.is_some())
+}
+
+async fn any_to_delete(db: &mut SqliteConnection) -> Result<bool, VaultError> {
+    Ok(sql::query(concat!(removed!(), " UNION ALL SELECT 0 FROM cleared_imports"))
+        .fetch_optional(db)
+        .await?
+        .is_some())
+}
+
+/// Deletes some messages of removed imports and cleared chats. With the last ones, the chats go that have nothing else.
+pub(crate) async fn remove_some(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    if !any_to_delete(db).await? {
+        return search_forms::erase_traces(db).await;
+    }
+    let delete = sql::query(concat!("DELETE FROM messages WHERE local IN (", removed!(), " LIMIT +?)"));
+    search_forms::delete_many(db, delete.bind(REMOVED_AT_ONCE)).await?;
+    let cleared = sql::query_as::<Vec<u8>, i64>("SELECT conversation, at FROM cleared_imports");
+    if let Some((conversation, at)) = cleared.fetch_optional(db).await? {
+        let delete =
+            sql::query(concat!("DELETE FROM messages WHERE local IN (", in_conversation!(), " LIMIT +?3)"));
+        let delete = delete.bind(&conversation).bind(at).bind(REMOVED_AT_ONCE);
+        if search_forms::delete_many(db, delete).await? < REMOVED_AT_ONCE.into() {
+            sql::query("DELETE FROM cleared_imports WHERE conversation = ? AND at = ?")
+                .bind(conversation)
+                .bind(at)
+                .execute(db)
+                .await?;
+        }
+    }
+    if !any_to_delete(db).await? {
+        let empty = sql::query_scalar::<Vec<u8>>(
+            "DELETE FROM rooms WHERE state = 'left' AND reason = ?
+                AND NOT EXISTS (SELECT 1 FROM messages m WHERE m.room = rooms.room AND m.kind <> 'control') RETURNING room");
+        for room in empty.bind(RoomSummary::IMPORTED).fetch_all(db).await? {
+            for delete in ["DELETE FROM room_infos WHERE room = ?", "DELETE FROM messages WHERE room = ?"] {
+                sql::query(delete).bind(&room).execute(db).await?;
+            }
+        }
+    }
+    Ok(())
+}
