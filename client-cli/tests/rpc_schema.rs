@@ -80,6 +80,7 @@ async fn every_method_returns_what_its_schema_declares() -> Result<()> {
     Box::pin(directory(&mut dave)).await?;
     bob.each(&["contact_remove", "block"], json!({ "alias": ALICE })).await?;
     Box::pin(wake_ups(&mut alice)).await?;
+    Box::pin(imports(&mut alice, &network)).await?;
     let phone = CliUser::with_home(&network, user.alias(), "phone")?;
     Box::pin(devices(&mut alice, &phone, words)).await?;
     Box::pin(moves(&mut alice, &mut carol, &network, words)).await?;
@@ -231,6 +232,17 @@ async fn moves(alice: &mut Checked, carol: &mut Checked, network: &Network, word
     carol.until("room_show", json!({ "room": room }), "/moves/offers/0").await?;
     ensure!(carol.call("room_follow", json!({ "room": room })).await?["hub"] == "b.localhost");
     carol.call("history", json!({ "with": room })).await.map(drop)
+}
+
+async fn imports(alice: &mut Checked, network: &Network) -> Result<()> {
+    let file = network.folder().join("chat.txt");
+    std::fs::write(&file, "02/03/2024, 10:00 - Bob: long ago\n")?;
+    for dates in [None, Some("day-first")] {
+        alice.call("import_preview", json!({ "file": file, "dates": dates })).await?;
+    }
+    let done = alice.call("import", json!({ "file": file, "dates": "day-first", "me": "nobody" })).await?;
+    alice.each(&["import_cancel", "imports_list", "chats"], json!({})).await?;
+    alice.call("imports_remove", json!({ "import": done["import"] })).await.map(drop)
 }
 
 async fn wake_ups(alice: &mut Checked) -> Result<()> {

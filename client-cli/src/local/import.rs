@@ -2,7 +2,7 @@
 
 use posthouse_client::{ChatExport, ExportedChat, ImportPreview, Profile};
 use posthouse_service::command::Request;
-use posthouse_service::command::import::{ImportCommand, NOBODY, check_answers};
+use posthouse_service::command::import::{ImportCommand, NOBODY, check_answers, order_name};
 use posthouse_service::failure::Failure;
 use posthouse_service::output::line::Line;
 
@@ -67,7 +67,7 @@ async fn complete(
         let wanted = ImportCommand::ImportPreview {
             file: file.clone(),
             streams: Vec::new(),
-            dates: *dates,
+            dates: dates.clone(),
             zone: zone.clone(),
         };
         let Some(Line::ImportPreview(preview)) =
@@ -83,7 +83,7 @@ async fn complete(
         *dates = (1..)
             .zip(&preview.dates)
             .find(|(number, _)| chosen.parse() == Ok(*number))
-            .map(|(_, choice)| choice.order);
+            .map(|(_, choice)| order_name(choice.order).to_owned());
     };
     if *only_shows {
         return Ok(false);

@@ -50,9 +50,8 @@ them, and are sent to nobody else. Importing a file twice changes nothing; `impo
         #[arg(long, value_name = "NAME")]
         me: Option<String>,
         /// The order in dates that can be read in several ways: `day-first`, `month-first` or `year-first`.
-        #[arg(long, value_name = "ORDER", value_parser = date_order)]
-        #[schema(value_type = Option<String>)]
-        dates: Option<DateOrder>,
+        #[arg(long, value_name = "ORDER")]
+        dates: Option<String>,
         /// The zone of times that name none, such as Europe/Berlin. The default is that of this machine.
         #[arg(long)]
         zone: Option<String>,
@@ -85,8 +84,7 @@ them, and are sent to nobody else. Importing a file twice changes nothing; `impo
         #[serde(skip)]
         streams: Vec<FileStream>,
         /// As for `import`.
-        #[schema(value_type = Option<String>)]
-        dates: Option<DateOrder>,
+        dates: Option<String>,
         /// As for `import`.
         zone: Option<String>,
     },
@@ -136,7 +134,7 @@ impl ImportCommand {
                 Ok(())
             }
             Self::ImportPreview { file, mut streams, dates, zone } => {
-                let (_, preview) = client.read_export(&file, streams.pop(), &times(dates, zone)).await?;
+                let (_, preview) = client.read_export(&file, streams.pop(), &times(dates, zone)?).await?;
                 output.line(Line::ImportPreview(preview)).await
             }
             Self::Import { file, mut streams, me, dates, zone, into, only, skip_bad, preview: _ } => {
@@ -146,7 +144,7 @@ impl ImportCommand {
                 }
                 let import = async {
                     let (export, preview) =
-                        client.read_export(&file, streams.pop(), &times(dates, zone)).await?;
+                        client.read_export(&file, streams.pop(), &times(dates, zone)?).await?;
                     let me = check_answers(&preview, me.as_deref())?;
                     let chats = places(session, &preview.chats, (&into, &only), options, output).await?;
                     Ok::<_, Failure>((client.import_chats(&export, me, chats).await?, preview.problems))
@@ -324,12 +322,20 @@ async fn own_export(
         .await
 }
 
-fn times(dates: Option<DateOrder>, zone: Option<String>) -> ExportTimes {
-    let mut times = ExportTimes::default();
-    (times.dates, times.zone) = (dates, zone);
-    times
+/// Returns the value of `dates` for an order.
+#[must_use]
+pub fn order_name(order: DateOrder) -> &'static str {
+    match order {
+        DateOrder::DayFirst => "day-first",
+        DateOrder::MonthFirst => "month-first",
+        DateOrder::YearFirst => "year-first",
+    }
 }
 
-fn date_order(text: &str) -> Result<DateOrder, &'static str> {
-    serde_json::from_value(text.into()).map_err(|_| "write day-first, month-first or year-first")
+fn times(dates: Option<String>, zone: Option<String>) -> Result<ExportTimes, Failure> {
+    let dates = serde_json::from_value(dates.into())
+        .map_err(|_| Failure::usage("usage", "the order of dates is day-first, month-first or year-first"))?;
+    let mut times = ExportTimes::default();
+    (times.dates, times.zone) = (dates, zone);
+    Ok(times)
 }

@@ -1,6 +1,7 @@
 //! Lines about imports from other programs.
 
-use posthouse_client::{DateOrder, ExportedChat, ImportPreview, PastImport, size_in_words};
+use posthouse_client::{ExportedChat, ImportPreview, PastImport, size_in_words};
+use posthouse_service::command::import::order_name;
 use posthouse_service::output::time::{long_day, time};
 
 use super::history::counted;
@@ -13,11 +14,7 @@ pub(super) fn preview(preview: &ImportPreview, style: Style) -> String {
     if !preview.dates.is_empty() {
         let mut lines = vec!["The dates of this export can be read in several ways:".to_owned()];
         for (number, choice) in (1..).zip(&preview.dates) {
-            let order = match choice.order {
-                DateOrder::DayFirst => "day-first",
-                DateOrder::MonthFirst => "month-first",
-                DateOrder::YearFirst => "year-first",
-            };
+            let order = order_name(choice.order);
             lines.push(format!(
                 "{number:>3}  {} to {} ({order})",
                 long_day(choice.first),
