@@ -64,7 +64,7 @@ await play(async (cast) => {
   await Promise.all([alice.enrol('Alice'), bob.enrol('Bob')]);
   await alice.befriend(bob);
   await does('alice', 'contact', 'name', bob.alias, 'Bob');
-  const {page} = await alice.enter();
+  const {page} = await alice.enter(byForm({desktop: {}, phone: {context: {timezoneId: 'Asia/Tokyo'}}}));
   await byForm({desktop: () => link(alice, second), phone: () => second.enter()})();
   const bring = byForm({desktop: drop, phone: choose});
   const confirm = async (me) => {
@@ -87,7 +87,8 @@ await play(async (cast) => {
     await confirm('Ali');
     await page.getByText('202 messages imported.').waitFor();
     await alice.choose('Bob');
-    await alice.sees('old text 199');
+    // An export has the times of the device's own zone.
+    await page.locator('.message', {hasText: /old text 199.*12:00/}).waitFor();
     await alice.sees('Hello from bob');
     await review(page, 'import above');
   });
