@@ -90,7 +90,9 @@ await play(async (cast) => {
     const {text, files, answers} = await sent(() => alice.submit(input));
     assert.deepEqual([text, files.map(({name}) => name)], ['Here they are', ['roses.png', 'tulips.png']]);
     assert.equal(answers.message.text, 'Who has a picture?');
+    await alice.toList();
     await rowOf('Draft').waitFor({state: 'detached'});
+    await alice.returnTo(GROUP);
   });
 
   await step('a switch sends nothing, and "View once" reaches the message', async () => {

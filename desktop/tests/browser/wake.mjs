@@ -165,6 +165,9 @@ await play(async (cast) => {
   await ally.write(bob.alias);
   await ally.say('My other address');
   await does('bob', 'accept', ally.alias);
+  // What is still on its way would wake this account too early, and the relay wakes a device only once.
+  await does('bob', 'send', ally.alias, 'Noted');
+  await ally.sees('Noted');
   for (const account of [own, other]) {
     const text = `Wake up, ${account.alias.split('@')[0]}`;
     await page.goto(site.url + (await tapNotification(await wake(account, text))));
