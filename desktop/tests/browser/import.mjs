@@ -97,10 +97,7 @@ await play(async (cast) => {
     await second.choose('Bob');
     await second.sees('old text 199');
     await second.search('zinnias');
-    await second.page
-      .getByRole('dialog')
-      .getByText('are out')
-      .click();
+    await second.page.getByRole('dialog').getByText('are out').click();
     await second.page.locator('.message.own', {hasText: /The zinnias are out.*WhatsApp/}).waitFor();
     await second.page.waitForFunction(() => document.querySelector('.picture img')?.naturalWidth > 0, null, {
       timeout: 70_000,

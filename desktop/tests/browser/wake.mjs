@@ -67,8 +67,20 @@ const workerOf = (context, path) =>
       if ((await worker.evaluate(() => self.registration.scope).catch(() => '')) === site.url + path) return worker;
   });
 
+/** Runs in a page or a worker. Chromium forgets a notification that is listed while it is being shown. */
+function lockWhileShowing() {
+  const {prototype} = ServiceWorkerRegistration;
+  self.showUnlocked ??= prototype.showNotification;
+  prototype.showNotification = function (...parameters) {
+    return navigator.locks.request('notifications', () => self.showUnlocked.apply(this, parameters));
+  };
+}
+
 const shownBy = (worker) =>
-  worker.evaluate(async () => (await self.registration.getNotifications()).map(({title, body}) => `${title}: ${body}`));
+  worker.evaluate(async () => {
+    const shown = await navigator.locks.request('notifications', () => self.registration.getNotifications());
+    return shown.map(({title, body}) => `${title}: ${body}`);
+  });
 
 /** Taps the notification. Resolves with the address that the worker opens, which only a real tap would permit. */
 const tapNotification = (worker) =>
@@ -125,8 +137,10 @@ await play(async (cast) => {
     checkVapid(headers.authorization, Buffer.from(key));
     const data = decrypt(body).toString();
     assert.doesNotMatch(data, /bob|awake/i);
-    await tools.send('ServiceWorker.deliverPushMessage', {origin: site.url, registrationId, data});
+    await tools.send('ServiceWorker.startWorker', {scopeURL: site.url + path});
     const woken = await workerOf(context, path);
+    await woken.evaluate(lockWhileShowing);
+    await tools.send('ServiceWorker.deliverPushMessage', {origin: site.url, registrationId, data});
     await until(async () => (await shownBy(woken)).includes('Posthouse: New message'));
     return woken;
   };
@@ -140,6 +154,7 @@ await play(async (cast) => {
   await page.waitForFunction(() => window.badge === 0);
 
   console.log('a hidden app shows the text, until the chat is read');
+  await page.evaluate(lockWhileShowing);
   await back(page);
   await page.evaluate(async () => (await import('/bundle.js')).load('/api/connection.js').reportView({focused: false}));
   await does('bob', 'send', alice.alias, 'Lunch?');
