@@ -51,7 +51,7 @@ fn ago(time: u64) -> Millis {
 
 #[tokio::test]
 async fn the_first_device_that_has_read_a_message_decides_when_it_goes() {
-    let (world, alice, bob) = with_timer().await;
+    let (world, alice, bob) = Box::pin(with_timer()).await;
     let (delivery, name) = writes(&world, &alice, &bob, "the cellar code").await;
     bob.gets(&[delivery]).await;
     let expires = async || history(&bob, &alice).await[2].expires.expect("started");
@@ -66,7 +66,7 @@ async fn the_first_device_that_has_read_a_message_decides_when_it_goes() {
 
 #[tokio::test]
 async fn a_message_that_has_gone_on_another_device_is_not_shown_when_it_arrives() {
-    let (world, alice, bob) = with_timer().await;
+    let (world, alice, bob) = Box::pin(with_timer()).await;
     let (delivery, name) = writes(&world, &alice, &bob, "the cellar code").await;
     hears(&bob, &name, ago(1000), ago(HOUR)).await;
     bob.gets(&[delivery]).await;
@@ -75,7 +75,7 @@ async fn a_message_that_has_gone_on_another_device_is_not_shown_when_it_arrives(
 
 #[tokio::test]
 async fn the_read_mark_of_an_earlier_version_starts_the_timer_at_its_own_time() {
-    let (world, alice, bob) = with_timer().await;
+    let (world, alice, bob) = Box::pin(with_timer()).await;
     bob.gets(&[writes(&world, &alice, &bob, "the cellar code").await.0]).await;
     let name = format!("read/{}", alice.context().owner.account.id());
     hears(&bob, &name, clock::now(), ago(2 * HOUR)).await;
@@ -96,7 +96,7 @@ async fn records_of_expiry_do_not_stay_for_ever() {
 
 #[tokio::test]
 async fn an_import_does_not_make_a_disappearing_message_stay() {
-    let (world, alice, bob) = with_timer().await;
+    let (world, alice, bob) = Box::pin(with_timer()).await;
     for text in ["unread", "running", "over"] {
         bob.gets(&[writes(&world, &alice, &bob, text).await.0]).await;
     }
@@ -118,7 +118,7 @@ async fn an_import_does_not_make_a_disappearing_message_stay() {
 
 #[tokio::test]
 async fn a_stored_message_is_reported_even_if_deleting_expired_ones_fails() {
-    let (world, alice, bob) = with_timer().await;
+    let (world, alice, bob) = Box::pin(with_timer()).await;
     let (delivery, record) = writes(&world, &alice, &bob, "soon gone").await;
     hears(&bob, &record, clock::now().after(HOUR / 2), ago(HOUR / 2)).await;
     let damage = sql::query("ALTER TABLE blobs RENAME TO damaged");
