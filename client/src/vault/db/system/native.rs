@@ -2,14 +2,21 @@
 
 use std::path::Path;
 
+use parking_lot::Mutex;
 use rusqlite::{Connection, Error, ErrorCode, OpenFlags};
 
 use crate::error::{ClientError, VaultError};
 use crate::system::path_for_sqlite;
 
+/// The first opening in a process sets up the cipher, after SQLite has told other threads that it is ready. Their keys would be refused.
+static OPENING: Mutex<()> = Mutex::new(());
+
 pub(crate) async fn open_database(path: &Path, set_key: &str) -> Result<Connection, Error> {
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-    let connection = Connection::open_with_flags(path_for_sqlite(path), flags)?;
+    let connection = {
+        let _turn = OPENING.lock();
+        Connection::open_with_flags(path_for_sqlite(path), flags)?
+    };
     // SQLCipher would also write its errors to the terminal.
     connection.execute_batch("PRAGMA cipher_log_level = NONE")?;
     connection.execute_batch(set_key)?;
