@@ -75,7 +75,10 @@ impl Client {
                 Err(ClientError::UnknownConversation(_)) => Vec::new(),
                 history => history?,
             };
-            messages.retain(|message| message.direction == Direction::In && message.text.is_some());
+            // Those from other programs never leave the account, and may be of other people.
+            messages.retain(|message| {
+                message.direction == Direction::In && message.text.is_some() && message.origin.is_none()
+            });
             messages.drain(..messages.len().saturating_sub(LAST));
         }
         let owner = &self.0.owner;
