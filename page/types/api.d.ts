@@ -2650,7 +2650,7 @@ export interface Lines {
     skipped: number;
     /** Number of files that were left out, because they are damaged in the export. */
     damaged_files: number;
-    /** The id for `imports remove`, if messages from another program were added. */
+    /** The id for `imports remove`, if another program's export had new messages. */
     import?: string;
   };
   /** What an export of another program contains. Printed by `import`. */
@@ -3477,6 +3477,8 @@ export interface ExportedChat {
   into: string | null;
   /** The `key` of a chat with the same name. It is only a proposal. */
   proposed: string | null;
+  /** Whether an earlier import has made it a chat of its own. In another place it would be here twice. */
+  is_here: boolean;
 }
 
 /** How the files of a message are sent. */

@@ -100,10 +100,9 @@ async fn complete(
     let chats: Vec<_> =
         preview.chats.iter().filter(|chat| only.is_empty() || only.contains(&chat.number)).collect();
     if into.is_empty() {
-        for chat in chats
-            .iter()
-            .filter(|chat| chat.into.is_none() && (chats.len() <= MAX_ASKED || chat.proposed.is_some()))
-        {
+        for chat in chats.iter().filter(|chat| {
+            chat.into.is_none() && !chat.is_here && (chats.len() <= MAX_ASKED || chat.proposed.is_some())
+        }) {
             into.push(format!("{}={}", chat.number, ask_where(chat).await?));
         }
     }

@@ -98,7 +98,12 @@ pub(super) async fn save(
                 output.line(Line::Saved(SavedLine { message: local, file: number, path })).await?;
             }
             // The other files may be there.
-            Err(failure) if ["file-gone", "file-damaged"].contains(&failure.code.as_str()) => {
+            Err(mut failure) if ["file-gone", "file-damaged"].contains(&failure.code.as_str()) => {
+                if failure.code == "file-gone" && message.origin.is_some() {
+                    failure.message = format!(
+                        "file {number} is only on the device that imported it: open Posthouse there, and try again"
+                    );
+                }
                 if let Some(earlier) = missing.replace(failure) {
                     output.warn(&earlier.code, &earlier.message).await?;
                 }

@@ -273,7 +273,7 @@ pub enum Line {
         /// Number of files that were left out, because they are damaged in the export.
         #[serde(default)]
         damaged_files: u64,
-        /// The id for `imports remove`, if messages from another program were added.
+        /// The id for `imports remove`, if another program's export had new messages.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         import: Option<String>,
     },

@@ -348,8 +348,8 @@ impl Client {
                 row.imported = now;
                 foreign::revive(tx.db()?, &row.origin, now).await?;
                 match foreign::store(tx.db()?, &self.0.owner, &row).await? {
-                    Some(local) => {
-                        import_parts::queue(tx.db()?, local).await?;
+                    Some(stored) => {
+                        import_parts::queue(tx.db()?, stored.local).await?;
                         done.added += 1;
                     }
                     None => done.known += 1,

@@ -45,9 +45,9 @@ impl Client {
             {
                 let mut reader = self.0.vault.read().await?;
                 chat.into = self.continued_by(reader.db()?, &room).await?;
+                chat.is_here = room::by_id(reader.db()?, &room).await?.is_some();
                 chat.proposed = match export.summary.chats[&number].chat.kind {
-                    // It would be there twice.
-                    _ if room::by_id(reader.db()?, &room).await?.is_some() => None,
+                    _ if chat.is_here => None,
                     Some(ChatKind::Notes) => Some(self.0.owner.alias.to_string()),
                     _ => chat.name.as_ref().and_then(|name| by_name.get(&folded_name(name))?.clone()),
                 };

@@ -1,14 +1,14 @@
 //! Turns the messages of an export into those of the vault.
 
 use posthouse_crypto::sha256;
-use posthouse_import::{Attachment, Kind, Message, MessageKey};
+use posthouse_import::{Attachment, ChatSummary, Kind, Message, MessageKey};
 use posthouse_spec::limits::{MAX_FILES, MAX_TEXT};
 use posthouse_spec::{MessageId, Millis};
 
 use super::export::{label, millis};
 use crate::model::import::Origin;
 use crate::model::room::MessageKind;
-use crate::vault::messages::foreign::{ForeignMessage, Place};
+use crate::vault::messages::foreign::{ABSENT, ForeignMessage, Place};
 
 /// Maximum length of a text beside files, bytes. The rest is for the names of those that turn out to be damaged.
 const MAX_CAPTION: usize = 16 * 1024;
@@ -24,14 +24,17 @@ pub(super) struct Common {
 pub(super) struct Converter {
     place: Place,
     seed: [u8; 32],
-    last_rank: Millis,
+    /// The lowest rank of the next message.
+    next_rank: Millis,
+    /// Whether all messages so far were events. Those at the top of a group may be dated years after its first text.
+    is_at_top: bool,
 }
 
 impl Converter {
-    /// `chat` is its id in the program.
-    pub(super) fn new(place: Place, program: &str, chat: Option<&str>) -> Self {
+    pub(super) fn new(place: Place, program: &str, about: &ChatSummary) -> Self {
+        let chat = about.chat.id.as_deref();
         let seed = sha256(&[&place.id(), program.as_bytes(), chat.unwrap_or_default().as_bytes()].concat());
-        Self { place, seed, last_rank: Millis(0) }
+        Self { place, seed, next_rank: about.first.map(millis).unwrap_or_default(), is_at_top: true }
     }
 
     /// Returns one message with the files that it is to get, or several if it exceeds the limits of one.
@@ -45,6 +48,7 @@ impl Converter {
         let (text, sent) = (text(&message), millis(message.time));
         let mut files = message.files.into_iter().filter(|file| file.size.is_some()).peekable();
         let (mut rest, mut parts) = (text.as_str(), Vec::new());
+        self.is_at_top &= message.kind == Kind::System;
         while parts.is_empty() || !rest.is_empty() || files.peek().is_some() {
             let piece;
             (piece, rest) = rest.split_at(rest.floor_char_boundary(if files.peek().is_some() {
@@ -53,7 +57,8 @@ impl Converter {
                 MAX_TEXT
             }));
             // The order is that of the export, even where its times are equal or go back.
-            self.last_rank = sent.max(self.last_rank.after(1));
+            let rank = if self.is_at_top { self.next_rank } else { sent.max(self.next_rank) };
+            self.next_rank = rank.after(1);
             let part = ForeignMessage {
                 place: self.place.clone(),
                 id: self.id(&message.key, parts.len() as u64),
@@ -61,7 +66,7 @@ impl Converter {
                 is_own,
                 kind: if message.kind == Kind::System { MessageKind::Room } else { MessageKind::Text },
                 sent,
-                rank: self.last_rank,
+                rank,
                 imported: Millis(0),
                 has_content: true,
                 text: (message.kind != Kind::Deleted || !text.is_empty()).then(|| piece.to_owned()),
@@ -89,13 +94,16 @@ impl Converter {
 fn text(message: &Message) -> String {
     let mut text = message.placeholder.clone().unwrap_or_default();
     add_line(&mut text, &message.text);
+    if let Some(name) = message.forwarded_from.as_ref().filter(|name| !name.is_empty()) {
+        add_line(&mut text, &format!("[forwarded from {name}]"));
+    }
     for file in message.files.iter().filter(|file| file.size.is_none()) {
         add_line(
             &mut text,
             &format!("[{}, not in the export]", if file.name.is_empty() { "a file" } else { &file.name }),
         );
     }
-    if text.is_empty() && message.kind == Kind::Omitted { "[not in the export]".to_owned() } else { text }
+    if text.is_empty() && message.kind == Kind::Omitted { ABSENT.to_owned() } else { text }
 }
 
 pub(super) fn add_line(text: &mut String, line: &str) {

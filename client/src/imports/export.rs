@@ -184,6 +184,7 @@ impl ChatExport {
             missing_files: it.missing_files,
             into: None,
             proposed: None,
+            is_here: false,
         };
         ImportPreview {
             program: self.program().to_owned(),

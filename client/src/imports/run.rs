@@ -35,9 +35,7 @@ pub(crate) async fn import(
     let mut batches = export.batches().await.map_err(|error| refusal(&export.name, error))?;
     let about = &export.summary.chats;
     let total = places.keys().map(|number| about[number].messages).sum();
-    let converter = |(number, place)| {
-        (number, Converter::new(place, export.program(), about[&number].chat.id.as_deref()))
-    };
+    let converter = |(number, place)| (number, Converter::new(place, export.program(), &about[&number]));
     let mut chats: BTreeMap<usize, Converter> = places.into_iter().map(converter).collect();
     // Otherwise messages would count as known, and be deleted afterwards.
     remove_pending(context).await?;
@@ -118,9 +116,7 @@ impl<'a> Run<'a> {
 
     async fn add(&mut self, mut message: ForeignMessage, files: Vec<Attachment>) -> Result<(), ClientError> {
         let (count, mut all) = (files.len(), Vec::new());
-        if count > 0
-            && foreign::is_new(self.context.vault.read().await?.db()?, &message.id, count, true).await?
-        {
+        if count > 0 && foreign::is_new(self.context.vault.read().await?.db()?, &message, count).await? {
             for file in files {
                 if let Some((stored, sealed)) =
                     files::encrypt(self.context, self.export.export.clone(), file.clone(), count).await?
@@ -149,17 +145,18 @@ impl<'a> Run<'a> {
             return Err(interrupted(self.export, "the import was removed meanwhile"));
         }
         let is_shared = owner.account.now().devices().len() > 1;
-        let (mut kept, mut changed) = (Vec::new(), BTreeSet::new());
+        let (mut kept, mut changed, mut has_own) = (Vec::new(), BTreeSet::new(), false);
         for (mut message, files) in self.batch.drain(..) {
             message.imported = self.context.signals.correct_time(now);
-            let Some(local) = foreign::store(db, owner, &message).await? else {
+            let Some(stored) = foreign::store(db, owner, &message).await? else {
                 self.outcome.known += 1;
                 continue;
             };
             self.outcome.added += 1;
+            has_own |= !stored.was_here;
             changed.insert(message.place.id());
             if is_shared {
-                import_parts::queue(db, local).await?;
+                import_parts::queue(db, stored.local).await?;
             }
             for file in files {
                 blobs::put(db, &file.blob, true, now).await?;
@@ -171,7 +168,8 @@ impl<'a> Run<'a> {
             records::clear(db, &format!("removed/{}", hex::encode(chat)), now).await?;
             chat_log::note_import(db, chat, is_last).await?;
         }
-        if self.outcome.import.as_ref().map_or(self.outcome.added > 0, |_| is_last) {
+        // An import that only completes messages is not listed: its removal would delete nothing.
+        if self.outcome.import.as_ref().map_or(has_own, |_| is_last) {
             self.record.complete = is_last;
             foreign::set_record(db, import, &self.record, now).await?;
             self.outcome.import = Some(import.clone());

@@ -108,6 +108,8 @@ pub struct ExportedChat {
     pub into: Option<String>,
     /// The `key` of a chat with the same name. It is only a proposal.
     pub proposed: Option<String>,
+    /// Whether an earlier import has made it a chat of its own. In another place it would be here twice.
+    pub is_here: bool,
 }
 
 /// The progress of an import.
@@ -124,9 +126,9 @@ pub struct ImportProgress {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct ImportOutcome {
-    /// Its id, unless it has added nothing.
+    /// Its id, unless it has no new message.
     pub import: Option<String>,
-    /// Number of messages that are new, or have got their files.
+    /// Number of messages that are new, or have got their files or their text.
     pub added: u64,
     /// Number of messages that were here already, or that the user has deleted.
     pub known: u64,

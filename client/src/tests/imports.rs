@@ -36,6 +36,15 @@ async fn a_removed_import_leaves_no_trace_in_the_search_index() {
 }
 
 #[tokio::test]
+async fn a_report_has_no_imported_messages() {
+    let (_world, alice, bob) = letters(&["stays"]).await;
+    import(&bob, &Conversation::With(alice.alias().clone()), 3).await;
+    let report = bob.client.create_abuse_report(alice.alias(), None, &[]).await.unwrap();
+    assert!(report.messages.iter().all(|message| message.account == Some(report.about.account)));
+    assert_eq!(report.messages.last().unwrap().text.as_deref(), Some("stays"));
+}
+
+#[tokio::test]
 async fn imported_files_are_not_deleted_to_make_space() {
     let (_world, alice, bob) = letters(&["stays"]).await;
     import(&alice, &Conversation::With(bob.alias().clone()), 1).await;
@@ -55,6 +64,7 @@ async fn everyday_use_of_a_chat_costs_the_same_after_a_large_import() {
         alice.client.send(bob.alias(), "today").await.unwrap();
         alice.seals(1).await;
         alice.client.chat_rooms(None).await.unwrap();
+        alice.client.first_since(&chat, clock::now()).await.unwrap();
         for page in [page, Page { starred: true, ..page }, Page { pinned: true, ..page }] {
             alice.client.history(&chat, page).await.unwrap();
         }

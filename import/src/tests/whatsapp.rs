@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::helpers::read;
+use super::helpers::{read, zip};
 use crate::error::ExportError;
 use crate::limits::MAX_RECORD;
 use crate::options::DateOrder::{DayFirst, YearFirst};
@@ -123,4 +123,14 @@ fn joined_exports_and_absent_media_are_reported() {
         "15/03/2024, 19:02 - Ann: Bob.vcf (file attached)\n15/03/2024, 19:02 - Ann: <Media omitted>\n";
     let content = read(first.to_owned() + &chat(&["3/16/24, 7:02 pm"; 30])).unwrap();
     assert_eq!((content.problems(), content.summary.chats[&0].missing_files), (vec![(2, Cause::Joined)], 2));
+}
+
+#[test]
+fn a_file_is_found_by_a_name_that_ends_with_a_dot() {
+    let line = "15/03/2024, 19:02 - Ann: AUD-20240315-WA0000. (file attached)";
+    for end in [".", ".mp3", ""] {
+        let name = format!("AUD-20240315-WA0000{end}");
+        let file = &read(zip(&[("_chat.txt", line), (&name, "sound")])).unwrap().messages[0].files[0];
+        assert_eq!((&file.name, file.size), (&name, Some(5)));
+    }
 }

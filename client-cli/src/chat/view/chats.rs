@@ -143,7 +143,7 @@ fn short_time(at: Millis, now: Millis) -> String {
     if time.date() == today.date() {
         return time.time();
     }
-    short_day(at)
+    short_day(at, now)
 }
 
 /// Returns the state of the connection, if something is to be said of it.

@@ -29,6 +29,9 @@ pub(super) fn preview(preview: &ImportPreview, style: Style) -> String {
         preview.program
     ))];
     lines.extend(preview.chats.iter().map(chat));
+    if preview.chats.iter().all(|it| it.files == 0) && preview.chats.iter().any(|it| it.missing_files > 0) {
+        lines.push(style.dim("     If the files lie beside the export, import their folder instead."));
+    }
     lines.push(style.bold(&counted(preview.people.len() as u64, "person", "people")));
     for (number, (id, name)) in (1..).zip(&preview.people).take(MAX_PEOPLE) {
         lines.push(format!(
@@ -55,6 +58,7 @@ fn chat(chat: &ExportedChat) -> String {
         chat.into
             .as_ref()
             .map(|key| format!("continued by {}", if key.contains('@') { key } else { "a group" })),
+        chat.is_here.then(|| "imported before, as a chat of its own".to_owned()),
     ];
     let facts: Vec<String> = facts.into_iter().flatten().collect();
     format!(

@@ -22,6 +22,8 @@ use crate::vault::db::sql::{self, SqliteConnection};
 
 /// The end of the id of a chat that exists only as an import.
 const READ_ONLY: &[u8; 8] = b"imported";
+/// The text of a message of which the export has nothing, such as one that Element could not decrypt.
+pub(crate) const ABSENT: &str = "[not in the export]";
 /// Number of messages that one transaction removes.
 const REMOVED_AT_ONCE: u32 = 500;
 
@@ -106,36 +108,64 @@ impl ForeignMessage {
     }
 }
 
-/// Checks that the user has not deleted a message, and that it is not here with as many files. With `has_content`, only files count
-/// that are on this device: the one that had them may be lost.
+/// Checks that the user has not deleted a message, and that it is not here with its text and as many files. If their content comes
+/// with it, only files count that are on this device: the one that had them may be lost.
 pub(crate) async fn is_new(
     db: &mut SqliteConnection,
-    id: &MessageId,
+    message: &ForeignMessage,
     files: usize,
-    has_content: bool,
 ) -> Result<bool, VaultError> {
     let query = sql::query_scalar(
         "SELECT NOT EXISTS (SELECT 1 FROM records WHERE name = 'hidden/' || lower(hex(?1)) AND value IS NOT NULL)
-            AND NOT EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND (rank = 1 << 62
-                OR kind <> 'control' AND ?2 <= (SELECT count(*) FROM file_references f WHERE f.local = messages.local
-                    AND (NOT ?3 OR EXISTS (SELECT 1 FROM blobs b WHERE b.blob = f.blob)))))");
-    Ok(query.bind(id.as_bytes().as_slice()).bind(int(files as u64)).bind(has_content).fetch_one(db).await?)
+         AND NOT EXISTS (SELECT 1 FROM messages WHERE id = ?1 AND (rank = 1 << 62 OR kind <> 'control'
+             AND (text IS NOT ?4 OR text IS ?5)
+             AND ?2 <= (SELECT count(*) FROM file_references f
+                 WHERE f.local = messages.local AND (NOT ?3 OR EXISTS (SELECT 1 FROM blobs b WHERE b.blob = f.blob)))))",
+    );
+    let query =
+        query.bind(message.id.as_bytes().as_slice()).bind(int(files as u64)).bind(message.has_content);
+    Ok(query.bind(ABSENT).bind(&message.text).fetch_one(db).await?)
 }
 
-/// Stores a message if it [is new](is_new), and returns its local number. One that only gets its files stays with its first import.
+/// The result of [`store`].
+pub(crate) struct Stored {
+    pub(crate) local: u64,
+    /// Whether it has only got what an earlier import lacked.
+    pub(crate) was_here: bool,
+}
+
+/// Returns a stored text without the lines that stand for missing files: our notes at its end, or else the other program's in its
+/// first line.
+fn caption(text: &str, has_files: bool) -> String {
+    let is_note = |line: &str| line.starts_with('[') && line.ends_with(" in the export]");
+    let has_placeholder = !has_files && !text.lines().any(is_note);
+    text.lines().skip(has_placeholder.into()).filter(|line| !is_note(line)).collect::<Vec<_>>().join("\n")
+}
+
+/// Stores a message if it [is new](is_new). One that is only completed keeps its place, and stays with its first import.
 pub(crate) async fn store(
     db: &mut SqliteConnection,
     owner: &Owner,
     message: &ForeignMessage,
-) -> Result<Option<u64>, VaultError> {
-    if !is_new(db, &message.id, message.files.len(), message.has_content).await? {
+) -> Result<Option<Stored>, VaultError> {
+    if !is_new(db, message, message.files.len()).await? {
         return Ok(None);
     }
-    let (id, place, mut origin) = (message.id.as_bytes().as_slice(), &message.place, message.origin.clone());
-    if let Some(row) =
-        sql::query("SELECT details FROM messages WHERE id = ?").bind(id).fetch_optional(db).await?
+    let (id, place) = (message.id.as_bytes().as_slice(), &message.place);
+    let (mut origin, mut rank, mut text, mut was_here) =
+        (message.origin.clone(), message.rank, message.text.clone(), false);
+    if let Some(row) = sql::query("SELECT details, rank, text FROM messages WHERE id = ?")
+        .bind(id)
+        .fetch_optional(db)
+        .await?
     {
-        origin = json::<Details>(&row, "details")?.and_then(|details| details.origin).unwrap_or(origin);
+        if let Some(Details { origin: Some(first), files, .. }) = json(&row, "details")? {
+            (origin, rank, was_here) = (first, Millis(number(&row, "rank")?), true);
+            // An iPhone leaves out most captions when it exports the media.
+            if let (Some(""), Some(earlier)) = (text.as_deref(), row.try_get::<Option<String>, _>("text")?) {
+                text = Some(caption(&earlier, !files.is_empty()));
+            }
+        }
         sql::query("DELETE FROM messages WHERE id = ?").bind(id).execute(db).await?;
     }
     if let Some(room) = place.room.filter(|room| room.as_bytes().ends_with(READ_ONLY)) {
@@ -147,16 +177,30 @@ pub(crate) async fn store(
         origin: Some(origin),
         ..Details::default()
     };
-    let inserted = sql::query(
-        "INSERT INTO messages (room, peer, to_alias, id, outgoing, sent, received, text, rank, moment, kind, about, details,
-            edited, deleted, state)
+    let insert = sql::query(
+        "INSERT INTO messages (room, peer, to_alias, id, outgoing, sent, received, text, rank, moment,
+             kind, about, details, edited, deleted, state)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13,
-            iif(?14, ?6, NULL), iif(?8 IS NULL, ?6, NULL), iif(?5, 'accepted', 'received'))")
-.bind(place.room.as_ref().map(|room| room.as_bytes().as_slice())).bind(place.peer.as_ref().map(|peer| peer.as_bytes().as_slice()))
-.bind(place.alias.as_ref().map(ToString::to_string)).bind(id).bind(message.is_own).bind(int(message.sent.0)).bind(int(message.imported.0))
-.bind(&message.text).bind(int(message.rank.0)).bind(order::of_imported(message.rank, 0)).bind(message.kind.name())
-.bind(message.answers.as_ref().map(|id| id.as_bytes().as_slice())).bind(json_column(&details)?).bind(message.edited).execute(db).await?;
-    Ok(inserted.new_row())
+             iif(?14, ?6, NULL), iif(?8 IS NULL, ?6, NULL), iif(?5, 'accepted', 'received'))",
+    );
+    let inserted = insert
+        .bind(place.room.as_ref().map(|room| room.as_bytes().as_slice()))
+        .bind(place.peer.as_ref().map(|peer| peer.as_bytes().as_slice()))
+        .bind(place.alias.as_ref().map(ToString::to_string))
+        .bind(id)
+        .bind(message.is_own)
+        .bind(int(message.sent.0))
+        .bind(int(message.imported.0))
+        .bind(&text)
+        .bind(int(rank.0))
+        .bind(order::of_imported(rank, 0))
+        .bind(message.kind.name())
+        .bind(message.answers.as_ref().map(|id| id.as_bytes().as_slice()))
+        .bind(json_column(&details)?)
+        .bind(message.edited)
+        .execute(db)
+        .await?;
+    Ok(inserted.new_row().map(|local| Stored { local, was_here }))
 }
 
 /// Of two devices that have imported one message at the same time, the import with the lower id gets it. So all remove the same.

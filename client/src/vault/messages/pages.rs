@@ -201,6 +201,10 @@ fn statement(scope: &Scope, filter: &Filter<'_>, order: Order, is_common: bool) 
     // The plus keeps SQLite from using an index by time, after which it would have to sort the
     // whole conversation.
     sql.push_str(" AND +m.sent >= ?9 AND +m.sent < ?10");
+    if filter.since.is_some() && filter.after.is_none() && order == Order::OldestFirst {
+        // The rank of an imported message is a time, so the index skips those before it.
+        sql.push_str(" AND m.rank >= ?9");
+    }
     sql.push_str(match filter.indexed {
         Some(_) if is_common => COMMON_MATCH,
         Some(_) => " AND m.local IN (SELECT rowid FROM message_text WHERE message_text MATCH ?11)",

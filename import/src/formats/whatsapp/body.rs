@@ -37,7 +37,7 @@ impl Body<'_> {
         }
         let (first, further) = text.split_once('\n').unwrap_or((text, ""));
         let (kind, placeholder, text) = if let Some((name, caption)) = self.attachment(text) {
-            message.files.push(self.files.attachment(name, None));
+            message.files.push(self.files.attachment(self.path(name), None));
             (Kind::File, None, caption.to_owned())
         } else if says_deleted(text) {
             (Kind::Deleted, Some(text), String::new())
@@ -58,6 +58,14 @@ impl Body<'_> {
             (Kind::Text, None, text.to_owned())
         };
         Message { kind, text, placeholder: placeholder.map(visible), ..message }
+    }
+
+    /// Returns the path for a name. Android writes some names with a dot at the end, and without their extension.
+    fn path<'a>(&'a self, name: &'a str) -> &'a str {
+        let found = name
+            .strip_suffix('.')
+            .and_then(|stem| self.files.starting_with(name).first().or(self.files.find(stem)));
+        found.map_or(name, |file| &file.path)
     }
 
     /// Returns the name of the attached file, and its caption.

@@ -61,7 +61,7 @@ export function previewForm(preview, answer, cancel) {
  * @param {ExportedChat} chat
  * @param {number} count Number of chats in the export.
  */
-function placeSelect({into, proposed}, count) {
+function placeSelect({into, proposed, is_here: isHere}, count) {
   const chosen = into ?? proposed ?? '';
   const above = (/** @type {string} */ key) => {
     const chat = chats.find(key);
@@ -70,14 +70,14 @@ function placeSelect({into, proposed}, count) {
   const select = h(
     'select',
     {},
-    option('', t('import.alone')),
+    option('', t(isHere ? 'import.again' : 'import.alone')),
     count > 1 && option(SKIP, t('import.skip')),
     chosen && above(chosen),
   );
   const addOthers = () =>
     append(
       select,
-      chats.all.filter(({key, imported}) => !imported && key !== chosen).map(({key}) => above(key)),
+      chats.all.filter(({key, imported}) => !isHere && !imported && key !== chosen).map(({key}) => above(key)),
     );
   if (count < MANY_CHATS) addOthers();
   else select.addEventListener('focus', addOthers, {once: true});

@@ -185,6 +185,12 @@ async fn an_import_reaches_a_device_that_was_off_or_is_linked_later() -> Result<
     expect_plan(&phone, &until_texts(&phone, "Garden", &TEXTS).await?[2]).await?;
     expect_error(&phone, &["send", CHAT, "hello"], 2, "room-over").await?;
 
+    let plan = tablet.ok(&["search", "zinnias", "--with", "Garden"]).await?[0]["local"].to_string();
+    let to = tablet.home().join("saved").display().to_string();
+    let refused =
+        expect_error(&tablet, &["save", &plan, "--to", &to, "--timeout", "3"], 6, "file-gone").await?;
+    ensure!(refused.stderr.contains("the device that imported it"), "{refused:?}");
+
     let online = desk.go_online().await?;
     expect_plan(&phone, &phone.ok(&["search", "zinnias", "--with", CHAT]).await?[0]).await?;
     remove(&phone, &done).await?;
@@ -198,6 +204,43 @@ async fn an_import_reaches_a_device_that_was_off_or_is_linked_later() -> Result<
         .await?;
     }
     online.terminate().await
+}
+
+#[tokio::test]
+async fn a_second_export_completes_the_first_and_takes_nothing_away() -> Result<()> {
+    let network = one_relay().await?;
+    let (desk, phone) =
+        (CliUser::register(&network, ALICE).await?, CliUser::with_home(&network, ALICE, "phone")?);
+    desk.link_device(&phone, "Phone").await?;
+    let nobody = ["--me", "nobody"];
+    // The first line is dated after all others.
+    let long = "20/06/2024, 10:00 - Messages are encrypted.\n15/01/2020, 10:00 - Bob: one\n15/01/2022, 10:00 - Bob: two\n\
+        15/01/2022, 10:00 - Bob: three\n15/01/2022, 10:00 - Bob: <Media omitted>\nour house\n15/01/2023, 10:00 - Bob: five\n";
+    import(&desk, &export(&network, "long", long)?, &nobody).await?;
+    let short = export(&network, "short", "15/01/2022, 10:00 - Bob: plan.pdf (file attached)\n")?;
+    ensure!(desk.ok(&["import", &short, "--preview"]).await?[0]["chats"][0]["is_here"] == true);
+    let done = import(&desk, &short, &nobody).await?;
+    ensure!(done["added"] == 1 && done["import"].is_null(), "{done}");
+    import(&desk, &export(&network, "later", "15/02/2023, 10:00 - Bob: six\n")?, &nobody).await?;
+
+    let file = network.folder().join("element.json");
+    for (kind, added) in
+        [("m.bad.encrypted", 1), ("m.bad.encrypted", 0), ("m.text", 1), ("m.bad.encrypted", 0)]
+    {
+        let event = json!({
+            "type": "m.room.message", "event_id": "$1", "sender": "@bob:b.example",
+            "origin_server_ts": 1_700_000_000_000_u64, "content": { "msgtype": kind, "body": "at last" },
+        });
+        fs::write(&file, json!({ "room_name": "Club", "messages": [event] }).to_string())?;
+        ensure!(import(&desk, &file.display().to_string(), &nobody).await?["added"] == added, "{kind}");
+    }
+    for device in [&desk, &phone] {
+        until_texts(device, CHAT, &["one", "two", "three", "our house", "five", "six"]).await?;
+        until_texts(device, "Club (Element)", &["at last"]).await?;
+        let since = device.ok(&["history", CHAT, "--since", "2023-01-01"]).await?;
+        ensure!(since.len() == 2, "{since:?}");
+    }
+    expect_plan(&desk, &desk.ok(&["search", "house"]).await?[0]).await
 }
 
 #[tokio::test]
