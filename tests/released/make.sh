@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# make.sh PROGRAMS FOLDER: creates test data with the programs of a release: two relays, three users and a group, in FOLDER.
+# make.sh PROGRAMS FOLDER: creates test data with the programs of a release: two relays, four users and their groups, in FOLDER.
 # The store of b.localhost is in the empty PostgreSQL database whose URL is in DATABASE.
 set -euo pipefail
 programs=$1 folder=$2
@@ -7,7 +7,7 @@ mkdir -p "$folder"/{a.localhost,b.localhost,people}
 # The secret of all stores in tests.
 printf 'the secret that all nodes of a test share' >"$folder/people/store.secret"
 chmod 600 "$folder/people/store.secret"
-printf '"a.localhost" = "http://127.0.0.1:46480"\n"b.localhost" = "http://127.0.0.1:47480"\n' > "$folder/overrides.toml"
+printf '"a.localhost" = "http://127.0.0.1:26480"\n"b.localhost" = "http://127.0.0.1:27480"\n' > "$folder/overrides.toml"
 pids=()
 trap 'kill "${pids[@]}"; wait' EXIT
 serve() {
@@ -24,32 +24,36 @@ overrides = '$folder/overrides.toml'
 days = 3650
 [limits]
 retention_days = 3650
+[directory]
+enabled = true
+colleagues = false
 ${4:-}
 TOML
     "$programs/posthouse-relay" serve --config "$folder/$1/relay.toml" > "$folder/$1/out" 2> "$folder/$1/log" &
     pids+=($!)
-    timeout 20 sh -c "until grep -q ready $folder/$1/out; do sleep 0.1; done"
+    timeout 20 sh -c "until grep -qs ready $folder/$1/out; do sleep 0.1; done"
 }
-serve a.localhost 46480 46481
-serve b.localhost 47480 47481 "[store]
+serve a.localhost 26480 26481
+serve b.localhost 27480 27481 "[store]
 url = '$DATABASE'
 secret_file = '$folder/people/store.secret'"
 as() {
     local name=$1; shift
     POSTHOUSE_HOME="$folder/people/$name" POSTHOUSE_PASSPHRASE="the passphrase of $name" "$programs/posthouse" --json "$@"
 }
+settle() { for _ in 1 2 3; do for name; do as "$name" inbox >/dev/null; done; done; }
+words() { sed -n 's/.*"recovery_code":"\([^"]*\)".*/\1/p'; }
 # Her words open her backup.
-as alice register alice@a.localhost --relay http://127.0.0.1:46480 |
-    sed -n 's/.*"recovery_code":"\([^"]*\)".*/\1/p' >"$folder/alice.words"
-as bob register bob@a.localhost --relay http://127.0.0.1:46480
-as carol register carol@b.localhost --relay http://127.0.0.1:47480
+as alice register alice@a.localhost --relay http://127.0.0.1:26480 | words >"$folder/alice.words"
+as bob register bob@a.localhost --relay http://127.0.0.1:26480
+as carol register carol@b.localhost --relay http://127.0.0.1:27480
 for name in bob@a.localhost carol@b.localhost; do as alice send $name "hello"; done
 as bob inbox; as carol inbox
 as bob accept alice@a.localhost; as carol accept alice@a.localhost
 as bob send alice@a.localhost "hello yourself"; as carol send alice@a.localhost "hello yourself"
 as alice inbox
 as alice room create Garden bob@a.localhost carol@b.localhost
-for _ in 1 2 3; do for name in bob carol alice; do as $name inbox > /dev/null; done; done
+settle bob carol alice
 as alice send Garden "the tulips are out"; as bob inbox; as carol inbox
 as bob send Garden "at last"; as carol send Garden "and the beans?"
 for name in alice bob carol; do as $name inbox; done
@@ -59,6 +63,26 @@ as alice send bob@a.localhost --file "$folder/people/seeds.txt"
 as alice send carol@b.localhost --file "$folder/people/harvest.txt"
 as carol send alice@a.localhost --file "$folder/people/tools.txt"
 as bob save "$(as bob history alice@a.localhost | sed -n '/seeds.txt/s/.*"local":\([0-9]*\).*/\1/p')" --to "$folder/people/saved"
+# Dora moves to Alice's relay, and her group with her.
+as dora register dora@b.localhost --relay http://127.0.0.1:27480 | words >"$folder/people/dora.words"
+as dora send alice@a.localhost "hello"; as alice inbox; as alice accept dora@b.localhost
+as dora room create Shed alice@a.localhost
+settle dora alice
+as dora send Shed "before the move"
+as dora account move dora@a.localhost --relay http://127.0.0.1:26480 --yes <"$folder/people/dora.words"
+settle dora alice
+# A group follows a team.
+"$programs/posthouse-relay" teams create Growers --config "$folder/a.localhost/relay.toml"
+"$programs/posthouse-relay" teams add Growers alice bob --config "$folder/a.localhost/relay.toml"
+as alice room create Greenhouse
+as alice room teams Greenhouse Growers
+settle alice bob
+as alice send me "buy twine"
+mkdir "$folder/people/export"
+printf 'the old plan' >"$folder/people/export/plan.pdf"
+printf '15/03/2024, 10:05 - Bob: zinnias?\n15/03/2024, 10:06 - Alice: plan.pdf (file attached)\n' \
+    >"$folder/people/export/WhatsApp Chat with Bob.txt"
+as alice import "$folder/people/export" --me Alice --yes
 as alice inbox
 as alice backup create "$folder/people/alice.backup"
 # Waits at the relay for Carol.
@@ -75,6 +99,6 @@ for domain in a.localhost b.localhost; do
     rm -r "${folder:?}/$domain"
     mv "$folder/data" "$folder/$domain"
 done
-for name in alice bob carol; do mv "$folder/people/$name/default" "$folder/$name"; done
-mv "$folder/people/alice.backup" "$folder/"
+for name in alice bob carol dora; do mv "$folder/people/$name/default" "$folder/$name"; done
+mv "$folder"/people/{alice.backup,export} "$folder/"
 rm -rf "$folder/people" "$folder/overrides.toml" "$folder"/*/*.lock "$folder"/*/*-shm

@@ -34,17 +34,26 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns the three people of a release, with copies of their vaults.
+/// Returns a person of a release, with a copy of their vault.
+fn person(network: &Network, released: &Path, system: System, name: &str, domain: &str) -> Result<CliUser> {
+    let person = system(CliUser::new(network, &format!("{name}@{domain}"))?)?;
+    copy(&released.join(name), &person.profile())?;
+    person.set_passphrase(&format!("the passphrase of {name}"));
+    // The vaults contain the old addresses of the relays.
+    person.set_variable("POSTHOUSE_OVERRIDES", &network.overrides_file().display().to_string());
+    Ok(person)
+}
+
+/// Returns the three people that every release has.
 fn people(network: &Network, released: &Path, system: System) -> Result<[CliUser; 3]> {
-    let person = |name: &str, domain: &str| -> Result<CliUser> {
-        let person = system(CliUser::new(network, &format!("{name}@{domain}"))?)?;
-        copy(&released.join(name), &person.profile())?;
-        person.set_passphrase(&format!("the passphrase of {name}"));
-        // The vaults contain the old addresses of the relays.
-        person.set_variable("POSTHOUSE_OVERRIDES", &network.overrides_file().display().to_string());
-        Ok(person)
-    };
+    let person = |name, domain| person(network, released, system, name, domain);
     Ok([person("alice", "a.localhost")?, person("bob", "a.localhost")?, person("carol", "b.localhost")?])
+}
+
+async fn group(member: &CliUser, name: &str) -> Result<Room> {
+    let rooms = member.ok(&["rooms"]).await?;
+    let room = rooms.iter().find(|room| room["name"] == name).with_context(|| format!("{name} is gone"))?;
+    Ok(Room::of(room["room"].as_str().context("it has no id")?, name))
 }
 
 /// Continues the conversations of a release. Returns the group, and all its texts.
@@ -54,9 +63,7 @@ async fn go_on(alice: &CliUser, bob: &CliUser, carol: &CliUser) -> Result<(Room,
     carol.ok(&["accept", bob.alias()]).await?;
     carol.expect_from(bob, &["are you there?"]).await?;
 
-    let rooms = alice.ok(&["rooms"]).await?;
-    let garden = rooms.iter().find(|room| room["name"] == "Garden").context("the group is gone")?;
-    let garden = Room::of(garden["room"].as_str().context("it has no id")?, "Garden");
+    let garden = group(alice, "Garden").await?;
     let mut texts = vec!["the tulips are out", "at last", "and the beans?"];
     for (who, text) in [(alice, "a new year"), (bob, "new programs"), (carol, "the same garden")] {
         garden.say(who, text).await?;
@@ -167,6 +174,11 @@ async fn files_and_a_database_of_0_2_0_go_on() -> Result<()> {
     files_and_a_database_go_on("0.2.0", Ok).await
 }
 
+#[tokio::test]
+async fn files_and_a_database_of_0_3_0_go_on() -> Result<()> {
+    files_and_a_database_go_on("0.3.0", Ok).await
+}
+
 pub(super) async fn files_and_a_database_go_on(release: &str, system: System) -> Result<()> {
     let Some(server) = PostgresServer::start().await? else { return Ok(()) };
     let released = Programs::workspace().join("tests/released").join(release);
@@ -198,6 +210,11 @@ async fn backups_of_0_2_0_restore_a_relay_and_a_history() -> Result<()> {
     backups_restore_a_relay_and_a_history("0.2.0", Ok).await
 }
 
+#[tokio::test]
+async fn backups_of_0_3_0_restore_a_relay_and_a_history() -> Result<()> {
+    backups_restore_a_relay_and_a_history("0.3.0", Ok).await
+}
+
 pub(super) async fn backups_restore_a_relay_and_a_history(release: &str, system: System) -> Result<()> {
     let released = Programs::workspace().join("tests/released").join(release);
     let mut network = Network::new()?;
@@ -224,7 +241,55 @@ pub(super) async fn backups_restore_a_relay_and_a_history(release: &str, system:
     ensure!(recovered.code == Some(0), "{recovered:?}");
     let found = alice.ok(&["search", "beans"]).await?;
     ensure!(found.len() == 1 && found[0]["text"] == "and the beans?", "{found:?}");
+    if released.join("export").exists() {
+        has_import(&alice, &released).await?;
+    }
     has_file(&network, &alice, &bob, "seeds.txt").await
+}
+
+/// Checks the chat that Alice has imported, and its file.
+async fn has_import(alice: &CliUser, released: &Path) -> Result<()> {
+    let chat = alice.ok(&["history", "Bob (WhatsApp)"]).await?;
+    ensure!(
+        chat.len() == 2 && chat[0]["text"] == "zinnias?" && chat[0]["origin"]["author"] == "Bob",
+        "{chat:?}"
+    );
+    save_and_compare(
+        alice,
+        chat[1]["local"].as_u64().context("no number")?,
+        &released.join("export/plan.pdf"),
+    )
+    .await
+}
+
+#[tokio::test]
+async fn an_import_a_team_and_a_move_of_0_3_0_go_on() -> Result<()> {
+    let released = Programs::workspace().join("tests/released/0.3.0");
+    let mut network = Network::new()?;
+    let relay = network.add("a.localhost").await?;
+    copy(&released.join("a.localhost"), &relay.data())?;
+    relay.set_variable(KEEP.0, KEEP.1);
+    relay.set_variable("POSTHOUSE_DIRECTORY_ENABLED", "true");
+    relay.use_postgres("")?;
+    relay.start().await?;
+    let person = |name| person(&network, &released, Ok, name, "a.localhost");
+    let (alice, dora) = (person("alice")?, person("dora")?);
+
+    has_import(&alice, &released).await?;
+    // If the ids of imported messages changed, everybody's next import would double their chats.
+    let export = released.join("export").display().to_string();
+    let again = alice.ok(&["import", &export, "--me", "Alice", "--yes"]).await?;
+    ensure!(again.last().is_some_and(|done| done["added"] == 0 && done["known"] == 2), "{again:?}");
+    ensure!(alice.ok(&["history", "me"]).await?[0]["text"] == "buy twine", "the note is gone");
+
+    // The relay that Dora has left does not run.
+    let shed = group(&dora, "Shed").await?;
+    shed.say(&dora, "after the move").await?;
+    shed.expect_all(&alice, &["before the move", "after the move"]).await?;
+
+    let erik = CliUser::register(&network, "erik@a.localhost").await?;
+    network.relay("a.localhost").admin(&["teams", "add", "Growers", "erik"]).await?;
+    group(&alice, "Greenhouse").await?.await_member(&alice, erik.alias()).await
 }
 
 /// An old and a new relay, each with a person who has the old program and one who has the new one.
