@@ -286,6 +286,8 @@ impl PostgresServer {
                 "-k",
                 "",
                 "--shared_buffers=32MB",
+                // The relays of several tests share a server.
+                "--max_connections=200",
                 "--log_line_prefix=%m [%e] ",
                 "--wal_keep_size=1GB",
                 "--dynamic_shared_memory_type=mmap",

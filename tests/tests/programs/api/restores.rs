@@ -35,6 +35,8 @@ async fn both_sides_learn_of_a_restore_that_has_lost_their_only_room() -> Result
     b.terminate().await?;
     std::fs::remove_dir_all(b.data())?;
     backup(b, "restore", &folder).await?;
+    // A backup of PostgreSQL, too, is restored into SQLite.
+    b.use_postgres("")?;
     b.start().await?;
 
     // Nothing waits at a.localhost, and b.localhost does not know it any more.
