@@ -107,7 +107,13 @@ async fn run_in(form: &str, script: &str, domains: &[&str]) -> Result<()> {
         }
         Ok(child.wait().await?)
     };
-    let status = tokio::time::timeout(PATIENCE, follow).await.context("the script takes too long")??;
+    let followed = tokio::time::timeout(PATIENCE, follow).await;
+    // A killed script would leave its programs running. See `cleanup.mjs`.
+    drop(answers);
+    tokio::time::timeout(Duration::from_secs(30), child.wait())
+        .await
+        .context("the script does not end")??;
+    let status = followed.context("the script takes too long")??;
     ensure!(status.success(), "{script} failed; its output is above");
     Ok(())
 }

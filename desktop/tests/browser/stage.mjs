@@ -7,6 +7,7 @@ import {join} from 'node:path';
 import {createInterface} from 'node:readline';
 import axe from 'axe-core';
 import {chromium} from 'playwright-core';
+import './cleanup.mjs';
 
 export const setup = JSON.parse(process.env.SETUP);
 const relays = new Map(setup.relays);
