@@ -33,11 +33,23 @@ impl Export {
     /// # Errors
     /// It cannot be read, exceeds a limit, or is not one export.
     pub fn open(path: &Path) -> Result<Self, ExportError> {
-        let (name, about) = (path.file_name().unwrap_or_default().to_string_lossy(), path.metadata()?);
+        let about = path.metadata()?;
+        // The folder may be called `.`. An iPhone has the name of the chat only there, so the text alone must get it, too.
+        let whole = std::path::absolute(path)?;
+        let name_of = |path: &Path| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        let name = name_of(&whole);
         if about.is_dir() {
             Self::among(&name, Files::of_folder(path)?, Some(u64::MAX))
         } else if about.is_file() {
-            Self::of_content(&name, Arc::new(File::open(path)?))
+            let mut export = Self::of_content(&name, Arc::new(File::open(path)?))?;
+            if let Some(folder) = whole
+                .parent()
+                .map(name_of)
+                .filter(|folder| name == "_chat.txt" && folder.contains("WhatsApp"))
+            {
+                export.source.name = folder;
+            }
+            Ok(export)
         } else {
             Err(io::Error::other("it is neither a file nor a folder; save it as a file first").into())
         }

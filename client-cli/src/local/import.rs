@@ -9,6 +9,7 @@ use posthouse_service::output::line::Line;
 use super::input;
 use crate::options::GlobalOptions;
 use crate::output::Output;
+use crate::output::text::history::counted;
 use crate::vault::{Vault, run_one};
 
 /// Number of chats up to which each gets a question. Of more, only those do for which there is a proposal.
@@ -106,8 +107,8 @@ async fn complete(
             into.push(format!("{}={}", chat.number, ask_where(chat).await?));
         }
     }
-    let messages: u64 = chats.iter().map(|chat| chat.messages).sum();
-    if input::confirm(&format!("Import {messages} messages? Only your devices get them. [y/N] ")).await? {
+    let messages = counted(chats.iter().map(|chat| chat.messages).sum(), "message", "messages");
+    if input::confirm(&format!("Import {messages}? Only your devices get the import. [y/N] ")).await? {
         Ok(true)
     } else {
         Err(Failure::usage("not-confirmed", "nothing was imported"))

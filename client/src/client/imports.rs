@@ -13,7 +13,7 @@ use super::{Client, FileStream};
 use crate::clock;
 use crate::error::ClientError;
 use crate::imports::export::{ChatExport, ExportTimes, label, refusal};
-use crate::imports::run;
+use crate::imports::{choices, run};
 use crate::model::import::{ImportOutcome, ImportPreview, ImportProgress, PastImport};
 use crate::model::message::Conversation;
 use crate::text::folding::folded_name;
@@ -87,6 +87,7 @@ impl Client {
                 .try_lock()
                 .map_err(|_| refusal(&export.name, "another import runs: wait for its end"))?;
             let (mut tx, mut places, now) = (self.0.vault.begin().await?, BTreeMap::new(), clock::now());
+            let mut chosen = Vec::new();
             for (position, (number, room)) in (1..).zip(export.rooms(&self.0.owner.account.id())) {
                 let Some(into) = chats.get(&position) else { continue };
                 let place = if let Some(into) = into {
@@ -94,7 +95,7 @@ impl Client {
                         Conversation::Room(room) => room.to_string(),
                         Conversation::With(alias) => alias.to_string(),
                     };
-                    records::set(tx.db()?, &choice(&room), Some(format!("\"{key}\"")), now).await?;
+                    chosen.push((room, key.clone()));
                     let within = conversation_key(tx.db()?, into).await?;
                     if let Some(days) = retention::of(tx.db()?, &within).await? {
                         return Err(refusal(
@@ -106,7 +107,7 @@ impl Client {
                     }
                     self.place(tx.db()?, into).await?
                 } else {
-                    records::clear(tx.db()?, &choice(&room), now).await?;
+                    choices::clear(tx.db()?, &room, now).await?;
                     // Without the program, the name would be confused with that of a contact.
                     let name = export.summary.chats[&number]
                         .chat
@@ -118,7 +119,7 @@ impl Client {
                 places.insert(number, place);
             }
             tx.commit().await?;
-            run::import(&self.0, export, places, me).await
+            run::import(&self.0, export, places, chosen, me).await
         })
     }
 
@@ -170,9 +171,7 @@ impl Client {
         db: &mut SqliteConnection,
         chat: &RoomId,
     ) -> Result<Option<String>, ClientError> {
-        let key = records::find(db, &choice(chat))
-            .await?
-            .and_then(|record| serde_json::from_str::<String>(&record.value?).ok());
+        let key = choices::latest(db, chat).await?;
         let Some(of) = key.as_ref().and_then(|key| key.parse().ok()) else { return Ok(None) };
         let place = match self.place(db, &of).await {
             Err(ClientError::UnknownConversation(_)) => return Ok(None),
@@ -203,9 +202,4 @@ impl Client {
         }
         Ok(keys)
     }
-}
-
-/// Returns the name of the record with the conversation that continues a chat.
-fn choice(chat: &RoomId) -> String {
-    format!("import-chat/{chat}")
 }

@@ -43,7 +43,7 @@ pub enum HistoryError {
     /// An import file contains invalid lines.
     #[error(
         "cannot import {path}, and nothing was changed: {}. Fix or remove these lines, or skip \
-         them with --skip-bad",
+         them with --skip-bad. Of another program's export, import the whole folder or zip",
         list_lines(lines, *count)
     )]
     BadImport {

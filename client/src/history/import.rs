@@ -83,7 +83,7 @@ impl<'a, R: BufRead> Lines<'a, R> {
         Ok(match first {
             Some(b'[') => Some(
                 "it is a JSON array, and an import needs one message per line: convert it with \
-                 `jq -c '.[]' FILE`",
+                 `jq -c '.[]' FILE`. Of another program's export, import the whole folder or zip",
             ),
             Some(b'<') => Some("it is an HTML page: use a file from `export` without --format html"),
             _ => None,

@@ -6,6 +6,7 @@
 //!
 //! The sync passes the messages to the account's other devices (`crate::sync::imports`).
 
+pub(crate) mod choices;
 mod convert;
 pub(crate) mod export;
 mod files;

@@ -6,10 +6,11 @@ use std::time::Duration;
 
 use posthouse_import::{Attachment, Record};
 use posthouse_runtime::time::Instant;
+use posthouse_spec::RoomId;
 
 use super::convert::{Common, Converter, add_line};
 use super::export::{ChatExport, refusal};
-use super::files;
+use super::{choices, files};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -25,11 +26,12 @@ use crate::vault::rooms::chat_log;
 /// Time after which a batch is stored, however few messages it has.
 const MAX_BATCH_TIME: Duration = Duration::from_secs(1);
 
-/// Imports the chats that have a place.
+/// Imports the chats that have a place. `chosen` has the keys of the conversations that continue some of them.
 pub(crate) async fn import(
     context: &Context,
     export: &ChatExport,
     places: BTreeMap<usize, Place>,
+    chosen: Vec<(RoomId, String)>,
     me: Option<String>,
 ) -> Result<ImportOutcome, ClientError> {
     let mut batches = export.batches().await.map_err(|error| refusal(&export.name, error))?;
@@ -39,7 +41,7 @@ pub(crate) async fn import(
     let mut chats: BTreeMap<usize, Converter> = places.into_iter().map(converter).collect();
     // Otherwise messages would count as known, and be deleted afterwards.
     remove_pending(context).await?;
-    let mut run = Run::begin(context, export, me, total).await?;
+    let mut run = Run::begin(context, export, chosen, me, total).await?;
     while let Some(batch) = batches.next().await.map_err(|error| interrupted(export, error))? {
         for record in batch {
             let Record::Message(message) = record else { continue };
@@ -71,6 +73,8 @@ struct Run<'a> {
     export: &'a ChatExport,
     common: Common,
     record: ImportRecord,
+    /// The choices that are not stored yet.
+    chosen: Vec<(RoomId, String)>,
     batch: Vec<(ForeignMessage, Vec<SealedFile>)>,
     batch_began: Instant,
     /// The conversations that have got messages.
@@ -84,6 +88,7 @@ impl<'a> Run<'a> {
     async fn begin(
         context: &'a Context,
         export: &'a ChatExport,
+        chosen: Vec<(RoomId, String)>,
         me: Option<String>,
         total: u64,
     ) -> Result<Self, ClientError> {
@@ -106,6 +111,7 @@ impl<'a> Run<'a> {
                 complete: false,
             },
             common: Common { origin: Origin { program, import, author: None, quoted_author: None }, me },
+            chosen,
             batch: Vec::new(),
             batch_began: Instant::now(),
             changed: BTreeSet::new(),
@@ -173,6 +179,11 @@ impl<'a> Run<'a> {
             self.record.complete = is_last;
             foreign::set_record(db, import, &self.record, now).await?;
             self.outcome.import = Some(import.clone());
+        }
+        if self.outcome.import.is_some() {
+            for (chat, key) in self.chosen.drain(..) {
+                choices::set(db, &chat, import, &key, now).await?;
+            }
         }
         // A commit goes on if this future is dropped.
         kept.iter_mut().for_each(|chunks| chunks.keep());

@@ -116,6 +116,16 @@ await play(async (cast) => {
     await review(page, 'import alone');
   });
 
+  await step('the same export again goes to the same chat, and adds nothing', async () => {
+    await alice.toList();
+    await bring(alice, source('import/samples/telegram-result.json'));
+    await page.locator('option:checked', {hasText: 'imported before'}).waitFor({state: 'attached'});
+    await review(page, 'import again');
+    await confirm('Tomas Reyl');
+    await page.getByText(/^0 messages imported.*were here already/).waitFor();
+    await alice.choose('(Telegram)');
+  });
+
   await step('the window can be used during an import, which can be stopped and removed', async () => {
     await bring(alice, write('WhatsApp Chat with Choir.txt', lines(60_000, '23/04/2024')), '.conversation');
     await confirm('None of these');

@@ -24,9 +24,13 @@ pub(super) fn retention(with: &str, days: Option<u64>, deleted: Option<u64>) -> 
 }
 
 pub(super) fn imported(file: &str, added: u64, known: u64, skipped: u64, damaged: u64) -> String {
-    let mut text = format!("{added} messages imported from {file}, {known} were here already");
+    let mut text = format!(
+        "{} imported from {file}, {} here already",
+        counted(added, "message", "messages"),
+        counted(known, "was", "were")
+    );
     if skipped > 0 {
-        text.push_str(&format!(", {skipped} bad lines left out"));
+        text.push_str(&format!(", {} left out", counted(skipped, "bad line", "bad lines")));
     }
     if damaged > 0 {
         text.push_str(&format!(", {} left out", counted(damaged, "damaged file", "damaged files")));
@@ -78,7 +82,7 @@ fn included(files: BackupFiles) -> String {
     }
 }
 
-pub(super) fn counted(number: u64, one: &str, more: &str) -> String {
+pub(crate) fn counted(number: u64, one: &str, more: &str) -> String {
     if number == 1 { format!("1 {one}") } else { format!("{number} {more}") }
 }
 

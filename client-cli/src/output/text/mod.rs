@@ -8,7 +8,7 @@ mod chat;
 mod devices;
 pub(crate) mod directory;
 pub(crate) mod files;
-mod history;
+pub(crate) mod history;
 mod import;
 mod invite_link;
 pub(crate) mod message;

@@ -27,7 +27,7 @@
 //! | `linked/ALIAS` | account that a contact link names for an alias |
 //! | `import/IMPORT` | [an import](crate::vault::messages::foreign::ImportRecord) from another program. Deleting it removes its messages |
 //! | `import-part/IMPORT/BLOB` | reference to a file with some of its messages |
-//! | `import-chat/ROOM` | the chat that continues the imported chat with this id |
+//! | `import-chat/ROOM/IMPORT` | the chat that continues the imported chat with this id |
 //! | `refused/ROOM` | `true`: the user refused the invitation |
 //! | `verified/ACCOUNT` | `true`: the safety numbers were compared and are equal |
 //!

@@ -142,7 +142,7 @@ fn caption(text: &str, has_files: bool) -> String {
     text.lines().skip(has_placeholder.into()).filter(|line| !is_note(line)).collect::<Vec<_>>().join("\n")
 }
 
-/// Stores a message if it [is new](is_new). One that is only completed keeps its place, and stays with its first import.
+/// Stores a message if it [is new](is_new). One that is only completed keeps its place and author, and stays with its first import.
 pub(crate) async fn store(
     db: &mut SqliteConnection,
     owner: &Owner,
@@ -152,15 +152,16 @@ pub(crate) async fn store(
         return Ok(None);
     }
     let (id, place) = (message.id.as_bytes().as_slice(), &message.place);
-    let (mut origin, mut rank, mut text, mut was_here) =
-        (message.origin.clone(), message.rank, message.text.clone(), false);
-    if let Some(row) = sql::query("SELECT details, rank, text FROM messages WHERE id = ?")
+    let (mut origin, mut is_own, mut rank, mut text, mut was_here) =
+        (message.origin.clone(), message.is_own, message.rank, message.text.clone(), false);
+    if let Some(row) = sql::query("SELECT details, outgoing, rank, text FROM messages WHERE id = ?")
         .bind(id)
         .fetch_optional(db)
         .await?
     {
         if let Some(Details { origin: Some(first), files, .. }) = json(&row, "details")? {
             (origin, rank, was_here) = (first, Millis(number(&row, "rank")?), true);
+            is_own = row.try_get("outgoing")?;
             // An iPhone leaves out most captions when it exports the media.
             if let (Some(""), Some(earlier)) = (text.as_deref(), row.try_get::<Option<String>, _>("text")?) {
                 text = Some(caption(&earlier, !files.is_empty()));
@@ -188,7 +189,7 @@ pub(crate) async fn store(
         .bind(place.peer.as_ref().map(|peer| peer.as_bytes().as_slice()))
         .bind(place.alias.as_ref().map(ToString::to_string))
         .bind(id)
-        .bind(message.is_own)
+        .bind(is_own)
         .bind(int(message.sent.0))
         .bind(int(message.imported.0))
         .bind(&text)

@@ -244,6 +244,53 @@ async fn a_second_export_completes_the_first_and_takes_nothing_away() -> Result<
 }
 
 #[tokio::test]
+async fn a_wrong_contact_is_forgotten_with_its_import() -> Result<()> {
+    let network = one_relay().await?;
+    let alice = CliUser::register(&network, ALICE).await?;
+    CliUser::register(&network, BOB).await?;
+    let (spring, other) = (export(&network, "spring", SPRING)?, network.folder().join("result.json"));
+    let message = json!({
+        "id": 1, "type": "message", "date": "2024-03-15T10:00:00", "date_unixtime": "1710496800",
+        "from": "Alice", "from_id": "user1", "forwarded_from": "Carol", "text": "seeds",
+    });
+    fs::write(
+        &other,
+        json!({ "name": "Dan", "type": "personal_chat", "id": 2, "messages": [message] }).to_string(),
+    )?;
+    let other = other.display().to_string();
+    let wrong = import(&alice, &other, &["--into", BOB]).await?;
+    import(&alice, &spring, &["--into", BOB]).await?;
+    remove(&alice, &wrong).await?;
+    ensure!(import(&alice, &spring, &[]).await?["added"] == 0, "the right answer is forgotten, too");
+    import(&alice, &other, &[]).await?;
+    until_texts(&alice, BOB, &TEXTS).await?;
+    until_texts(&alice, "Dan (Telegram)", &["seeds\n[forwarded from Carol]"]).await.map(drop)
+}
+
+#[tokio::test]
+async fn the_folder_of_an_iphone_completes_its_text_and_changes_no_author() -> Result<()> {
+    let network = one_relay().await?;
+    let alice = CliUser::register(&network, ALICE).await?;
+    let folder = network.folder().join("WhatsApp Chat - Bob");
+    let text = folder.join("_chat.txt").display().to_string();
+    fs::create_dir(&folder)?;
+    fs::write(folder.join("plan.pdf"), PLAN)?;
+    fs::write(
+        &text,
+        "[15/03/2024, 10:05:00] Bob: ok\n\u{200e}[15/03/2024, 10:06:00] Alice: \u{200e}<attached: plan.pdf>\n",
+    )?;
+    let mut terminal = Terminal::start(&alice, &["import", &text, "--me", "Alice", "--yes"], 100, 40)?;
+    terminal.expect("import their folder instead").await?;
+    ensure!(terminal.end().await? == Some(0), "{}", terminal.screen());
+
+    let done = alice.command(&["import", ".", "--me", "Bob", "--yes"]).current_dir(folder).output().await?;
+    ensure!(done.status.success() && chats(&alice).await?.len() == 1, "{done:?}");
+    let all = alice.ok(&["history", CHAT]).await?;
+    ensure!(all.len() == 2 && all[1]["direction"] == "out", "{all:?}");
+    expect_plan(&alice, &all[1]).await
+}
+
+#[tokio::test]
 async fn two_devices_that_import_at_once_agree_on_one_import() -> Result<()> {
     let network = one_relay().await?;
     let (desk, phone) =
@@ -326,6 +373,8 @@ async fn bad_input_is_named_and_a_long_text_is_kept_whole() -> Result<()> {
         ("Dear diary", "begins with \"Dear diary\""),
         ("PK\x03\x04 and no more", "cut off"),
         (r#"{"name": "Bob", "messages": []}"#, "no messages"),
+        (r#"[{"id": "U1", "name": "bob"}]"#, "the whole folder"),
+        (r#"{"version": 1}"#, "the whole folder"),
     ] {
         let file = network.folder().join("bad");
         fs::write(&file, content)?;

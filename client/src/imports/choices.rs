@@ -1,0 +1,42 @@
+//! Remembers which conversation continues an imported chat. A choice ends with its import, so a removal also undoes a wrong answer.
+
+use posthouse_spec::{Millis, RoomId};
+
+use crate::error::VaultError;
+use crate::vault::account::records;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::messages::foreign;
+
+fn prefix(chat: &RoomId) -> String {
+    format!("import-chat/{chat}/")
+}
+
+/// Stores the key of the conversation that an import has chosen for a chat.
+pub(super) async fn set(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    import: &str,
+    key: &str,
+    now: Millis,
+) -> Result<(), VaultError> {
+    records::set(db, &(prefix(chat) + import), Some(format!("\"{key}\"")), now).await
+}
+
+/// Returns the key that was chosen last.
+pub(crate) async fn latest(db: &mut SqliteConnection, chat: &RoomId) -> Result<Option<String>, VaultError> {
+    let (prefix, mut latest) = (prefix(chat), None);
+    for record in records::beginning_with(db, &prefix).await? {
+        if !foreign::is_removed(db, record.name.trim_start_matches(&prefix)).await? {
+            latest = latest.max(Some((record.time, record.value)));
+        }
+    }
+    Ok(latest.and_then(|(_, value)| serde_json::from_str(&value?).ok()))
+}
+
+/// Forgets all choices for a chat.
+pub(crate) async fn clear(db: &mut SqliteConnection, chat: &RoomId, now: Millis) -> Result<(), VaultError> {
+    for record in records::beginning_with(db, &prefix(chat)).await? {
+        records::clear(db, &record.name, now).await?;
+    }
+    Ok(())
+}
