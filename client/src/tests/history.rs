@@ -8,6 +8,7 @@ use rand::{RngExt as _, SeedableRng as _};
 use serde_json::Value;
 
 use super::world::{Founded, Person, World};
+use crate::backup::history_chunk;
 use crate::clock;
 use crate::history::retention;
 use crate::model::body::{Details, MessageBody};
@@ -174,6 +175,25 @@ async fn a_common_word_is_paged_like_a_rare_one() {
         assert_eq!(seen, wanted);
     }
     sql(&alice, INTEGRITY).await;
+}
+
+#[tokio::test]
+async fn a_transfer_skips_a_message_that_came_through_another_room_of_its_chat() {
+    let world = World::new();
+    let (alice, bob, _) = friends(&world).await;
+    tells(&world, &alice, &bob, &["tea first", "tea again"]).await;
+    let mut tx = bob.context().vault.begin().await.unwrap();
+    let db = tx.db().unwrap();
+    let chunk = history_chunk::pack(db, &history_chunk::all(100)).await.unwrap();
+    for statement in [
+        "DELETE FROM messages WHERE text = 'tea first'",
+        "UPDATE messages SET local = 200, room = zeroblob(32) WHERE text = 'tea again'",
+    ] {
+        sql::query(statement).execute(db).await.unwrap();
+    }
+    history_chunk::unpack(db, &chunk, clock::now()).await.unwrap();
+    let texts = sql::query_scalar::<String>("SELECT text FROM messages WHERE kind = 'text' ORDER BY local");
+    assert_eq!(texts.fetch_all(db).await.unwrap(), ["tea first", "tea again"]);
 }
 
 #[tokio::test]

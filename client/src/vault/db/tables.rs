@@ -341,8 +341,16 @@ impl Table {
             }
         }
         let marks = vec!["?"; cells.len()].join(", ");
+        let number = |name| columns.iter().position(|column| column == name).map(|at| at + 1);
+        // A message that was sent again is stored in the room through which it came. So the unique index does not find it.
+        let rows = match (self.name, clash, number("id"), number("account")) {
+            ("messages", OnConflict::Stays, Some(id), Some(account)) => format!(
+                "SELECT {marks} WHERE NOT EXISTS (SELECT 1 FROM messages WHERE id = ?{id} AND +account = ?{account})"
+            ),
+            _ => format!("VALUES ({marks})"),
+        };
         let or = if clash == OnConflict::Stays { "OR IGNORE " } else { "" };
-        let sql = format!("INSERT {or}INTO {} ({names}) VALUES ({marks})", self.name);
+        let sql = format!("INSERT {or}INTO {} ({names}) {rows}", self.name);
         let mut query = sql::query(AssertSqlSafe(sql));
         for cell in cells {
             query = match cell {
