@@ -190,6 +190,22 @@ pub(crate) fn follow<'a>(
     })
 }
 
+/// Asks the current relay whether the account has moved on since `moved`, and stores that move in its place. The relay in between may
+/// be gone for good.
+pub(crate) async fn find_later_move(context: &Context, moved: &Account) -> Result<bool, ClientError> {
+    let is_later = |found: &Account| {
+        moved.prefer(found).takes_other() && chains::has_moved(&context.owner.account.now(), found)
+    };
+    let Some(found) = chain_at_relay(context).await.filter(is_later) else { return Ok(false) };
+    let mut tx = context.vault.begin().await?;
+    // The user may have named the new home meanwhile.
+    if own_move::find(tx.db()?, MoveStage::ToFollow).await?.is_some() {
+        own_move::put(tx.db()?, MoveStage::ToFollow, &found).await?;
+    }
+    tx.commit().await?;
+    Ok(true)
+}
+
 /// Returns the client for a relay: at the given URL, or where the relay's manifest says.
 pub(crate) async fn relay_of(
     context: &Context,

@@ -122,7 +122,11 @@ async fn follow_move(context: &Context, emitter: &Emitter, until: &Until) -> Res
             return Err(DeviceFault::Revoked(context.owner.alias.clone()).into());
         }
         let relay = move_account::relay_of(context, moved.home(), None).await?;
-        match (move_account::follow(context, moved.home(), relay).await, until) {
+        let followed = move_account::follow(context, moved.home(), relay).await;
+        if followed.is_err() && Box::pin(move_account::find_later_move(context, &moved)).await? {
+            continue;
+        }
+        match (followed, until) {
             (Err(error), Until::Cancelled(token)) if error.is_temporary() => {
                 if !pause(emitter, token, &mut backoff, &error).await {
                     return Ok(false);

@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, ensure};
 use posthouse_spec::account::Chain;
 use posthouse_spec::cbor::Cbor as _;
-use posthouse_tests::{CliUser, Room};
+use posthouse_tests::{CliUser, Room, until};
 use tokio::io::AsyncWriteExt as _;
 
 use super::cast::{A, B, C, Cast, D, MOVED, await_hub, chat, group, member, notices};
@@ -244,6 +244,25 @@ async fn a_running_device_follows_by_itself_there_and_back() -> Result<()> {
     }
     choir.say(bob, "where were you?").await?;
     choir.expect_all(&laptop, &[D, A, "where were you?"]).await
+}
+
+#[tokio::test]
+async fn a_device_that_waits_for_a_dead_relay_learns_that_the_account_is_back() -> Result<()> {
+    let cast = Cast::start(&[D]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let laptop = cast.link(alice, "laptop").await?;
+    // Afterwards A knows D, and can still confirm the move when no client reaches D.
+    cast.friend_of(&laptop, "dave@d.localhost").await?;
+    cast.move_to(alice, D).await?;
+    network.relay(D).client_proxy().cut();
+    until("an attempt to follow", async || {
+        Ok(laptop.run(&["inbox"]).await?.stderr.contains("to move the account").then_some(()))
+    })
+    .await?;
+    cast.move_to(alice, A).await?;
+    let _online = (alice.go_online().await?, bob.go_online().await?);
+    laptop.send(bob, "back").await?;
+    chat(alice.alias()).expect(bob, &["back"]).await.map(drop)
 }
 
 #[tokio::test]
