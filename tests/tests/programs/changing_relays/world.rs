@@ -44,6 +44,8 @@ pub(super) struct World {
     /// For each device, the people whose removal it has shown.
     seen_removed: [BTreeSet<usize>; DEVICES.len()],
     dead: BTreeSet<&'static str>,
+    /// The people whose relay has died in this round.
+    stranded: BTreeSet<usize>,
     trace: Trace,
     network: Network,
 }
@@ -95,6 +97,7 @@ impl World {
             facts: Facts { homes: HOMES, removed: BTreeSet::new(), written: Vec::new() },
             seen_removed: Default::default(),
             dead: BTreeSet::new(),
+            stranded: BTreeSet::new(),
             trace: trace.clone(),
             network,
         })
@@ -117,6 +120,7 @@ impl World {
                 Box::pin(self.step(*step)).await.with_context(|| format!("{step:?}"))?;
                 sleep(PACE).await;
             }
+            self.pass_on_addresses().await?;
             self.settle(false).await.with_context(|| format!("after round {number}"))?;
         }
         // Only now, because a new message would reveal a loss that the clients must find without it.
@@ -161,6 +165,7 @@ impl World {
             Step::Die(relay) => {
                 self.relay(relay).kill().await?;
                 self.dead.insert(RELAYS[relay]);
+                self.stranded.extend((0..PEOPLE).filter(|person| self.facts.homes[*person] == relay));
             }
             Step::Stop(relay) => self.relay(relay).kill().await?,
             Step::Start(relay) => self.relay(relay).start().await?,
@@ -266,6 +271,18 @@ impl World {
         Ok(is_needed)
     }
 
+    /// Gives Alice the new addresses if no member has kept the old one. No client can find them then.
+    async fn pass_on_addresses(&mut self) -> Result<()> {
+        let stranded = std::mem::take(&mut self.stranded);
+        let members: BTreeSet<_> = (0..PEOPLE).filter(|person| self.facts.is_member(*person)).collect();
+        for &person in members.iter().filter(|person| **person != ALICE && members.is_subset(&stranded)) {
+            let alias = alias(person, self.facts.homes[person])?;
+            self.devices[ALICE].trace.note(&format!("is told of {alias}"));
+            self.client(ALICE).look_up(&alias).await?;
+        }
+        Ok(())
+    }
+
     /// Connects all devices, and waits until the laws hold.
     async fn settle(&mut self, is_start: bool) -> Result<()> {
         self.trace.note("all connect");
@@ -312,7 +329,12 @@ impl World {
         let mut changes = client.changes(&self.group).await?;
         changes.retain(|change| matches!(change.state, ChangeState::Waiting | ChangeState::Deciding));
         view.open.extend(changes.iter().map(|change| format!("{change:?}")));
-        view.open.extend(client.requests().await?.iter().map(|request| format!("{request:?}")));
+        // Who was removed is a stranger, and may invite a device to a room that has lost. Nobody accepts that here.
+        let mut requests = client.requests().await?;
+        requests.retain(|request| {
+            self.facts.removed.iter().all(|person| self.people[*person].account != request.account)
+        });
+        view.open.extend(requests.iter().map(|request| format!("{request:?}")));
         let mut chats: Vec<_> =
             view.groups.iter().map(|group| (Chat::Group, Conversation::Room(group.room))).collect();
         for chat in chats_of(device).into_iter().filter(|chat| *chat != Chat::Group) {
