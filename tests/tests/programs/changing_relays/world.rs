@@ -271,11 +271,16 @@ impl World {
         Ok(is_needed)
     }
 
-    /// Gives Alice the new addresses if no member has kept the old one. No client can find them then.
+    /// Gives Alice the new addresses if no member has kept the old one. Her client then finds only those at her own relay.
     async fn pass_on_addresses(&mut self) -> Result<()> {
         let stranded = std::mem::take(&mut self.stranded);
         let members: BTreeSet<_> = (0..PEOPLE).filter(|person| self.facts.is_member(*person)).collect();
-        for &person in members.iter().filter(|person| **person != ALICE && members.is_subset(&stranded)) {
+        if !members.is_subset(&stranded) {
+            return Ok(());
+        }
+        for person in
+            members.into_iter().filter(|person| self.facts.homes[*person] != self.facts.homes[ALICE])
+        {
             let alias = alias(person, self.facts.homes[person])?;
             self.devices[ALICE].trace.note(&format!("is told of {alias}"));
             self.client(ALICE).look_up(&alias).await?;
@@ -332,7 +337,8 @@ impl World {
         // Who was removed is a stranger, and may invite a device to a room that has lost. Nobody accepts that here.
         let mut requests = client.requests().await?;
         requests.retain(|request| {
-            self.facts.removed.iter().all(|person| self.people[*person].account != request.account)
+            request.kind != RoomKind::Group
+                || self.facts.removed.iter().all(|person| self.people[*person].account != request.account)
         });
         view.open.extend(requests.iter().map(|request| format!("{request:?}")));
         let mut chats: Vec<_> =
