@@ -9,7 +9,7 @@ use posthouse_spec::cbor::{List, Octets, Text};
 
 use self::frame::{End, Frame, Head, Row, Tail};
 use self::header::Header;
-use crate::vault::db::tables::Cell;
+use crate::vault::db::cell::Cell;
 
 /// The backup that the client's tests have written.
 const BACKUP: &[u8] = include_bytes!("../../client-cli/tests/bob.backup");

@@ -1,7 +1,7 @@
 //! Fuzz targets for our own parsers. `POSTHOUSE_FUZZ_TARGET` chooses one, and its seeds are written to the folder
 //! `POSTHOUSE_FUZZ_SEEDS`.
 //!
-//! The parser of backups is private to the client. So its files are compiled into this program, beside small stand-ins for what they
+//! The parser of backups is private to the client. So its files are compiled into this program, beside what they
 //! import. That also spares a build of the whole client with counters.
 #![no_main]
 #![expect(dead_code, reason = "the targets use only the parsing half of the files that they include")]
@@ -16,25 +16,7 @@ mod wire;
 #[path = "../../client/src/vault"]
 mod vault {
     pub(crate) mod db {
-        pub(crate) mod tables;
-
-        /// Stands in for the conversions of columns.
-        mod columns {
-            pub(super) fn int(value: u64) -> i64 {
-                value.cast_signed()
-            }
-        }
-    }
-}
-
-mod error {
-    /// Stands in for the client's error.
-    #[derive(Debug, thiserror::Error)]
-    pub(crate) enum VaultError {
-        #[error(transparent)]
-        Database(#[from] sqlx::Error),
-        #[error("{0}")]
-        Content(String),
+        pub(crate) mod cell;
     }
 }
 

@@ -12,8 +12,9 @@ use super::write::{head, unfit};
 use crate::error::ClientError;
 use crate::error::device::DeviceFault;
 use crate::vault::account::history_transfers::{Secret, Wanted};
+use crate::vault::db::cell::Cell;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::db::tables::{BACKUP_TABLES, Cell, HISTORY_TAKEN, OnConflict, Table};
+use crate::vault::db::tables::{BACKUP_TABLES, HISTORY_TAKEN, OnConflict, Table};
 
 /// Number of rows that are read at once.
 const PAGE: u32 = 128;

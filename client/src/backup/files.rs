@@ -10,8 +10,8 @@ use posthouse_spec::cbor::{List, Malformed, Text};
 
 use super::BackupFiles;
 use super::frame::{Head, Row};
+use crate::vault::db::cell::Cell;
 use crate::vault::db::columns::int;
-use crate::vault::db::tables::Cell;
 use crate::vault::files::blobs::BlobRow;
 
 /// Name of the table.

@@ -8,7 +8,7 @@ use posthouse_crypto::sha256;
 use posthouse_spec::cbor::{Cbor, List, Octets, Text};
 use posthouse_spec::{choice, record};
 
-use crate::vault::db::tables::Cell;
+use crate::vault::db::cell::Cell;
 
 /// Maximum length of a frame, bytes: a row with the longest possible account chain.
 const MAX_FRAME: u64 = 24 * 1024 * 1024;

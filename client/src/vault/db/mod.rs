@@ -1,5 +1,6 @@
 //! The encrypted database: files, key, schema and column types.
 
+pub(crate) mod cell;
 pub(crate) mod columns;
 pub(crate) mod database;
 pub(crate) mod deadlines;
