@@ -119,7 +119,7 @@ await play(async (cast) => {
   await step('the same export again goes to the same chat, and adds nothing', async () => {
     await alice.toList();
     await bring(alice, source('import/samples/telegram-result.json'));
-    await page.locator('option:checked', {hasText: 'imported before'}).waitFor({state: 'attached'});
+    await page.locator('option:checked', {hasText: 'Add to the imported chat'}).waitFor({state: 'attached'});
     await review(page, 'import again');
     await confirm('Tomas Reyl');
     await page.getByText(/^0 messages imported.*were here already/).waitFor();

@@ -449,7 +449,7 @@ export default {
   'import': 'Chats importieren',
   'import.about': 'Bringen Sie Ihre Chats aus einem anderen Programm mit. Nur Sie sehen sie, auf allen Ihren Geräten.',
   'import.above': 'Geht weiter in: {name}',
-  'import.again': 'Den schon importierten Chat ergänzen',
+  'import.again': 'Importierten Chat ergänzen',
   'import.alone': 'Ein eigener Chat, nur zum Lesen',
   'import.chat': 'Importierter Chat',
   'import.choose': 'Wählen Sie Ihren Namen',

@@ -429,7 +429,7 @@ export default {
   'import': 'Import chats',
   'import.about': 'Bring your chats from another program. Only you see them, on all your devices.',
   'import.above': 'Continues in: {name}',
-  'import.again': 'Add to the chat that was imported before',
+  'import.again': 'Add to the imported chat',
   'import.alone': 'A chat of its own, only to read',
   'import.chat': 'Imported chat',
   'import.choose': 'Choose your name',
