@@ -197,6 +197,30 @@ async fn a_transfer_skips_a_message_that_came_through_another_room_of_its_chat()
 }
 
 #[tokio::test]
+async fn a_transfer_replaces_an_imported_copy() {
+    let world = World::new();
+    let (alice, bob, _) = friends(&world).await;
+    tells(&world, &alice, &bob, &["tea"]).await;
+    let mut tx = bob.context().vault.begin().await.unwrap();
+    let db = tx.db().unwrap();
+    let chunk = history_chunk::pack(db, &history_chunk::all(100)).await.unwrap();
+    sql::query("UPDATE messages SET local = 200, rank = 9 WHERE text = 'tea'").execute(db).await.unwrap();
+    history_chunk::unpack(db, &chunk, clock::now()).await.unwrap();
+    let ranks = sql::query_scalar::<i64>("SELECT rank FROM messages WHERE text = 'tea'");
+    assert_eq!(ranks.fetch_all(db).await.unwrap(), [1 << 62]);
+}
+
+#[tokio::test]
+async fn an_import_skips_a_message_that_came_through_another_room_of_its_chat() {
+    let world = World::new();
+    let (alice, bob, _) = friends(&world).await;
+    tells(&world, &alice, &bob, &["tea"]).await;
+    let path = file(&bob, "export.jsonl", exported(&bob.client).await.as_bytes());
+    sql(&bob, "UPDATE messages SET room = zeroblob(32) WHERE text = 'tea'").await;
+    assert_eq!(bob.client.import(&path, false).await.expect("imported").added, 0);
+}
+
+#[tokio::test]
 async fn history_is_paged_both_ways() {
     let world = World::new();
     let (alice, bob, _) = friends(&world).await;

@@ -293,9 +293,11 @@ impl Table {
         let marks = vec!["?"; cells.len()].join(", ");
         let number = |name| columns.iter().position(|column| column == name).map(|at| at + 1);
         // A message that was sent again is stored in the room through which it came. So the unique index does not find it.
-        let rows = match (self.name, clash, number("id"), number("account")) {
-            ("messages", OnConflict::Stays, Some(id), Some(account)) => format!(
-                "SELECT {marks} WHERE NOT EXISTS (SELECT 1 FROM messages WHERE id = ?{id} AND +account = ?{account})"
+        // Within one room, the index decides, and a trigger replaces an imported copy.
+        let rows = match (self.name, clash, ["id", "account", "room"].map(number)) {
+            ("messages", OnConflict::Stays, [Some(id), Some(account), Some(room)]) => format!(
+                "SELECT {marks} WHERE NOT EXISTS (SELECT 1 FROM messages
+                    WHERE id = ?{id} AND +account = ?{account} AND +room IS NOT ?{room})"
             ),
             _ => format!("VALUES ({marks})"),
         };

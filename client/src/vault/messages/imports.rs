@@ -29,15 +29,13 @@ pub(crate) async fn is_there(
 ) -> Result<bool, VaultError> {
     let account = message.account.as_ref().map(|account| account.as_bytes().as_slice());
     let room = message.room.as_ref().map(|room| room.as_bytes().as_slice());
-    if let (Some(account), Some(room), Some(id)) = (account, room, &message.id) {
-        let found = sql::query_scalar(
-            "SELECT EXISTS (SELECT 1 FROM messages WHERE account = ? AND room = ? AND id = ?)",
-        )
-        .bind(account)
-        .bind(room)
-        .bind(id.as_bytes().as_slice())
-        .fetch_one(db)
-        .await?;
+    // The room is not compared: a message that was sent again is stored in the one through which it came.
+    if let (Some(account), Some(_), Some(id)) = (account, room, &message.id) {
+        let found = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM messages WHERE +account = ? AND id = ?)")
+            .bind(account)
+            .bind(id.as_bytes().as_slice())
+            .fetch_one(db)
+            .await?;
         return Ok(found);
     }
     Ok(sql::query_scalar(
