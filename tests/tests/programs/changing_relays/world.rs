@@ -338,6 +338,8 @@ impl World {
         let mut requests = client.requests().await?;
         requests.retain(|request| {
             request.kind != RoomKind::Group
+                || request.room == self.group
+                || view.groups.iter().any(|group| group.room == request.room)
                 || self.facts.removed.iter().all(|person| self.people[*person].account != request.account)
         });
         view.open.extend(requests.iter().map(|request| format!("{request:?}")));
