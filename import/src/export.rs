@@ -34,25 +34,30 @@ impl Export {
     /// It cannot be read, exceeds a limit, or is not one export.
     pub fn open(path: &Path) -> Result<Self, ExportError> {
         let about = path.metadata()?;
-        // The folder may be called `.`. An iPhone has the name of the chat only there, so the text alone must get it, too.
-        let whole = std::path::absolute(path)?;
-        let name_of = |path: &Path| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let name = name_of(&whole);
+        let name = Self::name_of(path);
         if about.is_dir() {
             Self::among(&name, Files::of_folder(path)?, Some(u64::MAX))
         } else if about.is_file() {
             let mut export = Self::of_content(&name, Arc::new(File::open(path)?))?;
-            if let Some(folder) = whole
-                .parent()
-                .map(name_of)
-                .filter(|folder| name == "_chat.txt" && folder.contains("WhatsApp"))
-            {
+            // An iPhone has the name of the chat only in its folder, "WhatsApp Chat - Bob". The text alone must get it, too.
+            let folder = Self::name_of(&path.with_file_name("."));
+            let names_a_chat =
+                folder.contains("WhatsApp") && (folder.contains(" - ") || folder.contains(" – "));
+            if name == "_chat.txt" && names_a_chat {
                 export.source.name = folder;
             }
             Ok(export)
         } else {
             Err(io::Error::other("it is neither a file nor a folder; save it as a file first").into())
         }
+    }
+
+    /// Returns the name of a file or a folder, also for `.` and `..`.
+    #[must_use]
+    pub fn name_of(path: &Path) -> String {
+        let resolved = if path.file_name().is_none() { path.canonicalize().ok() } else { None };
+        let path = resolved.as_deref().unwrap_or(path);
+        path.file_name().unwrap_or(path.as_os_str()).to_string_lossy().into_owned()
     }
 
     /// Opens the content of a file or a zip.

@@ -86,7 +86,7 @@ impl ChatExport {
         content: Option<Arc<dyn FileContent>>,
         times: &ExportTimes,
     ) -> Result<Self, ClientError> {
-        let name = path.file_name().unwrap_or(path.as_os_str()).to_string_lossy().into_owned();
+        let name = Export::name_of(path);
         let zone = match &times.zone {
             None => TimeZone::system(),
             Some(zone) => TimeZone::get(zone).map_err(|_| {

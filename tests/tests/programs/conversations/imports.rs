@@ -291,6 +291,24 @@ async fn the_folder_of_an_iphone_completes_its_text_and_changes_no_author() -> R
 }
 
 #[tokio::test]
+async fn a_folder_for_all_exports_does_not_join_their_chats() -> Result<()> {
+    let network = one_relay().await?;
+    let alice = CliUser::register(&network, ALICE).await?;
+    let folder = network.folder().join("WhatsApp exports");
+    fs::create_dir(&folder)?;
+    for (contact, path) in [("Bob", "_chat.txt"), ("Carol", "_chat.txt"), ("Dan", ".")] {
+        let text = format!("[15/03/2024, 10:05:00] {contact}: tea?\n[15/03/2024, 10:06:00] Alice: yes\n");
+        fs::write(folder.join("_chat.txt"), text)?;
+        let done =
+            alice.command(&["import", path, "--me", "Alice", "--yes"]).current_dir(&folder).output().await?;
+        ensure!(done.status.success(), "{done:?}");
+    }
+    let (all, imports) = (chats(&alice).await?, alice.ok(&["imports", "list"]).await?);
+    ensure!(all.len() == 3 && imports[2]["name"] == "WhatsApp exports", "{all:?} {imports:?}");
+    Ok(())
+}
+
+#[tokio::test]
 async fn two_devices_that_import_at_once_agree_on_one_import() -> Result<()> {
     let network = one_relay().await?;
     let (desk, phone) =
