@@ -201,10 +201,15 @@ async fn a_transfer_replaces_an_imported_copy() {
     let world = World::new();
     let (alice, bob, _) = friends(&world).await;
     tells(&world, &alice, &bob, &["tea"]).await;
-    let mut tx = bob.context().vault.begin().await.unwrap();
+    let (vault, path) =
+        (&bob.context().vault, file(&bob, "export.jsonl", exported(&bob.client).await.as_bytes()));
+    let chunk = history_chunk::pack(vault.read().await.unwrap().db().unwrap(), &history_chunk::all(100))
+        .await
+        .unwrap();
+    sql(&bob, "DELETE FROM messages").await;
+    assert_eq!(bob.client.import(&path, false).await.expect("imported").added, 1);
+    let mut tx = vault.begin().await.unwrap();
     let db = tx.db().unwrap();
-    let chunk = history_chunk::pack(db, &history_chunk::all(100)).await.unwrap();
-    sql::query("UPDATE messages SET local = 200, rank = 9 WHERE text = 'tea'").execute(db).await.unwrap();
     history_chunk::unpack(db, &chunk, clock::now()).await.unwrap();
     let ranks = sql::query_scalar::<i64>("SELECT rank FROM messages WHERE text = 'tea'");
     assert_eq!(ranks.fetch_all(db).await.unwrap(), [1 << 62]);
