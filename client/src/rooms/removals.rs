@@ -248,7 +248,14 @@ pub(super) async fn take_awaited(
         if !invited.contains(&account) {
             absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?;
             end_audience(tx, room, &account).await?;
-            accounts.extend(home.map(|_| account));
+            accounts.extend(home.as_ref().map(|_| account));
+            // The chat shows this as a removal, so a rival successor must not undo it unnoticed.
+            if home.is_some()
+                && context.as_ref().is_some_and(|context| may_remove(context, &by, &account))
+                && !absent_members::is_removed(tx.vault.db()?, &room.chat, &account).await?
+            {
+                absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by).await?;
+            }
         } else if home.is_none()
             && context.as_ref().is_some_and(|context| may_remove(context, &own, &account))
         {

@@ -69,6 +69,26 @@ async fn a_removal_counts_for_a_member_who_follows_later() {
 }
 
 #[tokio::test]
+async fn a_removal_counts_that_only_the_founders_list_shows() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    // It still waits for the hub when the group moves, so Dave is just not invited.
+    change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
+    bob.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&bob, &carol]).await;
+    carol.client.follow_room(&room, None).await.expect("followed");
+    hub.settle(&[&carol]).await;
+    assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
+
+    // Alice hears nothing of it.
+    hub.take(&alice);
+    alice.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&alice]).await;
+    hub.settle(&[&carol]).await;
+    assert_eq!(returned(&carol, &room).await, ["dave"]);
+}
+
+#[tokio::test]
 async fn a_removal_is_carried_out_if_nobody_follows() {
     let hub = Hub::new(World::new()).await;
     let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
