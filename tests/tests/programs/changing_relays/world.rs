@@ -46,6 +46,8 @@ pub(super) struct World {
     dead: BTreeSet<&'static str>,
     /// The people whose relay has died in this round.
     stranded: BTreeSet<usize>,
+    /// The relay that Alice has left last.
+    former_home: usize,
     trace: Trace,
     network: Network,
 }
@@ -98,6 +100,7 @@ impl World {
             seen_removed: Default::default(),
             dead: BTreeSet::new(),
             stranded: BTreeSet::new(),
+            former_home: HOMES[ALICE],
             trace: trace.clone(),
             network,
         })
@@ -152,6 +155,9 @@ impl World {
                 let how =
                     Move { alias, relay_url: Some(&url), invite: None, words, others: OldDevices::Keep };
                 self.client(person).move_account(how).await?;
+                if person == ALICE {
+                    self.former_home = self.facts.homes[ALICE];
+                }
                 self.facts.homes[person] = to;
             }
             Step::MoveGroup(person) => self.client(person).move_room(&self.group).await?,
@@ -236,12 +242,17 @@ impl World {
     async fn answer(&self, device: usize, is_start: bool) -> Result<()> {
         let Device { client, trace, .. } = &self.devices[device];
         let home = self.facts.homes[ALICE];
-        if device == LAPTOP
-            && !self.dead.contains(RELAYS[home])
-            && self.is_dead(&client.whoami().await?.domain)
-        {
-            trace.note("is told of the move");
-            client.follow_account(&alias(ALICE, home)?, Some(&self.relay(home).http_url())).await?;
+        if device == LAPTOP && !self.dead.contains(RELAYS[home]) {
+            let (domain, alias, url) =
+                (client.whoami().await?.domain, alias(ALICE, home)?, self.relay(home).http_url());
+            if self.is_dead(&domain) {
+                trace.note("is told of the move");
+                client.follow_account(&alias, Some(&url)).await?;
+            } else if domain != alias.domain && self.dead.contains(RELAYS[self.former_home]) {
+                // Its relay may know only the dead one. If it knows more, the device can be quicker than its user.
+                let followed = client.follow_account(&alias, Some(&url)).await;
+                trace.note(&format!("is told of the second move: {followed:?}"));
+            }
         }
         if is_start || !self.facts.is_member(device) {
             for request in client.requests().await? {

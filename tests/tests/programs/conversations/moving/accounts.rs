@@ -266,6 +266,25 @@ async fn a_device_that_waits_for_a_dead_relay_learns_that_the_account_is_back() 
 }
 
 #[tokio::test]
+async fn a_device_that_waits_for_a_dead_relay_follows_where_its_user_says() -> Result<()> {
+    let cast = Cast::start(&[C, D]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let laptop = cast.link(alice, "laptop").await?;
+    cast.friend_of(&laptop, "carol@c.localhost").await?;
+    cast.move_to(alice, C).await?;
+    network.relay(C).client_proxy().cut();
+    until("an attempt to follow", async || {
+        Ok(laptop.run(&["inbox"]).await?.stderr.contains("to move the account").then_some(()))
+    })
+    .await?;
+    cast.move_to(alice, D).await?;
+    let _online = (alice.go_online().await?, bob.go_online().await?);
+    laptop.ok(&["account", "follow", MOVED, "--relay", &network.relay(D).http_url()]).await?;
+    laptop.send(bob, "here now").await?;
+    chat(MOVED).expect(bob, &["here now"]).await.map(drop)
+}
+
+#[tokio::test]
 async fn of_two_moves_at_once_the_later_one_gets_both_devices() -> Result<()> {
     let cast = Cast::start(&[C, D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
