@@ -180,7 +180,9 @@ async fn take_repair(
         if let Some(newest) = &unread.newest {
             counts::take_marker(tx, room, message, newest).await?;
         }
-        if let Some(awaited) = &unread.awaited {
+        if let Some(awaited) = &unread.awaited
+            && devices::is_active(tx, &message.account, &message.device).await?
+        {
             removals::take_awaited(tx, room, message.account, awaited).await?;
         }
         // Nobody removes a revoked device from a former room.
