@@ -26,6 +26,20 @@ async fn returned(person: &Person, room: &RoomId) -> Vec<String> {
     returned.into_iter().filter_map(|who| Some(who.alias?.name.to_string())).collect()
 }
 
+/// Carol follows to a room without Dave. She must notice that Alice's rival brings him back.
+async fn follow_and_find_dave_in_a_rival(hub: &Hub, alice: &Person, carol: &Person, room: RoomId) {
+    carol.client.follow_room(&room, None).await.expect("followed");
+    hub.settle(&[carol]).await;
+    assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
+
+    // Alice hears nothing of it.
+    hub.take(alice);
+    alice.client.move_room(&room).await.expect("founded");
+    hub.settle(&[alice]).await;
+    hub.settle(&[carol]).await;
+    assert_eq!(returned(carol, &room).await, ["dave"]);
+}
+
 #[tokio::test]
 async fn a_losing_founder_keeps_only_the_removal_that_an_admin_made_first() {
     for by_admin in [true, false] {
@@ -56,16 +70,7 @@ async fn a_removal_counts_for_a_member_who_follows_later() {
     change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
     hub.settle(&[&bob, &carol]).await;
     assert_eq!(returned(&carol, &room).await, ["dave"]);
-    carol.client.follow_room(&room, None).await.expect("followed");
-    hub.settle(&[&carol]).await;
-    assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
-
-    // Alice hears nothing of it.
-    hub.take(&alice);
-    alice.client.move_room(&room).await.expect("founded");
-    hub.settle(&[&alice]).await;
-    hub.settle(&[&carol]).await;
-    assert_eq!(returned(&carol, &room).await, ["dave"]);
+    follow_and_find_dave_in_a_rival(&hub, &alice, &carol, room).await;
 }
 
 #[tokio::test]
@@ -76,16 +81,7 @@ async fn a_removal_counts_that_only_the_founders_list_shows() {
     change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
     bob.client.move_room(&room).await.expect("founded");
     hub.settle(&[&bob, &carol]).await;
-    carol.client.follow_room(&room, None).await.expect("followed");
-    hub.settle(&[&carol]).await;
-    assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
-
-    // Alice hears nothing of it.
-    hub.take(&alice);
-    alice.client.move_room(&room).await.expect("founded");
-    hub.settle(&[&alice]).await;
-    hub.settle(&[&carol]).await;
-    assert_eq!(returned(&carol, &room).await, ["dave"]);
+    follow_and_find_dave_in_a_rival(&hub, &alice, &carol, room).await;
 }
 
 #[tokio::test]
