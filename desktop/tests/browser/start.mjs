@@ -69,6 +69,9 @@ async function unwatched(home, path, use) {
     ),
   );
   const connect = async () => {
+    // If Playwright connects just as the first document arrives, it misses that event and waits for it forever.
+    const list = `http://${new URL(await address).host}/json/list`;
+    await until(async () => (await (await fetch(list)).json()).some(({title}) => /Posthouse|Empty/.test(title)));
     const [context] = (await chromium.connectOverCDP(await address, {isLocal: true})).contexts();
     return context.pages()[0] ?? context.waitForEvent('page');
   };
