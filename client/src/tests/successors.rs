@@ -1,9 +1,10 @@
 //! Removals outlast the successors of a group.
 
 use posthouse_spec::RoomId;
+use posthouse_spec::client::Delivery;
 use posthouse_spec::room::Role;
 
-use super::group_helpers::{change, group, member};
+use super::group_helpers::{change, group, member, says};
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::RoomChange;
@@ -82,6 +83,54 @@ async fn a_removal_counts_that_only_the_founders_list_shows() {
     bob.client.move_room(&room).await.expect("founded");
     hub.settle(&[&bob, &carol]).await;
     follow_and_find_dave_in_a_rival(&hub, &alice, &carol, room).await;
+}
+
+#[tokio::test]
+async fn who_is_left_out_by_accident_can_be_added_again() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    let erin = hub.person("erin", 3).await;
+    erin.trusts(&bob).await;
+    let add = RoomChange::Add { alias: erin.alias().clone() };
+    change(&bob, &room, add.clone()).await;
+    hub.settle(&[&bob, &carol, &erin]).await;
+    assert_eq!(carol.client.members(&room).await.expect("members").len(), 5);
+
+    // Alice hears nothing of it.
+    hub.take(&alice);
+    alice.client.move_room(&room).await.expect("founded");
+    let all = [&alice, &bob, &carol, &dave, &erin];
+    hub.settle(&all).await;
+    assert_eq!(carol.client.members(&room).await.expect("members").len(), 4);
+
+    change(&bob, &room, add).await;
+    hub.settle(&all).await;
+    erin.client.follow_room(&room, None).await.expect("followed");
+    carol.client.send_to_room(&room, "welcome back").await.expect("queued");
+    hub.settle(&all).await;
+    assert_eq!(returned(&carol, &room).await, [""; 0]);
+    assert!(says(&erin, &room, "welcome back").await);
+}
+
+#[tokio::test]
+async fn a_revoked_device_of_the_founder_leaves_nobody_out() {
+    for is_revoked in [false, true] {
+        let hub = Hub::new(World::new()).await;
+        let ([alice, _bob, carol, dave], room) = Box::pin(four(&hub)).await;
+        change(&alice, &room, RoomChange::Remove { member: member(&dave) }).await;
+        alice.client.move_room(&room).await.expect("founded");
+        hub.settle(&[&alice]).await;
+        let items = hub.take(&carol);
+        let welcome = items.iter().position(|item| matches!(item, Delivery::Welcome(_))).expect("invited");
+        carol.gets(&items[..=welcome]).await;
+        carol.works().await;
+        assert_eq!(carol.client.members(&room).await.expect("members").len(), 4);
+
+        carol.knows(&hub.world().next_device(&alice, is_revoked).await).await;
+        carol.gets(&items[welcome + 1..]).await;
+        let members = carol.client.members(&room).await.expect("members");
+        assert_eq!(members.len(), if is_revoked { 4 } else { 3 });
+    }
 }
 
 #[tokio::test]
