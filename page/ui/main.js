@@ -20,6 +20,7 @@ import {keepUnsentAnswers} from './composer/answer-field.js';
 import {t} from './i18n/texts.js';
 import {closestTo} from './lib/dom.js';
 import {isWeb} from './lib/form.js';
+import {reload} from './lib/reload.js';
 import {accountRail, onAccountKey} from './screens/account-rail.js';
 import {showInstead} from './screens/instead.js';
 import {applyLanguage, applySettings} from './screens/settings/apply.js';
@@ -63,7 +64,7 @@ async function showPhase() {
   if (isVaultOpen && status.phase === 'open') return;
   if (hasShownChats && status.phase === 'open') {
     if (firstRun?.profileName) await attempt(() => call('profile_set', {name: firstRun?.profileName}));
-    return location.reload();
+    return reload();
   }
   root.classList.remove('in-chat');
   isVaultOpen = status.phase === 'open';
@@ -100,7 +101,7 @@ function showWords() {
 async function onVaultClosed() {
   if (!isVaultOpen) return;
   // The reload removes all chats from the page's memory.
-  if (!isWeb) return location.reload();
+  if (!isWeb) return reload();
   // Here it would end the program, which alone knows the words, or why the vault has closed.
   isVaultOpen = false;
   removeChats();
@@ -126,7 +127,7 @@ function removeChats() {
 function showUnreadable(error) {
   // A `listen` of an earlier version has the vault open, and does not know the request.
   const reason = codeOf(error) === 'malformed' ? t('program.outdated') : errorText(error);
-  const retry = button(t('message.retry'), () => location.reload(), 'main');
+  const retry = button(t('message.retry'), reload, 'main');
   showInstead(t('chats.unreadable'), reason, retry);
 }
 
@@ -153,7 +154,7 @@ document.body.addEventListener('click', openExternalLink);
 document.addEventListener('keydown', (event) => shell?.onKey(event));
 for (const type of ['focus', 'blur']) addEventListener(type, () => reportView({focused: document.hasFocus()}));
 // A new address of the program differs only in its fragment, for which the browser loads nothing.
-addEventListener('hashchange', () => location.hash && location.reload());
+addEventListener('hashchange', () => location.hash && reload());
 addEventListener('pagehide', storeUnsent);
 document.addEventListener('keydown', onAccountKey);
 leavingAccount.subscribe(storeUnsent);

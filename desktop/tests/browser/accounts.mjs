@@ -262,6 +262,10 @@ async function backup(alice) {
 
 async function britishClock({page}) {
   await openSettings(page, 'Appearance');
+  // On a phone, a layer that closes must not cancel the reload.
+  await page.evaluate(() => {
+    if (history.state?.depth) addEventListener('beforeunload', () => setTimeout(() => history.back()), {once: true});
+  });
   await Promise.all([page.waitForEvent('load'), page.getByLabel('Language').selectOption('English')]);
   assert.match(await page.locator('.chat-row time').first().textContent(), /^(\d\d:\d\d|[A-Z][a-z]{2})$/);
 }

@@ -35,6 +35,11 @@ export default [
       ],
     },
   },
+  {
+    files: ['page/ui/**/*.js'],
+    ignores: ['page/ui/lib/reload.js'],
+    rules: {'no-restricted-properties': ['error', {property: 'reload', message: 'Use lib/reload.js.'}]},
+  },
   {files: PAGES, ignores: STATE, languageOptions: {globals: {...globals.browser, ...globals.audioWorklet}}},
   {files: ['web/static/*.js'], languageOptions: {globals: {...globals.worker, ...globals.serviceworker}}},
   // Without `document` and `window`, so that unit tests can run it.

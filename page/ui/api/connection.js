@@ -165,9 +165,6 @@ export function chooseProfile(profile) {
   sessionStorage.setItem('next', profile);
 }
 
-/** Reloads the page, which then shows the chosen account, or the first one if that has left the window. */
-export const reconnect = () => location.reload();
-
 /** Returns the profile that this window has shown before, or an empty string. */
 export const previousProfile = () => sessionStorage.getItem('previous') ?? '';
 

@@ -2,9 +2,10 @@
 
 /** @import {AccountSummary} from '#api' */
 
-import {answersTo, call, chooseProfile, on, previousProfile, reconnect, session} from '../api/connection.js';
+import {answersTo, call, chooseProfile, on, previousProfile, session} from '../api/connection.js';
 import {isTransferring} from '../api/files.js';
 import {t} from '../i18n/texts.js';
+import {reload} from '../lib/reload.js';
 import {Signal} from '../lib/signal.js';
 
 /**
@@ -40,7 +41,7 @@ export async function showAccount(profile) {
   if (isTransferring()) return leavingRefused.emit();
   await answersTo(() => leavingAccount.emit());
   chooseProfile(profile);
-  reconnect();
+  reload();
 }
 
 /** Shows the first run of another account. One that was begun earlier goes on. */
@@ -71,5 +72,5 @@ export async function removeAccount(profile, next = previousProfile()) {
 async function load() {
   accounts.splice(0, Infinity, ...(await call('desktop.accounts')).accounts);
   if (accounts.some(isShown)) accountsChanged.emit();
-  else reconnect();
+  else reload();
 }

@@ -2,11 +2,12 @@
 
 import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
+import {reload} from '../lib/reload.js';
 import {showInstead} from '../screens/instead.js';
 import {button} from '../widgets/controls.js';
 import {attempt, toast} from '../widgets/toast.js';
 
-export const retryButton = () => button(t('message.retry'), () => location.reload(), 'main');
+export const retryButton = () => button(t('message.retry'), reload, 'main');
 
 /**
  * Returns whether the app can start here. If not, it shows why.

@@ -1,6 +1,7 @@
 /** Only one tab can have the storage. Another one takes it over when the user asks for that. */
 
 import {t} from '../i18n/texts.js';
+import {reload} from '../lib/reload.js';
 import {showInstead} from '../screens/instead.js';
 import {button} from '../widgets/controls.js';
 
@@ -31,7 +32,7 @@ export function showOtherTab() {
   // With a reload, because the app may be updated while this screen waits.
   const useHere = () => {
     sessionStorage.setItem(CHOSEN, '');
-    location.reload();
+    reload();
   };
   showInstead(t('tab.other'), t('tab.other.about'), button(t('tab.here'), useHere, 'main'));
 }

@@ -2,6 +2,7 @@
 
 import {isTransferring} from '../api/files.js';
 import {t} from '../i18n/texts.js';
+import {reload} from '../lib/reload.js';
 import {scriptUrl} from '../lib/script-url.js';
 import {showInstead} from '../screens/instead.js';
 import {leavingRefused} from '../state/accounts.js';
@@ -24,7 +25,7 @@ export async function checkInstalled() {
   if (!hasReloaded && (await register('/').catch(() => null))) {
     sessionStorage.setItem(RELOADED, '');
     // From now on all files come from one checked version, with our headers.
-    location.reload();
+    reload();
   } else {
     showInstead(t('start.failed'), t('start.failed.about'), retryButton());
   }
@@ -73,8 +74,8 @@ export async function followUpdates(moved) {
 async function update(registration) {
   if (isTransferring()) return leavingRefused.emit();
   await storeUnsent();
-  if (!registration.waiting) return location.reload();
-  navigator.serviceWorker.addEventListener('controllerchange', () => location.reload());
+  if (!registration.waiting) return reload();
+  navigator.serviceWorker.addEventListener('controllerchange', reload);
   registration.waiting.postMessage('activate');
-  setTimeout(() => location.reload(), ACTIVATION_TIME);
+  setTimeout(reload, ACTIVATION_TIME);
 }

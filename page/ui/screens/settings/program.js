@@ -7,6 +7,7 @@ import {STYLES} from '../../composer/format-bar.js';
 import {t} from '../../i18n/texts.js';
 import {h} from '../../lib/dom.js';
 import {isWeb} from '../../lib/form.js';
+import {reload} from '../../lib/reload.js';
 import {me} from '../../state/account.js';
 import {choice} from '../../widgets/controls.js';
 import {icon} from '../../widgets/icons.js';
@@ -77,7 +78,7 @@ export function appearancePage() {
     ),
     selectRow(t('language'), languages, settings.language, async (language) => {
       await changeSettings({language});
-      location.reload();
+      reload();
     }),
   ];
 }
