@@ -101,7 +101,24 @@ async fn explain_unknown_relay<T>(
 /// Fetches the account of an alias and checks every part of the response. [`update_contact`] then
 /// compares it with the pinned account. If the account has moved, the result has its new alias.
 pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAccount, ClientError> {
-    let alias = &former_aliases::resolve(context.vault.read().await?.db()?, alias).await?;
+    let current = former_aliases::resolve(context.vault.read().await?.db()?, alias).await?;
+    let error = match look_up_current(context, &current).await {
+        Err(error) if current != *alias => error,
+        found => return found,
+    };
+    // The account may have come back from a relay that is gone. It is fetched by id: the alias may be somebody else's by now.
+    let pinned = contacts::by_alias(context.vault.read().await?.db()?, &current).await?;
+    if let Some(Contact { account, .. }) = pinned
+        && let Ok(FoundAccount { known, deleted: None }) =
+            find_account(context, &account.id(), &alias.domain).await
+        && account.prefer(&known.account).takes_other()
+    {
+        return Ok(known);
+    }
+    Err(error)
+}
+
+async fn look_up_current(context: &Context, alias: &Alias) -> Result<KnownAccount, ClientError> {
     let doing = format!("find {alias}");
     let path = format!("/v1/aliases/{alias}");
     let answer = context.relay.ask(&context.owner, &doing, Method::GET, &path, NOTHING).await;
@@ -331,10 +348,13 @@ async fn store_chain(
     known: &KnownAccount,
 ) -> Result<bool, ClientError> {
     let Some(before) = before else { return Ok(true) };
-    match chains::store(db, &before.account, &known.account).await? {
-Preference::Undecided => Err(ClientError::UntrustedAccount { alias: known.alias.clone(), why: "their account has two histories that contradict each other; ask them which devices are theirs".to_owned() }),
-rank => Ok(rank.takes_other() || before.account.home() == known.account.home()),
-}
+    let rank = chains::store(db, &before.account, &known.account).await?;
+    if rank == Preference::Undecided {
+        let why =
+            "their account has two histories that contradict each other; ask them which devices are theirs";
+        return Err(ClientError::UntrustedAccount { alias: known.alias.clone(), why: why.to_owned() });
+    }
+    Ok(rank.takes_other() || before.account.home() == known.account.home())
 }
 
 /// Stores a better chain of this account.

@@ -266,6 +266,25 @@ async fn a_device_that_waits_for_a_dead_relay_learns_that_the_account_is_back() 
 }
 
 #[tokio::test]
+async fn a_contact_follows_an_account_back_from_a_dead_relay() -> Result<()> {
+    let cast = Cast::start(&[C, D]).await?;
+    let Cast { network, alice, .. } = &cast;
+    cast.move_to(alice, D).await?;
+    // They have never shared a room at A, so only Alice's invitation tells of her return.
+    let carol = CliUser::register(network, "carol@c.localhost").await?;
+    carol.send(alice, "where are you").await?;
+    network.relay(D).kill().await?;
+    // C forgets the records that it has fetched.
+    network.relay(C).restart().await?;
+
+    cast.move_to(alice, A).await?;
+    alice.send(&carol, "back").await?;
+    chat(alice.alias()).expect(&carol, &["back"]).await?;
+    carol.send(alice, "welcome").await?;
+    chat(carol.alias()).expect(alice, &["welcome"]).await
+}
+
+#[tokio::test]
 async fn a_device_that_waits_for_a_dead_relay_follows_where_its_user_says() -> Result<()> {
     let cast = Cast::start(&[C, D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
