@@ -224,8 +224,10 @@ async fn follow_members(
     let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
     // After a rejoin it is not known who has removed them.
     let is_known = matches!(change.committer, Committer::Member(_));
-    let remover =
-        |account: &AccountId| (*account, if is_known && !left.contains(account) { by } else { *account });
+    let remover = |account: &AccountId| match is_known {
+        true => (*account, if left.contains(account) { *account } else { by }),
+        false => (*account, removals::assumed_remover(*account, before.context.role(account))),
+    };
     let mut gone: Vec<_> = before.accounts.difference(&after.accounts).map(remover).collect();
     if !room.is_current() {
         // Nobody removes revoked or foreign devices from a former room.
@@ -233,7 +235,14 @@ async fn follow_members(
         let counts = is_known && devices::is_active(tx, &by, &leaf.device).await?;
         gone.retain(|(account, _)| counts && !left.contains(account));
     }
-    removals::after_commit(tx, room, &by, &came, &gone).await
+    removals::after_commit(
+        tx,
+        room,
+        if is_known { &by } else { &absent_members::UNKNOWN_MEMBER },
+        &came,
+        &gone,
+    )
+    .await
 }
 
 /// Shows how the members, roles and rules of a successor differ from those of the room that it replaces.

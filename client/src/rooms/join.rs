@@ -1,5 +1,7 @@
 //! Joins a room by an invitation that was accepted.
 
+use std::collections::BTreeSet;
+
 use posthouse_crypto::room::member::Room;
 use posthouse_crypto::{Account, Verified};
 use posthouse_spec::client::delivery::WelcomeDelivery;
@@ -143,35 +145,8 @@ async fn enter_chat(
         if before.is_over() {
             missing::forget(tx.vault.db()?, &id).await?;
         }
-        // Members have come and gone while this device was away.
-        for member in members::list(tx.vault.db()?, &id).await? {
-            let account = member.row.account;
-            if before.is_current() && leaves.iter().all(|leaf| leaf.account != account) {
-                removals::note(tx, before, &account, &account).await?;
-            }
-        }
-        let mut accounts = Vec::new();
-        for leaf in leaves {
-            if before.is_current()
-                && !absent_members::stop_awaiting(tx.vault.db()?, &before.chat, &leaf.account).await?
-                && members::find(tx.vault.db()?, &id, &leaf.account).await?.is_none()
-            {
-                absent_members::lift_removal(tx.vault.db()?, &before.chat, &leaf.account).await?;
-                accounts.push(leaf.account);
-            }
-        }
-        accounts.sort_unstable();
-        accounts.dedup();
-        // Without itself among the members, the device has nothing to compare with.
-        if !accounts.is_empty() && !accounts.contains(&tx.owner.account.id()) {
-            room_events::put(
-                tx,
-                &id,
-                None,
-                &RoomEvent::Added { by: None, accounts },
-                EventTime::Decided(None),
-            )
-            .await?;
+        if before.is_current() {
+            compare_members(tx, before, leaves).await?;
         }
     }
     after_commit::record(tx, &id).await?;
@@ -185,6 +160,40 @@ async fn enter_chat(
         lost_messages::compare(tx, &id).await?;
     }
     Ok(room)
+}
+
+/// Stores and shows who has come and gone while this device was out of the current room.
+async fn compare_members(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    leaves: &[Member],
+) -> Result<(), ClientError> {
+    let (mut gone, mut came) = (Vec::new(), Vec::new());
+    for member in members::list(tx.vault.db()?, &room.room).await? {
+        let account = member.row.account;
+        if leaves.iter().all(|leaf| leaf.account != account) {
+            removals::note(tx, room, &account, &removals::assumed_remover(account, member.row.role)).await?;
+            gone.push(account);
+        }
+    }
+    for account in leaves.iter().map(|leaf| leaf.account).collect::<BTreeSet<_>>() {
+        if !absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?
+            && members::find(tx.vault.db()?, &room.room, &account).await?.is_none()
+        {
+            absent_members::lift_removal(tx.vault.db()?, &room.chat, &account).await?;
+            came.push(account);
+        }
+    }
+    // Without itself among the members, the device has nothing to compare with.
+    if came.contains(&tx.owner.account.id()) {
+        return Ok(());
+    }
+    let removed = (!gone.is_empty()).then_some(RoomEvent::Removed { by: None, accounts: gone });
+    let added = (!came.is_empty()).then_some(RoomEvent::Added { by: None, accounts: came });
+    for event in [removed, added].iter().flatten() {
+        room_events::put(tx, &room.room, None, event, EventTime::Decided(None)).await?;
+    }
+    Ok(())
 }
 
 /// Marks an invite link as joined.

@@ -19,7 +19,7 @@ use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts;
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
-use crate::vault::rooms::absent_members::{AwaitedMember, Removal};
+use crate::vault::rooms::absent_members::{AwaitedMember, Removal, UNKNOWN_MEMBER};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{absent_members, changes, contexts, members, movers, room, successors};
 
@@ -27,6 +27,12 @@ use crate::vault::rooms::{absent_members, changes, contexts, members, movers, ro
 pub(crate) fn may_remove(context: &RoomContext, by: &AccountId, account: &AccountId) -> bool {
     let role = context.role(by);
     by == account || (context.kind != RoomKind::Direct && role >= Role::Admin && role > context.role(account))
+}
+
+/// Returns the remover to store for a member who went while this device was away. It cannot tell a removal from a leave, so it takes the
+/// safe side. Nobody can remove an owner.
+pub(super) fn assumed_remover(account: AccountId, role: Role) -> AccountId {
+    if role == Role::Owner { account } else { UNKNOWN_MEMBER }
 }
 
 /// Remembers that an account is out of the group of `room`, and withdraws its invitation to a successor.
@@ -66,7 +72,8 @@ async fn end_audience(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId
     Ok(())
 }
 
-/// Handles the accounts that a commit of `by` has added to a group, and those that it has removed.
+/// Handles the accounts that a commit of `by` has added to a group, and those that it has removed. After a rejoin, `by` is
+/// [`UNKNOWN_MEMBER`], who may have been the founder.
 pub(super) async fn after_commit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -88,7 +95,7 @@ pub(super) async fn after_commit(
                 note(tx, room, &awaited.account, by).await?;
             }
         }
-        let is_founder = is_founder(tx, room, by).await?;
+        let is_founder = *by == UNKNOWN_MEMBER || is_founder(tx, room, by).await?;
         let intruder = absent_members::removals(tx.vault.db()?, &room.chat)
             .await?
             .into_iter()

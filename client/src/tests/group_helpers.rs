@@ -8,12 +8,19 @@ use super::world::Person;
 use crate::model::message::Conversation;
 use crate::model::message::Page;
 use crate::model::room_summary::RoomState;
-use crate::{ChangeState, NewRoom, RoomChange, Who};
+use crate::{ChangeState, NewRoom, RoomChange, RoomEvent, Who};
 
 /// Returns the texts of a room's history. `None` stands for an entry without text.
 pub(super) async fn lines(person: &Person, room: &RoomId) -> Vec<Option<String>> {
     let history = person.client.history(&Conversation::Room(*room), Page::default()).await;
     history.expect("a history").into_iter().map(|message| message.text).collect()
+}
+
+/// Returns the changes of a room that its history shows.
+pub(super) async fn events(person: &Person, room: &RoomId) -> Vec<RoomEvent> {
+    let history =
+        person.client.history(&Conversation::Room(*room), Page::default()).await.expect("a history");
+    history.into_iter().filter_map(|message| message.news).collect()
 }
 
 pub(super) async fn says(person: &Person, room: &RoomId, line: &str) -> bool {

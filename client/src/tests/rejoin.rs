@@ -7,7 +7,7 @@ use posthouse_spec::content::{Again, MimiContent};
 use posthouse_spec::room::Role;
 use posthouse_spec::{BodyHash, RoomId};
 
-use super::group_helpers::{change, group, lines, member, outcome, says, state};
+use super::group_helpers::{change, events, group, lines, member, outcome, says, state};
 use super::hub::Hub;
 use super::world::{Person, World};
 use crate::model::event::Event;
@@ -35,10 +35,8 @@ fn received(texts: &[&str]) -> Vec<(Option<String>, MessageState)> {
 
 /// Returns an entry for each rejoined device in the history: true for the reader's own.
 async fn returns(person: &Person, room: &RoomId) -> Vec<bool> {
-    let history =
-        person.client.history(&Conversation::Room(*room), Page::default()).await.expect("a history");
-    let news = history.into_iter().filter_map(|message| match message.news {
-        Some(RoomEvent::Returned { here, .. }) => Some(here),
+    let news = events(person, room).await.into_iter().filter_map(|event| match event {
+        RoomEvent::Returned { here, .. } => Some(here),
         _ => None,
     });
     news.collect()

@@ -4,12 +4,14 @@ use posthouse_spec::RoomId;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::room::Role;
 
-use super::group_helpers::{change, group, member, says};
+use super::group_helpers::{change, events, group, member, says};
 use super::hub::Hub;
 use super::world::{Person, World};
-use crate::RoomChange;
+use crate::model::room::RoomEvent;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::lost_messages;
+use crate::vault::rooms::{changes, room};
+use crate::{RoomChange, clock};
 
 /// Returns a group of Alice, in which Bob is an admin. Carol and Dave are members.
 async fn four(hub: &Hub) -> ([Person; 4], RoomId) {
@@ -31,6 +33,10 @@ async fn returned(person: &Person, room: &RoomId) -> Vec<String> {
 async fn follow_and_find_dave_in_a_rival(hub: &Hub, alice: &Person, carol: &Person, room: RoomId) {
     carol.client.follow_room(&room, None).await.expect("followed");
     hub.settle(&[carol]).await;
+    find_dave_in_a_move_of_alice(hub, alice, carol, room).await;
+}
+
+async fn find_dave_in_a_move_of_alice(hub: &Hub, alice: &Person, carol: &Person, room: RoomId) {
     assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
 
     // Alice hears nothing of it.
@@ -83,6 +89,61 @@ async fn a_removal_counts_that_only_the_founders_list_shows() {
     bob.client.move_room(&room).await.expect("founded");
     hub.settle(&[&bob, &carol]).await;
     follow_and_find_dave_in_a_rival(&hub, &alice, &carol, room).await;
+}
+
+#[tokio::test]
+async fn a_removal_counts_for_a_device_that_was_away() {
+    for is_invited in [false, true] {
+        let hub = Hub::new(World::new()).await;
+        let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+        if is_invited {
+            change(&bob, &room, RoomChange::Remove { member: member(&carol) }).await;
+            hub.settle(&[&bob]).await;
+        }
+        change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
+        hub.settle(&[&bob]).await;
+        hub.take(&carol);
+        hub.fault(|faults| faults.no_log = true);
+        if is_invited {
+            // As after a move of her account.
+            let mut tx = carol.context().vault.begin().await.expect("a transaction");
+            tx.delete_room(&room).expect("deleted");
+            room::set_awaited(tx.db().expect("db"), &room, clock::now()).await.expect("stored");
+            tx.commit().await.expect("durable");
+            change(&bob, &room, RoomChange::Add { alias: carol.alias().clone() }).await;
+        }
+        bob.client.send_to_room(&room, "without him").await.expect("queued");
+        hub.settle(&[&bob, &carol]).await;
+        let removed = RoomEvent::Removed { by: None, accounts: vec![dave.context().owner.account.id()] };
+        assert!(events(&carol, &room).await.contains(&removed), "{is_invited}");
+        find_dave_in_a_move_of_alice(&hub, &alice, &carol, room).await;
+    }
+}
+
+#[tokio::test]
+async fn a_device_that_rejoins_notices_whom_the_founder_has_brought_back() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+    let account = dave.context().owner.account.id();
+    change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
+    hub.settle(&[&bob, &carol]).await;
+    // Alice hears nothing of it, and reaches Dave only later.
+    hub.take(&alice);
+    hub.fault(|faults| (faults.away, faults.no_log) = ([account].into(), true));
+    alice.client.move_room(&room).await.expect("founded");
+    hub.settle(&[&alice, &carol]).await;
+    assert_eq!(returned(&carol, &room).await, [""; 0]);
+
+    hub.fault(|faults| faults.away.clear());
+    let mut tx = alice.context().vault.begin().await.expect("a transaction");
+    changes::hasten_carried(tx.db().expect("db"), &account).await.expect("stored");
+    tx.commit().await.expect("durable");
+    hub.settle(&[&alice]).await;
+    hub.take(&carol);
+    alice.client.send_to_room(&room, "all are here").await.expect("queued");
+    hub.settle(&[&alice, &carol]).await;
+    assert!(events(&carol, &room).await.contains(&RoomEvent::Added { by: None, accounts: vec![account] }));
+    assert_eq!(returned(&carol, &room).await, ["dave"]);
 }
 
 #[tokio::test]

@@ -90,10 +90,13 @@ pub(crate) async fn stop_awaiting(
     Ok(done.execute(db).await?.rows_affected() > 0)
 }
 
+/// Stands for whoever has changed the members while this device was away.
+pub(crate) const UNKNOWN_MEMBER: AccountId = AccountId::new([0; AccountId::LEN]);
+
 /// The removal of a person from a group.
 pub(crate) struct Removal {
     pub(crate) account: AccountId,
-    /// The same account if it has left.
+    /// The same account if it has left. It can be [`UNKNOWN_MEMBER`].
     pub(crate) by: AccountId,
     /// Whether the person is in the current room nevertheless, so that nothing is sent there.
     pub(crate) is_back: bool,
