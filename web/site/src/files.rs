@@ -34,10 +34,11 @@ pub(crate) fn all(workspace: &Path, module: &Module) -> Result<Files> {
         }
     }
     for path in OF_PAGE {
-        files.insert(
-            path.into(),
-            posthouse_page::file(path)?.with_context(|| format!("the page has no {path}"))?,
-        );
+        let mut content = posthouse_page::file(path)?.with_context(|| format!("the page has no {path}"))?;
+        if path == "bundle.js" {
+            content = without_docs(str::from_utf8(&content)?).into();
+        }
+        files.insert(path.into(), content);
     }
     files.insert("posthouse.wasm".into(), module.code.clone());
     files.insert("posthouse.js".into(), module.glue.clone().into());
@@ -56,6 +57,19 @@ pub(crate) fn all(workspace: &Path, module: &Module) -> Result<Files> {
     }
     files.insert(SUMS.into(), sums.into());
     Ok(files)
+}
+
+/// Leaves out the documentation comments that begin a line: a quarter of the compressed script. All lines keep their numbers.
+fn without_docs(script: &str) -> String {
+    let (mut kept, mut is_in_comment) = (String::new(), false);
+    for mut line in script.lines() {
+        if is_in_comment || line.trim_start().starts_with("/**") {
+            let rest = line.split_once("*/").map(|(_, rest)| rest);
+            (line, is_in_comment) = (rest.unwrap_or_default(), rest.is_none());
+        }
+        kept.extend([line, "\n"]);
+    }
+    kept
 }
 
 /// Writes the files into a folder that is empty, or has an earlier version.
