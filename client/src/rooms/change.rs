@@ -17,7 +17,7 @@ use super::client_tx::ClientTx;
 use super::desync::Progress;
 use super::devices::Urgency;
 use super::key_packages::CheckedKeyPackage;
-use super::own_commit::CommitOutcome;
+use super::own_commit::{CommitOutcome, lacks_ticket};
 use super::plan::{Plan, RoomView};
 use super::prepare_change::PreparedChanges;
 use super::readmission::Replacement;
@@ -330,7 +330,7 @@ async fn reject_or_split(
 }
 
 /// Drops a commit that the hub refused, and requeues or refuses its changes.
-/// Returns whether an invitation to a successor was postponed.
+/// Returns whether an invitation was postponed.
 async fn handle_refusal(
     context: &Context,
     id: &RoomId,
@@ -341,7 +341,8 @@ async fn handle_refusal(
     own_commit::drop_own(&mut tx.vault, id).await?;
     let deciding = changes::in_state(tx.vault.db()?, id, ChangeState::Deciding).await?;
     let no_ticket = lacks_ticket(error);
-    let one = deciding.len() == 1;
+    // `attempts` also counts commits that lost to others, so it limits only this kind of refusal.
+    let is_final = !no_ticket || deciding.iter().any(|change| change.attempts + 1 >= MAX_ATTEMPTS);
     let mut postponed = Vec::new();
     for change in &deciding {
         let adds = matches!(change.change, RoomChange::Add { .. } | RoomChange::Devices { .. });
@@ -349,12 +350,10 @@ async fn handle_refusal(
             // The commit may succeed with other key packages.
             key_package_claims::remove(tx.vault.db()?, Some(id), account).await?;
         }
-        // `attempts` also counts commits that lost to others, so it limits only this kind of
-        // refusal.
-        let last = no_ticket && change.attempts + 1 >= MAX_ATTEMPTS;
-        if (one && !no_ticket) || last {
-            if let Some(account) = change.account.filter(|_| change.carried) {
-                // The member may have moved since the claim, and nobody else would invite them.
+        // Of several changes, only one may be the cause. Each gets a commit of its own.
+        if is_final && deciding.len() == 1 {
+            if let Some(account) = change.account.filter(|_| change.carried || no_ticket && adds) {
+                // The member may have moved since the claim, or the hub cannot reach their relay. Nobody else would invite them.
                 key_package_claims::remove(tx.vault.db()?, Some(id), &account).await?;
                 postponed.push(change);
                 continue;
@@ -363,7 +362,7 @@ async fn handle_refusal(
         }
     }
     let now = tx.now;
-    changes::requeue(tx.vault.db()?, id, now, !no_ticket).await?;
+    changes::requeue(tx.vault.db()?, id, now, is_final).await?;
     for change in &postponed {
         let due = now.after(prepare_change::delay_of(change, now));
         changes::delay(tx.vault.db()?, change.id, due, &error.to_string()).await?;
@@ -373,10 +372,6 @@ async fn handle_refusal(
     }
     progress.events.extend(tx.commit().await?.0);
     Ok(!postponed.is_empty())
-}
-
-fn lacks_ticket(error: &ClientError) -> bool {
-    matches!(error, ClientError::Refused { reason: Refusal::NoTicket, .. })
 }
 
 /// Activates a room that was created here, once its first members have joined or if there are none.

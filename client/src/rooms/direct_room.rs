@@ -12,7 +12,7 @@ use posthouse_spec::room::{RelayRef, RoomContext, RoomKind, Suite};
 use posthouse_spec::{AccountId, Alias, DeviceId, ManifestSeq, RoomId};
 
 use super::key_packages::{CheckedKeyPackage, ClaimTarget, DEFAULT_SUITE, check_key_packages, leaf_identity};
-use super::own_commit::{CommitOutcome, failed};
+use super::own_commit::{CommitOutcome, failed, lacks_ticket};
 use super::welcome::is_invited;
 use super::{create, key_packages, own_commit};
 use crate::clock;
@@ -300,12 +300,16 @@ async fn handle_refusal(
     key_package_claims::remove(tx.db()?, None, peer).await?;
     let attempts = attempts + 1;
     let is_last = attempts >= MAX_ATTEMPTS;
+    // Their relay may only be too busy to answer the hub.
+    let is_final = is_last && !lacks_ticket(&refused);
     // The next message to this person starts over.
-    direct_rooms::set_attempts(tx.db()?, peer, if is_last { 0 } else { attempts }).await?;
+    direct_rooms::set_attempts(tx.db()?, peer, if is_final { 0 } else { attempts }).await?;
     tx.commit().await?;
-    if is_last {
+    if is_final {
         return Err(refused);
     }
-    context.signals.want_work();
+    if !is_last {
+        context.signals.want_work();
+    }
     Ok(DirectRoomOutcome::Waiting(refused.to_string()))
 }

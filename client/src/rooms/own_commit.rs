@@ -148,6 +148,11 @@ pub(crate) async fn finish(
     }
 }
 
+/// Checks whether a refused commit may succeed with other key packages.
+pub(super) fn lacks_ticket(error: &ClientError) -> bool {
+    matches!(error, ClientError::Refused { reason: Refusal::NoTicket, .. })
+}
+
 /// Drops an own commit that will never be decided.
 pub(crate) async fn drop_own(tx: &mut Tx<'_>, id: &RoomId) -> Result<(), ClientError> {
     let (room, keys) = tx.room(id)?;

@@ -335,6 +335,22 @@ async fn a_room_that_is_no_group_is_not_made_so() {
 }
 
 #[tokio::test]
+async fn an_invitation_that_never_gets_a_ticket_takes_no_other_change_with_it() {
+    let hub = Hub::new(World::new()).await;
+    let (alice, bob, carol) =
+        (hub.person("alice", 0).await, hub.person("bob", 1).await, hub.person("carol", 4).await);
+    let room = group(&hub, &[&alice, &bob]).await;
+    hub.fault(|faults| faults.refuse = vec![Refusal::NoTicket; 4]);
+    let add = change(&alice, &room, RoomChange::Add { alias: carol.alias().clone() }).await;
+    let remove = change(&alice, &room, RoomChange::Remove { member: member(&bob) }).await;
+    for _ in 0..5 {
+        alice.works().await;
+    }
+    assert_eq!(outcome(&alice, &room, add).await.0, ChangeState::Waiting);
+    assert_eq!(outcome(&alice, &room, remove).await.0, ChangeState::Done);
+}
+
+#[tokio::test]
 async fn without_a_ticket_other_key_packages_are_claimed() {
     let hub = Hub::new(World::new()).await;
     let (alice, bob) = (hub.person("alice", 0).await, hub.person("bob", 2).await);

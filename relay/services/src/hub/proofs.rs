@@ -21,6 +21,8 @@ use super::service::{LinkError, RoomRefused, RoomService};
 
 /// Time for the home relays of new members to report revoked devices.
 const ACTIVE_CHECK_TIMEOUT: Duration = Duration::from_secs(2);
+/// Time for a relay that has to answer. The refusal must reach the committer before its own request times out.
+const NEW_HOME_TIMEOUT: Duration = Duration::from_secs(15);
 /// Maximum number of simultaneous requests.
 const MAX_REQUESTS: usize = 16;
 
@@ -91,7 +93,7 @@ impl RoomService {
         &self,
         adds: &[Member],
         proofs: &[DeviceProof],
-    ) -> Result<(), ProofFault> {
+    ) -> Result<(), RoomRefused> {
         let first_homes: HashMap<AccountId, Domain> = proofs.iter().filter_map(first_home).collect();
         let mut asked: BTreeMap<&Domain, Vec<_>> = BTreeMap::new();
         for ((id, home), devices) in by_account(adds) {
@@ -99,10 +101,16 @@ impl RoomService {
             if first_homes.get(id) == Some(home) {
                 asked.entry(home).or_default().push(answer);
             } else {
-                answer.await?;
+                let silent = ProofFault::Unreachable { home: home.clone(), why: "it does not answer".into() };
+                let answer = tokio::time::timeout(NEW_HOME_TIMEOUT, answer).await.unwrap_or(Err(silent));
+                answer.map_err(|fault| match fault {
+                    // After `RelayUnreachable` a client repeats the commit, and makes no other change meanwhile. That relay may be gone.
+                    ProofFault::Unreachable { .. } => RoomRefused::new(Refusal::NoTicket, fault.to_string()),
+                    fault => fault.into(),
+                })?;
             }
         }
-        faults_in_time(asked.into_values().collect()).await
+        Ok(faults_in_time(asked.into_values().collect()).await?)
     }
 
     async fn are_active(self, id: AccountId, home: Domain, devices: Vec<DeviceId>) -> Result<(), ProofFault> {

@@ -119,7 +119,7 @@ async fn a_hub_believes_no_other_relay_than_the_home_of_an_account() -> Result<(
 
     // First his relay does not answer about the account, then it shows the chain without the revocation.
     for (refusal, why) in
-        [(Refusal::RelayUnreachable, "m.localhost"), (Refusal::Policy, PolicyRule::OtherHome.name())]
+        [(Refusal::NoTicket, "m.localhost"), (Refusal::Policy, PolicyRule::OtherHome.name())]
     {
         let entry = thief.enter(accomplice.domain(), &mut member.keys, &mut group)?;
         group.drop_own(&mut member.keys)?;

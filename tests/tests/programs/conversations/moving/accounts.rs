@@ -484,6 +484,29 @@ async fn one_command_carries_more_chats_than_the_rate_limit_admits_at_once() -> 
 }
 
 #[tokio::test]
+async fn a_new_home_that_dies_during_an_invitation_holds_up_no_other_change() -> Result<()> {
+    let cast = Cast::start(&[C, D]).await?;
+    let Cast { network, alice, bob, .. } = &cast;
+    let carol = cast.friend_of(bob, "carol@c.localhost").await?;
+    let pest = cast.friend_of(bob, "pest@c.localhost").await?;
+    let choir = group(bob, "Choir", &[&carol, &pest]).await?;
+    change_room(bob, &["promote", "Choir", carol.alias()]).await?;
+    choir.await_role(&carol, carol.alias(), "admin").await?;
+    cast.move_to(alice, D).await?;
+    // D dies after it has given out key packages, and before the hub asks it for the chain.
+    network.relay(B).kill().await?;
+    let _online = carol.go_online().await?;
+    carol.run(&["--timeout", "1", "room", "add", "Choir", MOVED]).await?;
+    choir.until(&carol, "the commit", |shown| shown["changes"][0]["state"] == "deciding").await?;
+    network.relay(D).kill().await?;
+    network.relay(B).start().await?;
+
+    carol.run(&["--timeout", "1", "room", "remove", "Choir", pest.alias()]).await?;
+    choir.await_state(&pest, "removed").await?;
+    choir.until(&carol, "the cause", |shown| shown["changes"][0]["reason"] == "waiting for d.localhost").await
+}
+
+#[tokio::test]
 async fn a_blocked_member_readmits_a_mover_and_stays_blocked() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { alice, bob, .. } = &cast;
