@@ -42,8 +42,9 @@ async fn run(seed: u64, trace: &Trace) -> Result<()> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn chats_outlive_random_moves_and_restores() -> Result<()> {
     let only = variable("POSTHOUSE_TOGETHER_SEED");
-    let seeds = only.map_or(0..variable("POSTHOUSE_TOGETHER_SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
-    let runs = stream::iter(seeds).map(async |seed| {
+    let first = only.or_else(|| variable("POSTHOUSE_TOGETHER_FROM")).unwrap_or(0);
+    let count = if only.is_some() { 1 } else { variable("POSTHOUSE_TOGETHER_SEEDS").unwrap_or(SEEDS) };
+    let runs = stream::iter(first..first + count).map(async |seed| {
         let trace = Trace::new();
         let failure =
             timeout(DEADLINE, Box::pin(run(seed, &trace))).await.context("it hangs").flatten().err();
