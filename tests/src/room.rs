@@ -24,7 +24,7 @@ impl Room {
     /// # Errors
     /// The command fails, or a user does not become a member.
     pub async fn create(owner: &CliUser, name: &str, flags: &[&str], others: &[&CliUser]) -> Result<Self> {
-        let mut args = vec!["room", "create", name];
+        let mut args = vec!["--timeout", "60", "room", "create", name];
         args.extend(flags);
         args.extend(others.iter().map(|other| other.alias()));
         let lines = owner.ok(&args).await?;

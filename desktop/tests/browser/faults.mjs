@@ -162,8 +162,9 @@ await play(async (cast) => {
       await attach(path);
       await page.getByRole('button', {name: 'Send', exact: true}).tap();
       const card = page.locator('.file-card', {hasText: `large-${size}.bin`});
-      await card.waitFor({timeout: 400_000});
-      const [download] = await Promise.all([page.waitForEvent('download', {timeout: 400_000}), card.tap()]);
+      const patience = {timeout: 400_000};
+      await card.waitFor(patience);
+      const [download] = await Promise.all([page.waitForEvent('download', patience), card.tap(patience)]);
       assert.equal(await hashOf(await download.createReadStream()), await hashOf(createReadStream(path)));
       sizes.push(await memory());
       console.log(`${size} MiB stored and saved in ${Date.now() - began} ms; memory ${sizes.at(-1)} MiB`);

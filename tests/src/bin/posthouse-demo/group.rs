@@ -58,7 +58,7 @@ pub(crate) async fn play(
     table.expect_all(&carol, &[INVITATION, REPLY, SLEEPING]).await?;
     output.checked("c.localhost was down meanwhile: Carol receives every message, in order");
 
-    let removed = alice.ok(&["room", "remove", NAME, carol.alias()]).await?;
+    let removed = alice.ok(&["--timeout", "60", "room", "remove", NAME, carol.alias()]).await?;
     ensure!(removed.iter().any(|line| line["state"] == "done"), "removing Carol printed {removed:?}");
     table.await_state(&carol, "removed").await?;
     table.say(bob, AFTERWARDS).await?;

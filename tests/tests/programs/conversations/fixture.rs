@@ -59,7 +59,8 @@ pub(crate) async fn expect_accepted(person: &CliUser, args: &[&str]) -> Result<(
 
 /// Runs a `room` command that must change the room.
 pub(crate) async fn change_room(person: &CliUser, args: &[&str]) -> Result<()> {
-    let lines = person.ok(&[&["room"], args].concat()).await?;
+    // A request to a relay that has just died can come first, and takes longer than the default timeout.
+    let lines = person.ok(&[&["--timeout", "60", "room"], args].concat()).await?;
     let changes: Vec<&Value> = lines.iter().filter(|line| line["type"] == "change").collect();
     ensure!(!changes.is_empty(), "`room {}` reported no change: {lines:?}", args.join(" "));
     ensure!(changes.iter().all(|change| change["state"] == "done"), "`room {}`: {changes:?}", args.join(" "));
