@@ -68,7 +68,8 @@ await play(async (cast) => {
   await byForm({desktop: () => link(alice, second), phone: () => second.enter()})();
   const bring = byForm({desktop: drop, phone: choose});
   const confirm = async (me) => {
-    await page.getByLabel('Who are you?').selectOption({label: me});
+    // The question comes when a debug build has read the whole export.
+    await page.getByLabel('Who are you?').selectOption({label: me}, {timeout: 120_000});
     await press(page, 'Import');
   };
 
