@@ -69,6 +69,7 @@ impl Client {
         let account = context.owner.account.now();
         let code = read::parse_recovery_code(how.words, &account.recovery(), &context.owner.alias)?;
         if *alias == context.owner.alias && account.homes().len() > 1 && context.enrolled().is_ok() {
+            move_account::tell_old_relay_again(context, &account).await;
             return Ok(());
         }
         if alias.domain == context.owner.alias.domain {

@@ -85,7 +85,7 @@ pub(crate) fn move_to<'a>(
         )
         .await?;
         if answers {
-            tell_old_relay(context, &account).await;
+            tell_old_relay(&context.relay, &account).await;
         }
         Ok(())
     })
@@ -185,7 +185,7 @@ pub(crate) fn follow<'a>(
             leads: false,
         };
         new_home::enter(context, home).await?;
-        tell_old_relay(context, &account).await;
+        tell_old_relay(&context.relay, &account).await;
         Ok(())
     })
 }
@@ -238,12 +238,19 @@ async fn look_up_own(context: &Context, relay: &Relay, owner: &Owner) -> Result<
     Ok(AccountLookup { manifest, record, known })
 }
 
+/// Repeats the last step of a move, which an interruption or an outage of the former relay leaves undone.
+pub(crate) async fn tell_old_relay_again(context: &Context, account: &Account) {
+    if let [.., (_, former), _] = &account.homes()[..]
+        && let Ok(relay) = relay_of(context, former, None).await
+    {
+        tell_old_relay(&relay, account).await;
+    }
+}
+
 /// Offers the chain to the relay that was left, so that it leads people and devices to the new one.
-async fn tell_old_relay(context: &Context, account: &Account) {
-    if !matches!(
-        timeout(OLD_RELAY_TIMEOUT, account_chain::replace(&context.relay, account, DOING)).await,
-        Ok(Ok(()))
-    ) {
+async fn tell_old_relay(relay: &Relay, account: &Account) {
+    if !matches!(timeout(OLD_RELAY_TIMEOUT, account_chain::replace(relay, account, DOING)).await, Ok(Ok(())))
+    {
         tracing::info!("the former relay has not taken the news of the move");
     }
 }

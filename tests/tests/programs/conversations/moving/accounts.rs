@@ -187,6 +187,18 @@ async fn a_move_that_is_refused_or_killed_is_repeated_and_happens_once() -> Resu
 }
 
 #[tokio::test]
+async fn a_repeated_move_tells_the_former_relay() -> Result<()> {
+    let cast = Cast::start(&[D]).await?;
+    let former = cast.network.relay(A);
+    former.terminate().await?;
+    cast.move_to(&cast.alice, D).await?;
+    former.start().await?;
+    cast.move_to(&cast.alice, D).await?;
+    ensure!(former.admin(&["accounts", "list"]).await?.contains("moved to d.localhost"));
+    Ok(())
+}
+
+#[tokio::test]
 async fn a_device_that_was_off_follows_without_the_words() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
