@@ -59,7 +59,7 @@ pub(crate) fn all(workspace: &Path, module: &Module) -> Result<Files> {
     Ok(files)
 }
 
-/// Leaves out the documentation comments that begin a line: a quarter of the compressed script. All lines keep their numbers.
+/// Leaves out the documentation comments that begin a line: a fifth of the compressed script. All lines keep their numbers.
 fn without_docs(script: &str) -> String {
     let (mut kept, mut is_in_comment) = (String::new(), false);
     for mut line in script.lines() {
