@@ -86,7 +86,7 @@ impl Cast {
 
 /// Creates a group, and waits until all its members know each other.
 pub(super) async fn group(owner: &CliUser, name: &str, others: &[&CliUser]) -> Result<Room> {
-    let room = Room::create(owner, name, &["--timeout", "60"], others).await?;
+    let room = Room::create(owner, name, &[], others).await?;
     for other in others {
         room.until(other, "all members", |shown| {
             shown["name"] == name
