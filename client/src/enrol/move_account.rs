@@ -240,10 +240,10 @@ async fn look_up_own(context: &Context, relay: &Relay, owner: &Owner) -> Result<
 
 /// Repeats the last step of a move, which an interruption or an outage of the former relay leaves undone.
 pub(crate) async fn tell_old_relay_again(context: &Context, account: &Account) {
-    if let [.., (_, former), _] = &account.homes()[..]
-        && let Ok(relay) = relay_of(context, former, None).await
-    {
-        tell_old_relay(&relay, account).await;
+    let [.., (_, former), _] = &account.homes()[..] else { return };
+    match relay_of(context, former, None).await {
+        Ok(relay) => tell_old_relay(&relay, account).await,
+        Err(error) => tracing::warn!(%error, "cannot find the address of the former relay"),
     }
 }
 
