@@ -173,6 +173,8 @@ async fn a_relay_that_calls_gets_what_waits_long_before_it_would_be_called() {
 struct Calls {
     /// Maximum number of simultaneous connections to one relay.
     most: AtomicUsize,
+    /// Number of connections that were accepted.
+    begun: AtomicUsize,
     /// Number of connections that have ended.
     ended: AtomicUsize,
 }
@@ -190,6 +192,7 @@ async fn mute(network: &TestNetwork, name: &str, seed: u8, calls: &Arc<Calls>) -
         while let Ok((mut call, _)) = listener.accept().await {
             let (standing, calls) = (Arc::clone(&standing), Arc::clone(&calls));
             calls.most.fetch_max(standing.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
+            calls.begun.fetch_add(1, Ordering::SeqCst);
             tokio::spawn(async move {
                 let mut nowhere = [0; 1024];
                 while call.read(&mut nowhere).await.is_ok_and(|n| n > 0) {}
@@ -221,22 +224,28 @@ async fn dead_relays_among_fifty_delay_nobody() {
         relay.start(&network).await;
         live.push(relay);
     }
-    // The unreachable relays come first, with two lanes each.
-    for relay in &dead {
+    let post_on_two_lanes = |relay: &Relay| {
         a.post_on(LaneClass::Control, relay, "a decision");
         a.post(relay, "a message");
-    }
-    for relay in &live {
-        a.post_on(LaneClass::Control, relay, "a decision");
-        a.post(relay, "a message");
-    }
+    };
+    dead.iter().for_each(post_on_two_lanes);
+    soon("a dial to each unreachable relay", async {
+        while calls.begun.load(Ordering::SeqCst) < usize::from(DEAD) {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    })
+    .await;
+    // Only one relay races these dials: on a busy machine, forty handshakes outlast their timeout.
+    post_on_two_lanes(&live[0]);
+    live[0].receives(2).await;
+    assert_eq!(calls.ended.load(Ordering::SeqCst), 0, "no dial to an unreachable relay has timed out yet");
+    assert_eq!(calls.most.load(Ordering::SeqCst), 1, "one call a time for all lanes of a relay");
+    live[1..].iter().for_each(post_on_two_lanes);
     for relay in &live {
         relay.receives(2).await;
     }
-    assert_eq!(calls.ended.load(Ordering::SeqCst), 0, "no dial to an unreachable relay has timed out yet");
     let load = a.federation().load();
     assert!(load.dialling <= usize::from(DEAD), "{load:?}");
-    assert_eq!(calls.most.load(Ordering::SeqCst), 1, "one call a time for all lanes of a relay");
     let rest = usize::from(DEAD) * 2;
     soon("the acknowledgements", a.memory.until(|memory| memory.waiting() == rest)).await;
     a.stop().await;
