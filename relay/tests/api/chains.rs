@@ -22,6 +22,7 @@ fn move_to(user: &mut TestAccount, home: &str) {
 }
 
 /// Adds and revokes devices until the chain has this many events.
+/// Blocks its thread for seconds. A relay on that thread would lose its lease in PostgreSQL, so callers need worker threads.
 fn lengthen(user: &mut TestAccount, events: usize) {
     while user.account.chain().len() < events {
         let (other, keys) = another(user);
@@ -104,7 +105,7 @@ async fn an_account_that_has_left_keeps_its_name_and_can_return() {
     relay.close().await;
 }
 
-#[tokio::test]
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_offered_chain_evades_no_limit_and_no_check() {
     let relay = TestRelay::start().await;
     let (mut alice, bob) = (relay.register("alice").await, TestAccount::new("bob", &relay.domain()));
@@ -122,7 +123,7 @@ async fn an_offered_chain_evades_no_limit_and_no_check() {
     relay.close().await;
 }
 
-#[tokio::test]
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_account_arrives_with_a_long_chain() {
     let relay = TestRelay::start().await;
     let mut alice = TestAccount::new("alice", &relay.domain());

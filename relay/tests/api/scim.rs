@@ -180,7 +180,8 @@ async fn okta_is_understood_and_its_password_is_dropped() {
     okta.relay.close().await;
 }
 
-#[tokio::test]
+/// On a single thread, the large request could keep the relay from renewing its lease in PostgreSQL.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn authentik_is_understood_and_its_parallel_requests_lose_nothing() {
     let authentik = Provider::start().await;
     let body =
