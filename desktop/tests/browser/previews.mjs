@@ -69,10 +69,11 @@ async function startWeb(picture) {
   return asked;
 }
 
+/** Returns a small picture: a debug build must convert it before the deadline of a preview. */
 async function paint() {
-  const page = await browser.newPage({viewport: {width: 1200, height: 800}});
+  const page = await browser.newPage({viewport: {width: 360, height: 240}});
   await page.setContent('<body style="background: radial-gradient(#e8607a 18%, #b8304f 34%, #3f7d4e 36%, #1f4d33)">');
-  const picture = await page.screenshot({clip: {x: 0, y: 0, width: 1200, height: 800}});
+  const picture = await page.screenshot({clip: {x: 0, y: 0, width: 360, height: 240}});
   await page.close();
   return picture;
 }
