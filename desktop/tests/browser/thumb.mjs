@@ -46,7 +46,11 @@ async function drag(page, at) {
   await touch(page, 'touchEnd', [], Date.now() / 1000 + 0.2);
 }
 
-export const tap = (locator) => locator.tap();
+/** Waits for transitions first: a sheet that has not begun to slide looks still, and the tap would hit another row. */
+export async function tap(locator) {
+  await boxOf(locator);
+  await locator.tap();
+}
 
 /** The taps carry their times, so a slow machine does not part them. */
 export async function doubleTap(locator) {
