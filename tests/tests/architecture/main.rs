@@ -3,7 +3,9 @@
 #![cfg(target_os = "linux")]
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
+mod closed_types;
 mod links;
+mod released_sdk;
 mod rules;
 mod scan;
 mod table;
@@ -83,6 +85,17 @@ fn limits_in_the_vault_are_expressions() {
     let is_bare = |path: &String| std::fs::read_to_string(root().join(path)).unwrap().contains("LIMIT ?");
     let paths = tree.files.values().map(|file| &file.path).filter(|path| is_bare(path));
     hold(paths.map(|path| format!("{path}: write `LIMIT +?` instead of `LIMIT ?`")).collect());
+}
+
+#[test]
+fn the_sdk_has_no_closed_types_but_the_released_ones() {
+    let is_released = |name: &str| include_str!("released_sdk.rs").contains(&format!("\n    {name} {{"));
+    let tree = Tree::read(&root(), "client");
+    let violations = tree.files.values().flat_map(|file| {
+        let new = closed_types::declared(&file.code).into_iter().filter(|name| !is_released(name));
+        new.map(|name| format!("{}: `{name}` could never grow: mark it `#[non_exhaustive]`", file.path))
+    });
+    hold(violations.collect());
 }
 
 #[test]
