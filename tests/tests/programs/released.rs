@@ -179,6 +179,11 @@ async fn files_and_a_database_of_0_3_0_go_on() -> Result<()> {
     files_and_a_database_go_on("0.3.0", Ok).await
 }
 
+#[tokio::test]
+async fn files_and_a_database_of_a1bf9d2f_go_on() -> Result<()> {
+    files_and_a_database_go_on("a1bf9d2f", Ok).await
+}
+
 pub(super) async fn files_and_a_database_go_on(release: &str, system: System) -> Result<()> {
     let Some(server) = PostgresServer::start().await? else { return Ok(()) };
     let released = Programs::workspace().join("tests/released").join(release);
@@ -213,6 +218,11 @@ async fn backups_of_0_2_0_restore_a_relay_and_a_history() -> Result<()> {
 #[tokio::test]
 async fn backups_of_0_3_0_restore_a_relay_and_a_history() -> Result<()> {
     backups_restore_a_relay_and_a_history("0.3.0", Ok).await
+}
+
+#[tokio::test]
+async fn backups_of_a1bf9d2f_restore_a_relay_and_a_history() -> Result<()> {
+    backups_restore_a_relay_and_a_history("a1bf9d2f", Ok).await
 }
 
 pub(super) async fn backups_restore_a_relay_and_a_history(release: &str, system: System) -> Result<()> {
@@ -264,7 +274,16 @@ async fn has_import(alice: &CliUser, released: &Path) -> Result<()> {
 
 #[tokio::test]
 async fn an_import_a_team_and_a_move_of_0_3_0_go_on() -> Result<()> {
-    let released = Programs::workspace().join("tests/released/0.3.0");
+    an_import_a_team_and_a_move_go_on("0.3.0").await
+}
+
+#[tokio::test]
+async fn an_import_a_team_and_a_move_of_a1bf9d2f_go_on() -> Result<()> {
+    an_import_a_team_and_a_move_go_on("a1bf9d2f").await
+}
+
+async fn an_import_a_team_and_a_move_go_on(release: &str) -> Result<()> {
+    let released = Programs::workspace().join("tests/released").join(release);
     let mut network = Network::new()?;
     let relay = network.add("a.localhost").await?;
     copy(&released.join("a.localhost"), &relay.data())?;
