@@ -19,6 +19,8 @@ use crate::vault::messages::expiry;
 const AGAIN_AFTER: Duration = Duration::from_secs(60 * 60);
 /// Interval between checks for decrypted copies that are not needed any more.
 const COPIES_AFTER: Duration = Duration::from_secs(30);
+/// Interval at which deleted data is erased from the vault's files. It is promised to be gone within a minute.
+const ERASE_AFTER: Duration = Duration::from_secs(20);
 
 /// Deletes old and expired messages until an error occurs.
 pub(super) async fn watch(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
@@ -49,4 +51,12 @@ pub(super) async fn delete_due(context: &Context, emitter: &Emitter) -> Result<(
         emitter.emit(Event::Disappeared { locals }).await;
     }
     Ok(())
+}
+
+/// Erases deleted messages and used keys from the vault's files, whichever task has deleted them. Never returns.
+pub(super) async fn erase(context: &Context) {
+    loop {
+        time::sleep(ERASE_AFTER).await;
+        context.vault.erase_deleted().await;
+    }
 }

@@ -88,7 +88,11 @@ pub(crate) fn run(
             let connected = context.connected.lock().await;
             if !context.is_replaced() {
                 tokio::select! {
-                    ended = at_relay(context, &emitter, until.clone(), wait) => return ended,
+                    ended = at_relay(context, &emitter, until.clone(), wait) => {
+                        // The caller may keep the vault open, and no timer runs between syncs.
+                        context.vault.erase_deleted().await;
+                        return ended;
+                    }
                     () = context.signals.moved.notified() => {}
                 }
             }
@@ -201,6 +205,7 @@ async fn everything(
     tokio::select! {
         exchanged = exchange(context, emitter, until, wait) => exchanged,
         watched = expiry::watch(context, emitter) => watched,
+        () = expiry::erase(context) => Ok(()),
         // Takes long, and continues in the next sync.
         given = history::exchange(context, emitter), if goes_on => given,
         () = search_index::run(context), if goes_on => Ok(()),

@@ -154,3 +154,8 @@ impl<'a> SlotConnection<'a> {
         self.slots.retry_early(self.context, &self.emitter).await
     }
 }
+
+/// Erases deleted data at intervals. Never returns.
+pub(crate) async fn erase(context: &Context) {
+    super::expiry::erase(context).await;
+}

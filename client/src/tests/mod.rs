@@ -7,6 +7,7 @@ mod consent;
 mod conversation_settings;
 mod device_records;
 mod disappearing;
+mod erasure;
 mod event_times;
 mod files;
 mod first_contact;

@@ -199,6 +199,18 @@ impl Vault {
             .unwrap_or(false)
     }
 
+    /// Moves the write-ahead log into the database, and empties it. Until then both files hold earlier versions of changed pages,
+    /// with deleted messages and used keys. A failure, such as a full disk, is left to the next call.
+    pub(crate) async fn erase_deleted(&self) {
+        let erased = async {
+            let mut reader = self.read_patiently().await?;
+            reader.db()?.blocking(|db| Ok(db.execute_batch("PRAGMA wal_checkpoint(TRUNCATE)")?)).await
+        };
+        if let Err(error) = erased.await {
+            tracing::warn!(%error, "cannot erase deleted data from the vault's files yet");
+        }
+    }
+
     /// Closes the database, and releases the lock. All later operations return an error.
     pub(crate) async fn close(&self) -> Result<(), VaultError> {
         let mut open = self.open.lock().await;

@@ -61,7 +61,7 @@ const STATEMENTS: usize = 512;
 const PRAGMAS: [(&str, &str); 6] = [
     ("synchronous", "FULL"),
     ("foreign_keys", "ON"),
-    // Overwrites deleted data, such as used keys, in free pages.
+    // Overwrites deleted data, such as used keys, in free pages. The files change only with `Vault::erase_deleted`.
     ("secure_delete", "ON"),
     // On macOS, a commit otherwise only reaches the disk's cache. Elsewhere, this has no effect.
     ("fullfsync", "ON"),
