@@ -148,6 +148,8 @@ async fn apply(
     }
     room::set_epoch(tx.vault.db()?, &room.room, epoch, decision.manifest).await?;
     (room.epoch, room.manifest) = (epoch, decision.manifest);
+    let ended = decision.time.map_or(tx.now, |time| time.min(tx.now));
+    epochs::set_past(tx.vault.db()?, &room.room, decision.epoch, ended).await?;
     if is_back {
         room::set_rejoined(tx.vault.db()?, &room.room, epoch).await?;
         rejoins::remove(tx.vault.db()?, &room.room).await?;

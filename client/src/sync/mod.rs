@@ -25,6 +25,7 @@ mod imports;
 mod key_packages;
 mod large_pictures;
 mod notices;
+mod past_epochs;
 mod pending;
 mod people;
 mod receive;

@@ -14,7 +14,8 @@ use super::emitter::Emitter;
 use super::slots::Slots;
 use super::submit::{Submitter, nothing_to_send};
 use super::upload_wait::{GRACE, UploadWait, has_small_work};
-use super::{imports, receive, room_changes, slots, uploads, work};
+use super::{imports, past_epochs, receive, room_changes, slots, uploads, work};
+use crate::clock;
 use crate::connection::socket;
 use crate::connection::socket::{Reader, Received, Writer};
 use crate::context::Context;
@@ -35,6 +36,8 @@ const READY_TIMEOUT: Duration = Duration::from_secs(30);
 const PING_AFTER: Duration = Duration::from_secs(10);
 /// Silence after which the connection is closed.
 const MAX_SILENCE: Duration = Duration::from_secs(30);
+/// Interval between checks for past epochs whose retention is over.
+const EPOCHS_AFTER: Duration = Duration::from_secs(60 * 60);
 /// Action for error texts.
 const DOING: &str = "exchange messages";
 /// Timeout for closing the connection.
@@ -86,6 +89,7 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, mode: Mode) -> Res
         held: receive::Held::default(),
         heard: Instant::now(),
         pinged: false,
+        epochs_checked: None,
     };
     context.signals.set_caught_up(false);
     let result = tokio::select! {
@@ -196,6 +200,8 @@ struct Connection<'a> {
     held: receive::Held,
     heard: Instant,
     pinged: bool,
+    /// Time of the last check for expired epochs.
+    epochs_checked: Option<Instant>,
 }
 
 impl Connection<'_> {
@@ -205,6 +211,7 @@ impl Connection<'_> {
             self.slots.feed(self.context, self.emitter, &self.out).await?;
             self.acknowledge();
             self.note_caught_up().await?;
+            self.forget_expired_epochs().await?;
             let now = Instant::now();
             if self.once && self.is_done(now).await? {
                 return Ok(());
@@ -316,6 +323,16 @@ impl Connection<'_> {
             // Messages to groups have waited for this.
             self.context.signals.connection.notify_one();
             self.emitter.emit(Event::CaughtUp).await;
+        }
+        Ok(())
+    }
+
+    /// Deletes the secrets of expired epochs once the mailbox is read, and then at intervals. The interval ends with a sign of life
+    /// from the relay, because a device that wakes from a long sleep has unread mail again.
+    async fn forget_expired_epochs(&mut self) -> Result<(), ClientError> {
+        if self.caught_up && self.epochs_checked.is_none_or(|checked| self.heard >= checked + EPOCHS_AFTER) {
+            self.epochs_checked = Some(self.heard);
+            past_epochs::forget_expired(&self.context.vault, clock::now()).await?;
         }
         Ok(())
     }

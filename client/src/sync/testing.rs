@@ -155,6 +155,11 @@ impl<'a> SlotConnection<'a> {
     }
 }
 
+/// Deletes the secrets of expired epochs, as after catching up at this time.
+pub(crate) async fn forget_expired_epochs(context: &Context, now: Millis) -> Result<(), ClientError> {
+    super::past_epochs::forget_expired(&context.vault, now).await
+}
+
 /// Erases deleted data at intervals. Never returns.
 pub(crate) async fn erase(context: &Context) {
     super::expiry::erase(context).await;

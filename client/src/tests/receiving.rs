@@ -1,13 +1,17 @@
 //! Receiving: every message once and in order, with an entry for each one that cannot be decrypted.
 
 use posthouse_spec::client::Delivery;
-use posthouse_spec::{Epoch, RoomId};
+use posthouse_spec::limits::RETENTION_MS;
+use posthouse_spec::{Epoch, Millis, RoomId};
 
 use super::world::{Founded, Person, World};
 use crate::ClientError;
+use crate::clock;
 use crate::model::event::Event;
 use crate::model::message::MessageState;
+use crate::rooms::own_commit;
 use crate::sync::testing;
+use crate::vault::db::sql;
 use crate::vault::people::requests;
 
 /// Creates two people with a common room.
@@ -119,6 +123,60 @@ async fn an_epoch_is_forgotten_when_every_relay_has_ended_it() {
     bob.gets(&[decided, late[0].clone(), world.epoch_end(founded.room, Epoch(1)), late[1].clone()]).await;
     let texts = bob.texts_from(&alice).await;
     assert_eq!(texts, [Some("in time".to_owned()), None]);
+}
+
+#[tokio::test]
+async fn an_epoch_that_a_relay_never_ends_is_forgotten_after_the_retention() {
+    let world = World::new();
+    let (alice, bob, founded) = friends(&world).await;
+    let late = letters(&world, &alice, &bob, &["in time", "too late"]).await;
+    let before = clock::now();
+    bob.gets(&[world.move_on(&alice, &founded.room).await]).await;
+    let current = letters(&world, &alice, &bob, &["current"]).await;
+
+    testing::forget_expired_epochs(bob.context(), before.after(RETENTION_MS)).await.expect("checked");
+    bob.gets(&late[..1]).await;
+    testing::forget_expired_epochs(bob.context(), clock::now().after(RETENTION_MS + 1))
+        .await
+        .expect("checked");
+    let bob = bob.starts_again().await;
+    bob.gets(&[late[1].clone(), current[0].clone()]).await;
+    let texts: Vec<String> = bob.texts_from(&alice).await.into_iter().flatten().collect();
+    assert_eq!(texts, ["in time", "current"]);
+}
+
+/// Returns the oldest epoch that a person can decrypt after catching up at a time.
+async fn oldest_epoch_at(person: &Person, room: &RoomId, now: Millis) -> Epoch {
+    testing::forget_expired_epochs(person.context(), now).await.expect("checked");
+    let mut tx = person.context().vault.begin().await.expect("a transaction");
+    tx.room(room).expect("the room").0.oldest_epoch()
+}
+
+#[tokio::test]
+async fn an_epoch_that_was_merged_without_a_delivery_is_forgotten_after_the_retention() {
+    let world = World::new();
+    let (alice, _, founded) = friends(&world).await;
+    let decided = world.decide(&alice.renews(&founded.room).await);
+    own_commit::finish(alice.context(), &founded.room, &decided).await.expect("merged");
+    assert_eq!(oldest_epoch_at(&alice, &founded.room, clock::now()).await, Epoch(1));
+    assert_eq!(oldest_epoch_at(&alice, &founded.room, clock::now().after(RETENTION_MS + 1)).await, Epoch(2));
+}
+
+#[tokio::test]
+async fn the_epochs_of_an_older_vault_are_forgotten_one_retention_after_the_upgrade() {
+    let world = World::new();
+    let (alice, bob, founded) = friends(&world).await;
+    for _ in 0..2 {
+        bob.gets(&[world.move_on(&alice, &founded.room).await]).await;
+    }
+    let mut tx = bob.context().vault.begin().await.expect("a transaction");
+    for undo in ["DROP TABLE past_epochs", "DELETE FROM _sqlx_migrations WHERE version = 35"] {
+        sql::query(undo).execute(tx.db().expect("db")).await.expect("undone");
+    }
+    tx.commit().await.expect("durable");
+    let (bob, upgrade) = (bob.starts_again().await, clock::now());
+    assert_eq!(oldest_epoch_at(&bob, &founded.room, upgrade).await, Epoch(1));
+    assert_eq!(oldest_epoch_at(&bob, &founded.room, upgrade.after(RETENTION_MS + 1)).await, Epoch(3));
 }
 
 /// Creates two rooms at the same time. Bob has "one" from hers, which he has not joined, and "two"

@@ -1,10 +1,10 @@
-//! Tables of relays that still send messages of a past epoch. When all of them have ended it, the
-//! secrets of the epoch can be deleted.
+//! Tables of relays that still send messages of a past epoch. When all of them have ended it, or the
+//! retention is over, the secrets of the epoch can be deleted.
 
-use posthouse_spec::{Domain, Epoch, RoomId};
+use posthouse_spec::{Domain, Epoch, Millis, RoomId};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::int;
+use crate::vault::db::columns::{id, int, number};
 use crate::vault::db::sql::{self, SqliteConnection};
 
 /// Stores the relays that will report the end of an epoch.
@@ -61,9 +61,63 @@ pub(crate) async fn take_if_ended(
         for sql in [
             "DELETE FROM epoch_relays WHERE room = ? AND epoch = ?",
             "DELETE FROM epoch_ends WHERE room = ? AND epoch = ?",
+            "DELETE FROM past_epochs WHERE room = ? AND epoch = ?",
         ] {
             sql::query(sql).bind(room.as_bytes().as_slice()).bind(int(epoch.0)).execute(&mut *db).await?;
         }
     }
     Ok(over)
+}
+
+/// Records the time of the commit that has ended an epoch.
+pub(crate) async fn set_past(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    epoch: Epoch,
+    ended: Millis,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR IGNORE INTO past_epochs (room, epoch, ended) VALUES (?, ?, ?)")
+        .bind(room.as_bytes().as_slice())
+        .bind(int(epoch.0))
+        .bind(int(ended.0))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Starts the retention now for epochs whose end is unknown, or lies in the future because the clock was set back.
+pub(crate) async fn date_unknown(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
+    sql::query("UPDATE past_epochs SET ended = ?1 WHERE ended IS NULL OR ended > ?1")
+        .bind(int(now.0))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns the rooms that have epochs which ended before a time, each with the newest of them.
+pub(crate) async fn ended_before(
+    db: &mut SqliteConnection,
+    time: Millis,
+) -> Result<Vec<(RoomId, Epoch)>, VaultError> {
+    let rows = sql::query("SELECT room, max(epoch) AS epoch FROM past_epochs WHERE ended < ? GROUP BY room")
+        .bind(int(time.0))
+        .fetch_all(db)
+        .await?;
+    rows.iter().map(|row| Ok((id(row, "room", RoomId::from_slice)?, Epoch(number(row, "epoch")?)))).collect()
+}
+
+/// Deletes the records of an epoch and of all earlier ones.
+pub(crate) async fn remove_through(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    epoch: Epoch,
+) -> Result<(), VaultError> {
+    for sql in [
+        "DELETE FROM epoch_relays WHERE room = ? AND epoch <= ?",
+        "DELETE FROM epoch_ends WHERE room = ? AND epoch <= ?",
+        "DELETE FROM past_epochs WHERE room = ? AND epoch <= ?",
+    ] {
+        sql::query(sql).bind(room.as_bytes().as_slice()).bind(int(epoch.0)).execute(&mut *db).await?;
+    }
+    Ok(())
 }
