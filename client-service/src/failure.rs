@@ -101,6 +101,17 @@ impl Failure {
     }
 }
 
+/// Checks whether a sync has failed in a way that a command must report as its own failure. After other errors, what the command
+/// has queued is sent as soon as the relay answers.
+pub(crate) fn is_fatal(error: &ClientError) -> bool {
+    // A rolled-back vault can recover, but only if it is used again, and a script may start from the same copy each time.
+    let is_shut_out = matches!(
+        error,
+        ClientError::Device(DeviceFault::Revoked(_) | DeviceFault::Deleted(_) | DeviceFault::RolledBack(_))
+    );
+    is_shut_out || matches!(error.category(), Category::Auth | Category::Vault)
+}
+
 impl From<ClientError> for Failure {
     fn from(error: ClientError) -> Self {
         let exit = match &error {

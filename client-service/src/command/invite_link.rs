@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use clap::Subcommand;
-use posthouse_client::{Category, ClientError, Event, Join, JoinState, LinkTerms, Until, address};
+use posthouse_client::{Event, Join, JoinState, LinkTerms, Until, address};
 use posthouse_runtime::time::{Instant, timeout_at};
 use posthouse_spec::Alias;
 use serde::{Deserialize, Serialize};
@@ -13,7 +13,7 @@ use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 use utoipa::ToSchema;
 
-use crate::failure::{Exit, Failure};
+use crate::failure::{Exit, Failure, is_fatal};
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
 use crate::session::resolve;
@@ -292,8 +292,4 @@ impl JoinProgress<'_> {
         }
         Ok(())
     }
-}
-
-fn is_fatal(error: &ClientError) -> bool {
-    matches!(error.category(), Category::Auth | Category::Vault)
 }

@@ -7,8 +7,8 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::time::Duration;
 
 use posthouse_client::{
-    Category, Client, ClientError, Conversation, DeviceFault, Event, Message, MessageState, NewMessage,
-    Transfer, Until, legible_line,
+    Client, ClientError, Conversation, Event, Message, MessageState, NewMessage, Transfer, Until,
+    legible_line,
 };
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
@@ -19,7 +19,7 @@ use super::transfers;
 use super::vault_session::{
     ConnectionState, LiveSync, PENDING_EVENTS, RequestOptions, VaultSession, at_most,
 };
-use crate::failure::Failure;
+use crate::failure::{Failure, is_fatal};
 use crate::output::channel::OutputSender;
 use crate::output::line::{Line, SentLine, SentState};
 
@@ -318,14 +318,10 @@ impl Delivery<'_> {
                     }
                 }
                 Err(error) => {
-                    let is_removed = matches!(
-                        error,
-                        ClientError::Device(DeviceFault::Revoked(_) | DeviceFault::Deleted(_))
-                    );
                     return Ok(Some(Obstacle {
                         code: error.code().to_owned(),
                         reason: error.to_string(),
-                        is_fatal: is_removed || matches!(error.category(), Category::Auth | Category::Vault),
+                        is_fatal: is_fatal(&error),
                     }));
                 }
             }

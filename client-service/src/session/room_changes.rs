@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 
-use posthouse_client::{Category, ChangeState, ChangeStatus, Client, ClientError, Event};
+use posthouse_client::{ChangeState, ChangeStatus, Client, Event};
 use posthouse_runtime::time::{Instant, sleep, timeout_at};
 use posthouse_spec::{Domain, RoomId};
 use tokio::sync::broadcast::Receiver;
@@ -11,7 +11,7 @@ use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
 
 use super::vault_session::{ConnectionState, LiveSync, PENDING_EVENTS, RequestOptions, VaultSession};
-use crate::failure::{Exit, Failure};
+use crate::failure::{Exit, Failure, is_fatal};
 use crate::output::channel::OutputSender;
 
 /// Interval at which the vault is asked whether a live sync has sent something.
@@ -175,10 +175,6 @@ async fn sync(
         Err(error) if is_fatal(&error) => Err(error.into()),
         Err(error) => Ok(Some(error.to_string())),
     }
-}
-
-fn is_fatal(error: &ClientError) -> bool {
-    matches!(error.category(), Category::Auth | Category::Vault)
 }
 
 fn is_open(status: &ChangeStatus) -> bool {

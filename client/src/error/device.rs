@@ -51,9 +51,9 @@ pub enum DeviceFault {
     Deleted(Alias),
     /// The vault is an older copy of itself.
     #[error(
-        "this vault is an older copy of itself, and its keys were used since: the next command \
-         that reaches the relay enrols it as a new device of {0}. No data is lost, and waiting \
-         messages are sent then"
+        "this vault is an older copy of itself, and its keys were used since, so nothing was sent. \
+         The next command that reaches the relay enrols it as a new device of {0}, and waiting \
+         messages are sent after that. Keep using this profile instead of copying it again"
     )]
     RolledBack(Alias),
     /// No device has this name or id.

@@ -338,7 +338,9 @@ async fn a_vault_that_was_put_back_from_a_copy_becomes_another_device_by_itself(
 
     std::fs::remove_dir_all(&vault)?;
     copy_folder(&copy, &vault)?;
-    let said = alice.ok(&["send", bob.alias(), "from the copy"]).await?;
+    let refused = alice.run(&["send", bob.alias(), "from the copy"]).await?;
+    ensure!(refused.code == Some(4), "{refused:?}");
+    let said = refused.of_type("sent");
     ensure!(said[0]["state"] == "queued" && said[0]["code"] == "rolled-back", "{said:?}");
     let mut listening = bob.listen().await?;
     listening.next_of("caught-up").await?;
