@@ -97,7 +97,12 @@ impl<'a> HistoryReceiver<'a> {
         if next.is_none() {
             channel.send_encrypted(&context.relay, keys, Segment::Last(2), &[]).await?;
         }
-        Ok(progress(&before, next.as_ref(), *number))
+        let progress = progress(&before, next.as_ref(), *number);
+        if progress == Progress::SessionOver {
+            // Otherwise the other device would keep trying to join this session. Only this side knows that all was read.
+            channel.close(&context.relay).await;
+        }
+        Ok(progress)
     }
 }
 
@@ -111,7 +116,7 @@ pub(crate) async fn online_devices(context: &Context) -> Result<Vec<DeviceId>, C
 }
 
 /// Returns the progress after a chunk. Both sides end a session at the same chunk: after the
-/// maximum number, and before the last part, which must wait until the rooms have added the new
+/// maximum number, and before the last part, which waits while the rooms add the new
 /// device.
 fn progress(before: &Wanted, next: Option<&Wanted>, number: u64) -> Progress {
     match next {

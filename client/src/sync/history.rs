@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures::stream;
 use futures::stream::{StreamExt as _, TryStreamExt as _};
-use posthouse_runtime::time::{sleep, timeout};
+use posthouse_runtime::time::{Instant, sleep, timeout};
 use posthouse_spec::Millis;
 
 use super::backoff::Backoff;
@@ -18,12 +18,15 @@ use crate::model::event::{Event, HistoryProgress, Notice};
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::device_room_history;
 use crate::vault::account::history_transfers;
-use crate::vault::account::history_transfers::{IncomingHistory, OutgoingHistory};
+use crate::vault::account::history_transfers::{HistoryRequest, IncomingHistory, OutgoingHistory};
 use crate::vault::rooms::room;
 
 /// Timeout for the other device, which checks more often than that.
 const PEER_TIMEOUT: Duration = Duration::from_secs(60);
-/// Maximum wait for rooms that have not added this device yet, milliseconds: a week.
+/// Time without a room adding this device after which the last part is fetched anyway. The hubs of the remaining rooms are
+/// probably down, and must not hold up the history of the others.
+const ROOMS_TIMEOUT: Duration = Duration::from_secs(20);
+/// Time for which a new device that looks for the history sends none itself, milliseconds: a week.
 const LONGEST_WAIT_MS: u64 = 7 * 24 * 60 * 60 * 1000;
 /// Time for a device to answer a request for the history, milliseconds. Another one is asked then, or the same again: it may
 /// have had to receive the history first.
@@ -43,13 +46,19 @@ pub(super) async fn exchange(context: &Context, emitter: &Emitter) -> Result<(),
 async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
     // Each failed session counts against the relay's limit for linkings.
     let (mut backoff, mut after_errors) = (Backoff::other_device(), Backoff::work());
+    let mut rooms = RoomWait::default();
     loop {
-        let taken = history_transfers::taken(context.vault.read().await?.db()?).await?;
+        // Both under one lock: an offer turns the request into a transfer, and in between two locks neither would be seen.
+        let mut reader = context.vault.read().await?;
+        let taken = history_transfers::taken(reader.db()?).await?;
+        let sought = history_transfers::pending_request(reader.db()?).await?;
+        drop(reader);
         let Some(taken) = taken else {
-            match find_source(context, emitter).await {
+            let Some(sought) = sought else { return std::future::pending().await };
+            match find_source(context, emitter, &sought).await {
                 Ok(SourceSearch::Later) => {}
                 Ok(SourceSearch::Asked) => backoff.reset(),
-                Ok(SourceSearch::NotNeeded) => return std::future::pending().await,
+                Ok(SourceSearch::Impossible) => return std::future::pending().await,
                 Err(error) => ignore_unless_vault(error)?,
             }
             pause(context, &mut backoff).await;
@@ -61,7 +70,7 @@ async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError
             }
             continue;
         }
-        match receive_from(context, emitter, &taken).await {
+        match receive_from(context, emitter, &taken, &mut rooms).await {
             Ok(true) => {
                 backoff.reset();
                 after_errors.reset();
@@ -84,8 +93,8 @@ async fn pause(context: &Context, backoff: &mut Backoff) {
 
 /// Result of looking for a device that has the history.
 enum SourceSearch {
-    /// The history is complete.
-    NotNeeded,
+    /// The account has no other device.
+    Impossible,
     /// A device was asked.
     Asked,
     /// No device can be asked now, or the answer is still expected.
@@ -93,15 +102,17 @@ enum SourceSearch {
 }
 
 /// Asks another device for the history. If it does not answer, a later call asks the next one.
-async fn find_source(context: &Context, emitter: &Emitter) -> Result<SourceSearch, ClientError> {
-    let sought = history_transfers::pending_request(context.vault.read().await?.db()?).await?;
-    let Some(sought) = sought else { return Ok(SourceSearch::NotNeeded) };
+async fn find_source(
+    context: &Context,
+    emitter: &Emitter,
+    sought: &HistoryRequest,
+) -> Result<SourceSearch, ClientError> {
     if context.owner.account.now().devices().len() < 2 {
         let mut tx = context.vault.begin().await?;
         history_transfers::stop_seeking(tx.db()?).await?;
         tx.commit().await?;
         tell_incomplete(emitter).await;
-        return Ok(SourceSearch::NotNeeded);
+        return Ok(SourceSearch::Impossible);
     }
     let now = clock::now();
     if sought.asked.is_some() && sought.since <= now && now < sought.since.after(ANSWER_MS) {
@@ -146,22 +157,41 @@ async fn tell_incomplete(emitter: &Emitter) {
     emitter.emit(Event::Notice(notice)).await;
 }
 
+/// Wait for the rooms to add this device. The last part has the messages until then, so it comes afterwards.
+#[derive(Default)]
+struct RoomWait {
+    /// Highest number of rooms that this device was in, and when it reached that number.
+    progress: Option<(u64, Instant)>,
+}
+
+impl RoomWait {
+    /// Returns true if no room has added this device for too long.
+    fn has_stalled(&mut self, joined: u64, now: Instant) -> bool {
+        let unchanged = self.progress.filter(|(most, _)| joined <= *most);
+        let (_, since) = *self.progress.insert(unchanged.unwrap_or((joined, now)));
+        now >= since + ROOMS_TIMEOUT
+    }
+}
+
 /// Receives chunks from the other device. Returns false if it must be tried later: the other device
-/// is offline, or rooms have not added this device yet, so that the messages until then are
-/// incomplete.
+/// is offline, or rooms are still adding this device.
 async fn receive_from(
     context: &Context,
     emitter: &Emitter,
     taken: &IncomingHistory,
+    rooms: &mut RoomWait,
 ) -> Result<bool, ClientError> {
-    if is_new_device(context)
-        && is_last(&taken.wanted)
-        && room::is_any_awaited(context.vault.read().await?.db()?).await?
-    {
+    if !online_devices(context).await?.contains(&taken.giver) {
+        // That device adds this one to the rooms, so only the time counts in which it is online.
+        *rooms = RoomWait::default();
         return Ok(false);
     }
-    if !online_devices(context).await?.contains(&taken.giver) {
-        return Ok(false);
+    if is_last(&taken.wanted) {
+        let mut reader = context.vault.read().await?;
+        let joined = history_transfers::joined_rooms(reader.db()?).await?;
+        if room::is_any_awaited(reader.db()?).await? && !rooms.has_stalled(joined, Instant::now()) {
+            return Ok(false);
+        }
     }
     let Ok(receiver) = timeout(PEER_TIMEOUT, HistoryReceiver::begin(context, taken)).await else {
         return Ok(false);
@@ -258,4 +288,18 @@ fn ignore_unless_vault(error: ClientError) -> Result<(), ClientError> {
     }
     tracing::debug!(%error, "the history transfer was interrupted");
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_wait_for_rooms_lasts_as_long_as_they_add_the_device() {
+        let (mut wait, start) = (RoomWait::default(), Instant::now());
+        assert!(!wait.has_stalled(1, start));
+        assert!(!wait.has_stalled(1, start + ROOMS_TIMEOUT / 2));
+        assert!(!wait.has_stalled(2, start + ROOMS_TIMEOUT));
+        assert!(wait.has_stalled(2, start + ROOMS_TIMEOUT * 2));
+    }
 }

@@ -164,3 +164,11 @@ pub(crate) async fn forget_expired_epochs(context: &Context, now: Millis) -> Res
 pub(crate) async fn erase(context: &Context) {
     super::expiry::erase(context).await;
 }
+
+/// Runs the transfers of the history.
+pub(crate) async fn exchange_history(
+    context: &Context,
+    events: mpsc::Sender<Event>,
+) -> Result<(), ClientError> {
+    super::history::exchange(context, &Emitter::new(events)).await
+}

@@ -16,6 +16,7 @@ mod group_helpers;
 mod group_history;
 mod groups;
 mod history;
+mod history_transfer;
 mod http_requests;
 mod http_server;
 mod hub;

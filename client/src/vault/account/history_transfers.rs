@@ -64,6 +64,13 @@ pub(crate) async fn taken(db: &mut SqliteConnection) -> Result<Option<IncomingHi
     .transpose()
 }
 
+/// Returns the number of rooms that this device is in.
+pub(crate) async fn joined_rooms(db: &mut SqliteConnection) -> Result<u64, VaultError> {
+    let count: i64 =
+        sql::query_scalar("SELECT count(*) FROM rooms WHERE state = 'active'").fetch_one(db).await?;
+    Ok(count.unsigned_abs())
+}
+
 /// Stores the progress.
 pub(crate) async fn set_progress(db: &mut SqliteConnection, wanted: &Wanted) -> Result<(), VaultError> {
     sql::query("UPDATE history_taken SET part = ?, below = ?")

@@ -324,6 +324,29 @@ async fn a_new_device_gets_the_history_and_what_the_account_keeps_for_itself() -
 }
 
 #[tokio::test]
+async fn a_dead_hub_does_not_keep_the_transfer_of_the_history_open() -> Result<()> {
+    let network = Network::with_two_relays().await?;
+    let phone = CliUser::register(&network, "alice@a.localhost").await?;
+    let bob = CliUser::register(&network, "bob@b.localhost").await?;
+    bob.befriend(&phone).await?;
+    let room = Room::create(&bob, "Garden", &[], &[&phone]).await?;
+    room.await_member(&phone, bob.alias()).await?;
+    network.relay("b.localhost").terminate().await?;
+
+    let laptop = CliUser::with_home(&network, phone.alias(), "laptop")?;
+    let (mut new, code) = laptop.start_linking("laptop").await?;
+    let mut old = phone.start_interactive(&["device", "link", &code])?;
+    for side in [&mut new, &mut old] {
+        side.next_of("link-number").await?;
+    }
+    old.answer("yes").await?;
+    new.answer("yes").await?;
+    while new.next_of("history-news").await?["percent"] != 100 {}
+    while old.next_of("history-news").await?["percent"] != 100 {}
+    Ok(())
+}
+
+#[tokio::test]
 async fn a_vault_that_was_put_back_from_a_copy_becomes_another_device_by_itself() -> Result<()> {
     let network = Network::with_two_relays().await?;
     let alice = CliUser::register(&network, "alice@a.localhost").await?;
