@@ -170,7 +170,11 @@ async fn propose(
         let there: BTreeSet<DeviceId> = state
             .members()
             .iter()
-            .filter(|leaf| !replaced.contains_key(&leaf.member.account))
+            .filter(|leaf| {
+                replaced
+                    .get(&leaf.member.account)
+                    .is_none_or(|replaced| !replaced.leaves.contains(&leaf.member.leaf))
+            })
             .map(|leaf| leaf.member.device)
             .collect();
         let packages = packages_to_add(&prepared.packages, &there);
