@@ -290,8 +290,7 @@ Your relay learns the name and the description, and gets an invite link, which i
     },
     /// Continues a group at your relay, as the same chat. Its former hub is not needed.
     #[command(after_help = "Examples:\n  posthouse room move Garden\n\n\
-Members, roles and rules stay. A plain member can move a group only while its hub does not answer. If all owners are gone, you \
-become the owner.")]
+Members follow an owner without a question, and an admin if the hub has been silent for 72 hours. Otherwise each is asked.")]
     #[serde(rename = "room-move")]
     #[schema(title = "room-hub")]
     Move {
@@ -310,7 +309,7 @@ become the owner.")]
         /// Whose offer, if there are several: an alias, or the first 16 digits of an account id or more.
         #[arg(long, value_name = "PERSON")]
         by: Option<String>,
-        /// Declines all offers for good. If the others follow, you no longer see their messages.
+        /// Declines all offers for good. If the others follow, an admin must remove you and add you again.
         #[arg(long, conflicts_with = "by")]
         #[serde(default)]
         decline: bool,
@@ -578,13 +577,7 @@ async fn decide_move(
         Decision::Move => {
             let (name, own) = (resolve::label(&found), client.whoami().await?.domain);
             options
-                .confirm(
-                    output,
-                    format!(
-                        "Move {name} from {} to {own}? Its invite links end. Members, roles and rules stay.",
-                        found.hub
-                    ),
-                )
+                .confirm(output, format!("Move {name} from {} to {own}? Its invite links end. Unless you own it, each member is asked.", found.hub))
                 .await?;
             Box::pin(client.move_room(&room)).await?;
             Box::pin(moving::send_backlog(session, options, output)).await?;

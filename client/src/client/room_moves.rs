@@ -1,29 +1,19 @@
 //! Moving a group to another hub, and deciding on what the moves of others leave open. A group keeps its id.
 
-use std::collections::BTreeSet;
-use std::time::Duration;
-
-use posthouse_runtime::time::timeout;
-use posthouse_spec::client::Refusal;
-use posthouse_spec::client::http::EntranceResponse;
 use posthouse_spec::content::Readmission;
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, RoomId};
-use reqwest::Method;
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
-use crate::context::Context;
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::{RoomMoves, SuccessorOffer};
 use crate::model::person::PeerRef;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
-use crate::rooms::successor::Purpose;
-use crate::rooms::{offers, owners};
+use crate::rooms::successor::Verdict;
 use crate::rooms::{readmission, successor};
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
@@ -33,35 +23,15 @@ use crate::vault::rooms::facts::Subject;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{absent_members, facts, movers, room, successors};
-use crate::vault::rooms::{contexts, roster_checks};
 
 impl Client {
-    /// Continues a group at this account's relay, with the same members, roles and rules. Its hub is not needed. A plain member can do
-    /// this only while the hub does not answer. If all owners are gone, this account takes the group over.
+    /// Continues a group at this account's relay. Its hub is not needed. Members follow an owner without a question, and an admin
+    /// after the hub has been silent for 72 hours. Otherwise each of them is asked. This account becomes an owner.
     ///
     /// # Errors
     /// There is no such group, this account is not in it, or the vault cannot be written.
     pub async fn move_room(&self, room: &RoomId) -> Result<(), ClientError> {
         self.0.enrolled()?;
-        let mut reader = self.0.vault.read().await?;
-        let row = group(reader.db()?, room).await?;
-        let role = contexts::newest(reader.db()?, &row.room)
-            .await?
-            .map(|context| context.role(&self.0.owner.account.id()));
-        let takes_over = role < Some(Role::Owner) && owners::are_gone(reader.db()?, &row).await?;
-        let is_intact = row.state == RoomState::Active
-            && roster_checks::find_suspect(reader.db()?, &row.room).await?.is_none();
-        drop(reader);
-        if role == Some(Role::Member)
-            && is_intact
-            && !takes_over
-            && Box::pin(hub_answers(&self.0, &row.room)).await?
-        {
-            return Err(failed(
-                "move the group",
-                &format!("its hub {} works, so only an admin or owner can move it", row.hub),
-            ));
-        }
         let mut tx = ClientTx::begin(&self.0).await?;
         let row = group(tx.vault.db()?, room).await?;
         if row.is_over() {
@@ -71,8 +41,7 @@ impl Client {
         }
         // A repetition after an interruption founds no second room.
         if row.state != RoomState::Founding {
-            successor::found(&mut tx, &row, if takes_over { Purpose::TakeOver } else { Purpose::Continue })
-                .await?;
+            successor::found(&mut tx, &row).await?;
         }
         self.finish(tx).await
     }
@@ -92,12 +61,12 @@ impl Client {
             return Err(failed(doing, &"several people have offered to move it: choose one"));
         }
         for (request, _) in &offers {
-            let (Verdict::Ask(succession, _) | Verdict::Follow(succession)) =
-                offers::judge(&mut tx, request, &BTreeSet::new()).await?
+            let (Verdict::Ask(succession) | Verdict::IfSilent(succession) | Verdict::Follow(succession)) =
+                successor::judge(&mut tx, request).await?
             else {
                 return Err(failed(doing, &"the offer is from somebody who is no longer a member"));
             };
-            offers::follow(&mut tx, request, &succession).await?;
+            successor::follow(&mut tx, request, &succession).await?;
             requests::set_consented(tx.vault.db()?, &request.room).await?;
         }
         if !offers.is_empty() {
@@ -105,8 +74,7 @@ impl Client {
         }
         let mut returned = absent_members::removals(tx.vault.db()?, &row.chat).await?;
         returned.retain(|removal| removal.is_back);
-        // The device may have followed by itself.
-        if returned.is_empty() && row.room == row.chat || by.is_some() {
+        if returned.is_empty() || by.is_some() {
             return Err(failed(doing, &"there is no such offer to move it"));
         }
         for removal in returned {
@@ -160,7 +128,6 @@ impl Client {
         let row = room::current(db, room).await?.ok_or(RoomFault::Unknown(*room))?;
         let mut moves =
             RoomMoves { admin_readmits: readmission::needs_admin(db, &row).await?, ..RoomMoves::default() };
-        moves.current_room = (row.room != row.chat).then_some(row.room);
         for (request, hub) in requests::offers(db, &row.room).await? {
             moves.offers.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
         }
@@ -218,25 +185,4 @@ async fn group(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomRow, Clie
 
 async fn peer(db: &mut SqliteConnection, account: AccountId) -> Result<PeerRef, VaultError> {
     Ok(PeerRef { alias: contacts::alias_and_standing(db, &account).await?.0, account })
-}
-
-/// Checks whether the own relay reaches the hub of a room. It passes this request on.
-async fn hub_answers(context: &Context, room: &RoomId) -> Result<bool, ClientError> {
-    const HUB_TIMEOUT: Duration = Duration::from_secs(10);
-    let path = format!("/v1/rooms/{room}/entrance");
-    let asked = context.relay.ask::<EntranceResponse>(
-        &context.owner,
-        "move the group",
-        Method::GET,
-        &path,
-        None::<&()>,
-    );
-    match timeout(HUB_TIMEOUT, asked).await {
-        Ok(Ok(_) | Err(ClientError::Refused { reason: Refusal::NotFound, .. })) => Ok(true),
-        Err(_)
-        | Ok(Err(ClientError::Refused {
-            reason: Refusal::RelayUnreachable | Refusal::UnknownRoom, ..
-        })) => Ok(false),
-        Ok(Err(error)) => Err(error),
-    }
 }

@@ -58,9 +58,6 @@ pub struct RoomMoves {
     pub movers: Vec<PeerRef>,
     /// Whether members who have moved need an admin.
     pub admin_readmits: bool,
-    /// The room in which a group that has moved now writes. Relays know it by this id.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub current_room: Option<RoomId>,
 }
 
 /// A line in a chat about a move, a team, a loss or a relay's conduct.
@@ -169,15 +166,6 @@ pub enum ChatNotice {
         /// Start of the suspension.
         since: Millis,
     },
-    /// Messages were lost on their way, and their author cannot repeat them.
-    Unavailable {
-        /// Their author.
-        account: AccountId,
-        /// Their number.
-        count: u64,
-    },
-    /// All owners of the group are gone. A member can take it over by moving it.
-    Ownerless,
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -194,7 +182,6 @@ impl ChatNotice {
             | Self::NeedsAdmin { account }
             | Self::Readmission { account, .. }
             | Self::Missing { account, .. }
-            | Self::Unavailable { account, .. }
             | Self::Withheld { account, .. }
             | Self::Teams { account, .. }
             | Self::JoinedWithTeam { account, .. }
@@ -202,7 +189,7 @@ impl ChatNotice {
             | Self::Inherited { account }
             | Self::NotInUse { account, .. }
             | Self::Forked { account, .. } => Some(*account),
-            Self::AccountMoved { .. } | Self::AddressTwice { .. } | Self::Ownerless | Self::Unknown => None,
+            Self::AccountMoved { .. } | Self::AddressTwice { .. } | Self::Unknown => None,
         }
     }
 
@@ -231,15 +218,6 @@ impl ChatNotice {
             Self::Missing { count: 1, .. } => format!("1 message from {who} is missing; it was requested"),
             Self::Missing { count, .. } => {
                 format!("{count} messages from {who} are missing; they were requested")
-            }
-            Self::Unavailable { count: 1, .. } => {
-                format!("1 message from {who} did not arrive, and is no longer available")
-            }
-            Self::Unavailable { count, .. } => {
-                format!("{count} messages from {who} did not arrive, and are no longer available")
-            }
-            Self::Ownerless => {
-                "this group has no owner left; a member can take it over by moving it".to_owned()
             }
             Self::Withheld { relay, .. } => format!("{relay} withholds a change of {devices}"),
             Self::Forked { decided: true, .. } => {

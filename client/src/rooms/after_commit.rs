@@ -4,14 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_crypto::room::member::Room;
-use posthouse_spec::Epoch;
-use posthouse_spec::policy::Member;
 use posthouse_spec::policy::{Change, Committer};
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 
-use super::awaited;
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::{
@@ -207,12 +204,7 @@ async fn follow_members(
     change: &Change,
 ) -> Result<(), ClientError> {
     let audience = sent_counts::audience(tx.vault.db()?, &room.room).await?;
-    let is_new_home = |added: &Member| {
-        change.removes.iter().any(|gone| gone.account == added.account && gone.home != added.home)
-    };
-    if room.is_current()
-        && change.adds.iter().any(|added| audience.contains(&added.device) || is_new_home(added))
-    {
+    if room.is_current() && change.adds.iter().any(|added| audience.contains(&added.device)) {
         // The device has moved, or comes from another room of the conversation.
         lost_messages::compare(tx, &room.room).await?;
     }
@@ -223,7 +215,11 @@ async fn follow_members(
     if !room.is_group() {
         return Ok(());
     }
-
+    for removed in &change.removes {
+        if room.is_current() && !after.accounts.contains(&removed.account) {
+            sent_counts::remove_audience(tx.vault.db()?, &room.room, &removed.device).await?;
+        }
+    }
     let (by, left) = (committer(change), left(change));
     let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
     // After a rejoin it is not known who has removed them.
@@ -266,13 +262,7 @@ pub(super) async fn report_differences(
             had_own: false,
         });
     }
-    // A founder who is an owner only until the owners have arrived is no news.
-    let is_acting = snapshots[1].context.owners.len() > 1 && snapshots[1].context.role(&by) == Role::Owner;
-    let is_news =
-        |told: &RoomEvent| !is_acting || !matches!(told, RoomEvent::Role { account, .. } if *account == by);
-    for told in
-        room_news(Some(by), &snapshots[0], &snapshots[1], &BTreeSet::new()).into_iter().filter(is_news)
-    {
+    for told in room_news(Some(by), &snapshots[0], &snapshots[1], &BTreeSet::new()) {
         room_events::put(tx, &to.room, Some(by), &told, EventTime::Decided(None)).await?;
     }
     Ok(())
@@ -302,10 +292,10 @@ async fn close_removed(
     time: EventTime,
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    let is_replaced =
-        |added: &&Member| added.home != tx.owner.alias.domain || added.device == tx.owner.device.device_id();
-    if let Some(added) = change.adds.iter().filter(|added| added.account == own).find(is_replaced) {
-        // This device has asked for a new leaf, or another one has moved the account. Then this one is added when it has followed.
+    if let Some(added) =
+        change.adds.iter().find(|added| added.account == own && added.home != tx.owner.alias.domain)
+    {
+        // Another device has moved the account. This one is added again when it has followed.
         wanted_chains::want(tx.vault.db()?, &own, &added.home).await?;
         room.state = RoomState::Broken;
         tx.work = true;
@@ -335,7 +325,6 @@ async fn finish_own_changes(
             _ => None,
         };
         changes::set_state(tx.vault.db()?, row.id, ChangeState::Done, left_out.as_deref()).await?;
-        changes::set_epoch(tx.vault.db()?, row.id, Epoch(room.epoch.0.saturating_sub(1))).await?;
         has_carried |= row.carried;
         reconciled.extend(row.account.filter(|_| matches!(row.change, RoomChange::Devices { .. })));
         (row.state, row.reason) = (ChangeState::Done, left_out);
@@ -352,7 +341,7 @@ async fn finish_own_changes(
         devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
     if has_carried && room.chat != room.room {
-        awaited::announce(tx, room).await?;
+        removals::announce_awaited(tx, room).await?;
     }
     if !change.adds.is_empty() {
         profile::offer(tx, &room.chat).await?;

@@ -170,11 +170,7 @@ async fn propose(
         let there: BTreeSet<DeviceId> = state
             .members()
             .iter()
-            .filter(|leaf| {
-                replaced
-                    .get(&leaf.member.account)
-                    .is_none_or(|replaced| !replaced.leaves.contains(&leaf.member.leaf))
-            })
+            .filter(|leaf| !replaced.contains_key(&leaf.member.account))
             .map(|leaf| leaf.member.device)
             .collect();
         let packages = packages_to_add(&prepared.packages, &there);

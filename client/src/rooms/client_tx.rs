@@ -21,7 +21,6 @@ use crate::vault::messages::system_messages::ControlMessage;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{deferred, message, system_messages};
 use crate::vault::rooms::room;
-use crate::vault::rooms::roster_checks;
 
 /// Maximum number of deferred messages for one room: enough for a month of lively chat.
 const MAX_HELD_ITEMS: u64 = 10_000;
@@ -29,8 +28,6 @@ const MAX_HELD_ITEMS: u64 = 10_000;
 const MAX_HELD_BYTES: u64 = 64 * 1024 * 1024;
 /// Maximum number of deferred items for unknown rooms.
 const MAX_STRAYS: u64 = 1024;
-/// Time that a late invitation has before the rooms are compared, milliseconds.
-const COMPARE_DELAY_MS: u64 = 5_000;
 
 /// Result of processing an item.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -173,19 +170,17 @@ impl<'a> ClientTx<'a> {
         Ok(true)
     }
 
-    /// Defers an item for an unknown room, whose invitation may be late. If it does not come, this device asks for another one.
+    /// Defers an item for an unknown room, unless there are too many.
     pub(crate) async fn defer_unknown(&mut self, room: &RoomId, item: &Delivery) -> Result<(), ClientError> {
         if deferred::count_unknown(self.vault.db()?).await? < MAX_STRAYS {
             deferred::push(self.vault.db()?, room, item).await?;
+        } else {
+            let detail = format!(
+                "received an item for room {room}, to which this device was not invited; it was dropped"
+            );
+            self.notice("unknown-room", detail, Some(*room));
         }
-        self.compare_rooms_soon().await
-    }
-
-    /// Lets the sync compare this device's rooms with the relay's rosters.
-    pub(crate) async fn compare_rooms_soon(&mut self) -> Result<(), ClientError> {
-        let due = self.now.after(COMPARE_DELAY_MS);
-        self.work = true;
-        Ok(roster_checks::hasten(self.vault.db()?, due).await?)
+        Ok(())
     }
 
     /// Commits the transaction. Returns the events to report, and whether there is work.

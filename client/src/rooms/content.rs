@@ -10,7 +10,6 @@ use posthouse_spec::room::{RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Domain};
 
 use super::authorship::Authorship;
-use super::awaited;
 use super::client_tx::ClientTx;
 use super::{
     authorship, chain_news, clearing, counts, device_room, device_room_history, devices, facts, introduction,
@@ -184,7 +183,7 @@ async fn take_repair(
         if let Some(awaited) = &unread.awaited
             && devices::is_active(tx, &message.account, &message.device).await?
         {
-            awaited::take(tx, room, message.account, awaited, unread.based_on).await?;
+            removals::take_awaited(tx, room, message.account, awaited).await?;
         }
         // Nobody removes a revoked device from a former room.
         if let Some(removed) = unread.removed

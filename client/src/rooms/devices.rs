@@ -11,7 +11,6 @@ use std::sync::Arc;
 use posthouse_crypto::Account;
 use posthouse_crypto::room::RosterMember;
 use posthouse_spec::policy::Member;
-use posthouse_spec::room::Role;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, DeviceId, Domain, RoomId};
 
@@ -22,7 +21,6 @@ use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::messages::message;
 use crate::vault::people::{account_news, deleted_accounts, former_aliases, revocations, wanted_chains};
-use crate::vault::rooms::movers;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, foreign_devices, key_package_claims, members, reentries};
@@ -80,8 +78,8 @@ pub(crate) async fn reconcile(
         }
         return closed::retire_direct(tx, room).await;
     }
-    if is_stranded_owner(tx, room, &found).await? {
-        readmission::plan_successor(tx, room, !found.has_active_leaf).await?;
+    if found.is_stranded() {
+        readmission::await_claim(tx, room, account).await?;
     }
     // Only a few members get the claim of a member who has moved.
     let turn = if found.replacement.as_ref().is_some_and(|replacement| replacement.claim.is_some()) {
@@ -137,31 +135,23 @@ pub(crate) struct DeviceComparison {
     pub(crate) has_revoked: bool,
     /// Whether its leaves are from before a move.
     has_moved: bool,
-    /// Whether one of its leaves belongs to an active device, which can sign a claim.
-    has_active_leaf: bool,
-    /// How this device replaces leaves, if it does. Their devices count as missing.
+    /// How this device replaces them, if it does. Then all devices are missing.
     pub(crate) replacement: Option<Replacement>,
 }
 
-/// Checks whether another account owns a room, has moved, and only a successor can bring it back.
-async fn is_stranded_owner(
-    tx: &mut ClientTx<'_>,
-    room: &RoomId,
-    found: &DeviceComparison,
-) -> Result<bool, ClientError> {
-    let account = found.account.id();
-    Ok(found.has_moved
-        && found.replacement.is_none()
-        && account != tx.owner.account.id()
-        && tx.vault.room(room)?.0.context().role(&account) == Role::Owner
-        && !movers::find(tx.vault.db()?, room, &account).await?.held)
+impl DeviceComparison {
+    /// Checks whether the account has moved, and this device cannot replace its leaves.
+    fn is_stranded(&self) -> bool {
+        self.has_moved && self.replacement.is_none()
+    }
 }
 
-/// Checks whether a room has such an owner.
+/// Checks whether only a successor can bring another owner of a room back.
 pub(crate) async fn has_stranded_owner(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
-    for owner in tx.vault.room(&room.room)?.0.context().owners.clone().into_vec() {
-        if let Some(found) = compare(tx, &room.room, &owner).await?
-            && is_stranded_owner(tx, &room.room, &found).await?
+    for member in members::list(tx.vault.db()?, &room.room).await? {
+        let account = &member.row.account;
+        if readmission::are_both_owners(tx, &room.room, account)?
+            && compare(tx, &room.room, account).await?.is_some_and(|found| found.is_stranded())
         {
             return Ok(true);
         }
@@ -199,24 +189,18 @@ async fn compare_with(
             readmission::replacement(tx, room, &chain.account, there.iter().map(|leaf| leaf.leaf).collect())
                 .await?
         }
-        false if is_member => readmission::renewal(tx, room, &chain.account).await?,
         false => None,
     };
-    let is_kept = |leaf: &&Member| {
-        replacement.as_ref().is_none_or(|replacement| !replacement.leaves.contains(&leaf.leaf))
-    };
     let adds = is_member
-        && (!has_moved || replacement.is_some())
+        && has_moved == replacement.is_some()
         && !account_news::is_forked(tx.vault.db()?, account).await?;
     let missing = chain
         .active
         .iter()
         .copied()
-        .filter(|device| there.iter().filter(is_kept).all(|leaf| leaf.device != *device));
-    let missing = if adds { missing.collect() } else { Vec::new() };
+        .filter(|device| has_moved || there.iter().all(|leaf| leaf.device != *device));
     Ok(DeviceComparison {
-        missing,
-        has_active_leaf: there.iter().any(|leaf| chain.active.contains(&leaf.device)),
+        missing: if adds { missing.collect() } else { Vec::new() },
         is_represented: !has_moved && there.iter().any(has),
         has_revoked: !there.iter().all(has),
         has_moved,

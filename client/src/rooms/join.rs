@@ -32,7 +32,6 @@ use crate::vault::people::requests;
 use crate::vault::people::requests::RequestRow;
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::{
     absent_members, direct_rooms, foreign_devices, joins, members, own_commits, reentries, room,
 };
@@ -60,8 +59,7 @@ pub(crate) async fn join(
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
     let before = room::by_id(tx.vault.db()?, &request.room).await?;
     let is_back = before.as_ref().is_some_and(|before| !before.is_over());
-    let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
-    check_leaves(&state, &account, inviter, is_back || has_asked).map_err(invalid)?;
+    check_leaves(&state, &account, inviter, is_back).map_err(invalid)?;
     // If a device of this account is in the room already, there is no new member.
     let (own, device) = (account.id(), tx.owner.device.device_id());
     let members: Vec<Member> = state.members().into_iter().map(|leaf| leaf.member).collect();
@@ -73,7 +71,7 @@ pub(crate) async fn join(
         return Err(invalid("it has the id of a chat with somebody else".to_owned()));
     }
     let is_readmitted = is_back
-        && (has_asked || account.homes().len() > 1)
+        && account.homes().len() > 1
         && members::find(tx.vault.db()?, &request.room, &request.account).await?.is_some();
     let room = RoomRow {
         room: state.id(),
@@ -92,8 +90,6 @@ pub(crate) async fn join(
     tx.vault.put_room(state);
     let now = tx.now;
     room::insert(tx.vault.db()?, &room, now).await?;
-    roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit).await?;
-    roster_checks::end_lacking(tx.vault.db()?, &room.room).await?;
     if let Some(asked) = joins::asked_for(tx.vault.db()?, &request.account, &request.room).await? {
         finish_link_join(tx, asked, &room.room).await?;
     }
@@ -102,9 +98,6 @@ pub(crate) async fn join(
     }
     requests::remove(tx.vault.db()?, &request.room).await?;
     let mut room = enter_chat(tx, room, before.as_ref(), request, &members).await?;
-    if has_asked {
-        members::backdate_stay(tx.vault.db()?, &room.room, &device).await?;
-    }
     for member in members.iter().filter(|member| member.account != request.account) {
         device_checks::refresh_newcomer(tx, member).await?;
     }

@@ -8,7 +8,6 @@ use posthouse_spec::{AccountId, Domain, PublicKey, RoomId, Signed};
 
 use super::client_tx::ClientTx;
 use super::devices;
-use super::lost_messages;
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::wanted_chains;
@@ -98,11 +97,6 @@ pub(super) async fn take_readmit(
     };
     if !is_theirs {
         return Ok(());
-    }
-    let row = room::by_id(tx.vault.db()?, &room).await?;
-    if covers && let Some(row) = row.filter(|row| row.peer.is_some()) {
-        // Nobody can replace the other person's leaf in a direct room.
-        return lost_messages::replace_direct(tx, &row).await;
     }
     if covers {
         let mover = Mover { claim: Some(signed), ..movers::find(tx.vault.db()?, &room, &account).await? };

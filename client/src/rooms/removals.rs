@@ -1,24 +1,25 @@
-//! Keeps removed people out of all rooms of a group.
+//! Keeps the members of a group across its rooms: who is still awaited in a successor, and who must stay out.
 //!
 //! The founder of a successor may not know of a removal. So each device remembers those that it has seen. If it finds such a person
 //! in the current room, it removes them, or else sends nothing.
 
+use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Millis};
 
-use super::awaited;
 use super::client_tx::ClientTx;
 use super::{closed, room_events, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::room_change::{RoomChange, Who};
+use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts;
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
-use crate::vault::rooms::absent_members::{Removal, UNKNOWN_MEMBER};
+use crate::vault::rooms::absent_members::{AwaitedMember, Removal, UNKNOWN_MEMBER};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{absent_members, changes, contexts, members, movers, room, successors};
 
@@ -52,25 +53,27 @@ pub(crate) async fn note(
     if !is_repeated {
         absent_members::put_removal(tx.vault.db()?, &room.chat, account, by).await?;
     }
-    team_rule::went(tx, room, account, by).await?;
+    team_rule::went(tx, room, account).await?;
     end_audience(tx, room, account).await?;
     movers::remove(tx.vault.db()?, &room.current, account).await?;
     if changes::remove_carried(tx.vault.db()?, &room.current, account).await? {
         absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
-        awaited::announce(tx, room).await?;
+        announce_awaited(tx, room).await?;
     }
     Ok(())
 }
 
 async fn end_audience(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<(), ClientError> {
     if let Some(contact) = contacts::by_account(tx.vault.db()?, account).await? {
-        sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &contact.account).await?;
+        for keys in contact.account.devices() {
+            sent_counts::remove_audience(tx.vault.db()?, &room.room, &keys.device).await?;
+        }
     }
     Ok(())
 }
 
 /// Handles the accounts that a commit of `by` has added to a group, and those that it has removed. After a rejoin, `by` is
-/// [`UNKNOWN_MEMBER`].
+/// [`UNKNOWN_MEMBER`], who may have been the founder.
 pub(super) async fn after_commit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -92,7 +95,7 @@ pub(super) async fn after_commit(
                 note(tx, room, &awaited.account, by).await?;
             }
         }
-
+        let is_founder = *by == UNKNOWN_MEMBER || is_founder(tx, room, by).await?;
         let intruder = absent_members::removals(tx.vault.db()?, &room.chat)
             .await?
             .into_iter()
@@ -100,12 +103,11 @@ pub(super) async fn after_commit(
         let mut new = Vec::new();
         for account in came {
             let was_awaited = absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
-            changes::remove_carried(tx.vault.db()?, &room.room, account).await?;
             new.extend((!was_awaited).then_some(*account));
             if let Some(removal) = intruder.as_ref().filter(|_| !was_awaited) {
                 // Whom a removed person brings along goes with them.
                 note(tx, room, account, &removal.by).await?;
-            } else if !was_awaited && intruder.is_none() {
+            } else if !(was_awaited && is_founder) && intruder.is_none() {
                 // Somebody has decided to add them.
                 absent_members::lift_removal(tx.vault.db()?, &room.chat, account).await?;
             }
@@ -154,6 +156,17 @@ async fn keep_out(tx: &mut ClientTx<'_>, room: &RoomRow, removal: Removal) -> Re
     Ok(())
 }
 
+/// Checks whether an account has founded a successor. The record names the inviter, who may be another member, so the owner with the
+/// first leaf counts too.
+async fn is_founder(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<bool, ClientError> {
+    let Some(found) = successors::find(tx.vault.db()?, &room.room).await? else { return Ok(false) };
+    Ok(found.founder == *account
+        || tx.vault.room(&room.room).is_ok_and(|(state, _)| {
+            state.context().role(account) == Role::Owner
+                && state.members().first().is_some_and(|first| first.member.account == *account)
+        }))
+}
+
 /// Checks whether an account belongs to the group of `room`: it is in the current room or awaited there, and was not removed.
 pub(crate) async fn belongs(
     db: &mut SqliteConnection,
@@ -163,6 +176,13 @@ pub(crate) async fn belongs(
     Ok(absent_members::find_awaited(&mut *db, &room.chat, account).await?.is_some()
         || members::find(&mut *db, &room.current, account).await?.is_some()
             && !absent_members::is_removed(db, &room.chat, account).await?)
+}
+
+/// Tells the members of a successor whom this device, its founder, is still going to invite.
+pub(super) async fn announce_awaited(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let awaited = absent_members::awaited(tx.vault.db()?, &room.chat).await?;
+    let awaited = List::new(awaited.iter().map(|awaited| awaited.account).collect()).ok();
+    tx.tell(&room.current, &Unread { awaited, ..Unread::default() }).await
 }
 
 /// Removes a member who has not arrived in a successor yet, so that no commit can do it. Returns `false` if `by` may not.
@@ -179,10 +199,6 @@ pub(crate) async fn remove_awaited(
     {
         return Ok(false);
     }
-    if !room.is_current() && members::find(tx.vault.db()?, &room.current, &account).await?.is_some() {
-        // The commit in the current room follows.
-        return Ok(true);
-    }
     if account == tx.owner.account.id() && room.is_current() {
         closed::close_removed(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
     } else if belongs(tx.vault.db()?, room, &account).await? {
@@ -196,38 +212,66 @@ pub(crate) async fn remove_awaited(
     {
         // The founder's list without them has come first. A rival successor may bring them back.
         absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by).await?;
-    } else if room.is_current() {
-        team_rule::exclude(tx, room, &account).await?;
     }
     Ok(true)
 }
 
-/// Tells the former rooms of a group of a removal, because somebody may still write there. Removes the member at once if they have not
-/// arrived in the current room. Returns `false` if this account may not do that.
+/// Removes a member if they have not arrived in a successor yet, and tells the others. Returns `false` if this account may not.
 pub(crate) async fn announce_removal(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: AccountId,
 ) -> Result<bool, ClientError> {
-    let (own, removed) = (tx.owner.account.id(), Unread { removed: Some(account), ..Unread::default() });
-    let is_awaited = absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await?.is_some();
-    if !contexts::newest(tx.vault.db()?, &room.room)
+    let Some(awaited) = absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await? else {
+        return Ok(true);
+    };
+    if !remove_awaited(tx, room, tx.owner.account.id(), account).await? {
+        return Ok(false);
+    }
+    let removed = Unread { removed: Some(account), ..Unread::default() };
+    if room::by_id(tx.vault.db()?, &awaited.room)
         .await?
-        .is_some_and(|context| own != account && may_remove(&context, &own, &account))
+        .is_some_and(|former| former.state == RoomState::Active)
     {
-        return Ok(!is_awaited);
+        // Otherwise they would go on writing there, unheard.
+        tx.tell(&awaited.room, &removed).await?;
     }
-    if is_awaited {
-        remove_awaited(tx, room, own, account).await?;
-        tx.tell(&room.room, &removed).await?;
+    tx.tell(&room.room, &removed).await.map(|()| true)
+}
+
+/// Stops awaiting those whom the founder is not going to invite, and tells the founder of removals that they have missed.
+pub(super) async fn take_awaited(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: AccountId,
+    invited: &[AccountId],
+) -> Result<(), ClientError> {
+    if !room.is_current() || !is_founder(tx, room, &by).await? {
+        return Ok(());
     }
-    for former in successors::ancestors(tx.vault.db()?, &room.room).await? {
-        if let Some(former) = room::by_id(tx.vault.db()?, &former).await?
-            && members::find(tx.vault.db()?, &former.room, &account).await?.is_some()
-            && awaited::can_tell(tx, &former).await?
+    let (own, context) = (tx.owner.account.id(), contexts::newest(tx.vault.db()?, &room.room).await?);
+    let mut accounts = Vec::new();
+    for AwaitedMember { account, home, .. } in absent_members::awaited(tx.vault.db()?, &room.chat).await? {
+        if !invited.contains(&account) {
+            absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?;
+            end_audience(tx, room, &account).await?;
+            accounts.extend(home.as_ref().map(|_| account));
+            // The chat shows this as a removal, so a rival successor must not undo it unnoticed.
+            if home.is_some()
+                && context.as_ref().is_some_and(|context| may_remove(context, &by, &account))
+                && !absent_members::is_removed(tx.vault.db()?, &room.chat, &account).await?
+            {
+                absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by).await?;
+            }
+        } else if home.is_none()
+            && context.as_ref().is_some_and(|context| may_remove(context, &own, &account))
         {
-            tx.tell(&former.room, &removed).await?;
+            tx.tell(&room.room, &Unread { removed: Some(account), ..Unread::default() }).await?;
         }
     }
-    Ok(true)
+    if accounts.is_empty() {
+        return Ok(());
+    }
+    let left_out = RoomEvent::Removed { by: Some(by), accounts };
+    room_events::put(tx, &room.room, Some(by), &left_out, EventTime::Decided(None)).await
 }

@@ -14,7 +14,6 @@ use super::client_tx::ClientTx;
 use super::room_events;
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
-use crate::model::room_change::{ChangeState, RoomChange};
 use crate::text::printable::legible_line;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::system_messages;
@@ -152,7 +151,7 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
     let mut ties: Vec<_> = teams::members(tx.vault.db()?, &room.chat).await?.into_iter().collect();
     // Passing a claim on would vouch for it.
     ties.retain(|(_, member)| !matches!(member.tie, Tie::Wanted | Tie::Claimed));
-    ties.sort_by_key(|(_, member)| matches!(member.tie, Tie::Out | Tie::Excluded));
+    ties.sort_by_key(|(_, member)| member.tie == Tie::Out);
     let mut members = ByTeam::new();
     for (account, member) in ties.into_iter().take(MAX_LEAVES) {
         members.entry(member.team).or_default().push(account);
@@ -199,20 +198,8 @@ pub(super) async fn went(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
-    by: &AccountId,
 ) -> Result<(), ClientError> {
     let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
-    if teams::member(tx.vault.db()?, &room.chat, account, Tie::Excluded).await?.is_some() {
-        return Ok(());
-    }
-    let is_ours = *by == tx.owner.account.id() && by != account;
-    if !rule.teams.is_empty() && (by == account || is_ours && is_by_hand(tx, room, account).await?) {
-        if is_ours && room.is_current() {
-            // The commit does not show the others whether a person has decided this.
-            tx.tell(&room.room, &Unread { removed: Some(*account), ..Unread::default() }).await?;
-        }
-        return exclude(tx, room, account).await;
-    }
     // This device's list may be older than their arrival.
     let recent =
         teams::member(tx.vault.db()?, &room.chat, account, Tie::Vouched).await?.map(|member| member.team);
@@ -222,28 +209,6 @@ pub(super) async fn went(
         since: tx.now,
     });
     Ok(teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref()).await?)
-}
-
-/// Checks whether this device is removing somebody who has not left their team.
-async fn is_by_hand(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<bool, VaultError> {
-    let deciding = changes::in_state(tx.vault.db()?, &room.room, ChangeState::Deciding).await?;
-    Ok(deciding
-        .iter()
-        .any(|row| row.account == Some(*account) && matches!(row.change, RoomChange::Remove { .. }))
-        && teams::member(tx.vault.db()?, &room.chat, account, Tie::Left).await?.is_none())
-}
-
-/// Keeps the teams of a group from adding somebody again.
-pub(super) async fn exclude(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    account: &AccountId,
-) -> Result<(), ClientError> {
-    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
-    let tied = teams::members(tx.vault.db()?, &room.chat).await?.remove(account).map(|member| member.team);
-    let Some(team) = known_team_of(tx, &rule, account).await?.or(tied) else { return Ok(()) };
-    let member = TeamMember { team, tie: Tie::Excluded, since: tx.now };
-    Ok(teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member)).await?)
 }
 
 /// Returns a followed team whose last known list has an account.

@@ -3,10 +3,9 @@
 
 use std::sync::Arc;
 
-use futures::StreamExt as _;
+use futures::{StreamExt as _, stream};
 use posthouse_crypto::Account;
 use posthouse_crypto::room::Observer;
-use posthouse_spec::Millis;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::client::http::BlockResponse;
@@ -15,8 +14,6 @@ use posthouse_spec::{Domain, RoomId};
 use reqwest::Method;
 
 use super::emitter::Emitter;
-use super::outcome::Outcome;
-use super::successors::Admission;
 use super::{colleagues, successors};
 use crate::clock;
 use crate::context::Context;
@@ -34,7 +31,9 @@ use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::reentries;
-use crate::vault::rooms::roster_checks;
+
+/// Number of requests that are processed concurrently.
+const AT_ONCE: usize = 8;
 
 /// Reports new and removed blocks to the relay.
 pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
@@ -55,30 +54,55 @@ pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
     Ok(())
 }
 
-/// Verifies the sender of a request, and joins its room if it was accepted.
-pub(super) async fn process(
-    context: &Context,
-    emitter: &Emitter,
-    request: RequestRow,
-) -> Result<Outcome, ClientError> {
-    let (room, is_successor, mut outcome) = (request.room, request.continues.is_some(), Outcome::default());
-    let joined = process_request(context, emitter, request, &mut outcome.due).await;
-    if is_successor {
-        // Messages to the group wait only for the first attempt.
-        if let Err(error) = &joined {
-            put_reason(context, &room, &error.to_string()).await?;
-        }
-        context.signals.connection.notify_one();
-    }
-    Ok(Outcome { joined: joined?, ..outcome })
+/// Result of processing all requests.
+#[derive(Default)]
+pub(super) struct RequestsOutcome {
+    /// At least one room was joined.
+    pub(super) joined: bool,
+    /// First error.
+    pub(super) error: Option<ClientError>,
 }
 
-/// Returns true if the room was joined. Sets `due` if the request waits for a time.
+/// Verifies the senders of requests, and joins the rooms of accepted ones. A relay that does not
+/// answer delays only its own requests.
+///
+/// # Errors
+/// The vault cannot be read or written. Other errors are in the result.
+pub(super) async fn process_requests(
+    context: &Context,
+    emitter: &Emitter,
+) -> Result<RequestsOutcome, ClientError> {
+    let mut open = requests::open(context.vault.read().await?.db()?).await?;
+    open.extend(requests::to_successors(context.vault.read().await?.db()?).await?);
+    let mut outcome = RequestsOutcome::default();
+    let requests = open.into_iter().map(|request| async move {
+        let (room, is_successor) = (request.room, request.continues.is_some());
+        let joined = process_request(context, emitter, request).await;
+        if is_successor {
+            // Messages to the group wait only for the first attempt.
+            if let Err(error) = &joined {
+                put_reason(context, &room, &error.to_string()).await?;
+            }
+            context.signals.connection.notify_one();
+        }
+        joined
+    });
+    let mut results = stream::iter(requests).buffer_unordered(AT_ONCE);
+    while let Some(result) = results.next().await {
+        match result {
+            Ok(joined) => outcome.joined |= joined,
+            Err(error @ ClientError::Vault(_)) => return Err(error),
+            Err(error) => outcome.error = outcome.error.or(Some(error)),
+        }
+    }
+    Ok(outcome)
+}
+
+/// Processes one request. Returns true if its room was joined.
 async fn process_request(
     context: &Context,
     emitter: &Emitter,
     request: RequestRow,
-    due: &mut Option<Millis>,
 ) -> Result<bool, ClientError> {
     let room = request.room;
     let mut request = request;
@@ -118,10 +142,7 @@ async fn process_request(
     if request.answer != Answer::Accepted {
         return Ok(false);
     }
-    if request.continues.is_some()
-        && let Admission::Wait(until) = successors::admit(context, emitter, &request).await?
-    {
-        *due = until;
+    if request.continues.is_some() && !successors::admit(context, emitter, &request).await? {
         return Ok(false);
     }
     fetch_hub(context, &request).await?;
@@ -226,8 +247,6 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
     } else {
         requests::block(tx.db()?, &request.room).await?;
         deferred::clear(tx.db()?, &request.room).await?;
-        // If this device is on the roster, another member can invite it.
-        roster_checks::hasten(tx.db()?, clock::now()).await?;
     }
     tx.commit().await?;
     Ok(theirs)
@@ -246,8 +265,6 @@ async fn verify_own(context: &Context, request: &RequestRow) -> Result<bool, Cli
     } else {
         requests::block(tx.db()?, &request.room).await?;
         deferred::clear(tx.db()?, &request.room).await?;
-        // If this device is on the roster, another member can invite it.
-        roster_checks::hasten(tx.db()?, clock::now()).await?;
     }
     tx.commit().await?;
     Ok(theirs)
@@ -366,7 +383,6 @@ pub(super) async fn give_up(
     // The person's messages in other rooms have waited for this one. They are decrypted before
     // newer ones.
     drain_with(&mut tx, &request.account).await?;
-    tx.compare_rooms_soon().await?;
     let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
     // The next pass processes items that need a missing manifest.
@@ -374,7 +390,7 @@ pub(super) async fn give_up(
     emitter.emit_all(events).await;
     let notice = Notice {
         code: "invitation-failed".to_owned(),
-        detail: format!("{error}. This device asks for another invitation"),
+        detail: format!("{error}. Ask {} to write again", request.alias),
         alias: Some(request.alias.clone()),
         room: Some(request.room),
     };

@@ -52,9 +52,7 @@ async fn a_losing_founder_keeps_only_the_removal_that_an_admin_made_first() {
     for by_admin in [true, false] {
         let hub = Hub::new(World::new()).await;
         let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
-        hub.fault(|faults| faults.hub_away = true);
         carol.client.move_room(&room).await.expect("founded");
-        hub.fault(|faults| faults.hub_away = false);
         hub.settle(&[&carol]).await;
         let remover = if by_admin { &bob } else { &carol };
         change(remover, &room, RoomChange::Remove { member: member(&dave) }).await;

@@ -658,7 +658,6 @@ export default {
   'notice.move-offered': '{who} möchte diese Gruppe bei {hub} fortsetzen und würde Eigentümer',
   'notice.needs-admin': '{who} ist umgezogen und wartet auf einen Admin',
   'notice.not-in-use': 'Das Konto von {who} wird zurzeit nicht genutzt. Niemand liest Nachrichten dorthin.',
-  'notice.ownerless': 'Diese Gruppe hat keinen Eigentümer mehr. Ein Mitglied kann sie übernehmen, indem es sie umzieht.',
   'notice.readmit.admin': '{who} hat festgelegt: Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'notice.readmit.admin.you': 'Sie haben festgelegt: Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'notice.readmit.anyone': '{who} hat festgelegt: Wer umzieht, bleibt in der Gruppe',
@@ -668,14 +667,6 @@ export default {
   'notice.teams.none': '{who} hat diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',
   'notice.teams.none.you': 'Sie haben diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',
   'notice.teams.you': 'Sie haben diese Gruppe an {teams} gebunden',
-  'notice.unavailable': {
-    one: '1 Nachricht von {who} kam nicht an und ist nicht mehr verfügbar',
-    other: '{n} Nachrichten von {who} kamen nicht an und sind nicht mehr verfügbar',
-  },
-  'notice.unavailable.you': {
-    one: '1 Nachricht eines anderen Ihrer Geräte ist nicht mehr verfügbar',
-    other: '{n} Nachrichten eines anderen Ihrer Geräte sind nicht mehr verfügbar',
-  },
   'notice.withheld': '{relay} hält eine Änderung der Geräte von {who} zurück',
   'notice.withheld.you': '{relay} hält eine Änderung Ihrer Geräte zurück',
   'notification': 'Neue Nachricht',

@@ -631,7 +631,6 @@ export default {
   'notice.move-offered': '{who} wants to continue this group at {hub}, and would become an owner',
   'notice.needs-admin': '{who} has moved, and waits for an admin',
   'notice.not-in-use': 'The account of {who} is not in use at present. Nobody reads messages to it.',
-  'notice.ownerless': 'This group has no owner left. A member can take it over by moving it.',
   'notice.readmit.admin': '{who} decided that members who move need an admin to come back',
   'notice.readmit.admin.you': 'You decided that members who move need an admin to come back',
   'notice.readmit.anyone': '{who} decided that members who move stay in the group',
@@ -641,14 +640,6 @@ export default {
   'notice.teams.none': '{who} decided that this group follows no team. Its members stay.',
   'notice.teams.none.you': 'You decided that this group follows no team. Its members stay.',
   'notice.teams.you': 'You let this group follow the people of {teams}',
-  'notice.unavailable': {
-    one: '1 message from {who} did not arrive, and is no longer available',
-    other: '{n} messages from {who} did not arrive, and are no longer available',
-  },
-  'notice.unavailable.you': {
-    one: '1 message from another device of yours is no longer available',
-    other: '{n} messages from another device of yours are no longer available',
-  },
   'notice.withheld': '{relay} withholds a change of the devices of {who}',
   'notice.withheld.you': '{relay} withholds a change of your devices',
   'notification': 'New message',

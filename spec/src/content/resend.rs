@@ -7,7 +7,6 @@
 use super::{ChainNews, Gap, MimiContent, Newest, Readmission};
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
 use crate::directory::TeamRule;
-use crate::ids::Epoch;
 use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
 use crate::labels::AGAIN_SEAL;
 use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_UNREAD};
@@ -35,16 +34,14 @@ record! {
         -3 => chain: Option<ChainNews>,
         /// A marker: the sender's newest count in each room of the conversation.
         -4 => newest: Option<List<Newest, MAX_UNREAD>>,
-        /// The members of the previous room whom the sender still awaits in a successor.
+        /// The accounts that the founder of a successor is still going to invite.
         -5 => awaited: Option<List<AccountId, MAX_LEAVES>>,
         /// The group's rule for members who move.
         -6 => readmission: Option<Readmission>,
-        /// An account that the sender has removed from the group, where no commit of this room shows that.
+        /// An account that the sender removes from the group before it has arrived in a successor.
         -7 => removed: Option<AccountId>,
         /// The teams that the group follows.
         -8 => teams: Option<TeamRule>,
-        /// The epoch of the previous room up to which `awaited` is complete.
-        -9 => based_on: Option<Epoch>,
     }
 }
 

@@ -458,8 +458,6 @@ fn moving(set: &mut VectorSet) {
         ..Unread::default()
     };
     set.put("unread/moving", "unread", "with each statement between clients", all.to_cbor());
-    let list = Unread { awaited: Some(list(vec![bob()])), based_on: Some(epoch), ..Unread::default() };
-    set.put("unread/awaited", "unread", "with the members who are awaited in a successor", list.to_cbor());
 }
 
 fn directory(set: &mut VectorSet) {

@@ -48,7 +48,6 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (31, "directory", include_str!("../../../migrations/0031_directory.sql")),
     (32, "later index", include_str!("../../../migrations/0032_later_index.sql")),
     (33, "imports", include_str!("../../../migrations/0033_imports.sql")),
-    (34, "comparing", include_str!("../../../migrations/0034_comparing.sql")),
     (35, "past epochs", include_str!("../../../migrations/0035_past_epochs.sql")),
 ];
 

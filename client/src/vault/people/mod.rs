@@ -13,5 +13,4 @@ pub(crate) mod profiles;
 pub(crate) mod relays;
 pub(crate) mod requests;
 pub(crate) mod revocations;
-pub(crate) mod suspensions;
 pub(crate) mod wanted_chains;

@@ -24,8 +24,7 @@ pub(crate) async fn inherit(
 ) -> Result<(), VaultError> {
     for (statement, room) in [
         (
-            "INSERT OR REPLACE INTO awaited_members SELECT ?1, account, home, room FROM members
-             WHERE room = ?2 AND account NOT IN (SELECT account FROM deletions)",
+            "INSERT OR REPLACE INTO awaited_members SELECT ?1, account, home, room FROM members WHERE room = ?2",
             from,
         ),
         (
@@ -168,22 +167,6 @@ pub(crate) async fn lift_removal(
     sql::query("DELETE FROM removals WHERE chat = ? AND account = ?")
         .bind(chat.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
-    Ok(())
-}
-
-/// Records that somebody is going to invite a removed person, whom they take for a member.
-pub(crate) async fn expect_back(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    account: &AccountId,
-    room: &RoomId,
-) -> Result<(), VaultError> {
-    sql::query("INSERT OR IGNORE INTO awaited_members VALUES (?, ?, NULL, ?)")
-        .bind(chat.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .bind(room.as_bytes().as_slice())
         .execute(db)
         .await?;
     Ok(())

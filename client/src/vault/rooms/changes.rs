@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use posthouse_spec::Epoch;
 use posthouse_spec::{AccountId, Millis, RoomId};
 
 use crate::error::VaultError;
@@ -225,8 +224,7 @@ pub(crate) async fn rooms(db: &mut SqliteConnection, now: Millis) -> Result<Vec<
              UNION SELECT room FROM commits UNION SELECT room FROM publications UNION SELECT room FROM leavings
              UNION SELECT room FROM renewals WHERE due <= ?)
          WHERE room NOT IN (SELECT room FROM foundings WHERE room IS NOT NULL)
-             AND room NOT IN (SELECT room FROM suspect_rooms)
-           AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL)",
+             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL)",
     )
     .bind(int(now.0))
     .fetch_all(db)
@@ -259,8 +257,7 @@ pub(crate) async fn next_due(
 pub(crate) async fn is_moving(db: &mut SqliteConnection) -> Result<bool, VaultError> {
     Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM changes WHERE state IN ('waiting', 'deciding') AND reason IS NULL
-             AND room NOT IN (SELECT room FROM suspect_rooms)
-           AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL))",
+             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL))",
     )
     .fetch_one(db)
     .await?)
@@ -272,12 +269,12 @@ pub(crate) async fn insert_carried(
     room: &RoomId,
     account: &AccountId,
     now: Millis,
-) -> Result<u64, VaultError> {
+) -> Result<(), VaultError> {
     let id =
         insert(&mut *db, room, &RoomChange::Devices { member: Who::Account(*account) }, Some(account), now)
             .await?;
     sql::query("UPDATE changes SET carried = 1 WHERE id = ?").bind(int(id)).execute(db).await?;
-    Ok(id)
+    Ok(())
 }
 
 /// Withdraws such an invitation. Returns whether one was waiting.
@@ -314,45 +311,20 @@ pub(crate) async fn is_open(
     Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM changes WHERE room = ? AND change = ? AND state IN ('waiting', 'deciding'))").bind(room.as_bytes().as_slice()).bind(json_column(&Some(change))?).fetch_one(db).await?)
 }
 
-/// Moves the user's open changes to the room that replaces theirs. Those that are done stay, because they may have to be repeated.
-pub(crate) async fn move_open(
+/// Moves the user's open changes to the room that replaces theirs; with `all`, also those that are done. Additions of people who
+/// were removed since stay behind.
+pub(crate) async fn move_to(
     db: &mut SqliteConnection,
     from: &RoomId,
     to: &RoomId,
+    all: bool,
 ) -> Result<(), VaultError> {
-    sql::query("DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR state = 'refused')")
-        .bind(from.as_bytes().as_slice())
-        .execute(&mut *db)
-        .await?;
-    sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0 WHERE room = ? AND state <> 'done'")
-        .bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(db).await?;
+    sql::query(
+        "UPDATE changes SET room = ?2, state = 'waiting', reason = NULL, due = 0, attempts = 0
+         WHERE room = ?1 AND change ->> 'want' <> 'devices' AND (state IN ('waiting', 'deciding') OR ?3 AND state = 'done'
+             AND NOT (change ->> 'want' = 'add' AND account NOT IN (SELECT account FROM members WHERE room = ?1)))").bind(from.as_bytes().as_slice()).bind(to.as_bytes().as_slice()).bind(all).execute(&mut *db).await?;
+    sql::query("DELETE FROM changes WHERE room = ?").bind(from.as_bytes().as_slice()).execute(db).await?;
     Ok(())
-}
-
-/// Records the epoch that the commit of a change has ended.
-pub(crate) async fn set_epoch(
-    db: &mut SqliteConnection,
-    change: u64,
-    epoch: Epoch,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET epoch = ? WHERE id = ?")
-        .bind(int(epoch.0))
-        .bind(int(change))
-        .execute(db)
-        .await?;
-    Ok(())
-}
-
-/// Removes the finished changes of a former room. Returns those that were made in an epoch or later.
-pub(crate) async fn take_done(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    since: Epoch,
-) -> Result<Vec<ChangeRow>, VaultError> {
-    let rows = sql::query(select!("room = ? AND state = 'done' AND coalesce(epoch, 0) >= ? ORDER BY id"));
-    let rows = rows.bind(room.as_bytes().as_slice()).bind(int(since.0)).fetch_all(&mut *db).await?;
-    sql::query("DELETE FROM changes WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
-    rows.iter().map(read).collect()
 }
 
 /// Returns the accounts that are being added, removed or given a role, or for which that was refused within the last minutes. What

@@ -23,6 +23,5 @@ pub(crate) mod profiles;
 pub(crate) mod reentries;
 pub(crate) mod rejoins;
 pub(crate) mod room;
-pub(crate) mod roster_checks;
 pub(crate) mod successors;
 pub(crate) mod teams;

@@ -6,7 +6,6 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use posthouse_spec::Epoch;
 use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
@@ -39,12 +38,6 @@ pub(crate) struct Succession {
     /// Rooms between `previous` and this one that the device has missed, newest first. Only the founder says so.
     #[serde(default)]
     pub(crate) skipped: Vec<RoomId>,
-    /// The epoch of `previous` whose state it has. Only the founder's record has it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) based_on: Option<Epoch>,
-    /// Whether the founder is an owner only until another one has been invited. Only the founder's record says so.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) is_acting: bool,
 }
 
 /// The rank of a successor is the role that its founder had. It is a part of the room id, so that all devices agree on it, whoever
@@ -203,19 +196,6 @@ fn way_to(all: &BTreeMap<RoomId, Succession>, mut room: RoomId) -> Option<Vec<(R
     Some(way)
 }
 
-/// Returns the successors that an account has founded without being an owner.
-pub(crate) async fn founded_below_owner(
-    db: &mut SqliteConnection,
-    founder: &AccountId,
-) -> Result<Vec<(RoomId, Succession)>, VaultError> {
-    let all = records::beginning_with(db, PREFIX).await?;
-    let founded = all
-        .iter()
-        .filter_map(read)
-        .filter(|(_, found)| found.founder == *founder && found.role < Role::Owner);
-    Ok(founded.collect())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -225,19 +205,7 @@ mod tests {
         let (hub, founder): (Domain, _) = ("a.example".parse().unwrap(), AccountId::new([0; 32]));
         let link = |&(previous, next): &(u8, u8)| {
             let (previous, hub, role) = (room(previous), hub.clone(), Role::Member);
-            (
-                room(next),
-                Succession {
-                    previous,
-                    hub,
-                    founder,
-                    role,
-                    abandoned: false,
-                    skipped: Vec::new(),
-                    based_on: None,
-                    is_acting: false,
-                },
-            )
+            (room(next), Succession { previous, hub, founder, role, abandoned: false, skipped: Vec::new() })
         };
         links.iter().map(link).collect()
     }

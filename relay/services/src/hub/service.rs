@@ -25,7 +25,6 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::observers::{LoadError, ObserverCache};
-use super::standing::Unhealed;
 use super::suspected_forks::SuspectedForks;
 
 /// Maximum rate of commits of a device in a room.
@@ -58,7 +57,6 @@ pub(super) struct Inner {
     pub(super) link: OnceLock<Arc<dyn HubLink>>,
     pub(super) observers: ObserverCache,
     pub(super) suspected_forks: SuspectedForks,
-    pub(super) unhealed: Mutex<Unhealed>,
     pub(super) commits: Mutex<RateLimiter<(DeviceId, RoomId)>>,
     pub(super) compared: Mutex<RateLimiter<Domain>>,
     pub(super) turns: Mutex<CommitTurns>,
@@ -83,7 +81,6 @@ impl RoomService {
             link: OnceLock::new(),
             observers: ObserverCache::default(),
             suspected_forks: SuspectedForks::default(),
-            unhealed: Mutex::default(),
             commits: Mutex::new(RateLimiter::new(COMMIT_RATE, MAX_BUCKETS)),
             compared: Mutex::new(RateLimiter::new(COMPARE_RATE, MAX_COMPARED)),
             turns: Mutex::default(),

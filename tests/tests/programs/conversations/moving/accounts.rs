@@ -430,7 +430,7 @@ async fn people_of_a_dead_relay_find_each_other_at_the_new_one() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_move_from_an_old_backup_undoes_no_later_ban() -> Result<()> {
+async fn a_move_from_an_old_backup_overrules_a_later_successor_but_no_ban() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
     let pest = cast.friend_of(alice, "pest@b.localhost").await?;
@@ -459,11 +459,15 @@ async fn a_move_from_an_old_backup_undoes_no_later_ban() -> Result<()> {
         "a backup does not know which devices were revoked since"
     );
     let _online = new.go_online().await?;
-    let _sends = bob.listen()?;
-    let shown = garden
-        .until(bob, "the successor", |shown| shown["hub"] != A && member(shown, MOVED)["devices"] == 1)?;
-    ensure!(member(&shown, pest.alias()).is_null() && member(&shown, MOVED)["role"] == "owner", "{shown}");
-    bob.ok(&["send", "Garden", "not for the pest"])?;
+    garden
+        .until(bob, "the warning", |shown| {
+            shown["hub"] == D && shown["moves"]["returned"][0]["alias"] == pest.alias()
+        })
+        .await?;
+    bob.run(&["--timeout", "1", "send", "Garden", "not for the pest"]).await?;
+    ensure!(garden.line(bob, "not for the pest").await?["state"] == "queued");
+    change_room(&new, &["remove", "Garden", pest.alias()]).await?;
+    let _sends = bob.listen().await?;
     garden.expect_all(&new, &["not for the pest"]).await
 }
 

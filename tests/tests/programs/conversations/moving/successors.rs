@@ -48,33 +48,28 @@ async fn an_owner_moves_a_group_and_it_stays_one_chat() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_takeover_by_a_plain_member_is_only_an_offer() -> Result<()> {
-    let cast = Cast::start(&[C]).await?;
+async fn a_members_successor_is_only_an_offer() -> Result<()> {
+    let cast = Cast::start(&[]).await?;
     let Cast { alice, bob, .. } = &cast;
-    let garden = group_with_dead_owner(&cast, &[alice, bob]).await?;
+    let garden = group(alice, "Garden", &[bob]).await?;
     bob.ok(&["room", "move", "Garden"]).await?;
     garden.say(bob, "mine now").await?;
     garden.until(alice, "the offer", |shown| shown["moves"]["offers"][0]["hub"] == B).await?;
+    // In his own room he is an owner, but nobody has followed him there.
+    bob.ok(&["room", "move", "Garden"]).await?;
+    garden.until(bob, "Alice", |shown| member(shown, alice.alias())["devices"] == 1).await?;
+    garden.until(alice, "the second offer", |shown| shown["moves"]["offers"][1].is_object()).await?;
+    // A later promotion does not bring it into force.
+    change_room(alice, &["promote", "Garden", bob.alias(), "--owner"]).await?;
     ensure!(alice.ok(&["requests"]).await?.is_empty());
     alice.ok(&["room", "follow", "Garden", "--decline"]).await?;
     let shown = garden.show(alice).await?;
-    ensure!(shown["hub"] == C && shown["moves"]["offers"][0].is_null(), "{shown}");
+    ensure!(shown["hub"] == A && shown["moves"]["offers"][0].is_null(), "{shown}");
+
     bob.ok(&["room", "follow", "Garden", "--decline"]).await?;
     garden.say(bob, "back again").await?;
     let _online = bob.go_online().await?;
     garden.expect_all(alice, &["mine now", "back again"]).await
-}
-
-/// Returns a group of plain members whose only owner was at the hub, which is dead.
-async fn group_with_dead_owner(cast: &Cast, members: &[&CliUser]) -> Result<Room> {
-    let owner = cast.friend_of(&cast.alice, "carol@c.localhost").await?;
-    for member in members {
-        // Who writes to somebody accepts their invitations.
-        member.ok(&["send", owner.alias(), "hello"]).await?;
-    }
-    let garden = group(&owner, "Garden", members).await?;
-    cast.network.relay(C).kill().await?;
-    Ok(garden)
 }
 
 #[tokio::test]
@@ -94,14 +89,17 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
         garden.await_role(person, carol.alias(), "admin").await?;
     }
     network.relay(A).kill().await?;
-
+    let follow = async |person: &CliUser| {
+        garden.until(person, "an offer", |shown| shown["moves"]["offers"][0].is_object()).await?;
+        person.ok(&["room", "follow", "Garden"]).await
+    };
     // Each side removes a member, so one removal is in the room that loses.
     for (here, away, admin, other, text) in [(B, C, bob, dave, "at B"), (C, B, carol, erin, "at C")] {
         network.relay(away).terminate().await?;
         network.relay(here).start().await?;
         let online = admin.go_online().await?;
         admin.ok(&["room", "move", "Garden"]).await?;
-
+        follow(other).await?;
         await_hub(&garden, other, here).await?;
         change_room(admin, &["remove", "Garden", other.alias()]).await?;
         garden.say(admin, text).await?;
@@ -110,7 +108,9 @@ async fn two_successors_of_a_partition_end_in_one_without_the_removed_member() -
     network.relay(B).start().await?;
     let _online =
         (bob.go_online().await?, carol.go_online().await?, dave.go_online().await?, erin.go_online().await?);
-
+    for admin in [bob, carol] {
+        follow(admin).await?;
+    }
     for admin in [bob, carol] {
         garden.expect_all(admin, &["at B", "at C"]).await?;
         garden.await_gone(admin, dave.alias()).await?;
@@ -230,10 +230,10 @@ async fn who_was_off_follows_two_moves_before_writing_so_that_a_removed_member_r
 
 #[tokio::test]
 async fn of_two_offers_at_one_relay_only_the_chosen_one_is_followed() -> Result<()> {
-    let cast = Cast::start(&[C]).await?;
+    let cast = Cast::start(&[]).await?;
     let Cast { alice, bob, .. } = &cast;
     let rival = cast.friend_of(alice, "rita@b.localhost").await?;
-    let garden = group_with_dead_owner(&cast, &[alice, bob, &rival]).await?;
+    let garden = group(alice, "Garden", &[bob, &rival]).await?;
     let _online = (bob.go_online().await?, rival.go_online().await?);
     for founder in [bob, &rival] {
         founder.ok(&["room", "move", "Garden"]).await?;
