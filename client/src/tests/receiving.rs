@@ -170,7 +170,7 @@ async fn the_epochs_of_an_older_vault_are_forgotten_one_retention_after_the_upgr
         bob.gets(&[world.move_on(&alice, &founded.room).await]).await;
     }
     let mut tx = bob.context().vault.begin().await.expect("a transaction");
-    for undo in ["DROP TABLE past_epochs", "DELETE FROM _sqlx_migrations WHERE version = 35"] {
+    for undo in ["DROP TABLE past_epochs", "DELETE FROM _sqlx_migrations WHERE version = 34"] {
         sql::query(undo).execute(tx.db().expect("db")).await.expect("undone");
     }
     tx.commit().await.expect("durable");
