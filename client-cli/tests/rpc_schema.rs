@@ -228,9 +228,9 @@ async fn moves(alice: &mut Checked, carol: &mut Checked, network: &Network, word
         carol.call("room_create", json!({ "name": "Choir", "members": [alias] })).await?["room"].take();
     carol.call("room_readmit", json!({ "room": room, "admin": true })).await?;
     alice.until("chats", json!({ "only": [room] }), "/chats/0").await?;
-    alice.call("room_move", json!({ "room": room })).await?;
-    carol.until("room_show", json!({ "room": room }), "/moves/offers/0").await?;
-    ensure!(carol.call("room_follow", json!({ "room": room })).await?["hub"] == "b.localhost");
+    carol.call("room_move", json!({ "room": room })).await?;
+    alice.until("room_show", json!({ "room": room }), "/moves/current_room").await?;
+    ensure!(alice.call("room_follow", json!({ "room": room })).await?["hub"] == "a.localhost");
     carol.call("history", json!({ "with": room })).await.map(drop)
 }
 

@@ -2,7 +2,7 @@
 # Commands for operators: docker compose exec relay posthouse-relay invite --link
 services:
   relay:
-    image: &image posthouse-relay:0.3.0
+    image: &image posthouse-relay:0.4.0-dev
     environment: &environment
       POSTHOUSE_DOMAIN: a.example
       POSTHOUSE_PUBLIC_URL: https://a.example

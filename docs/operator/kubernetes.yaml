@@ -76,7 +76,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: relay
-          image: posthouse-relay:0.3.0
+          image: posthouse-relay:0.4.0-dev
           env:
             - name: POSTHOUSE_CONFIG
               value: /etc/posthouse/relay.toml
@@ -119,7 +119,7 @@ spec:
               mountPath: /var/lib/posthouse
         # backup.md says how to take a backup out, and how to restore it.
         - name: backups
-          image: posthouse-relay:0.3.0
+          image: posthouse-relay:0.4.0-dev
           args: [backup, daily, /backups, --keep=7]
           env:
             - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }

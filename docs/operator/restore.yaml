@@ -16,7 +16,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: restore
-      image: posthouse-relay:0.3.0
+      image: posthouse-relay:0.4.0-dev
       args: [backup, restore, /backups/BACKUP, --replace]
       env:
         - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }

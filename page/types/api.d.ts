@@ -1287,7 +1287,7 @@ export interface Methods {
       agree?: boolean | null;
       /** Whose offer, if there are several: an alias, or the first 16 digits of an account id or more. */
       by?: string | null;
-      /** Declines all offers for good. If the others follow, an admin must remove you and add you again. */
+      /** Declines all offers for good. If the others follow, you no longer see their messages. */
       decline?: boolean | null;
       /** How long to try to reach the relay, milliseconds. */
       timeout_ms?: number | null;
@@ -3214,6 +3214,18 @@ export type ChatNotice =
       /** Start of the suspension. */
       since: Millis;
     }
+  /** Messages were lost on their way, and their author cannot repeat them. */
+  | {
+      notice: 'unavailable';
+      /** Their author. */
+      account: AccountId;
+      /** Their number. */
+      count: number;
+    }
+  /** All owners of the group are gone. A member can take it over by moving it. */
+  | {
+      notice: 'ownerless';
+    }
   /** A notice of a newer version. */
   | {
       notice: 'unknown';
@@ -4781,6 +4793,10 @@ export interface RoomMoves {
   movers: PeerRef[];
   /** Whether members who have moved need an admin. */
   admin_readmits: boolean;
+  /** The room in which a group that has moved now writes. Relays know it by this id. */
+  current_room?: RoomId;
+  /** Whether all owners are gone, so that moving the group makes this account its only owner. */
+  takes_over?: boolean;
 }
 
 /** Name, description and picture of a room. */
@@ -5047,7 +5063,7 @@ export interface Stopped {
 
 /** A member's offer to continue a group at their relay. */
 export interface SuccessorOffer {
-  /** The member, who would become an owner. */
+  /** The member who has made the offer. */
   by: PeerRef;
   /** The new hub. */
   hub: Domain;

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{ArgAction, ArgGroup, Subcommand};
+use posthouse_client::RoomMoves;
 use posthouse_client::{
     ChangeState, ChangeStatus, Client, ClientError, NewRoom, PeerRef, PictureChange, ProfileChange,
     RoomChange, ShownName, SuccessorOffer, Who, address,
@@ -290,7 +291,8 @@ Your relay learns the name and the description, and gets an invite link, which i
     },
     /// Continues a group at your relay, as the same chat. Its former hub is not needed.
     #[command(after_help = "Examples:\n  posthouse room move Garden\n\n\
-Members follow an owner without a question, and an admin if the hub has been silent for 72 hours. Otherwise each is asked.")]
+Members, roles and rules stay. A plain member can move a group only while its hub does not answer. If all owners are gone, you \
+become the owner.")]
     #[serde(rename = "room-move")]
     #[schema(title = "room-hub")]
     Move {
@@ -309,7 +311,7 @@ Members follow an owner without a question, and an admin if the hub has been sil
         /// Whose offer, if there are several: an alias, or the first 16 digits of an account id or more.
         #[arg(long, value_name = "PERSON")]
         by: Option<String>,
-        /// Declines all offers for good. If the others follow, an admin must remove you and add you again.
+        /// Declines all offers for good. If the others follow, you no longer see their messages.
         #[arg(long, conflicts_with = "by")]
         #[serde(default)]
         decline: bool,
@@ -567,7 +569,7 @@ async fn decide_move(
     session.refresh(options, output).await?;
     let found = resolve::room(session, room, options.offline(true), output).await?;
     let (client, room) = (session.client(), found.room);
-    let offers = client.room_moves(&room).await?.offers;
+    let RoomMoves { offers, takes_over, .. } = client.room_moves(&room).await?;
     let followed = match &decision {
         Decision::Follow(Some(by)) => Some(offer_of(&offers, by)?),
         Decision::Follow(None) => offers.first(),
@@ -576,8 +578,16 @@ async fn decide_move(
     match decision {
         Decision::Move => {
             let (name, own) = (resolve::label(&found), client.whoami().await?.domain);
+            let roles = if takes_over {
+                "Its owners are gone: you become the only owner, and they lose the role for good"
+            } else {
+                "Members, roles and rules stay"
+            };
             options
-                .confirm(output, format!("Move {name} from {} to {own}? Its invite links end. Unless you own it, each member is asked.", found.hub))
+                .confirm(
+                    output,
+                    format!("Move {name} from {} to {own}? Its invite links end. {roles}.", found.hub),
+                )
                 .await?;
             Box::pin(client.move_room(&room)).await?;
             Box::pin(moving::send_backlog(session, options, output)).await?;

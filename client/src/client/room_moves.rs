@@ -1,37 +1,69 @@
 //! Moving a group to another hub, and deciding on what the moves of others leave open. A group keeps its id.
 
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use posthouse_runtime::time::timeout;
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::EntranceResponse;
 use posthouse_spec::content::Readmission;
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, RoomId};
+use reqwest::Method;
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
+use crate::context::Context;
 use crate::error::room::RoomFault;
 use crate::error::{ClientError, VaultError};
+use crate::identity::verification;
 use crate::model::moving::{RoomMoves, SuccessorOffer};
 use crate::model::person::PeerRef;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
+use crate::rooms::offers::Verdict;
 use crate::rooms::own_commit::failed;
-use crate::rooms::successor::Verdict;
+use crate::rooms::successor::Purpose;
+use crate::rooms::{offers, owners};
 use crate::rooms::{readmission, successor};
-use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::messages::deferred;
+use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::facts::Subject;
+use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{absent_members, facts, movers, room, successors};
 
 impl Client {
-    /// Continues a group at this account's relay. Its hub is not needed. Members follow an owner without a question, and an admin
-    /// after the hub has been silent for 72 hours. Otherwise each of them is asked. This account becomes an owner.
+    /// Continues a group at this account's relay, with the same members, roles and rules. Its hub is not needed. A plain member can do
+    /// this only while the hub does not answer. If all owners are gone, this account takes the group over.
     ///
     /// # Errors
     /// There is no such group, this account is not in it, or the vault cannot be written.
     pub async fn move_room(&self, room: &RoomId) -> Result<(), ClientError> {
         self.0.enrolled()?;
+        Box::pin(self.refresh_gone_owners(room)).await?;
+        let mut reader = self.0.vault.read().await?;
+        let row = group(reader.db()?, room).await?;
+        let role = owners::decided_context(reader.db()?, &row.room)
+            .await?
+            .map(|context| context.role(&self.0.owner.account.id()));
+        let takes_over = takes_over(reader.db()?, &row, &self.0.owner.account.id()).await?;
+        let is_intact = row.state == RoomState::Active
+            && roster_checks::find_suspect(reader.db()?, &row.room).await?.is_none();
+        drop(reader);
+        if role == Some(Role::Member)
+            && is_intact
+            && !takes_over
+            && Box::pin(hub_answers(&self.0, &row.room)).await?
+        {
+            return Err(failed(
+                "move the group",
+                &format!("its hub {} works, so only an admin or owner can move it", row.hub),
+            ));
+        }
         let mut tx = ClientTx::begin(&self.0).await?;
         let row = group(tx.vault.db()?, room).await?;
         if row.is_over() {
@@ -41,9 +73,41 @@ impl Client {
         }
         // A repetition after an interruption founds no second room.
         if row.state != RoomState::Founding {
-            successor::found(&mut tx, &row).await?;
+            successor::found(&mut tx, &row, if takes_over { Purpose::TakeOver } else { Purpose::Continue })
+                .await?;
         }
         self.finish(tx).await
+    }
+
+    /// Fetches the records of suspended owners again before their group is taken over. Nothing tells a device that a suspension has ended.
+    async fn refresh_gone_owners(&self, room: &RoomId) -> Result<(), ClientError> {
+        let mut reader = self.0.vault.read().await?;
+        let row = group(reader.db()?, room).await?;
+        if !takes_over(reader.db()?, &row, &self.0.owner.account.id()).await? {
+            return Ok(());
+        }
+        let mut suspended = Vec::new();
+        for member in members::list(reader.db()?, &row.room)
+            .await?
+            .into_iter()
+            .filter(|member| member.row.role == Role::Owner)
+        {
+            suspended.extend(
+                suspensions::relay(reader.db()?, &member.row.account)
+                    .await?
+                    .map(|relay| (member.row.account, relay)),
+            );
+        }
+        drop(reader);
+        for (owner, relay) in suspended {
+            // If the relay does not answer, its last word counts.
+            if let Err(error @ ClientError::Vault(_)) =
+                verification::find_account(&self.0, &owner, &relay).await
+            {
+                return Err(error);
+            }
+        }
+        Ok(())
     }
 
     /// Accepts an offer to continue a group elsewhere; `by` chooses among those of several people. If there is none, agrees that removed people
@@ -61,12 +125,12 @@ impl Client {
             return Err(failed(doing, &"several people have offered to move it: choose one"));
         }
         for (request, _) in &offers {
-            let (Verdict::Ask(succession) | Verdict::IfSilent(succession) | Verdict::Follow(succession)) =
-                successor::judge(&mut tx, request).await?
+            let (Verdict::Ask(succession, _) | Verdict::Follow(succession)) =
+                offers::judge(&mut tx, request, &BTreeSet::new()).await?
             else {
                 return Err(failed(doing, &"the offer is from somebody who is no longer a member"));
             };
-            successor::follow(&mut tx, request, &succession).await?;
+            offers::follow(&mut tx, request, &succession).await?;
             requests::set_consented(tx.vault.db()?, &request.room).await?;
         }
         if !offers.is_empty() {
@@ -74,7 +138,8 @@ impl Client {
         }
         let mut returned = absent_members::removals(tx.vault.db()?, &row.chat).await?;
         returned.retain(|removal| removal.is_back);
-        if returned.is_empty() || by.is_some() {
+        // The device may have followed by itself.
+        if returned.is_empty() && row.room == row.chat || by.is_some() {
             return Err(failed(doing, &"there is no such offer to move it"));
         }
         for removal in returned {
@@ -92,15 +157,7 @@ impl Client {
         let row = group(tx.vault.db()?, room).await?;
         let offers = requests::offers(tx.vault.db()?, &row.room).await?;
         for (request, _) in &offers {
-            requests::block(tx.vault.db()?, &request.room).await?;
-            deferred::clear(tx.vault.db()?, &request.room).await?;
-            records::set(
-                tx.vault.db()?,
-                &format!("refused/{}", request.room),
-                Some("true".to_owned()),
-                tx.now,
-            )
-            .await?;
+            offers::refuse(&mut tx, &request.room).await?;
         }
         if offers.is_empty() {
             let (taken, followed) = takeover(tx.vault.db()?, row.room)
@@ -128,6 +185,9 @@ impl Client {
         let row = room::current(db, room).await?.ok_or(RoomFault::Unknown(*room))?;
         let mut moves =
             RoomMoves { admin_readmits: readmission::needs_admin(db, &row).await?, ..RoomMoves::default() };
+        moves.current_room = (row.room != row.chat).then_some(row.room);
+        moves.takes_over =
+            row.is_group() && !row.is_over() && takes_over(db, &row, &self.0.owner.account.id()).await?;
         for (request, hub) in requests::offers(db, &row.room).await? {
             moves.offers.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
         }
@@ -185,4 +245,31 @@ async fn group(db: &mut SqliteConnection, room: &RoomId) -> Result<RoomRow, Clie
 
 async fn peer(db: &mut SqliteConnection, account: AccountId) -> Result<PeerRef, VaultError> {
     Ok(PeerRef { alias: contacts::alias_and_standing(db, &account).await?.0, account })
+}
+
+/// Checks whether the own relay reaches the hub of a room. It passes this request on.
+async fn hub_answers(context: &Context, room: &RoomId) -> Result<bool, ClientError> {
+    const HUB_TIMEOUT: Duration = Duration::from_secs(10);
+    let path = format!("/v1/rooms/{room}/entrance");
+    let asked = context.relay.ask::<EntranceResponse>(
+        &context.owner,
+        "move the group",
+        Method::GET,
+        &path,
+        None::<&()>,
+    );
+    match timeout(HUB_TIMEOUT, asked).await {
+        Ok(Ok(_) | Err(ClientError::Refused { reason: Refusal::NotFound, .. })) => Ok(true),
+        Err(_)
+        | Ok(Err(ClientError::Refused {
+            reason: Refusal::RelayUnreachable | Refusal::UnknownRoom, ..
+        })) => Ok(false),
+        Ok(Err(error)) => Err(error),
+    }
+}
+
+/// Checks whether a move of a group would make this account its only owner.
+async fn takes_over(db: &mut SqliteConnection, room: &RoomRow, own: &AccountId) -> Result<bool, ClientError> {
+    let role = owners::decided_context(db, &room.room).await?.map(|context| context.role(own));
+    Ok(role < Some(Role::Owner) && owners::are_gone(db, room).await?)
 }

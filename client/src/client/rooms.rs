@@ -15,6 +15,7 @@ use crate::model::room::{NewRoom, PictureChange, ProfileChange, RoomMember, Room
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 use crate::model::room_summary::{RoomRules, RoomState};
 use crate::model::shown_name::Names;
+use crate::rooms::added_again;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::notes::keep_if_alone;
 use crate::rooms::own_commit::failed;
@@ -100,6 +101,12 @@ impl Client {
             && !removals::announce_removal(&mut tx, &row, account).await?
         {
             return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
+        }
+        if let RoomChange::Add { alias } = change
+            && let Some(account) = contacts::account_of(tx.vault.db()?, &Who::Alias(alias.clone())).await?
+        {
+            // The others should know this before they see the commit.
+            added_again::decide(&mut tx, &row, account).await?;
         }
         let id = changes::insert(tx.vault.db()?, &row.room, change, account.as_ref(), now).await?;
         self.finish(tx).await?;

@@ -106,11 +106,13 @@ async fn plan_reentries(tx: &mut Tx<'_>, owner: &Owner, home: &NewHome) -> Resul
         let is_owner = contexts::newest(tx.db()?, &room.room)
             .await?
             .is_some_and(|context| context.role(&home.account.id()) == Role::Owner);
-        // Nobody can replace the leaves of an owner without a claim, or in a room without other members.
-        let is_stuck = claim.is_none() || members::list(tx.db()?, &room.room).await?.len() < 2;
+        // Nobody can replace the leaves of an owner without a claim, or in a room without other members. The state of a backup may be
+        // old, so a new device leaves the successor to the members.
+        let is_stuck =
+            claim.is_none() && home.keys.is_none() || members::list(tx.db()?, &room.room).await?.len() < 2;
         let founds = is_owner
             && (home.leads || room.state == RoomState::Founding)
-            && (is_stuck || room.hub != *new && homes.contains(&room.hub));
+            && (is_stuck || home.keys.is_none() && room.hub != *new && homes.contains(&room.hub));
         entries.push(Reentry { room: room.room, claim, founds, attempts: 0, due: Millis(0) });
     }
     Ok(entries)

@@ -2,8 +2,11 @@
 //! that a relay reports is checked against the pinned state first. A look-up returns the best known
 //! chain of an account, and only from the relay that this chain names as home.
 
+use std::time::Duration;
+
 use posthouse_crypto::identity::{Deleted, IdentityError, Preference, verify_deleted};
 use posthouse_crypto::{Account, KnownAccount, Residence, Verified, event_hash, locate};
+use posthouse_runtime::time::timeout;
 use posthouse_spec::account::AccountRecord;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{AccountResponse, RelayResponse};
@@ -20,13 +23,18 @@ use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::vault::account::owner::Owner;
 use crate::vault::db::sql::SqliteConnection;
+use crate::vault::delivery::sent_counts;
 use crate::vault::people::account_news::AccountNews;
 use crate::vault::people::contacts::Contact;
 use crate::vault::people::{account_news, contact_links, contacts, former_aliases, relays};
+use crate::vault::people::{colleagues, suspensions};
+use crate::vault::rooms::members;
 use crate::vault::rooms::room;
 
 /// Maximum number of moves that one look-up follows.
 const MAX_MOVES: usize = 8;
+/// Time that the former home of an account has to say whether it has suspended the account.
+const FORMER_HOME_TIMEOUT: Duration = Duration::from_secs(5);
 /// Marks a request without a body.
 const NOTHING: Option<&()> = None;
 
@@ -141,6 +149,10 @@ async fn look_up_current(context: &Context, alias: &Alias) -> Result<KnownAccoun
             tell_suspension(context, id, &record, true).await?;
             return Ok(*known);
         }
+        Whereabouts::Left(..) if record.suspended.is_some() => {
+            let detail = format!("{alias} is no longer in use: ask the organisation whom to write to");
+            return Err(ClientError::Refused { doing, reason: Refusal::UnknownAccount, detail });
+        }
         Whereabouts::Left(_, home) => home,
     };
     let known = find_account(context, &id, &home).await?.known;
@@ -202,6 +214,9 @@ async fn read_record(
     } else {
         contacts::by_account(context.vault.read().await?.db()?, &id).await?.map(|contact| contact.account)
     };
+    if id != context.owner.account.id() {
+        Box::pin(note_standing(context, record, &alias.domain, &fetched)).await?;
+    }
     let rank = pinned.as_ref().map(|pinned| pinned.prefer(&fetched));
     let best = pinned
         .filter(|_| matches!(rank, Some(Preference::Older | Preference::PinnedWins)))
@@ -217,6 +232,50 @@ async fn read_record(
         tx.commit().await?;
     }
     Ok(Whereabouts::Left(id, best.home().clone()))
+}
+
+/// Stores whether the known home of an account has suspended it. If the record tells of a move, the former home is asked first: it
+/// may have announced a suspension that this device has not fetched yet.
+async fn note_standing(
+    context: &Context,
+    record: &AccountRecord,
+    relay: &Domain,
+    fetched: &Account,
+) -> Result<(), ClientError> {
+    let (id, own) = (fetched.id(), &context.owner.alias.domain);
+    let mut reader = context.vault.read().await?;
+    let known = contacts::alias_and_standing(reader.db()?, &id).await?.0;
+    let home = match known {
+        Some(alias) => alias.domain,
+        // This device may have been away since the member joined.
+        None => members::any_home(reader.db()?, &id).await?.unwrap_or_else(|| fetched.home().clone()),
+    };
+    let was_suspended = suspensions::relay(reader.db()?, &id).await?.as_ref() == Some(&home);
+    let has_directory = home == *own && context.signals.colleagues.lock().is_some();
+
+    drop(reader);
+    let is_out =
+        |record: &AccountRecord| record.suspended.is_some() || has_directory && record.deleted.is_some();
+    let is_suspended = if *relay == home {
+        is_out(record)
+    } else if *fetched.home() != home {
+        let (path, doing) = (format!("/v1/accounts/{id}?home={home}"), "find a member who has moved");
+        let asked = context.relay.ask::<AccountResponse>(&context.owner, doing, Method::GET, &path, NOTHING);
+        match timeout(FORMER_HOME_TIMEOUT, asked).await {
+            Ok(Ok(answer)) => answer.record.read().map_or(was_suspended, |record| is_out(&record)),
+            Ok(Err(error)) if home == *own && error.is_temporary() => return Err(error),
+            Err(_) if home == *own => return Err(context.relay.timed_out(doing, FORMER_HOME_TIMEOUT)),
+            _ => was_suspended,
+        }
+    } else {
+        was_suspended
+    };
+    if is_suspended != was_suspended {
+        let mut tx = context.vault.begin().await?;
+        suspensions::set(tx.db()?, &id, &home, is_suspended).await?;
+        tx.commit().await?;
+    }
+    Ok(())
 }
 
 /// Result of looking up an account by its id.
@@ -330,7 +389,13 @@ pub(crate) async fn update_contact(
         before.and_then(|before| before.alias).filter(|from| from.domain != known.alias.domain)
     {
         let (account, to) = (known.account.id(), known.alias.clone());
-        former_aliases::put(db, &account, &from, &to).await?;
+        colleagues::remove(db, &account).await?;
+        if suspensions::relay(db, &account).await?.as_ref() == Some(&from.domain) {
+            // The former address, and what was written to it, belong to the organisation.
+            sent_counts::remove_audience(db, None, &known.account).await?;
+        } else {
+            former_aliases::put(db, &account, &from, &to).await?;
+        }
         account_news::push(
             db,
             &AccountNews { account, notice: Some(ChatNotice::AccountMoved { from, to }), stale: None },

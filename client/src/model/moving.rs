@@ -39,7 +39,7 @@ pub struct WaitingChat {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct SuccessorOffer {
-    /// The member, who would become an owner.
+    /// The member who has made the offer.
     pub by: PeerRef,
     /// The new hub.
     pub hub: Domain,
@@ -58,6 +58,12 @@ pub struct RoomMoves {
     pub movers: Vec<PeerRef>,
     /// Whether members who have moved need an admin.
     pub admin_readmits: bool,
+    /// The room in which a group that has moved now writes. Relays know it by this id.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub current_room: Option<RoomId>,
+    /// Whether all owners are gone, so that moving the group makes this account its only owner.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub takes_over: bool,
 }
 
 /// A line in a chat about a move, a team, a loss or a relay's conduct.
@@ -166,6 +172,15 @@ pub enum ChatNotice {
         /// Start of the suspension.
         since: Millis,
     },
+    /// Messages were lost on their way, and their author cannot repeat them.
+    Unavailable {
+        /// Their author.
+        account: AccountId,
+        /// Their number.
+        count: u64,
+    },
+    /// All owners of the group are gone. A member can take it over by moving it.
+    Ownerless,
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -182,6 +197,7 @@ impl ChatNotice {
             | Self::NeedsAdmin { account }
             | Self::Readmission { account, .. }
             | Self::Missing { account, .. }
+            | Self::Unavailable { account, .. }
             | Self::Withheld { account, .. }
             | Self::Teams { account, .. }
             | Self::JoinedWithTeam { account, .. }
@@ -189,7 +205,7 @@ impl ChatNotice {
             | Self::Inherited { account }
             | Self::NotInUse { account, .. }
             | Self::Forked { account, .. } => Some(*account),
-            Self::AccountMoved { .. } | Self::AddressTwice { .. } | Self::Unknown => None,
+            Self::AccountMoved { .. } | Self::AddressTwice { .. } | Self::Ownerless | Self::Unknown => None,
         }
     }
 
@@ -203,7 +219,7 @@ impl ChatNotice {
             Self::AccountMoved { from, to } => format!("{from} is now {to}"),
             Self::GroupMoved { hub, .. } => format!("{who} moved this group to {hub}"),
             Self::MoveOffered { hub, .. } => {
-                format!("{who} wants to continue this group at {hub}, and would become an owner")
+                format!("{who} wants to continue this group at {hub}, and may become an owner")
             }
             Self::RemovedIsBack { .. } => format!(
                 "{who} was removed, and came back when the group moved; nothing is sent until an admin removes them, or you agree"
@@ -218,6 +234,15 @@ impl ChatNotice {
             Self::Missing { count: 1, .. } => format!("1 message from {who} is missing; it was requested"),
             Self::Missing { count, .. } => {
                 format!("{count} messages from {who} are missing; they were requested")
+            }
+            Self::Unavailable { count: 1, .. } => {
+                format!("1 message from {who} did not arrive, and is no longer available")
+            }
+            Self::Unavailable { count, .. } => {
+                format!("{count} messages from {who} did not arrive, and are no longer available")
+            }
+            Self::Ownerless => {
+                "this group has no owner left; a member can take it over by moving it".to_owned()
             }
             Self::Withheld { relay, .. } => format!("{relay} withholds a change of {devices}"),
             Self::Forked { decided: true, .. } => {

@@ -31,7 +31,7 @@ pub(crate) async fn follow_news(tx: &mut ClientTx<'_>) -> Result<(), ClientError
             }
         }
         if let Some(relay) = stale
-            && let Some(chain) = devices::account_of(tx, &account).await?
+            && let Some(chain) = tx.account_of(&account).await?
             && let Some(card) = moved_card(&chain)
         {
             queue_card(tx.vault.db()?, &chain, &relay, &card).await?;

@@ -4,13 +4,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_crypto::room::member::Room;
+use posthouse_spec::Epoch;
+use posthouse_spec::Millis;
+use posthouse_spec::policy::Member;
 use posthouse_spec::policy::{Change, Committer};
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 
+use super::added_again;
+use super::awaited;
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
+use super::owners;
 use super::{
     closed, device_checks, devices, facts, leaving, lost_messages, profile, readmission, removals, roles,
     room_events, slots, team_rule,
@@ -140,7 +146,7 @@ pub(crate) async fn handle(
         .accounts
         .extend(awaited.map(|awaited| awaited.account).filter(|account| after.accounts.contains(account)));
     let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
-    follow_members(tx, room, &before, &after, change).await?;
+    follow_members(tx, room, &before, &after, change, time).await?;
     if !room.is_current() {
         return Ok(());
     }
@@ -202,10 +208,20 @@ async fn follow_members(
     before: &RoomSnapshot,
     after: &RoomSnapshot,
     change: &Change,
+    time: EventTime,
 ) -> Result<(), ClientError> {
     let audience = sent_counts::audience(tx.vault.db()?, &room.room).await?;
-    if room.is_current() && change.adds.iter().any(|added| audience.contains(&added.device)) {
+    let is_new_home = |added: &Member| {
+        change.removes.iter().any(|gone| gone.account == added.account && gone.home != added.home)
+    };
+    if room.is_current()
+        && change.adds.iter().any(|added| audience.contains(&added.device) || is_new_home(added))
+    {
         // The device has moved, or comes from another room of the conversation.
+        lost_messages::compare(tx, &room.room).await?;
+    }
+    if room.is_current() && !change.adds.is_empty() && added_again::to_pass_on(tx, room).await?.is_some() {
+        // The new device may remember removals that have ended.
         lost_messages::compare(tx, &room.room).await?;
     }
     record(tx, &room.room).await?;
@@ -215,11 +231,8 @@ async fn follow_members(
     if !room.is_group() {
         return Ok(());
     }
-    for removed in &change.removes {
-        if room.is_current() && !after.accounts.contains(&removed.account) {
-            sent_counts::remove_audience(tx.vault.db()?, &room.room, &removed.device).await?;
-        }
-    }
+
+    owners::after_commit(tx, room, &after.context).await?;
     let (by, left) = (committer(change), left(change));
     let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
     // After a rejoin it is not known who has removed them.
@@ -235,14 +248,12 @@ async fn follow_members(
         let counts = is_known && devices::is_active(tx, &by, &leaf.device).await?;
         gone.retain(|(account, _)| counts && !left.contains(account));
     }
-    removals::after_commit(
-        tx,
-        room,
-        if is_known { &by } else { &absent_members::UNKNOWN_MEMBER },
-        &came,
-        &gone,
-    )
-    .await
+    let (by, time) = match time {
+        _ if !is_known => (absent_members::UNKNOWN_MEMBER, Millis(0)),
+        EventTime::At { time, .. } | EventTime::Decided(Some(time)) => (by, time),
+        EventTime::Decided(None) => (by, tx.time()),
+    };
+    removals::after_commit(tx, room, &by, &came, &gone, time).await
 }
 
 /// Shows how the members, roles and rules of a successor differ from those of the room that it replaces.
@@ -262,7 +273,17 @@ pub(super) async fn report_differences(
             had_own: false,
         });
     }
-    for told in room_news(Some(by), &snapshots[0], &snapshots[1], &BTreeSet::new()) {
+    // A founder who is an owner only until the owners have arrived is no news.
+    let is_acting = snapshots[1].context.owners.len() > 1 && snapshots[1].context.role(&by) == Role::Owner;
+    let is_news = |told: &RoomEvent| match told {
+        RoomEvent::Role { account, .. } => !is_acting || *account != by,
+        // The founder has missed the ban, and its author repeats it.
+        RoomEvent::Unbanned { .. } => false,
+        _ => true,
+    };
+    for told in
+        room_news(Some(by), &snapshots[0], &snapshots[1], &BTreeSet::new()).into_iter().filter(is_news)
+    {
         room_events::put(tx, &to.room, Some(by), &told, EventTime::Decided(None)).await?;
     }
     Ok(())
@@ -292,10 +313,10 @@ async fn close_removed(
     time: EventTime,
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    if let Some(added) =
-        change.adds.iter().find(|added| added.account == own && added.home != tx.owner.alias.domain)
-    {
-        // Another device has moved the account. This one is added again when it has followed.
+    let is_replaced =
+        |added: &&Member| added.home != tx.owner.alias.domain || added.device == tx.owner.device.device_id();
+    if let Some(added) = change.adds.iter().filter(|added| added.account == own).find(is_replaced) {
+        // This device has asked for a new leaf, or another one has moved the account. Then this one is added when it has followed.
         wanted_chains::want(tx.vault.db()?, &own, &added.home).await?;
         room.state = RoomState::Broken;
         tx.work = true;
@@ -325,7 +346,9 @@ async fn finish_own_changes(
             _ => None,
         };
         changes::set_state(tx.vault.db()?, row.id, ChangeState::Done, left_out.as_deref()).await?;
+        changes::set_epoch(tx.vault.db()?, row.id, Epoch(room.epoch.0.saturating_sub(1))).await?;
         has_carried |= row.carried;
+        team_rule::after_own_change(tx, &row).await?;
         reconciled.extend(row.account.filter(|_| matches!(row.change, RoomChange::Devices { .. })));
         (row.state, row.reason) = (ChangeState::Done, left_out);
         if room.kind != RoomKind::Own {
@@ -341,7 +364,7 @@ async fn finish_own_changes(
         devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
     if has_carried && room.chat != room.room {
-        removals::announce_awaited(tx, room).await?;
+        awaited::announce(tx, room).await?;
     }
     if !change.adds.is_empty() {
         profile::offer(tx, &room.chat).await?;

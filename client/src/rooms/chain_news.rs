@@ -5,7 +5,9 @@
 
 use posthouse_crypto::Account;
 use posthouse_crypto::identity::Preference;
+use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::cbor::List;
+use posthouse_spec::content::MimiContent;
 use posthouse_spec::content::{ChainNews, Head, Unread};
 use posthouse_spec::{AccountId, RoomId};
 
@@ -53,8 +55,7 @@ pub(crate) async fn ask(
     unknown: UnknownHead,
     answered: bool,
 ) -> Result<(), ClientError> {
-    let Some(chain) = devices::account_of(tx, account).await?.filter(|chain| !chain.contains(&unknown.head))
-    else {
+    let Some(chain) = tx.account_of(account).await?.filter(|chain| !chain.contains(&unknown.head)) else {
         return Ok(());
     };
     if !unknown.asked {
@@ -63,7 +64,7 @@ pub(crate) async fn ask(
     Ok(account_news::put_unknown_head(
         tx.vault.db()?,
         account,
-        &UnknownHead { asked: true, withheld: answered, ..unknown },
+        &UnknownHead { asked: true, withheld: unknown.withheld || answered, ..unknown },
     )
     .await?)
 }
@@ -87,13 +88,13 @@ pub(super) async fn take(tx: &mut ClientTx<'_>, room: &RoomRow, news: &ChainNews
     if members::find(tx.vault.db()?, &room.room, &account).await?.is_none() {
         return Ok(());
     }
-    let Some(known) = devices::account_of(tx, &account).await? else { return Ok(()) };
+    let Some(known) = tx.account_of(&account).await? else { return Ok(()) };
     let Some(told) = complete(&known, news) else { return Ok(()) };
     if account == tx.owner.account.id() {
         chains::store_own(tx.vault.db()?, tx.owner, &told).await?;
         // One answer serves all who have asked meanwhile.
         if matches!(known.prefer(&told), Preference::Older | Preference::PinnedWins)
-            && !outbox::has_control(tx.vault.db()?, &room.room).await?
+            && !is_answered(tx, &room.room).await?
         {
             send(tx, &room.room, &known).await?;
         }
@@ -121,6 +122,16 @@ pub(super) async fn take(tx: &mut ClientTx<'_>, room: &RoomRow, news: &ChainNews
     }
     tx.work = true;
     Ok(())
+}
+
+/// Checks whether the own chain waits to be sent to a room.
+async fn is_answered(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
+    let own = tx.owner.account.id();
+    let tells_chain = |content: &Vec<u8>| {
+        let unread = MimiContent::from_cbor(content).ok().and_then(|content| content.as_unread()?.ok());
+        unread.and_then(|unread| unread.chain).is_some_and(|news| news.account == own)
+    };
+    Ok(outbox::waiting_controls(tx.vault.db()?, room).await?.iter().any(tells_chain))
 }
 
 /// Returns the chain that ends with the events of the news.

@@ -21,6 +21,7 @@ use super::own_commit::{CommitOutcome, lacks_ticket};
 use super::plan::{Plan, RoomView};
 use super::prepare_change::PreparedChanges;
 use super::readmission::Replacement;
+use super::team_rule;
 use super::{create, desync, devices, leaf_renewal, own_commit, plan, prepare_change};
 use crate::clock;
 use crate::context::Context;
@@ -170,7 +171,11 @@ async fn propose(
         let there: BTreeSet<DeviceId> = state
             .members()
             .iter()
-            .filter(|leaf| !replaced.contains_key(&leaf.member.account))
+            .filter(|leaf| {
+                replaced
+                    .get(&leaf.member.account)
+                    .is_none_or(|replaced| !replaced.leaves.contains(&leaf.member.leaf))
+            })
             .map(|leaf| leaf.member.device)
             .collect();
         let packages = packages_to_add(&prepared.packages, &there);
@@ -290,6 +295,9 @@ async fn finish_change(
     if let (RoomChange::Add { .. } | RoomChange::Devices { .. }, Some(account)) = (&row.change, &row.account)
     {
         key_package_claims::remove(tx.vault.db()?, Some(&row.room), account).await?;
+    }
+    if state == ChangeState::Done {
+        team_rule::after_own_change(tx, &row).await?;
     }
     tx.emit(Event::Change(row.shown()));
     Ok(())

@@ -2,8 +2,11 @@
 //! the events that are reported after the commit, and the limits for deferred items.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
+use posthouse_crypto::Account;
 use posthouse_crypto::message_id;
+use posthouse_spec::AccountId;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
 use posthouse_spec::content::{MimiContent, Unread};
@@ -21,6 +24,7 @@ use crate::vault::messages::system_messages::ControlMessage;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{deferred, message, system_messages};
 use crate::vault::rooms::room;
+use crate::vault::rooms::roster_checks;
 
 /// Maximum number of deferred messages for one room: enough for a month of lively chat.
 const MAX_HELD_ITEMS: u64 = 10_000;
@@ -28,6 +32,8 @@ const MAX_HELD_ITEMS: u64 = 10_000;
 const MAX_HELD_BYTES: u64 = 64 * 1024 * 1024;
 /// Maximum number of deferred items for unknown rooms.
 const MAX_STRAYS: u64 = 1024;
+/// Time that a late invitation has before the rooms are compared, milliseconds.
+const COMPARE_DELAY_MS: u64 = 5_000;
 
 /// Result of processing an item.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -170,17 +176,30 @@ impl<'a> ClientTx<'a> {
         Ok(true)
     }
 
-    /// Defers an item for an unknown room, unless there are too many.
+    /// Defers an item for an unknown room, whose invitation may be late. If it does not come, this device asks for another one.
     pub(crate) async fn defer_unknown(&mut self, room: &RoomId, item: &Delivery) -> Result<(), ClientError> {
         if deferred::count_unknown(self.vault.db()?).await? < MAX_STRAYS {
             deferred::push(self.vault.db()?, room, item).await?;
-        } else {
-            let detail = format!(
-                "received an item for room {room}, to which this device was not invited; it was dropped"
-            );
-            self.notice("unknown-room", detail, Some(*room));
         }
-        Ok(())
+        self.compare_rooms_soon().await
+    }
+
+    /// Lets the sync compare this device's rooms with the relay's rosters.
+    pub(crate) async fn compare_rooms_soon(&mut self) -> Result<(), ClientError> {
+        let due = self.now.after(COMPARE_DELAY_MS);
+        self.work = true;
+        Ok(roster_checks::hasten(self.vault.db()?, due).await?)
+    }
+
+    /// Returns an account, as far as its chain is known here.
+    pub(crate) async fn account_of(
+        &mut self,
+        account: &AccountId,
+    ) -> Result<Option<Arc<Account>>, ClientError> {
+        if *account == self.owner.account.id() {
+            return Ok(Some(self.owner.account.now()));
+        }
+        Ok(self.vault.account(account).await?)
     }
 
     /// Commits the transaction. Returns the events to report, and whether there is work.

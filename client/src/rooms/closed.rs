@@ -36,6 +36,10 @@ pub(crate) async fn close(
         // same key back into the room.
         own_key_packages::forget_last_resorts(tx.vault.db()?).await?;
     }
+    if state == RoomState::Removed && room.is_group() {
+        // A later invitation is ignored if it arrives before the removal.
+        tx.compare_rooms_soon().await?;
+    }
     if room.is_over() && room.is_current() {
         let own = tx.owner.account.id();
         members::remove(tx.vault.db()?, &id, &own).await?;

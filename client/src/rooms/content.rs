@@ -9,7 +9,9 @@ use posthouse_spec::content::{Count, Extras, MimiContent, Unread};
 use posthouse_spec::room::{RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Domain};
 
+use super::added_again;
 use super::authorship::Authorship;
+use super::awaited;
 use super::client_tx::ClientTx;
 use super::{
     authorship, chain_news, clearing, counts, device_room, device_room_history, devices, facts, introduction,
@@ -24,6 +26,7 @@ use crate::vault::messages::message::Incoming;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{message, unattributed};
 use crate::vault::people::contacts::Relationship;
+use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, contexts, room};
@@ -42,7 +45,7 @@ pub(crate) async fn take(
     room: &mut RoomRow,
     message: Unattributed,
 ) -> Result<(), ClientError> {
-    let chain = devices::account_of(tx, &message.account).await?;
+    let chain = tx.account_of(&message.account).await?;
     let authorship = authorship::of_message(tx, &message, chain.as_deref()).await?;
     // Before the author is judged: their device may be missing only from the chain that is known here.
     if let Ok(content) = MimiContent::from_cbor(&message.content) {
@@ -59,6 +62,11 @@ pub(crate) async fn take(
         }
     }
     if authorship == Authorship::Confirmed {
+        if suspensions::relay(tx.vault.db()?, &message.account).await?.as_ref() == Some(&message.home) {
+            // A relay does not announce the end of a suspension.
+            wanted_chains::want(tx.vault.db()?, &message.account, &message.home).await?;
+            tx.work = true;
+        }
         return store(tx, room, &message).await;
     }
     let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &message.account).await?;
@@ -87,7 +95,7 @@ pub(crate) async fn attribute(
     why: Option<&str>,
 ) -> Result<(), ClientError> {
     room_events::rename(tx, account).await?;
-    let chain = devices::account_of(tx, account).await?;
+    let chain = tx.account_of(account).await?;
     for message in unattributed::take(tx.vault.db()?, account, home).await? {
         let Some(mut room) = room::by_id(tx.vault.db()?, &message.room).await? else { continue };
         let reason = match (authorship::of_message(tx, &message, chain.as_deref()).await?, why) {
@@ -180,21 +188,35 @@ async fn take_repair(
         if let Some(newest) = &unread.newest {
             counts::take_marker(tx, room, message, newest).await?;
         }
+        if let Some(added) = &unread.added_again
+            && devices::is_active(tx, &message.account, &message.device).await?
+            && removals::belongs(tx.vault.db()?, room, &message.account).await?
+        {
+            added_again::take(tx, room, message, added).await?;
+        }
         if let Some(awaited) = &unread.awaited
             && devices::is_active(tx, &message.account, &message.device).await?
         {
-            removals::take_awaited(tx, room, message.account, awaited).await?;
+            for change in awaited::take(tx, room, message, awaited, &unread).await? {
+                removals::carry_along(tx, room, &change).await?;
+            }
         }
         // Nobody removes a revoked device from a former room.
         if let Some(removed) = unread.removed
             && devices::is_active(tx, &message.account, &message.device).await?
+            && !added_again::is_later(tx, room, &removed, message.received).await?
         {
-            removals::remove_awaited(tx, room, message.account, removed).await?;
+            removals::remove_awaited(tx, room, message.account, removed, message.received).await?;
         }
         if let Some(rule) = &unread.teams
             && devices::is_active(tx, &message.account, &message.device).await?
         {
             team_rule::take(tx, room, message.account, rule).await?;
+        }
+        if let Some(excluded) = &unread.excluded
+            && devices::is_active(tx, &message.account, &message.device).await?
+        {
+            team_rule::take_excluded(tx, room, &message.account, excluded).await?;
         }
         if let Some(rule) = &unread.readmission {
             readmission::take_rule(tx, room, message.account, rule).await?;

@@ -22,6 +22,7 @@ use crate::model::room_summary::RoomState;
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::{direct_rooms, epochs, key_package_claims, own_commits, profiles, rejoins, room};
 
 /// Result of checking a decision.
@@ -148,6 +149,7 @@ async fn apply(
     }
     room::set_epoch(tx.vault.db()?, &room.room, epoch, decision.manifest).await?;
     (room.epoch, room.manifest) = (epoch, decision.manifest);
+    roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit).await?;
     let ended = decision.time.map_or(tx.now, |time| time.min(tx.now));
     epochs::set_past(tx.vault.db()?, &room.room, decision.epoch, ended).await?;
     if is_back {

@@ -36,7 +36,7 @@ pub(crate) async fn check_added(
     added: &[Member],
 ) -> Result<Ownership, ClientError> {
     for member in added {
-        if let Some(chain) = devices::account_of(tx, &member.account).await? {
+        if let Some(chain) = tx.account_of(&member.account).await? {
             proven.learn(&chain);
         }
     }
@@ -64,7 +64,7 @@ pub(crate) async fn check_entered(
     member: &Member,
 ) -> Result<(), ClientError> {
     let (account, now) = (&member.account, tx.now);
-    let Some(chain) = devices::account_of(tx, account).await? else { return Ok(()) };
+    let Some(chain) = tx.account_of(account).await? else { return Ok(()) };
     if !chain.had(&member.device) || *chain.home() != member.home {
         check(tx, room, account).await?;
     }
@@ -108,7 +108,7 @@ async fn check(tx: &mut ClientTx<'_>, room: &RoomId, account: &AccountId) -> Res
     }
     set_foreign(tx, room, account, &foreign).await?;
     // Whoever has added the account may not have known of its move.
-    if devices::account_of(tx, account).await?.is_some_and(|chain| chain.homes().len() > 1) {
+    if tx.account_of(account).await?.is_some_and(|chain| chain.homes().len() > 1) {
         moved_accounts::tell_founder(tx, room, account).await?;
         devices::reconcile(tx, room, account, Urgency::Soon).await?;
     }
@@ -122,7 +122,7 @@ async fn compare(
     room: &RoomId,
     account: &AccountId,
 ) -> Result<(Vec<DeviceId>, Vec<Member>), ClientError> {
-    let Some(chain) = devices::account_of(tx, account).await? else { return Ok(Default::default()) };
+    let Some(chain) = tx.account_of(account).await? else { return Ok(Default::default()) };
     let before = foreign_devices::of_account(tx.vault.db()?, room, account).await?;
     let homes = former_aliases::homes(tx.vault.db()?, &chain).await?;
     let revoked = revocations::devices(tx.vault.db()?, account).await?;

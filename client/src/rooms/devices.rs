@@ -11,6 +11,7 @@ use std::sync::Arc;
 use posthouse_crypto::Account;
 use posthouse_crypto::room::RosterMember;
 use posthouse_spec::policy::Member;
+use posthouse_spec::room::Role;
 use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, DeviceId, Domain, RoomId};
 
@@ -21,6 +22,7 @@ use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::messages::message;
 use crate::vault::people::{account_news, deleted_accounts, former_aliases, revocations, wanted_chains};
+use crate::vault::rooms::movers;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{changes, foreign_devices, key_package_claims, members, reentries};
@@ -78,14 +80,16 @@ pub(crate) async fn reconcile(
         }
         return closed::retire_direct(tx, room).await;
     }
-    if found.is_stranded() {
-        readmission::await_claim(tx, room, account).await?;
+    if is_stranded_owner(tx, room, &found).await? {
+        readmission::plan_successor(tx, room, !found.has_active_leaf).await?;
     }
-    // Only a few members get the claim of a member who has moved.
-    let turn = if found.replacement.as_ref().is_some_and(|replacement| replacement.claim.is_some()) {
-        Urgency::Now
-    } else {
-        turn
+    // Only a few members get a claim. A device that lacks a successor follows only an admin's invitation without a question.
+    let lets_admins_go_first =
+        !found.has_moved && tx.vault.room(room)?.0.context().role(&own) == Role::Member;
+    let turn = match found.replacement.as_ref().is_some_and(|replacement| replacement.claim.is_some()) {
+        true if lets_admins_go_first => Urgency::Soon,
+        true => Urgency::Now,
+        false => turn,
     };
     let (state, _) = tx.vault.room(room)?;
     let people = state.members().iter().map(|leaf| leaf.member.account).collect::<BTreeSet<_>>().len() as u64;
@@ -135,23 +139,31 @@ pub(crate) struct DeviceComparison {
     pub(crate) has_revoked: bool,
     /// Whether its leaves are from before a move.
     has_moved: bool,
-    /// How this device replaces them, if it does. Then all devices are missing.
+    /// Whether one of its leaves belongs to an active device, which can sign a claim.
+    has_active_leaf: bool,
+    /// How this device replaces leaves, if it does. Their devices count as missing.
     pub(crate) replacement: Option<Replacement>,
 }
 
-impl DeviceComparison {
-    /// Checks whether the account has moved, and this device cannot replace its leaves.
-    fn is_stranded(&self) -> bool {
-        self.has_moved && self.replacement.is_none()
-    }
+/// Checks whether another account owns a room, has moved, and only a successor can bring it back.
+async fn is_stranded_owner(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    found: &DeviceComparison,
+) -> Result<bool, ClientError> {
+    let account = found.account.id();
+    Ok(found.has_moved
+        && found.replacement.is_none()
+        && account != tx.owner.account.id()
+        && tx.vault.room(room)?.0.context().role(&account) == Role::Owner
+        && !movers::find(tx.vault.db()?, room, &account).await?.held)
 }
 
-/// Checks whether only a successor can bring another owner of a room back.
+/// Checks whether a room has such an owner.
 pub(crate) async fn has_stranded_owner(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {
-    for member in members::list(tx.vault.db()?, &room.room).await? {
-        let account = &member.row.account;
-        if readmission::are_both_owners(tx, &room.room, account)?
-            && compare(tx, &room.room, account).await?.is_some_and(|found| found.is_stranded())
+    for owner in tx.vault.room(&room.room)?.0.context().owners.clone().into_vec() {
+        if let Some(found) = compare(tx, &room.room, &owner).await?
+            && is_stranded_owner(tx, &room.room, &found).await?
         {
             return Ok(true);
         }
@@ -189,18 +201,24 @@ async fn compare_with(
             readmission::replacement(tx, room, &chain.account, there.iter().map(|leaf| leaf.leaf).collect())
                 .await?
         }
+        false if is_member => readmission::renewal(tx, room, &chain.account).await?,
         false => None,
     };
+    let is_kept = |leaf: &&Member| {
+        replacement.as_ref().is_none_or(|replacement| !replacement.leaves.contains(&leaf.leaf))
+    };
     let adds = is_member
-        && has_moved == replacement.is_some()
+        && (!has_moved || replacement.is_some())
         && !account_news::is_forked(tx.vault.db()?, account).await?;
     let missing = chain
         .active
         .iter()
         .copied()
-        .filter(|device| has_moved || there.iter().all(|leaf| leaf.device != *device));
+        .filter(|device| there.iter().filter(is_kept).all(|leaf| leaf.device != *device));
+    let missing = if adds { missing.collect() } else { Vec::new() };
     Ok(DeviceComparison {
-        missing: if adds { missing.collect() } else { Vec::new() },
+        missing,
+        has_active_leaf: there.iter().any(|leaf| chain.active.contains(&leaf.device)),
         is_represented: !has_moved && there.iter().any(has),
         has_revoked: !there.iter().all(has),
         has_moved,
@@ -279,7 +297,7 @@ impl KnownChain {
 }
 
 async fn chain_of(tx: &mut ClientTx<'_>, id: &AccountId) -> Result<Option<KnownChain>, ClientError> {
-    let Some(account) = account_of(tx, id).await? else { return Ok(None) };
+    let Some(account) = tx.account_of(id).await? else { return Ok(None) };
     let db = tx.vault.db()?;
     let is_deleted = deleted_accounts::find(db, id).await?.is_some();
     let revoked = revocations::devices(db, id).await?;
@@ -291,17 +309,6 @@ async fn chain_of(tx: &mut ClientTx<'_>, id: &AccountId) -> Result<Option<KnownC
         .collect();
     let (homes, asked) = (former_aliases::homes(db, &account).await?, wanted_chains::relays(db, id).await?);
     Ok(Some(KnownChain { account, is_deleted, active, homes, asked }))
-}
-
-/// Returns an account, as far as its chain is known here.
-pub(crate) async fn account_of(
-    tx: &mut ClientTx<'_>,
-    account: &AccountId,
-) -> Result<Option<Arc<Account>>, ClientError> {
-    if *account == tx.owner.account.id() {
-        return Ok(Some(tx.owner.account.now()));
-    }
-    Ok(tx.vault.account(account).await?)
 }
 
 /// Checks whether an account has a device, and no known chain has revoked it.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use posthouse_crypto::room::member::Room;
 use posthouse_crypto::{Account, Verified};
+use posthouse_spec::Millis;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::policy::Member;
@@ -32,9 +33,14 @@ use crate::vault::people::requests;
 use crate::vault::people::requests::RequestRow;
 use crate::vault::rooms::joins::JoinRow;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::roster_checks;
+use crate::vault::rooms::successors;
 use crate::vault::rooms::{
     absent_members, direct_rooms, foreign_devices, joins, members, own_commits, reentries, room,
 };
+
+/// Age up to which an invitation is taken to be followed by all later commits, milliseconds.
+const FRESH_MS: u64 = 60_000;
 
 /// Joins a room, and processes the deferred items. The hub's decision must have been checked.
 ///
@@ -59,7 +65,8 @@ pub(crate) async fn join(
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
     let before = room::by_id(tx.vault.db()?, &request.room).await?;
     let is_back = before.as_ref().is_some_and(|before| !before.is_over());
-    check_leaves(&state, &account, inviter, is_back).map_err(invalid)?;
+    let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
+    check_leaves(&state, &account, inviter, is_back || has_asked).map_err(invalid)?;
     // If a device of this account is in the room already, there is no new member.
     let (own, device) = (account.id(), tx.owner.device.device_id());
     let members: Vec<Member> = state.members().into_iter().map(|leaf| leaf.member).collect();
@@ -71,7 +78,7 @@ pub(crate) async fn join(
         return Err(invalid("it has the id of a chat with somebody else".to_owned()));
     }
     let is_readmitted = is_back
-        && account.homes().len() > 1
+        && (has_asked || account.homes().len() > 1)
         && members::find(tx.vault.db()?, &request.room, &request.account).await?.is_some();
     let room = RoomRow {
         room: state.id(),
@@ -90,6 +97,8 @@ pub(crate) async fn join(
     tx.vault.put_room(state);
     let now = tx.now;
     room::insert(tx.vault.db()?, &room, now).await?;
+    roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit).await?;
+    roster_checks::end_lacking(tx.vault.db()?, &room.room).await?;
     if let Some(asked) = joins::asked_for(tx.vault.db()?, &request.account, &request.room).await? {
         finish_link_join(tx, asked, &room.room).await?;
     }
@@ -98,6 +107,9 @@ pub(crate) async fn join(
     }
     requests::remove(tx.vault.db()?, &request.room).await?;
     let mut room = enter_chat(tx, room, before.as_ref(), request, &members).await?;
+    if has_asked {
+        members::backdate_stay(tx.vault.db()?, &room.room, &device).await?;
+    }
     for member in members.iter().filter(|member| member.account != request.account) {
         device_checks::refresh_newcomer(tx, member).await?;
     }
@@ -105,6 +117,10 @@ pub(crate) async fn join(
         leaf_renewal::schedule(tx, &room.room, members.len()).await?;
     }
     foreign_devices::check_later(tx.vault.db()?, &room.room).await?;
+    if room.is_group() && tx.time() > welcome.received.after(FRESH_MS) {
+        // Later commits may have expired, or have been lost in a restore.
+        tx.compare_rooms_soon().await?;
+    }
     tx.work = true;
     if let Some(peer) = &peer {
         drop_unpublished_room(tx, peer).await?;
@@ -151,7 +167,8 @@ async fn enter_chat(
     }
     after_commit::record(tx, &id).await?;
     if room.is_group() {
-        successor::relink(tx, &request.continues.unwrap_or(id)).await?;
+        let previous = successors::find(tx.vault.db()?, &id).await?.map(|succession| succession.previous);
+        successor::relink(tx, &request.continues.or(previous).unwrap_or(id)).await?;
     }
     let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
     if room.is_current() {
@@ -172,7 +189,14 @@ async fn compare_members(
     for member in members::list(tx.vault.db()?, &room.room).await? {
         let account = member.row.account;
         if leaves.iter().all(|leaf| leaf.account != account) {
-            removals::note(tx, room, &account, &removals::assumed_remover(account, member.row.role)).await?;
+            removals::note(
+                tx,
+                room,
+                &account,
+                &removals::assumed_remover(account, member.row.role),
+                Millis(0),
+            )
+            .await?;
             gone.push(account);
         }
     }

@@ -51,7 +51,7 @@ pub(crate) async fn take(
         // Another device of this account left for all of them.
         Ok(_) if *sender == tx.owner.account.id() => closed::close(tx, room, RoomState::Left, LEFT).await,
         Ok(_) if !room.is_current() => {
-            removals::note(tx, room, sender, sender).await?;
+            removals::note(tx, room, sender, sender, tx.time()).await?;
             removals::enforce(tx, room).await
         }
         Ok(_) => {

@@ -1,17 +1,20 @@
 //! Repairs losses that [`counts`](super::counts) reveal: sends markers, requests gaps, and answers such requests.
 //!
-//! Nothing here runs on a timer. A gap is requested when it is noticed, and again after each event that can cost messages.
+//! A gap is requested when it is noticed, again after each event that can cost messages, and once a day.
 
 use std::collections::BTreeMap;
 
+use posthouse_spec::Millis;
 use posthouse_spec::cbor::{Cbor as _, List, Octets};
 use posthouse_spec::content::{Again, Gap, MimiContent, Resent, Unread};
 use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{BodyHash, Domain, RoomId};
 
+use super::added_again;
+use super::awaited;
 use super::client_tx::ClientTx;
-use super::{closed, counts, removals, room_events, undecrypted};
+use super::{closed, counts, room_events, undecrypted};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::model::room_summary::{RoomState, RoomSummary};
@@ -22,10 +25,14 @@ use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::{members, reentries, room};
 
 /// Size at which an answer is full, bytes. A longer message gets an answer of its own.
 const ANSWER_BYTES: usize = 48 * 1024;
+/// Maximum number of rooms that a direct chat gets in a day because the other side says that it lacks them.
+const MAX_ROOMS_PER_DAY: u64 = 4;
+const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Compares counts with the others in a room, because messages may have been lost in both directions.
 pub(crate) async fn compare(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
@@ -51,6 +58,9 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
         }
     }
     if *relay == tx.owner.alias.domain {
+        let now = tx.now;
+        roster_checks::suspect(tx.vault.db()?, None, now).await?;
+        tx.compare_rooms_soon().await?;
         records::mark_all_unsynced(tx.vault.db()?).await?;
     }
     Ok(())
@@ -58,7 +68,10 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
 
 /// Continues a direct chat in a new room, because the other person may not have this one.
 pub(crate) async fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    if room.state == RoomState::Active {
+    let since = Millis(tx.now.0.saturating_sub(DAY_MS));
+    if room.state == RoomState::Active
+        && room::count_since(tx.vault.db()?, &room.room, since).await? < MAX_ROOMS_PER_DAY
+    {
         closed::retire_direct(tx, &room.room).await?;
         reentries::put(tx.vault.db()?, &Reentry::direct(room.room)).await?;
     }
@@ -70,16 +83,15 @@ pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     for (room, always) in sent_counts::wanted_markers(tx.vault.db()?).await? {
         sent_counts::remove_marker(tx.vault.db()?, &room).await?;
         // A device that another member has added, or that has lost messages, may still await people who will never come.
-        if let Some(row) = room::by_id(tx.vault.db()?, &room).await?
-            && row.is_current()
-            && row.chat != room
-            && row.first_epoch.0 == 0
-        {
-            removals::announce_awaited(tx, &row).await?;
+        let Some(row) = room::by_id(tx.vault.db()?, &room).await? else { continue };
+        if row.is_current() && row.chat != room && row.first_epoch.0 == 0 {
+            awaited::announce(tx, &row).await?;
         }
+        let added_again = added_again::to_pass_on(tx, &row).await?;
         let newest = sent_counts::newest_of_conversation(tx.vault.db()?, &room, tx.now).await?;
-        if always || !newest.is_empty() {
-            tx.tell(&room, &Unread { newest: List::new(newest).ok(), ..Unread::default() }).await?;
+        if always || !newest.is_empty() || added_again.is_some() {
+            tx.tell(&room, &Unread { newest: List::new(newest).ok(), added_again, ..Unread::default() })
+                .await?;
         }
     }
     let mut requests: BTreeMap<RoomId, Vec<Gap>> = BTreeMap::new();
@@ -118,6 +130,7 @@ pub(super) async fn answer(
         return Ok(());
     }
     let Some(key) = undecrypted::key_of(tx, request).await? else { return Ok(()) };
+    let Some(asker) = tx.account_of(&request.account).await? else { return Ok(()) };
     let mut left = undecrypted::answers_left(tx, &device).await?;
     for mut rest in gaps.iter().cloned() {
         if rest.device != own
@@ -128,7 +141,7 @@ pub(super) async fn answer(
         }
         while left > 0 && rest.first <= rest.last {
             let (gap, resent) =
-                first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, &device, tx.now).await?);
+                first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, &asker, tx.now).await?);
             (rest.first, left) = (gap.last + 1, left - 1);
             let body = BodyHash::new(rand::random());
             let sealed =
@@ -180,6 +193,11 @@ pub(super) async fn take_answer(
             // It has the epoch of the answer, so that nobody uses a right that they have lost.
             late.push(Unattributed { room: gap.room, content: content.to_vec(), ..answer.clone() });
         }
+    }
+    let count = missing::count_shown(tx.vault.db()?, gap).await?.saturating_sub(late.len() as u64);
+    if count > 0 {
+        room_events::put_notice(tx, &answer.room, ChatNotice::Unavailable { account: answer.account, count })
+            .await?;
     }
     missing::close(tx.vault.db()?, gap).await?;
     slot_state::want(tx.vault.db()?, &answer.room, SlotKind::Receipts).await?;

@@ -6,14 +6,17 @@
 //! - A change that the user wants (`change`, `prepare_change`, `plan`) becomes a commit
 //!   (`own_commit`).
 //! - A device that can no longer follow a room (`desync`) rejoins it (`rejoin`).
-//! - Messages that are lost on their way come again (`counts`, `lost_messages`).
-//! - A group can continue at another hub (`successor`, `removals`), and a member at another relay (`moved_accounts`, `readmission`).
-//! - A group can follow teams (`team_rule`, `team_changes`), and outlives its owners (`ownerless`).
+//! - Messages that are lost on their way come again (`counts`, `lost_messages`), or their sender is told (`undelivered`).
+//! - A group can continue at another hub (`succession_rules`, `successor`, `offers`, `awaited`, `removals`), and a
+//!   member at another relay (`moved_accounts`, `readmission`).
+//! - A group can follow teams (`team_rule`, `team_changes`), and outlives its owners (`owners`).
 
 pub(crate) mod account_changes;
+pub(crate) mod added_again;
 pub(crate) mod admission;
 pub(crate) mod after_commit;
 pub(crate) mod authorship;
+pub(crate) mod awaited;
 pub(crate) mod cards;
 pub(crate) mod chain_news;
 pub(crate) mod change;
@@ -33,6 +36,7 @@ pub(crate) mod device_room_history;
 pub(crate) mod devices;
 pub(crate) mod direct_room;
 pub(crate) mod facts;
+pub(crate) mod gone_owners;
 pub(crate) mod hub_evidence;
 pub(crate) mod introduction;
 pub(crate) mod join;
@@ -44,8 +48,9 @@ pub(crate) mod lost_messages;
 pub(crate) mod message_actions;
 pub(crate) mod moved_accounts;
 pub(crate) mod notes;
+pub(crate) mod offers;
 pub(crate) mod own_commit;
-pub(crate) mod ownerless;
+pub(crate) mod owners;
 pub(crate) mod plan;
 pub(crate) mod prepare_change;
 pub(crate) mod profile;
@@ -55,9 +60,11 @@ pub(crate) mod removals;
 pub(crate) mod roles;
 pub(crate) mod room_events;
 pub(crate) mod slots;
+pub(crate) mod succession_rules;
 pub(crate) mod successor;
 pub(crate) mod team_changes;
 pub(crate) mod team_rule;
 pub(crate) mod timers;
 pub(crate) mod undecrypted;
+pub(crate) mod undelivered;
 pub(crate) mod welcome;

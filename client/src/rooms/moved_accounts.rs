@@ -7,7 +7,7 @@ use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::{AccountId, Domain, PublicKey, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::devices;
+use super::lost_messages;
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::wanted_chains;
@@ -22,10 +22,10 @@ pub(super) async fn tell_founder(
 ) -> Result<(), ClientError> {
     if let Some(succession) = successors::find(tx.vault.db()?, room).await?
         && succession.founder != tx.owner.account.id()
-        && let Some(chain) = devices::account_of(tx, account).await?
+        && let Some(chain) = tx.account_of(account).await?
         && let Some(card) = moved_card(&chain)
         && is_absent(tx, room, &chain).await?
-        && let Some(founder) = devices::account_of(tx, &succession.founder).await?
+        && let Some(founder) = tx.account_of(&succession.founder).await?
     {
         queue_card(tx.vault.db()?, &founder, founder.home(), &card).await?;
     }
@@ -68,7 +68,7 @@ pub(crate) async fn queue_card(
 
 /// Processes a `moved` card. Without the signature, a stranger could find out whom this account knows.
 pub(super) async fn take_moved(tx: &mut ClientTx<'_>, moved: &Moved) -> Result<(), ClientError> {
-    let Some(chain) = devices::account_of(tx, &moved.account).await? else { return Ok(()) };
+    let Some(chain) = tx.account_of(&moved.account).await? else { return Ok(()) };
     let Ok(event) = verify(&moved.event, &chain.recovery()) else { return Ok(()) };
     if let EventBody::SetHome(set) = &event.body
         && !chain.chain().contains(&moved.event)
@@ -89,7 +89,7 @@ pub(super) async fn take_readmit(
         .vault
         .room(&room)
         .is_ok_and(|(state, _)| state.check_leave(&signed).is_ok_and(|leaves| !leaves.is_empty()));
-    let is_theirs = match devices::account_of(tx, &account).await? {
+    let is_theirs = match tx.account_of(&account).await? {
         Some(chain) => {
             chain.devices().iter().any(|keys| verify(&signed, &PublicKey::from(keys.device)).is_ok())
         }
@@ -97,6 +97,11 @@ pub(super) async fn take_readmit(
     };
     if !is_theirs {
         return Ok(());
+    }
+    let row = room::by_id(tx.vault.db()?, &room).await?;
+    if covers && let Some(row) = row.filter(|row| row.peer.is_some()) {
+        // Nobody can replace the other person's leaf in a direct room.
+        return lost_messages::replace_direct(tx, &row).await;
     }
     if covers {
         let mover = Mover { claim: Some(signed), ..movers::find(tx.vault.db()?, &room, &account).await? };

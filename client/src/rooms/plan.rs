@@ -35,7 +35,7 @@ pub(crate) struct RoomView<'a> {
     pub(crate) leaves: BTreeMap<AccountId, Vec<u32>>,
     /// Leaves of revoked devices that this account may remove, by account.
     pub(crate) revoked: BTreeMap<AccountId, Vec<u32>>,
-    /// Members who have moved, and whose leaves this device replaces.
+    /// Members whose leaves this device replaces.
     pub(crate) replaced: BTreeMap<AccountId, Replacement>,
     /// Current time.
     pub(crate) now: Millis,
@@ -232,6 +232,13 @@ impl Draft {
             return Step::Refused(in_words(PolicyRule::Banned));
         }
         let Some(fit) = packages.get(&account) else { return Step::NotReady };
+        let own = view.context.role(&view.own);
+        if change.carried
+            && (own < view.context.policy.add
+                || own < Role::Owner && view.context.role(&account) > Role::Member)
+        {
+            return Step::Refused("an admin or owner has to invite them".to_owned());
+        }
         let has_role = view.context.role(&account) > Role::Member && !change.carried;
         if has_role && view.context.role(&view.own) != Role::Owner {
             return Step::NotReady;

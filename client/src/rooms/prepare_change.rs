@@ -327,7 +327,7 @@ async fn prepare_carried(
     let of_team =
         teams::member(tx.vault.db()?, &room.chat, &id, Tie::Wanted).await?.map(|member| member.team.0);
     let is_there = members::find(tx.vault.db()?, &room.room, &id).await?.is_some();
-    let account = devices::account_of(&mut tx, &id).await?;
+    let account = tx.account_of(&id).await?;
     let is_held = match (&account, &awaited) {
         (Some(account), Some(home)) if account.home() != home => {
             readmission::is_held(&mut tx, room, account).await?

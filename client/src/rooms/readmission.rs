@@ -1,19 +1,20 @@
 //! Decides whether this device replaces the leaves of a member who has moved. A group can require an admin for that.
 
-use std::ops::Range;
-
 use posthouse_crypto::Account;
+use posthouse_crypto::room::RosterMember;
+use posthouse_spec::PublicKey;
 use posthouse_spec::content::{Readmission, Unread};
 use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, MessageId, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::{ownerless, removals, room_events};
+use super::{owners, removals, room_events};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::account_news;
 use crate::vault::people::account_news::AccountNews;
+use crate::vault::people::suspensions;
 use crate::vault::rooms::facts::{FactRow, Subject};
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
@@ -21,7 +22,7 @@ use crate::vault::rooms::{absent_members, contexts, facts, movers, reentries, ro
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Time for which an owner waits for the claim of another one who has moved, milliseconds.
-const CLAIM_WAIT_MS: Range<u64> = 15_000..25_000;
+const CLAIM_WAIT_MS: u64 = 15_000;
 
 /// Checks whether members of a group who move need an admin.
 pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
@@ -30,7 +31,7 @@ pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Re
         .is_some_and(|fact| fact.value.is_some()))
 }
 
-/// Checks whether a member who has moved waits for an admin, and says so in the chat once. An owner waits only after leaving a team.
+/// Checks whether a member who has moved waits for an admin, and says so in the chat once. An owner waits only after leaving the organisation.
 pub(super) async fn is_held(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -39,10 +40,13 @@ pub(super) async fn is_held(
     let (id, mut mover) = (account.id(), movers::find(tx.vault.db()?, &room.room, &account.id()).await?);
     let follows_teams =
         teams::rule(tx.vault.db()?, &room.chat).await?.is_some_and(|rule| !rule.teams.is_empty());
-    let has_left = ownerless::has_left_team(tx.vault.db()?, room, &id, account.home()).await?;
-    let held = (mover.was_deleted || follows_teams || needs_admin(tx.vault.db()?, room).await?)
-        && mover.approved.as_ref() != Some(account.home())
-        && (has_left || tx.vault.room(&room.room)?.0.context().role(&id) != Role::Owner);
+    let has_left = owners::has_left(tx, room, &id, account.home()).await?;
+    let was_suspended =
+        suspensions::relay(tx.vault.db()?, &id).await?.is_some_and(|relay| relay != *account.home());
+    let held =
+        (mover.was_deleted || was_suspended || follows_teams || needs_admin(tx.vault.db()?, room).await?)
+            && mover.approved.as_ref() != Some(account.home())
+            && (has_left || tx.vault.room(&room.room)?.0.context().role(&id) != Role::Owner);
     if held != mover.held {
         mover.held = held;
         movers::put(tx.vault.db()?, &room.room, &id, &mover).await?;
@@ -53,7 +57,7 @@ pub(super) async fn is_held(
     Ok(held)
 }
 
-/// The removal of all leaves of a member who has moved, in the commit that adds their devices again.
+/// The removal of leaves of a member, in the commit that adds their devices again.
 pub(crate) struct Replacement {
     pub(crate) leaves: Vec<u32>,
     /// The member's own claim. Without one, this account has the higher role.
@@ -87,15 +91,37 @@ pub(super) async fn replacement(
         .then_some(Replacement { leaves, claim }))
 }
 
-/// Plans a successor for another owner whose leaves nobody can replace. Their invitation to this one may have gone to the relay that
-/// they have left, and then they have no claim for it.
-pub(super) async fn await_claim(
+/// Returns how this device replaces the leaf of a device that lacks the room, if that has asked for it.
+pub(super) async fn renewal(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
-    account: &AccountId,
+    account: &Account,
+) -> Result<Option<Replacement>, ClientError> {
+    let Some(claim) = movers::find(tx.vault.db()?, room, &account.id()).await?.claim else { return Ok(None) };
+    let (own, is_own) = (tx.owner.device.device_id(), account.id() == tx.owner.account.id());
+    let (state, _) = tx.vault.room(room)?;
+    let leaves = state.check_leave(&claim).unwrap_or_default();
+    let is_signer = |leaf: &RosterMember| {
+        leaves == [leaf.member.leaf]
+            && PublicKey::from(leaf.member.device) == claim.kid()
+            && leaf.member.device != own
+    };
+    let fits = claim.peek().is_ok_and(|claim| claim.home.as_ref() == Some(account.home()))
+        && state.members().iter().any(is_signer);
+    Ok(fits.then(|| Replacement { leaves, claim: (!is_own).then_some(claim) }))
+}
+
+/// Plans a successor for an owner whose leaves nobody can replace. `has_new_device` means that no claim can come, as after a move from
+/// a backup. Otherwise the owner's invitation to this room may have gone to the relay that they have left.
+pub(super) async fn plan_successor(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    has_new_device: bool,
 ) -> Result<(), ClientError> {
-    if are_both_owners(tx, room, account)? && successors::find(tx.vault.db()?, room).await?.is_some() {
-        let due = tx.now.after(rand::random_range(CLAIM_WAIT_MS));
+    let (state, _) = tx.vault.room(room)?;
+    let (role, size) = (state.context().role(&tx.owner.account.id()), state.members().len());
+    if has_new_device || role == Role::Owner && successors::find(tx.vault.db()?, room).await?.is_some() {
+        let due = tx.now.after(founding_delay(role, size) + if has_new_device { 0 } else { CLAIM_WAIT_MS });
         reentries::put(tx.vault.db()?, &Reentry { room: *room, claim: None, founds: true, attempts: 1, due })
             .await?;
         tx.work = true;
@@ -103,15 +129,14 @@ pub(super) async fn await_claim(
     Ok(())
 }
 
-/// Checks whether this account and another one own a room.
-pub(super) fn are_both_owners(
-    tx: &mut ClientTx<'_>,
-    room: &RoomId,
-    other: &AccountId,
-) -> Result<bool, ClientError> {
-    let own = tx.owner.account.id();
-    let context = tx.vault.room(room)?.0.context();
-    Ok(own != *other && [&own, other].map(|account| context.role(account)) == [Role::Owner; 2])
+/// Returns how long a device waits before it founds a successor that nobody has asked for, milliseconds. Higher roles go first, so
+/// that rivals are rare.
+pub(crate) fn founding_delay(role: Role, devices: usize) -> u64 {
+    match role {
+        Role::Owner => rand::random_range(0..1_000),
+        Role::Admin => rand::random_range(3_000..5_000),
+        Role::Member => rand::random_range(6_000..8_000 + 500 * devices as u64),
+    }
 }
 
 /// Stores the rule of a group, from the member `by`. Members who add others pass it on, but only admins change it.

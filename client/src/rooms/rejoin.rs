@@ -30,6 +30,7 @@ use crate::vault::rooms::own_commits::OwnCommit;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::rejoins::PendingRejoin;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::{contexts, own_commits, reentries, rejoins, room};
 
 /// First delay after a failed attempt, milliseconds. It doubles with each attempt.
@@ -93,7 +94,8 @@ pub(crate) async fn advance(context: &Context, pending: &PendingRejoin) -> Resul
             postpone(context, pending).await?;
         }
         Err(RejoinError::NotMember) if pending.attempts < max_not_member_answers(context, id).await? => {
-            postpone(context, pending).await?
+            postpone(context, pending).await?;
+            suspect_loss(context, id).await?;
         }
         Err(error) => give_up(context, id, error, &mut progress).await?,
     }
@@ -109,6 +111,15 @@ async fn postpone(context: &Context, pending: &PendingRejoin) -> Result<(), Clie
     let mut tx = context.vault.begin().await?;
     rejoins::put_off(tx.db()?, &pending.room, due).await?;
     Ok(tx.commit().await?)
+}
+
+/// Lets the sync find out whether the relay has lost commits of a group.
+async fn suspect_loss(context: &Context, id: &RoomId) -> Result<(), ClientError> {
+    let mut tx = context.vault.begin().await?;
+    roster_checks::suspect(tx.db()?, Some(id), clock::now()).await?;
+    tx.commit().await?;
+    context.signals.want_work();
+    Ok(())
 }
 
 fn retry_delay(attempts: u64, chance: u16) -> u64 {
@@ -193,6 +204,15 @@ async fn give_up(
     rejoins::remove(tx.vault.db()?, id).await?;
     if let Some(mut room) = room::by_id(tx.vault.db()?, id).await? {
         match why {
+            // The device is still on the roster, so it can ask for a new leaf.
+            RejoinError::Impossible(_) if room.is_group() => {
+                let now = tx.now;
+                room::set_awaited(tx.vault.db()?, id, now).await?;
+                let detail = "this device has lost its keys to a group, and asks the members to let it in again. If they or your relay \
+                              have an older version, ask an admin to remove you and to add you again";
+                tx.notice("room-lost", detail.to_owned(), Some(*id));
+                tx.compare_rooms_soon().await?;
+            }
             RejoinError::Impossible(why) => desync::mark_broken(&mut tx, &mut room, &why).await?,
             // Nobody is removed from a direct room, so the relay has lost it for good. Waiting
             // messages go to a new one.
@@ -230,6 +250,7 @@ async fn catch_up(context: &Context, id: &RoomId, progress: &mut Progress) -> Re
         let decisions: Decisions = answer.decisions.read().map_err(fault)?;
         if decisions.decided.is_empty() {
             if decisions.epoch < room.epoch {
+                suspect_loss(context, id).await?;
                 let why = format!("the relay is behind, in epoch {} of {}", decisions.epoch, room.epoch);
                 return Err(ClientError::Room { doing: DOING.to_owned(), why }.into());
             }
@@ -343,7 +364,11 @@ async fn make_commit(context: &Context, id: &RoomId, entrance: &Entrance) -> Res
         Ok(made) => made,
         Err(RoomError::NotMember) => return Err(RejoinError::NotMember),
         // The key of the own leaf is lost, too.
-        Err(RoomError::BadState(why)) => return Err(RejoinError::Impossible(lost_keys_reason(&row, &why))),
+        Err(RoomError::BadState(why)) => {
+            return Err(RejoinError::Impossible(format!(
+                "this device has lost its keys to the room ({why}); a new one is created"
+            )));
+        }
         Err(error) => return Err(failed(DOING, &error).into()),
     };
     let hub = &state.context().ordering.leader;
@@ -357,15 +382,4 @@ async fn make_commit(context: &Context, id: &RoomId, entrance: &Entrance) -> Res
     let commit = own_commit::store(&mut tx, owner, id, proposed, &[]).await?;
     tx.commit().await?;
     Ok(commit)
-}
-
-fn lost_keys_reason(room: &RoomRow, why: &str) -> String {
-    match room.kind {
-        RoomKind::Direct => {
-            format!("this device has lost its keys to the room ({why}); a new one is created")
-        }
-        _ => format!(
-            "this device has lost its keys to the room ({why}): ask one of its admins to remove you and to add you again"
-        ),
-    }
 }

@@ -1,27 +1,34 @@
-//! Keeps the members of a group across its rooms: who is still awaited in a successor, and who must stay out.
+//! Keeps removed people out of all rooms of a group.
 //!
 //! The founder of a successor may not know of a removal. So each device remembers those that it has seen. If it finds such a person
 //! in the current room, it removes them, or else sends nothing.
 
-use posthouse_spec::cbor::List;
+use posthouse_spec::RoomId;
 use posthouse_spec::content::Unread;
 use posthouse_spec::room::{Role, RoomContext, RoomKind};
 use posthouse_spec::{AccountId, Millis};
 
+use super::added_again;
+use super::awaited;
 use super::client_tx::ClientTx;
 use super::{closed, room_events, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
+use crate::model::room_change::ChangeState;
 use crate::model::room_change::{RoomChange, Who};
-use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts;
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
-use crate::vault::rooms::absent_members::{AwaitedMember, Removal, UNKNOWN_MEMBER};
+use crate::vault::people::requests;
+use crate::vault::rooms::absent_members::{Removal, UNKNOWN_MEMBER};
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::teams::{self, Tie};
 use crate::vault::rooms::{absent_members, changes, contexts, members, movers, room, successors};
+
+/// Time before a removal is repeated, milliseconds. Meanwhile the member who has added the person can say that it was on purpose.
+const REPEAT_AFTER_MS: u64 = 5_000;
 
 /// Checks whether `by` may remove an account. Everybody may leave.
 pub(crate) fn may_remove(context: &RoomContext, by: &AccountId, account: &AccountId) -> bool {
@@ -41,6 +48,7 @@ pub(crate) async fn note(
     room: &RoomRow,
     account: &AccountId,
     by: &AccountId,
+    time: Millis,
 ) -> Result<(), ClientError> {
     // A founder who repeats a removal must not make it their own: it would be lifted if their room loses.
     let is_repeated = successors::find(tx.vault.db()?, &room.current)
@@ -51,40 +59,42 @@ pub(crate) async fn note(
             .iter()
             .any(|known| known.account == *account && known.by != *account);
     if !is_repeated {
-        absent_members::put_removal(tx.vault.db()?, &room.chat, account, by).await?;
+        absent_members::put_removal(tx.vault.db()?, &room.chat, account, by, time).await?;
     }
-    team_rule::went(tx, room, account).await?;
+    team_rule::went(tx, room, account, by).await?;
     end_audience(tx, room, account).await?;
     movers::remove(tx.vault.db()?, &room.current, account).await?;
     if changes::remove_carried(tx.vault.db()?, &room.current, account).await? {
         absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
-        announce_awaited(tx, room).await?;
+        awaited::announce(tx, room).await?;
     }
     Ok(())
 }
 
 async fn end_audience(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<(), ClientError> {
     if let Some(contact) = contacts::by_account(tx.vault.db()?, account).await? {
-        for keys in contact.account.devices() {
-            sent_counts::remove_audience(tx.vault.db()?, &room.room, &keys.device).await?;
-        }
+        sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &contact.account).await?;
     }
     Ok(())
 }
 
 /// Handles the accounts that a commit of `by` has added to a group, and those that it has removed. After a rejoin, `by` is
-/// [`UNKNOWN_MEMBER`], who may have been the founder.
+/// [`UNKNOWN_MEMBER`], and the time is zero.
 pub(super) async fn after_commit(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: &AccountId,
     came: &[AccountId],
     gone: &[(AccountId, AccountId)],
+    time: Millis,
 ) -> Result<(), ClientError> {
     let context = contexts::newest(tx.vault.db()?, &room.current).await?;
     for (account, by) in gone {
-        if room.is_current() || context.as_ref().is_some_and(|context| may_remove(context, by, account)) {
-            note(tx, room, account, by).await?;
+        if room.is_current()
+            || context.as_ref().is_some_and(|context| may_remove(context, by, account))
+                && !added_again::is_later(tx, room, account, time).await?
+        {
+            note(tx, room, account, by, time).await?;
         }
     }
     if room.is_current() {
@@ -92,22 +102,26 @@ pub(super) async fn after_commit(
             if awaited.home.is_some()
                 && context.as_ref().is_some_and(|context| context.is_banned(&awaited.account))
             {
-                note(tx, room, &awaited.account, by).await?;
+                note(tx, room, &awaited.account, by, time).await?;
             }
         }
-        let is_founder = *by == UNKNOWN_MEMBER || is_founder(tx, room, by).await?;
+
         let intruder = absent_members::removals(tx.vault.db()?, &room.chat)
             .await?
             .into_iter()
             .find(|removal| removal.is_back && removal.account == *by);
         let mut new = Vec::new();
         for account in came {
+            if *by == tx.owner.account.id() && is_own_decision(tx, room, account).await? {
+                added_again::decide(tx, room, *account).await?;
+            }
             let was_awaited = absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
+            changes::remove_carried(tx.vault.db()?, &room.room, account).await?;
             new.extend((!was_awaited).then_some(*account));
             if let Some(removal) = intruder.as_ref().filter(|_| !was_awaited) {
                 // Whom a removed person brings along goes with them.
-                note(tx, room, account, &removal.by).await?;
-            } else if !(was_awaited && is_founder) && intruder.is_none() {
+                note(tx, room, account, &removal.by, time).await?;
+            } else if !was_awaited && intruder.is_none() {
                 // Somebody has decided to add them.
                 absent_members::lift_removal(tx.vault.db()?, &room.chat, account).await?;
             }
@@ -115,6 +129,19 @@ pub(super) async fn after_commit(
         team_rule::came(tx, room, &new).await?;
     }
     enforce(tx, room).await
+}
+
+/// Checks whether this device's commit adds somebody for its user or for a team, and not as a member of the previous room.
+async fn is_own_decision(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<bool, ClientError> {
+    let deciding = changes::in_state(tx.vault.db()?, &room.room, ChangeState::Deciding).await?;
+    Ok(deciding
+        .iter()
+        .any(|row| row.account == Some(*account) && matches!(row.change, RoomChange::Add { .. }))
+        || teams::member(tx.vault.db()?, &room.chat, account, Tie::Wanted).await?.is_some())
 }
 
 /// Looks for removed people in the current room. Before any move, only an announced removal can have left somebody there.
@@ -131,7 +158,7 @@ pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(),
 /// If a removed person is in the current room, stops sending there, and removes them again if this account may.
 async fn keep_out(tx: &mut ClientTx<'_>, room: &RoomRow, removal: Removal) -> Result<(), ClientError> {
     let (own, chat, current) = (tx.owner.account.id(), &room.chat, &room.current);
-    let Removal { account, by, is_back } = removal;
+    let Removal { account, by, is_back, .. } = removal;
     if members::find(tx.vault.db()?, current, &account).await?.is_none() {
         if is_back {
             absent_members::set_back(tx.vault.db()?, chat, &account, None).await?;
@@ -147,24 +174,28 @@ async fn keep_out(tx: &mut ClientTx<'_>, room: &RoomRow, removal: Removal) -> Re
     if may_remove(&context, &own, &account) {
         let removal = RoomChange::Remove { member: Who::Account(account) };
         if !changes::is_open(tx.vault.db()?, current, &removal).await? {
-            changes::insert(tx.vault.db()?, current, &removal, Some(&account), tx.now).await?;
+            let now = tx.now;
+            let change = changes::insert_automatic_removal(tx.vault.db()?, current, &account, now).await?;
+            changes::delay(
+                tx.vault.db()?,
+                change,
+                now.after(REPEAT_AFTER_MS),
+                "somebody may have added them on purpose",
+            )
+            .await?;
             tx.work = true;
         }
-    } else if !is_back && by != account {
+    } else if !is_back && by != account && !is_about_to_follow(tx, current).await? {
         room_events::put_notice(tx, current, ChatNotice::RemovedIsBack { account }).await?;
     }
     Ok(())
 }
 
-/// Checks whether an account has founded a successor. The record names the inviter, who may be another member, so the owner with the
-/// first leaf counts too.
-async fn is_founder(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<bool, ClientError> {
-    let Some(found) = successors::find(tx.vault.db()?, &room.room).await? else { return Ok(false) };
-    Ok(found.founder == *account
-        || tx.vault.room(&room.room).is_ok_and(|(state, _)| {
-            state.context().role(account) == Role::Owner
-                && state.members().first().is_some_and(|first| first.member.account == *account)
-        }))
+/// Checks whether an invitation to a successor of a room waits to be judged.
+async fn is_about_to_follow(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, VaultError> {
+    let invitations = requests::to_successors(tx.vault.db()?).await?;
+    Ok(invitations.iter().any(|request| request.continues == Some(*room))
+        && requests::offers(tx.vault.db()?, room).await?.is_empty())
 }
 
 /// Checks whether an account belongs to the group of `room`: it is in the current room or awaited there, and was not removed.
@@ -178,19 +209,13 @@ pub(crate) async fn belongs(
             && !absent_members::is_removed(db, &room.chat, account).await?)
 }
 
-/// Tells the members of a successor whom this device, its founder, is still going to invite.
-pub(super) async fn announce_awaited(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
-    let awaited = absent_members::awaited(tx.vault.db()?, &room.chat).await?;
-    let awaited = List::new(awaited.iter().map(|awaited| awaited.account).collect()).ok();
-    tx.tell(&room.current, &Unread { awaited, ..Unread::default() }).await
-}
-
 /// Removes a member who has not arrived in a successor yet, so that no commit can do it. Returns `false` if `by` may not.
 pub(crate) async fn remove_awaited(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: AccountId,
     account: AccountId,
+    time: Millis,
 ) -> Result<bool, ClientError> {
     if by == account
         || !contexts::newest(tx.vault.db()?, &room.current)
@@ -199,79 +224,82 @@ pub(crate) async fn remove_awaited(
     {
         return Ok(false);
     }
+    if !room.is_current() && members::find(tx.vault.db()?, &room.current, &account).await?.is_some() {
+        // The commit in the current room follows.
+        return Ok(true);
+    }
     if account == tx.owner.account.id() && room.is_current() {
         closed::close_removed(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
     } else if belongs(tx.vault.db()?, room, &account).await? {
-        note(tx, room, &account, &by).await?;
+        note(tx, room, &account, &by, time).await?;
         let removed = RoomEvent::Removed { by: Some(by), accounts: vec![account] };
         room_events::put(tx, &room.room, Some(by), &removed, EventTime::Decided(None)).await?;
         // If this device has not followed yet, they are still in its room.
-        keep_out(tx, room, Removal { account, by, is_back: false }).await?;
+        keep_out(tx, room, Removal { account, by, is_back: false, time }).await?;
     } else if members::find(tx.vault.db()?, &room.room, &account).await?.is_some()
         && !absent_members::is_removed(tx.vault.db()?, &room.chat, &account).await?
     {
         // The founder's list without them has come first. A rival successor may bring them back.
-        absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by).await?;
+        absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by, time).await?;
     }
     Ok(true)
 }
 
-/// Removes a member if they have not arrived in a successor yet, and tells the others. Returns `false` if this account may not.
+/// Tells the former rooms of a group of a removal, because somebody may still write there. Removes the member at once if they have not
+/// arrived in the current room. Returns `false` if this account may not do that.
 pub(crate) async fn announce_removal(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: AccountId,
 ) -> Result<bool, ClientError> {
-    let Some(awaited) = absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await? else {
-        return Ok(true);
-    };
-    if !remove_awaited(tx, room, tx.owner.account.id(), account).await? {
-        return Ok(false);
-    }
-    let removed = Unread { removed: Some(account), ..Unread::default() };
-    if room::by_id(tx.vault.db()?, &awaited.room)
+    let (own, removed) = (tx.owner.account.id(), Unread { removed: Some(account), ..Unread::default() });
+    let is_awaited = absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await?.is_some();
+    if !contexts::newest(tx.vault.db()?, &room.room)
         .await?
-        .is_some_and(|former| former.state == RoomState::Active)
+        .is_some_and(|context| own != account && may_remove(&context, &own, &account))
     {
-        // Otherwise they would go on writing there, unheard.
-        tx.tell(&awaited.room, &removed).await?;
+        return Ok(!is_awaited);
     }
-    tx.tell(&room.room, &removed).await.map(|()| true)
+    if is_awaited {
+        remove_awaited(tx, room, own, account, tx.time()).await?;
+        tx.tell(&room.room, &removed).await?;
+    }
+    tell_former_rooms(tx, room, account).await?;
+    Ok(true)
 }
 
-/// Stops awaiting those whom the founder is not going to invite, and tells the founder of removals that they have missed.
-pub(super) async fn take_awaited(
+/// Puts a removal of the user into force that has come along from another room. Its commit may never be needed, because the founder
+/// need not invite that person.
+pub(super) async fn carry_along(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
-    by: AccountId,
-    invited: &[AccountId],
+    change: &RoomChange,
 ) -> Result<(), ClientError> {
-    if !room.is_current() || !is_founder(tx, room, &by).await? {
-        return Ok(());
+    let own = tx.owner.account.id();
+    if let RoomChange::Remove { member } | RoomChange::Ban { member } = change
+        && let Some(account) = contacts::account_of(tx.vault.db()?, member).await?
+        && contexts::newest(tx.vault.db()?, &room.room)
+            .await?
+            .is_some_and(|context| may_remove(&context, &own, &account))
+    {
+        note(tx, room, &account, &own, tx.time()).await?;
+        tell_former_rooms(tx, room, account).await?;
     }
-    let (own, context) = (tx.owner.account.id(), contexts::newest(tx.vault.db()?, &room.room).await?);
-    let mut accounts = Vec::new();
-    for AwaitedMember { account, home, .. } in absent_members::awaited(tx.vault.db()?, &room.chat).await? {
-        if !invited.contains(&account) {
-            absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?;
-            end_audience(tx, room, &account).await?;
-            accounts.extend(home.as_ref().map(|_| account));
-            // The chat shows this as a removal, so a rival successor must not undo it unnoticed.
-            if home.is_some()
-                && context.as_ref().is_some_and(|context| may_remove(context, &by, &account))
-                && !absent_members::is_removed(tx.vault.db()?, &room.chat, &account).await?
-            {
-                absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by).await?;
-            }
-        } else if home.is_none()
-            && context.as_ref().is_some_and(|context| may_remove(context, &own, &account))
+    Ok(())
+}
+
+async fn tell_former_rooms(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: AccountId,
+) -> Result<(), ClientError> {
+    for former in successors::former_rooms(tx.vault.db()?, &room.chat).await? {
+        if let Some(former) = room::by_id(tx.vault.db()?, &former).await?
+            && members::find(tx.vault.db()?, &former.room, &account).await?.is_some()
+            && awaited::can_tell(tx, &former).await?
         {
-            tx.tell(&room.room, &Unread { removed: Some(account), ..Unread::default() }).await?;
+            tx.tell(&former.room, &Unread { removed: Some(account), ..Unread::default() }).await?;
         }
     }
-    if accounts.is_empty() {
-        return Ok(());
-    }
-    let left_out = RoomEvent::Removed { by: Some(by), accounts };
-    room_events::put(tx, &room.room, Some(by), &left_out, EventTime::Decided(None)).await
+    Ok(())
 }

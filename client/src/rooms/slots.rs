@@ -11,6 +11,7 @@ use posthouse_spec::slot::{LastSeen, Receipt, Receipts, SlotBody, SlotKind};
 use posthouse_spec::{AccountId, DeviceId, Epoch, Millis, RoomId, SlotVersion};
 
 use super::client_tx::{ClientTx, ItemOutcome};
+use super::undelivered;
 use super::{authorship, desync};
 use crate::error::{ClientError, VaultError};
 use crate::model::event::Event;
@@ -172,6 +173,7 @@ async fn apply_receipts(
         }
     }
     if news {
+        undelivered::after_receipt(tx, &room.room).await?;
         let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
         let (delivered, read) = last;
         let told = ReceiptUpdate { room: room.chat, alias, account: *account, delivered, read };

@@ -10,8 +10,8 @@ use super::client_tx::ClientTx;
 use super::team_rule::ByTeam;
 use super::{decisions, removals, team_rule};
 use crate::error::{ClientError, VaultError};
-use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::db::sql::SqliteConnection;
+use crate::vault::people::{suspensions, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
 use crate::vault::rooms::{changes, contexts, members, teams};
@@ -71,7 +71,8 @@ impl Lists {
         };
         match (self.team_of(rule, account, home.unwrap_or(&known.team.0)), home, known.tie) {
             // They were added by hand while this device was not in the room.
-            (_, Some(_), Tie::Out) => None,
+            (_, Some(_), Tie::Out | Tie::Excluded) => None,
+            (_, None, Tie::Excluded) => Some(known.clone()),
             (Some(team), Some(_), _) => with(team, Tie::Confirmed),
             (Some(team), None, Tie::Wanted) => with(team, Tie::Wanted),
             (Some(team), None, _) => with(team, Tie::Out),
@@ -116,10 +117,14 @@ pub(crate) async fn reconcile(
         let Some(judged) = judged else { continue };
         leavers.extend((judged.tie == Tie::Left && lists.covers(&rule, &judged.team)).then_some(account));
         if judged.tie == Tie::Left && known.tie != Tie::Left {
+            if context.role(&account) > Role::Member {
+                // Their record says whether they are only suspended.
+                wanted_chains::want(tx.vault.db()?, &account, &judged.team.0).await?;
+            }
             left.entry(judged.team).or_default().push(account);
         }
         if judged.tie != Tie::Left && known.tie == Tie::Left {
-            withdraw_removal(tx, room, account, known.since).await?;
+            changes::withdraw_automatic_removal(tx.vault.db()?, &room.room, &account).await?;
             decisions::emit_room_changed(tx, room).await?;
         }
         ties.insert(account, judged.tie);
@@ -136,16 +141,11 @@ pub(crate) async fn reconcile(
         leavers.clear();
     }
     for account in &leavers {
-        if !busy.contains(account) && removals::may_remove(&context, &own, account) {
+        let keeps_role =
+            context.role(account) > Role::Member && !has_surely_left(tx, room, account, lists).await?;
+        if !busy.contains(account) && !keeps_role && removals::may_remove(&context, &own, account) {
             removals::announce_removal(tx, room, *account).await?;
-            changes::insert(
-                tx.vault.db()?,
-                &room.room,
-                &RoomChange::Remove { member: Who::Account(*account) },
-                Some(account),
-                tx.now,
-            )
-            .await?;
+            changes::insert_automatic_removal(tx.vault.db()?, &room.room, account, tx.now).await?;
         }
     }
     if context.role(&own) < context.policy.add {
@@ -159,28 +159,32 @@ pub(crate) async fn reconcile(
     wanted.retain(|account, _| {
         !homes.contains_key(account)
             && !busy.contains(account)
-            && ties.get(account) != Some(&Tie::Out)
+            && !matches!(ties.get(account), Some(Tie::Out | Tie::Excluded))
             && !context.is_banned(account)
             && context.role(account) == Role::Member
     });
     add(tx, room, wanted, busy.len()).await
 }
 
-/// Withdraws the waiting removal of somebody who is back in a team. A second one is the user's, and stays.
-async fn withdraw_removal(
+/// Checks whether a member has left their team by a fresh list, and neither by a suspension nor together with most members.
+pub(super) async fn has_surely_left(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
-    account: AccountId,
-    left: Millis,
-) -> Result<(), VaultError> {
-    let (removal, waiting) = (
-        RoomChange::Remove { member: Who::Account(account) },
-        changes::in_state(tx.vault.db()?, &room.room, ChangeState::Waiting).await?,
-    );
-    match waiting.iter().find(|row| row.change == removal && row.created >= left) {
-        Some(row) => changes::remove(tx.vault.db()?, row.id).await,
-        None => Ok(()),
-    }
+    account: &AccountId,
+    lists: &Lists,
+) -> Result<bool, VaultError> {
+    let db = tx.vault.db()?;
+    let (Some(rule), ties) = (teams::rule(db, &room.chat).await?, teams::members(db, &room.chat).await?)
+    else {
+        return Ok(false);
+    };
+    let Some(member) = ties.get(account).filter(|member| member.tie == Tie::Left) else { return Ok(false) };
+    Ok(lists.covers(&rule, &member.team)
+        && lists.team_of(&rule, account, &member.team.0).is_none()
+        && !is_on_hold(&ties, lists.asked)
+        && !wanted_chains::relays(db, account).await?.contains(&member.team.0)
+        && suspensions::relay(db, account).await?.is_none()
+        && member.since < lists.asked)
 }
 
 /// Queues as many additions as the room may have space for.

@@ -14,9 +14,11 @@ use super::client_tx::ClientTx;
 use super::room_events;
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
+use crate::model::room_change::RoomChange;
 use crate::text::printable::legible_line;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::system_messages;
+use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
 use crate::vault::rooms::{changes, contexts, members, room, teams};
@@ -151,7 +153,17 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
     let mut ties: Vec<_> = teams::members(tx.vault.db()?, &room.chat).await?.into_iter().collect();
     // Passing a claim on would vouch for it.
     ties.retain(|(_, member)| !matches!(member.tie, Tie::Wanted | Tie::Claimed));
-    ties.sort_by_key(|(_, member)| member.tie == Tie::Out);
+    // A device that cannot read the team never learns that somebody who is out has left it, and may come back with it.
+    let lists = listed(tx, &rule).await?;
+    ties.retain(|(account, member)| member.tie != Tie::Out || lists.contains(account));
+    let excluded: Vec<_> = ties
+        .iter()
+        .filter(|(_, member)| member.tie == Tie::Excluded)
+        .map(|(account, _)| *account)
+        .take(MAX_LEAVES)
+        .collect();
+    let excluded = List::new(excluded).ok().filter(|excluded| !excluded.is_empty());
+    ties.sort_by_key(|(_, member)| matches!(member.tie, Tie::Out | Tie::Excluded));
     let mut members = ByTeam::new();
     for (account, member) in ties.into_iter().take(MAX_LEAVES) {
         members.entry(member.team).or_default().push(account);
@@ -160,7 +172,51 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
     if teams::is_placeholder(&rule) {
         return Ok(());
     }
-    tx.tell(&room.room, &Unread { teams: Some(with_members(&rule, members)), ..Unread::default() }).await
+    tx.tell(&room.room, &Unread { teams: Some(with_members(&rule, members)), excluded, ..Unread::default() })
+        .await
+}
+
+/// Returns the accounts in the stored lists of the followed teams.
+async fn listed(tx: &mut ClientTx<'_>, rule: &TeamRule) -> Result<BTreeSet<AccountId>, VaultError> {
+    let mut accounts = BTreeSet::new();
+    for team in rule.teams.iter() {
+        let list = teams::known(tx.vault.db()?, &teams::key(team)).await?.list.and_then(|list| list.members);
+        accounts.extend(list.into_iter().flat_map(List::into_vec));
+    }
+    Ok(accounts)
+}
+
+/// Handles a finished change of this device. A commit does not show the others whether a person has decided on a removal.
+pub(super) async fn after_own_change(tx: &mut ClientTx<'_>, change: &ChangeRow) -> Result<(), ClientError> {
+    if let (RoomChange::Remove { .. }, Some(account), false) =
+        (&change.change, change.account, change.automatic)
+        && teams::rule(tx.vault.db()?, &change.chat).await?.is_some_and(|rule| !rule.teams.is_empty())
+        && let Some(room) = room::by_id(tx.vault.db()?, &change.room).await?
+    {
+        exclude(tx, &room, &account).await?;
+        tx.tell(&room.room, &Unread { excluded: List::new(vec![account]).ok(), ..Unread::default() }).await?;
+    }
+    Ok(())
+}
+
+/// Processes an admin's word that people must not come back with a team.
+pub(super) async fn take_excluded(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    accounts: &[AccountId],
+) -> Result<(), ClientError> {
+    if contexts::newest(tx.vault.db()?, &room.current)
+        .await?
+        .is_some_and(|context| context.role(by) >= Role::Admin)
+    {
+        for account in accounts {
+            if members::find(tx.vault.db()?, &room.room, account).await?.is_none() {
+                exclude(tx, room, account).await?;
+            }
+        }
+    }
+    Ok(())
 }
 
 fn with_members(rule: &TeamRule, mut members: ByTeam) -> TeamRule {
@@ -198,8 +254,15 @@ pub(super) async fn went(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
+    by: &AccountId,
 ) -> Result<(), ClientError> {
     let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
+    if teams::member(tx.vault.db()?, &room.chat, account, Tie::Excluded).await?.is_some() {
+        return Ok(());
+    }
+    if !rule.teams.is_empty() && by == account {
+        return exclude(tx, room, account).await;
+    }
     // This device's list may be older than their arrival.
     let recent =
         teams::member(tx.vault.db()?, &room.chat, account, Tie::Vouched).await?.map(|member| member.team);
@@ -209,6 +272,22 @@ pub(super) async fn went(
         since: tx.now,
     });
     Ok(teams::put_member(tx.vault.db()?, &room.chat, account, member.as_ref()).await?)
+}
+
+/// Keeps the teams of a group from adding somebody again.
+pub(super) async fn exclude(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
+    let tied = teams::members(tx.vault.db()?, &room.chat).await?.remove(account).map(|member| member.team);
+    // No list has somebody who is suspended.
+    let home = tx.vault.account(account).await?.map(|chain| chain.home().clone());
+    let of_home = rule.teams.iter().map(teams::key).find(|team| Some(&team.0) == home.as_ref());
+    let Some(team) = known_team_of(tx, &rule, account).await?.or(tied).or(of_home) else { return Ok(()) };
+    let member = TeamMember { team, tie: Tie::Excluded, since: tx.now };
+    Ok(teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member)).await?)
 }
 
 /// Returns a followed team whose last known list has an account.

@@ -1,9 +1,7 @@
 //! Fetching the account chains of room members, from the relays that their devices name.
 
-use futures::{StreamExt as _, stream};
-
 use super::emitter::Emitter;
-use super::pending::PassOutcome;
+
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::verification;
@@ -15,33 +13,8 @@ use crate::vault::people::wanted_chains::WantedChain;
 use crate::vault::people::{account_news, contacts, deleted_accounts, requests, wanted_chains};
 use crate::vault::rooms::foreign_devices;
 
-/// Number of accounts that are fetched concurrently.
-const AT_ONCE: usize = 8;
-
-/// Fetches the requested account chains, and processes the items that waited for them. A relay that
-/// does not answer delays only its own accounts.
-///
-/// # Errors
-/// The vault cannot be read or written. Other errors are stored with the member.
-pub(super) async fn fetch(context: &Context, emitter: &Emitter) -> Result<PassOutcome, ClientError> {
-    let mut outcome = PassOutcome::default();
-    check_rooms(context, emitter).await?;
-    let wanted = wanted_chains::all(context.vault.read().await?.db()?).await?;
-    if !wanted.is_empty() {
-        let mut tx = context.vault.begin().await?;
-        foreign_devices::ask(tx.db()?).await?;
-        tx.commit().await?;
-    }
-    let fetches = wanted.into_iter().map(|wanted| fetch_one(context, emitter, wanted));
-    let mut fetched = stream::iter(fetches).buffer_unordered(AT_ONCE);
-    while let Some(retry) = fetched.next().await {
-        outcome.retry |= retry?;
-    }
-    Ok(outcome)
-}
-
 /// Checks the devices in rooms against their accounts, if a check is pending.
-async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+pub(super) async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
     let unchecked = foreign_devices::unchecked(context.vault.read().await?.db()?).await?;
     if unchecked.is_none() {
         return Ok(());
@@ -56,8 +29,12 @@ async fn check_rooms(context: &Context, emitter: &Emitter) -> Result<(), ClientE
     Ok(())
 }
 
-/// Fetches one account chain. Returns true if it may be available later.
-async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) -> Result<bool, ClientError> {
+/// Fetches an account chain, and processes the items that waited for it. Returns true if it may be available later.
+pub(super) async fn fetch(
+    context: &Context,
+    emitter: &Emitter,
+    wanted: WantedChain,
+) -> Result<bool, ClientError> {
     // Only an answer that is newer than the message can show that a relay withholds its head.
     let unknown = account_news::unknown_head(context.vault.read().await?.db()?, &wanted.account).await?;
     let found = find(context, &wanted).await;
@@ -107,7 +84,7 @@ async fn fetch_one(context: &Context, emitter: &Emitter, wanted: WantedChain) ->
             retry
         }
     };
-    // The judgement of an heir's invitation may have waited for this.
+    // This may change the judgement of an invitation to a successor.
     tx.work |= !retry && !requests::to_successors(tx.vault.db()?).await?.is_empty();
     let (events, work) = tx.commit().await?;
     if work {
@@ -140,6 +117,17 @@ async fn is_last_word(tx: &mut ClientTx<'_>, wanted: &WantedChain) -> Result<boo
     if !wanted_chains::has_rival(tx.vault.db()?, wanted).await? {
         return Ok(true);
     }
-    let chain = devices::account_of(tx, &wanted.account).await?;
+    let chain = tx.account_of(&wanted.account).await?;
     Ok(chain.is_some_and(|chain| *chain.home() == wanted.home))
+}
+
+/// Returns the chains to fetch.
+pub(super) async fn wanted(context: &Context) -> Result<Vec<WantedChain>, ClientError> {
+    let wanted = wanted_chains::all(context.vault.read().await?.db()?).await?;
+    if !wanted.is_empty() {
+        let mut tx = context.vault.begin().await?;
+        foreign_devices::ask(tx.db()?).await?;
+        tx.commit().await?;
+    }
+    Ok(wanted)
 }

@@ -12,7 +12,7 @@ use posthouse_spec::{AccountId, Domain};
 use reqwest::Method;
 
 use super::emitter::Emitter;
-use super::pending::PassOutcome;
+use super::outcome::Outcome;
 use crate::context::Context;
 use crate::directory;
 use crate::error::ClientError;
@@ -37,8 +37,8 @@ const RETRY_MS: u64 = 24 * 60 * 60 * 1000;
 ///
 /// # Errors
 /// The vault cannot be read or written. Other errors are in the result.
-pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<PassOutcome, ClientError> {
-    let mut outcome = PassOutcome::default();
+pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<Outcome, ClientError> {
+    let mut outcome = Outcome::default();
     let (following, unchecked) = {
         let mut reader = context.vault.read().await?;
         (
@@ -55,7 +55,7 @@ pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<Pass
     Ok(outcome)
 }
 
-fn collect_errors(outcome: &mut PassOutcome, done: Vec<Result<(), ClientError>>) -> Result<(), ClientError> {
+fn collect_errors(outcome: &mut Outcome, done: Vec<Result<(), ClientError>>) -> Result<(), ClientError> {
     for error in done.into_iter().filter_map(Result::err) {
         if matches!(error, ClientError::Vault(_)) {
             return Err(error);

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use futures::{StreamExt as _, stream};
 use posthouse_spec::client::Delivery;
 use posthouse_spec::{Alias, ManifestSeq, Millis, PublicKey, RoomId};
 
 use super::emitter::Emitter;
+use super::outcome::Outcome;
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -21,33 +21,11 @@ use crate::vault::files::uploads;
 use crate::vault::messages::{deferred, message};
 use crate::vault::rooms::{rejoins, room};
 
-/// Number of rooms or aliases that are processed concurrently.
-const AT_ONCE: usize = 8;
 /// Number of waiting items that are read at once.
 const PAGE: u32 = 64;
 
-/// Result of processing all pending items of one kind.
-#[derive(Default)]
-pub(super) struct PassOutcome {
-    /// Something is still pending and may succeed later.
-    pub(super) retry: bool,
-    /// First temporary error.
-    pub(super) error: Option<ClientError>,
-}
-
-/// Processes items that waited for a hub's manifest.
-pub(super) async fn drain(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
-    let waiting = deferred::waiting_rooms(context.vault.read().await?.db()?).await?;
-    let mut first_error = None;
-    let drains = waiting.into_iter().map(|room| drain_room(context, emitter, room));
-    let mut drained = stream::iter(drains).buffer_unordered(AT_ONCE);
-    while let Some(outcome) = drained.next().await {
-        first_error = first_error.or(outcome.err());
-    }
-    first_error.map_or(Ok(()), Err)
-}
-
-async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId) -> Result<(), ClientError> {
+/// Processes the items of a room that waited for its hub's manifest.
+pub(super) async fn drain_room(context: &Context, emitter: &Emitter, id: RoomId) -> Result<(), ClientError> {
     let room = room::by_id(context.vault.read().await?.db()?, &id).await?;
     let Some(room) = room else { return Ok(()) };
     let hub = verification::ask_relay(context, &room.hub).await?;
@@ -115,25 +93,8 @@ pub(super) async fn resume(context: &Context, emitter: &Emitter) -> Result<(), C
     Ok(())
 }
 
-/// Creates a room for each alias that has queued messages and no usable room.
-///
-/// # Errors
-/// The vault cannot be read or written. Other errors are in the result.
-pub(super) async fn provide_rooms(context: &Context, emitter: &Emitter) -> Result<PassOutcome, ClientError> {
-    let mut outcome = PassOutcome::default();
-    let aliases = without_room(context).await?;
-    let foundings = aliases.into_iter().map(|alias| provide_one(context, emitter, alias));
-    let mut provided = stream::iter(foundings).buffer_unordered(AT_ONCE);
-    while let Some(one) = provided.next().await {
-        let one = one?;
-        outcome.retry |= one.retry;
-        outcome.error = outcome.error.or(one.error);
-    }
-    Ok(outcome)
-}
-
 /// Returns the aliases that have queued messages and no usable room.
-async fn without_room(context: &Context) -> Result<Vec<Alias>, ClientError> {
+pub(super) async fn without_room(context: &Context) -> Result<Vec<Alias>, ClientError> {
     let mut tx = context.vault.begin().await?;
     outbox::requeue_from_broken_rooms(tx.db()?).await?;
     let aliases = outbox::without_room(tx.db()?, clock::now()).await?;
@@ -141,25 +102,30 @@ async fn without_room(context: &Context) -> Result<Vec<Alias>, ClientError> {
     Ok(aliases)
 }
 
-async fn provide_one(context: &Context, emitter: &Emitter, alias: Alias) -> Result<PassOutcome, ClientError> {
+/// Creates a room for an alias that has queued messages and no usable room.
+pub(super) async fn provide(
+    context: &Context,
+    emitter: &Emitter,
+    alias: Alias,
+) -> Result<Outcome, ClientError> {
     match Box::pin(direct_room::provide(context, &alias)).await {
         Ok(DirectRoomOutcome::Ready(events)) => {
             context.signals.connection.notify_one();
             emitter.emit_all(events).await;
-            Ok(PassOutcome::default())
+            Ok(Outcome::default())
         }
         Ok(DirectRoomOutcome::Waiting(reason)) => {
             put_reason(context, &alias, &reason).await?;
-            Ok(PassOutcome { retry: true, error: None })
+            Ok(Outcome::retry_if(true))
         }
         Err(error @ ClientError::Vault(_)) => Err(error),
         Err(error) if error.is_temporary() => {
             put_reason(context, &alias, &error.to_string()).await?;
-            Ok(PassOutcome { retry: true, error: Some(error) })
+            Ok(Outcome { error: Some(error), ..Outcome::retry_if(true) })
         }
         Err(error) => {
             fail(context, emitter, &alias, &error).await?;
-            Ok(PassOutcome::default())
+            Ok(Outcome::default())
         }
     }
 }

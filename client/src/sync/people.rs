@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
-use futures::{StreamExt as _, stream};
 use posthouse_crypto::Account;
 use posthouse_crypto::room::Observer;
+use posthouse_spec::Millis;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::client::http::BlockResponse;
@@ -14,6 +14,8 @@ use posthouse_spec::{Domain, RoomId};
 use reqwest::Method;
 
 use super::emitter::Emitter;
+use super::outcome::Outcome;
+use super::successors::Admission;
 use super::{colleagues, successors};
 use crate::clock;
 use crate::context::Context;
@@ -31,9 +33,7 @@ use crate::vault::messages::deferred;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::reentries;
-
-/// Number of requests that are processed concurrently.
-const AT_ONCE: usize = 8;
+use crate::vault::rooms::roster_checks;
 
 /// Reports new and removed blocks to the relay.
 pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
@@ -54,55 +54,30 @@ pub(super) async fn tell_blocks(context: &Context) -> Result<(), ClientError> {
     Ok(())
 }
 
-/// Result of processing all requests.
-#[derive(Default)]
-pub(super) struct RequestsOutcome {
-    /// At least one room was joined.
-    pub(super) joined: bool,
-    /// First error.
-    pub(super) error: Option<ClientError>,
-}
-
-/// Verifies the senders of requests, and joins the rooms of accepted ones. A relay that does not
-/// answer delays only its own requests.
-///
-/// # Errors
-/// The vault cannot be read or written. Other errors are in the result.
-pub(super) async fn process_requests(
+/// Verifies the sender of a request, and joins its room if it was accepted.
+pub(super) async fn process(
     context: &Context,
     emitter: &Emitter,
-) -> Result<RequestsOutcome, ClientError> {
-    let mut open = requests::open(context.vault.read().await?.db()?).await?;
-    open.extend(requests::to_successors(context.vault.read().await?.db()?).await?);
-    let mut outcome = RequestsOutcome::default();
-    let requests = open.into_iter().map(|request| async move {
-        let (room, is_successor) = (request.room, request.continues.is_some());
-        let joined = process_request(context, emitter, request).await;
-        if is_successor {
-            // Messages to the group wait only for the first attempt.
-            if let Err(error) = &joined {
-                put_reason(context, &room, &error.to_string()).await?;
-            }
-            context.signals.connection.notify_one();
+    request: RequestRow,
+) -> Result<Outcome, ClientError> {
+    let (room, is_successor, mut outcome) = (request.room, request.continues.is_some(), Outcome::default());
+    let joined = process_request(context, emitter, request, &mut outcome.due).await;
+    if is_successor {
+        // Messages to the group wait only for the first attempt.
+        if let Err(error) = &joined {
+            put_reason(context, &room, &error.to_string()).await?;
         }
-        joined
-    });
-    let mut results = stream::iter(requests).buffer_unordered(AT_ONCE);
-    while let Some(result) = results.next().await {
-        match result {
-            Ok(joined) => outcome.joined |= joined,
-            Err(error @ ClientError::Vault(_)) => return Err(error),
-            Err(error) => outcome.error = outcome.error.or(Some(error)),
-        }
+        context.signals.connection.notify_one();
     }
-    Ok(outcome)
+    Ok(Outcome { joined: joined?, ..outcome })
 }
 
-/// Processes one request. Returns true if its room was joined.
+/// Returns true if the room was joined. Sets `due` if the request waits for a time.
 async fn process_request(
     context: &Context,
     emitter: &Emitter,
     request: RequestRow,
+    due: &mut Option<Millis>,
 ) -> Result<bool, ClientError> {
     let room = request.room;
     let mut request = request;
@@ -142,7 +117,10 @@ async fn process_request(
     if request.answer != Answer::Accepted {
         return Ok(false);
     }
-    if request.continues.is_some() && !successors::admit(context, emitter, &request).await? {
+    if request.continues.is_some()
+        && let Admission::Wait(until) = successors::admit(context, emitter, &request).await?
+    {
+        *due = until;
         return Ok(false);
     }
     fetch_hub(context, &request).await?;
@@ -194,7 +172,16 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
     let pinned = contact.is_some_and(|contact| {
         contact.alias.is_some_and(|alias| is_theirs(&alias, &contact.account, request, &welcome))
     });
-    let known = if pinned { None } else { Some(verification::look_up(context, &request.alias).await) };
+    let known = match (pinned, request.continues) {
+        (false, _) => Some(verification::look_up(context, &request.alias).await),
+        // A stolen device may have moved the group, and have been revoked since.
+        (true, Some(_)) => verification::look_up(context, &request.alias)
+            .await
+            .ok()
+            .filter(|known| known.account.id() == request.account)
+            .map(Ok),
+        (true, None) => None,
+    };
     let is_welcome = colleagues::is_welcome(context, request).await?;
     let mut tx = context.vault.begin().await?;
     let theirs = match known {
@@ -247,6 +234,8 @@ async fn verify(context: &Context, request: &RequestRow) -> Result<bool, ClientE
     } else {
         requests::block(tx.db()?, &request.room).await?;
         deferred::clear(tx.db()?, &request.room).await?;
+        // If this device is on the roster, another member can invite it.
+        roster_checks::hasten(tx.db()?, clock::now()).await?;
     }
     tx.commit().await?;
     Ok(theirs)
@@ -265,6 +254,8 @@ async fn verify_own(context: &Context, request: &RequestRow) -> Result<bool, Cli
     } else {
         requests::block(tx.db()?, &request.room).await?;
         deferred::clear(tx.db()?, &request.room).await?;
+        // If this device is on the roster, another member can invite it.
+        roster_checks::hasten(tx.db()?, clock::now()).await?;
     }
     tx.commit().await?;
     Ok(theirs)
@@ -383,6 +374,7 @@ pub(super) async fn give_up(
     // The person's messages in other rooms have waited for this one. They are decrypted before
     // newer ones.
     drain_with(&mut tx, &request.account).await?;
+    tx.compare_rooms_soon().await?;
     let (events, _) = tx.commit().await?;
     context.signals.connection.notify_one();
     // The next pass processes items that need a missing manifest.
@@ -390,7 +382,7 @@ pub(super) async fn give_up(
     emitter.emit_all(events).await;
     let notice = Notice {
         code: "invitation-failed".to_owned(),
-        detail: format!("{error}. Ask {} to write again", request.alias),
+        detail: format!("{error}. This device asks for another invitation"),
         alias: Some(request.alias.clone()),
         room: Some(request.room),
     };

@@ -7,9 +7,9 @@ use std::time::Duration;
 use posthouse_runtime::time::Instant;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
-use posthouse_spec::client::delivery::{AccountDelivery, Failure, NoticeDelivery};
+use posthouse_spec::client::delivery::AccountDelivery;
 use posthouse_spec::client::socket::Push;
-use posthouse_spec::{MailboxSeq, Millis, RoomId};
+use posthouse_spec::{MailboxSeq, RoomId};
 
 use super::emitter::Emitter;
 use super::expiry;
@@ -19,23 +19,20 @@ use crate::model::event::Event;
 use crate::model::message::Message;
 use crate::rooms::client_tx::{ClientTx, ItemOutcome};
 use crate::rooms::devices::Urgency;
+use crate::rooms::undelivered;
 use crate::rooms::{cards, decrypt, desync, devices, lost_messages, welcome};
 use crate::vault::account::owner;
-use crate::vault::delivery::missing;
 use crate::vault::messages::message;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{account_news, contacts, requests, wanted_chains};
-use crate::vault::rooms::members::ListedMember;
+use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{members, room};
+use crate::vault::rooms::roster_checks;
 
 /// Time after which a transaction ends if another task waits for the vault, so that the user does not wait for a whole batch.
 const TURN: Duration = Duration::from_millis(20);
 /// Maximum number of events that are held back.
 const MAX_HELD: usize = 4096;
-/// Maximum number of rooms that a direct chat gets in a day because a relay says that it has lost them.
-const MAX_ROOMS_PER_DAY: u64 = 4;
-const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Events about messages that are not reported yet.
 ///
@@ -156,7 +153,7 @@ async fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError>
     };
     match &item {
         Delivery::Welcome(invitation) => welcome::take(tx, invitation).await,
-        Delivery::Notice(notice) => take_notice(tx, notice).await,
+        Delivery::Notice(notice) => undelivered::take_notice(tx, notice).await,
         Delivery::Restored(restored) => lost_messages::after_restore(tx, &restored.relay).await,
         Delivery::Card(card) => cards::take(tx, card).await,
         Delivery::Message(message) => route(tx, &message.room, &item).await,
@@ -185,6 +182,19 @@ async fn route(tx: &mut ClientTx<'_>, id: &RoomId, item: &Delivery) -> Result<()
 
 async fn into_room(tx: &mut ClientTx<'_>, room: &mut RoomRow, item: &Delivery) -> Result<(), ClientError> {
     let epoch = room.epoch;
+    if let Delivery::Decided(delivery) = item
+        && let Ok(decision) = delivery.decided.decision.peek()
+        && roster_checks::has_other_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit)
+            .await?
+    {
+        let now = tx.now;
+        roster_checks::suspect(tx.vault.db()?, Some(&room.room), now).await?;
+        tx.work = true;
+    }
+    // The item may be of another branch of the room. If it is, its author repeats it in the successor.
+    if roster_checks::find_suspect(tx.vault.db()?, &room.room).await?.is_some() {
+        return if room.is_current() { tx.defer(&room.room, item).await.map(drop) } else { Ok(()) };
+    }
     // A room that lost its state still decrypts what it can.
     if desync::ignores(tx, room, item).await? {
         return Ok(());
@@ -218,6 +228,8 @@ async fn for_request(
     if request.answer == Answer::Blocked {
         return Ok(());
     }
+    // A commit can decide whether a successor is followed.
+    tx.work |= request.continues.is_some() && matches!(item, Delivery::Decided(_));
     if !tx.defer(&request.room, item).await? {
         requests::count_dropped(tx.vault.db()?, &request.room).await?;
     }
@@ -243,63 +255,4 @@ async fn take_account(tx: &mut ClientTx<'_>, word: &AccountDelivery) -> Result<(
     wanted_chains::want(tx.vault.db()?, &word.account, &word.home).await?;
     tx.work = true;
     Ok(())
-}
-
-/// Processes a notice that an accepted message was not delivered everywhere.
-async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
-    if is_repaired(tx, notice).await? {
-        return Ok(());
-    }
-    let Some(local) = message::by_number(tx.vault.db()?, &notice.room, notice.number).await? else {
-        let detail = format!("a message was not delivered at {}: {}", notice.relay, notice.detail);
-        tx.notice(notice.failure.name(), detail, Some(notice.room));
-        return Ok(());
-    };
-    let reason = format!("not delivered at {} ({}): {}", notice.relay, notice.failure, notice.detail);
-    message::set_failed(tx.vault.db()?, local, notice.failure.name(), &reason).await?;
-    tx.emit(Event::Failed { local, code: notice.failure.name().to_owned(), reason });
-    // The recipient's account may have been deleted before this vault knew it.
-    if let Some(peer) = room::by_id(tx.vault.db()?, &notice.room).await?.and_then(|room| room.peer) {
-        wanted_chains::want(tx.vault.db()?, &peer, &notice.relay).await?;
-        tx.work = true;
-    }
-    Ok(())
-}
-
-/// Checks whether a message that was not delivered comes again by itself: the room is replaced, or its receivers have left the relay.
-async fn is_repaired(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<bool, ClientError> {
-    let Some(room) = room::current(tx.vault.db()?, &notice.room).await? else { return Ok(false) };
-    if notice.failure == Failure::Lost
-        && let Some(peer) = room.peer
-    {
-        if room::count_since(tx.vault.db()?, &room.room, Millis(tx.now.0.saturating_sub(DAY_MS))).await?
-            >= MAX_ROOMS_PER_DAY
-        {
-            return Ok(false);
-        }
-        lost_messages::replace_direct(tx, &room).await?;
-        let Some(peer) = devices::account_of(tx, &peer).await? else { return Ok(false) };
-        for keys in peer.devices() {
-            if missing::is_counting(tx.vault.db()?, &room.room, &keys.device).await? {
-                return Ok(true);
-            }
-        }
-        return Ok(false);
-    }
-    let members = members::select(tx.vault.db()?, &room.room, Some(&room.chat)).await?;
-    let is_there = |member: &ListedMember| {
-        *member.alias.as_ref().map_or(&member.row.home, |alias| &alias.domain) == notice.relay
-    };
-    if members.iter().any(is_there) || notice.relay == tx.owner.alias.domain {
-        return Ok(false);
-    }
-    for member in members {
-        if devices::account_of(tx, &member.row.account)
-            .await?
-            .is_some_and(|chain| chain.was_at(&notice.relay))
-        {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }

@@ -1,6 +1,5 @@
 //! Brings this device back into its chats: after a move, or after a relay has lost a direct room.
 
-use futures::{StreamExt as _, stream};
 use posthouse_crypto::KnownAccount;
 use posthouse_spec::card::Card;
 use posthouse_spec::client::Refusal;
@@ -13,6 +12,7 @@ use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
+use crate::rooms::successor::Purpose;
 use crate::rooms::{devices, direct_room, moved_accounts, successor};
 use crate::vault::delivery::sent_counts;
 use crate::vault::people::contacts::{Contact, Relationship};
@@ -21,8 +21,6 @@ use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, reentries, room};
 
-/// Number of chats that are processed concurrently.
-const AT_ONCE: usize = 8;
 /// First delay before another attempt, milliseconds. It doubles with each one.
 const FIRST_WAIT_MS: u64 = 15_000;
 /// Delay after the relay's rate limit was reached, milliseconds.
@@ -34,21 +32,20 @@ const MAX_ATTEMPTS: u64 = 100;
 /// Number of members who are asked in one attempt.
 const ASKED_AT_ONCE: usize = 4;
 
-/// Makes the attempts that are due. Returns the time of the next one.
-pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<Option<Millis>, ClientError> {
+/// Returns the attempts that are due.
+pub(super) async fn due(context: &Context) -> Result<Vec<Reentry>, ClientError> {
     let now = clock::now();
     let mut entries = reentries::all(context.vault.read().await?.db()?).await?;
     // A later time was set by a wrong clock.
     entries.retain(|entry| entry.due <= now || entry.due > now.after(LONGEST_WAIT_MS));
-    let attempts = entries.into_iter().map(|entry| attempt(context, emitter, entry));
-    let mut attempts = stream::iter(attempts).buffer_unordered(AT_ONCE);
-    while let Some(attempted) = attempts.next().await {
-        attempted?;
-    }
-    Ok(reentries::all(context.vault.read().await?.db()?).await?.iter().map(|entry| entry.due).min())
+    Ok(entries)
 }
 
-async fn attempt(context: &Context, emitter: &Emitter, mut entry: Reentry) -> Result<(), ClientError> {
+pub(super) async fn attempt(
+    context: &Context,
+    emitter: &Emitter,
+    mut entry: Reentry,
+) -> Result<(), ClientError> {
     let Some(room) = room::by_id(context.vault.read().await?.db()?, &entry.room).await? else {
         return Ok(());
     };
@@ -120,7 +117,7 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
         room => room.filter(|room| room.state == RoomState::Broken),
     };
     match &room {
-        Some(room) if entry.founds => successor::found(&mut tx, room).await?,
+        Some(room) if entry.founds => successor::found(&mut tx, room, Purpose::Continue).await?,
         Some(room) => ask_members(&mut tx, room, entry).await?,
         None => {}
     }

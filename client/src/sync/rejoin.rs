@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use futures::{StreamExt as _, stream};
 use posthouse_spec::Millis;
 
 use super::emitter::Emitter;
@@ -16,29 +15,22 @@ use crate::rooms::{rejoin, undecrypted};
 use crate::vault::rooms::rejoins;
 use crate::vault::rooms::rejoins::PendingRejoin;
 
-/// Number of rooms that are processed concurrently.
-const AT_ONCE: usize = 4;
 /// Minimum wait until the next attempt. Prevents a busy loop after a change of the clock.
 const MIN_WAIT: Duration = Duration::from_millis(10);
 
-/// Rejoins all rooms where an attempt is due.
-///
-/// # Errors
-/// The vault cannot be read or written. Other errors are retried later.
-pub(super) async fn rejoin_due(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+/// Returns the rooms where an attempt is due.
+pub(super) async fn due(context: &Context) -> Result<Vec<PendingRejoin>, ClientError> {
     let due = rejoins::due(context.vault.read().await?.db()?, clock::now(), LONGEST_WAIT_MS).await?;
     // The mailbox may contain the missing commits, and messages before them can be decrypted only
     // in order.
-    let ready = due.into_iter().filter(|row| row.lost || context.signals.is_caught_up());
-    let attempts = ready.map(|row| advance(context, emitter, row));
-    let mut attempted = stream::iter(attempts).buffer_unordered(AT_ONCE);
-    while let Some(outcome) = attempted.next().await {
-        outcome?;
-    }
-    Ok(())
+    Ok(due.into_iter().filter(|row| row.lost || context.signals.is_caught_up()).collect())
 }
 
-async fn advance(context: &Context, emitter: &Emitter, row: PendingRejoin) -> Result<(), ClientError> {
+pub(super) async fn advance(
+    context: &Context,
+    emitter: &Emitter,
+    row: PendingRejoin,
+) -> Result<(), ClientError> {
     let advanced = Box::pin(rejoin::advance(context, &row)).await?;
     emitter.emit_all(advanced.events).await;
     Ok(())

@@ -1,41 +1,68 @@
 //! Decides on invitations that claim to continue a group.
 
-use posthouse_spec::RoomId;
-use posthouse_spec::client::http::RoomResponse;
-use reqwest::Method;
+use std::collections::{BTreeMap, BTreeSet};
+
+use futures::future::join_all;
+
+use posthouse_spec::client::Refusal;
+use posthouse_spec::{AccountId, Domain, Millis};
 
 use super::emitter::Emitter;
 use crate::context::Context;
 use crate::error::ClientError;
+use crate::identity::verification;
 use crate::model::event::Event;
 use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::successor::Verdict;
-use crate::rooms::{room_events, successor};
+use crate::rooms::offers;
+use crate::rooms::offers::Verdict;
+use crate::rooms::room_events;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::room;
+use crate::vault::rooms::successors;
 
-/// Returns whether the room of a verified invitation is to be joined now, as a successor.
+/// Time that a founder has to step down before the user is asked, milliseconds.
+const STEP_DOWN_MS: u64 = 15_000;
+
+/// What becomes of an invitation for now.
+pub(super) enum Admission {
+    Join,
+    /// It waits, and is judged again at this time, if there is one.
+    Wait(Option<Millis>),
+}
+
+/// Decides whether the room of a verified invitation is joined as a successor.
 pub(super) async fn admit(
     context: &Context,
     emitter: &Emitter,
     request: &RequestRow,
-) -> Result<bool, ClientError> {
+) -> Result<Admission, ClientError> {
     let mut tx = ClientTx::begin(context).await?;
-    let verdict = successor::judge(&mut tx, request).await?;
-    tx.commit().await?;
-    let verdict = match verdict {
-        Verdict::IfSilent(succession) if is_hub_silent(context, &succession.previous).await => {
-            Verdict::Follow(succession)
-        }
-        verdict => verdict,
-    };
-    let mut tx = ClientTx::begin(context).await?;
+    let mut verdict = offers::judge(&mut tx, request, &BTreeSet::new()).await?;
+    if let Verdict::Ask(_, doubted) = &verdict
+        && !doubted.is_empty()
+    {
+        tx.commit().await?;
+        let absent = absent(context, doubted).await;
+        tx = ClientTx::begin(context).await?;
+        verdict = offers::judge(&mut tx, request, &absent).await?;
+    }
+    let asks_at = tx.local_time(request.received).after(STEP_DOWN_MS);
+    let mut admission = Admission::Wait(None);
     match &verdict {
-        Verdict::Follow(succession) => successor::follow(&mut tx, request, succession).await?,
-        Verdict::Ask(succession) | Verdict::IfSilent(succession) => {
+        Verdict::Ask(..)
+            if (tx.now..tx.now.after(2 * STEP_DOWN_MS)).contains(&asks_at)
+                && offers::has_other_owner(&mut tx, request).await? =>
+        {
+            admission = Admission::Wait(Some(asks_at));
+        }
+        Verdict::Follow(succession) => {
+            offers::follow(&mut tx, request, succession).await?;
+            admission = Admission::Join;
+        }
+        Verdict::Ask(succession, _) => {
             if requests::set_offered(tx.vault.db()?, &request.room, &succession.hub).await? {
                 let offer = ChatNotice::MoveOffered { account: request.account, hub: succession.hub.clone() };
                 let chat = room::chat_id(tx.vault.db()?, &succession.previous).await?;
@@ -48,8 +75,12 @@ pub(super) async fn admit(
                 room_events::put_notice(&mut tx, &succession.previous, offer).await?;
             }
         }
+        Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,
         Verdict::Later => {}
-        Verdict::Unrelated => {
+        Verdict::Unrelated | Verdict::Return(_) => {
+            if let Verdict::Return(succession) = &verdict {
+                successors::put(tx.vault.db()?, &request.room, succession, None).await?;
+            }
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.
             let is_blocked = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1
                 == Relationship::Blocked;
@@ -66,19 +97,26 @@ pub(super) async fn admit(
         }
     }
     emitter.emit_all(tx.commit().await?.0).await;
-    Ok(matches!(verdict, Verdict::Follow(_)))
+    Ok(admission)
 }
 
-/// Checks whether the own relay has long failed to reach the hub of a room. An older relay does not tell.
-async fn is_hub_silent(context: &Context, room: &RoomId) -> bool {
-    let path = format!("/v1/rooms/{room}");
-    let asked = context
-        .relay
-        .ask::<RoomResponse>(&context.owner, "ask about a hub", Method::GET, &path, None::<&()>)
-        .await;
-    let now = context.relay.time().await;
-    asked
-        .ok()
-        .and_then(|room| room.hub_silent_since)
-        .is_some_and(|since| since.after(successor::HUB_SILENCE_MS) <= now)
+/// Returns the members whose relay does not answer.
+async fn absent(context: &Context, members: &BTreeMap<AccountId, Domain>) -> BTreeSet<AccountId> {
+    let one_of_each: BTreeMap<&Domain, &AccountId> =
+        members.iter().map(|(account, home)| (home, account)).collect();
+    let mut asked = Vec::new();
+    for (home, account) in one_of_each {
+        asked.push(async move {
+            // Only the own relay's word counts. A timeout here could be this device's own fault.
+            match verification::find_account(context, account, home).await {
+                Err(ClientError::Refused {
+                    reason: Refusal::RelayUnreachable | Refusal::UnknownRelay,
+                    ..
+                }) => Some(home.clone()),
+                _ => None,
+            }
+        });
+    }
+    let silent: BTreeSet<Domain> = join_all(asked).await.into_iter().flatten().collect();
+    members.iter().filter(|(_, home)| silent.contains(home)).map(|(account, _)| *account).collect()
 }

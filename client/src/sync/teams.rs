@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use futures::{StreamExt as _, stream};
 use posthouse_runtime::time::{Instant, timeout};
+use posthouse_spec::Millis;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::directory::TeamRule;
 use posthouse_spec::room::Role;
@@ -14,9 +15,12 @@ use super::emitter::Emitter;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::rooms::client_tx::ClientTx;
+use crate::rooms::desync;
+use crate::rooms::gone_owners;
 use crate::rooms::team_changes;
 use crate::rooms::team_changes::Lists;
 use crate::vault::people::requests;
+use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{KnownTeam, TeamKey};
 use crate::vault::rooms::{contexts, room, teams};
@@ -26,7 +30,7 @@ use crate::{clock, directory};
 const ADMIN_INTERVAL: Duration = Duration::from_secs(20);
 /// Interval for the many other devices.
 const MEMBER_INTERVAL: Duration = Duration::from_secs(120);
-/// Timeout of a request. The other work waits for it.
+/// Timeout of a request.
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// Number of teams that are fetched concurrently.
 const AT_ONCE: usize = 16;
@@ -36,19 +40,45 @@ const AT_ONCE: usize = 16;
 pub(super) struct TeamWatch {
     next: Option<Instant>,
     /// The result of the last time.
-    pub(super) lists: Lists,
+    lists: Lists,
     /// The rules, and the number of invitations to successors, at the last time. A change of either is a reason to ask at once.
     seen: (Vec<(RoomId, TeamRule)>, usize),
 }
 
 impl TeamWatch {
+    /// Updates the groups that follow teams, and those whose owners are gone. Returns when to do that again.
+    pub(super) async fn run(
+        &mut self,
+        context: &Context,
+        emitter: &Emitter,
+    ) -> Result<Option<Millis>, ClientError> {
+        self.check(context, emitter).await?;
+        let rooms = members::rooms_of_gone_owners(context.vault.read().await?.db()?).await?;
+        if !rooms.is_empty() && context.signals.is_caught_up() {
+            let mut tx = ClientTx::begin(context).await?;
+            for id in rooms {
+                if let Some(room) = room::by_id(tx.vault.db()?, &id).await?
+                    && desync::check(&mut tx, &id).await?
+                {
+                    gone_owners::remove(&mut tx, &room, &self.lists).await?;
+                }
+            }
+            let (events, work) = tx.commit().await?;
+            if work {
+                context.signals.want_work();
+            }
+            emitter.emit_all(events).await;
+        }
+        Ok(self.due().map(|wait| clock::now().after(u64::try_from(wait.as_millis()).unwrap_or(u64::MAX) + 1)))
+    }
+
     /// Returns how long to wait.
-    pub(super) fn due(&self) -> Option<Duration> {
+    fn due(&self) -> Option<Duration> {
         self.next.map(|next| next.saturating_duration_since(Instant::now()))
     }
 
     /// Fetches the lists if it is time, and brings the groups in line with them.
-    pub(super) async fn check(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
+    async fn check(&mut self, context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
         // The mailbox may have the changes that are needed.
         if context.signals.colleagues.lock().is_none() || !context.signals.is_caught_up() {
             return Ok(());
@@ -90,6 +120,9 @@ impl TeamWatch {
             .min()
             .map(|interval| Instant::now() + interval.mul_f32(rand::random_range(0.8..1.0)));
         emitter.emit_all(tx.commit().await?.0).await;
+        if !self.seen.0.is_empty() {
+            context.signals.want_work();
+        }
         context.signals.connection.notify_one();
         Ok(())
     }

@@ -7,6 +7,7 @@ use posthouse_spec::{MailboxSeq, Millis, Number, SlotChange};
 use tokio::sync::mpsc;
 
 use super::emitter::Emitter;
+use super::jobs::Key;
 use super::slots::Slots;
 use super::submit::Submitter;
 use super::{slots, submit};
@@ -31,12 +32,28 @@ pub(crate) async fn take_in(
 pub(crate) async fn work(context: &Context, events: mpsc::Sender<Event>) -> Result<(), ClientError> {
     let emitter = Emitter::new(events);
     context.signals.set_caught_up(true);
-    super::rejoin::rejoin_due(context, &emitter).await?;
-    super::people::process_requests(context, &emitter).await?;
-    super::pending::drain(context, &emitter).await?;
-    super::pending::provide_rooms(context, &emitter).await?;
-    super::room_changes::process(context, &emitter).await?;
-    super::account_chains::fetch(context, &emitter).await?;
+    let teams = tokio::sync::Mutex::default();
+    // One kind after the other, so that each sees what the previous one has left.
+    let kinds: [fn(&Key) -> bool; 7] = [
+        |key| matches!(key, Key::Examine(_)),
+        |key| matches!(key, Key::Rejoin(_)),
+        |key| matches!(key, Key::Request(_)),
+        |key| matches!(key, Key::Drain(_)),
+        |key| matches!(key, Key::Provide(_)),
+        |key| matches!(key, Key::Change(_)),
+        |key| matches!(key, Key::Chain(..)),
+    ];
+    for is_wanted in kinds {
+        for job in super::jobs::due(context, &emitter, &teams, std::time::Duration::ZERO).await? {
+            if is_wanted(&job.key)
+                && let Err(error) = job.run.await
+                && !matches!(job.key, Key::Request(_))
+            {
+                return Err(error);
+            }
+        }
+    }
+    super::room_changes::step_down(context).await?;
     super::rejoin::ask(context).await
 }
 

@@ -1,22 +1,24 @@
 //! Work that needs HTTP requests to the relay.
 //!
-//! One pass covers all kinds of work. A pass is repeated on request, and after a growing delay if
-//! something failed temporarily. Requests about different people run concurrently, because a relay
-//! that is down causes long timeouts.
+//! A pass does what needs only the own relay, and starts the [`jobs`] that are due. It does not wait for them. A pass is repeated on
+//! request, when something is due, and after a growing delay if something failed temporarily.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use posthouse_runtime::time;
+use posthouse_runtime::time::Instant;
 use posthouse_spec::{Domain, Millis};
+use tokio::sync::Mutex;
 
 use super::backoff::{Backoff, is_final};
 use super::emitter::Emitter;
+use super::jobs::{Key, Running};
 use super::notices::Notices;
-use super::teams::TeamWatch;
-use super::{account_chains, cards, device_room, key_packages, pending, people};
-use super::{colleagues, heirs, reentry, rejoin, room_changes};
+use super::outcome::Outcome;
+use super::{colleagues, device_room, jobs, key_packages, people, rejoin, room_changes};
 use crate::clock;
 use crate::context::Context;
 use crate::enrol::account_chain;
@@ -29,16 +31,20 @@ use crate::vault::account::own_move;
 use crate::vault::account::own_move::MoveStage;
 use crate::vault::delivery::{missing, sent_counts};
 use crate::vault::people::account_news;
+use crate::vault::rooms::{reentries, roster_checks};
 
 /// Timeout for the manifest of another domain in a continuous sync.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(8);
 /// Timeout for the manifest of another domain in a short sync, whose caller waits.
 const SHORT_COMPARE_TIMEOUT: Duration = Duration::from_secs(3);
 
+/// Time for which the results of jobs are gathered while others still run.
+const GATHER: Duration = Duration::from_millis(50);
+
 /// Runs passes until the connection ends. Returns only errors.
 pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Result<(), ClientError> {
     let device_sync = device_room::DeviceSync::new(live);
-    let compare_for = if live { COMPARE_TIMEOUT } else { SHORT_COMPARE_TIMEOUT };
+    let manifest_timeout = if live { COMPARE_TIMEOUT } else { SHORT_COMPARE_TIMEOUT };
     let mut worker = Worker {
         context,
         emitter,
@@ -47,39 +53,56 @@ pub(super) async fn run(context: &Context, emitter: &Emitter, live: bool) -> Res
         stocked: false,
         last_error: None,
         device_sync,
-        compare_for,
         warned: BTreeSet::new(),
         notices: Notices::new(context, live),
-        teams: TeamWatch::default(),
-        due: None,
+        dues: BTreeMap::new(),
     };
-    let mut backoff = Backoff::work();
+    let (teams, mut backoff) = (Mutex::default(), Backoff::work());
+    let mut running = Running::default();
     loop {
-        let seen = context.signals.begin_pass();
-        let began = clock::now();
-        let unfinished = worker.pass().await?;
-        context.signals.end_pass(seen);
-        if !unfinished {
-            backoff.reset();
-        }
-        // Refused changes are retried at their own time, in a short sync, too.
-        let due = [
-            room_changes::next_due(context, began).await?,
-            rejoin::next_due(context, began).await?,
-            first_contact::next_due(context, began).await?,
-            worker.due.map(|due| Duration::from_millis(due.0.saturating_sub(clock::now().0))),
-        ];
-        let retry = (unfinished && live).then(|| backoff.next());
-        let wait = retry
-            .into_iter()
-            .chain(due.into_iter().flatten())
-            .chain(worker.device_sync.due())
-            .chain(worker.notices.due())
-            .chain(worker.teams.due())
-            .min();
-        tokio::select! {
-            () = context.signals.wait_for_work() => {}
-            () = sleep(wait) => {}
+        let (seen, began) = (context.signals.begin_pass(), clock::now());
+        let (mut unfinished, mut retry_at) = (running.during(worker.prepare()).await?, None);
+        // `None` stands for all jobs. Later in a pass only those are started that were overtaken.
+        let mut wanted: Option<BTreeSet<Key>> = None;
+        let mut concluded = Instant::now();
+        loop {
+            if wanted.as_ref().is_none_or(|keys| !keys.is_empty()) {
+                let busy = running.keys();
+                let mut jobs = running.during(jobs::due(context, emitter, &teams, manifest_timeout)).await?;
+                jobs.retain(|job| wanted.as_ref().is_none_or(|keys| keys.contains(&job.key)));
+                running.start(jobs, &busy);
+            }
+            // Jobs that end soon after each other are concluded together.
+            let _ = time::timeout_at(concluded + GATHER, async {
+                while !running.is_empty() {
+                    running.next().await
+                }
+            })
+            .await;
+            let results = std::mem::take(&mut running.results);
+            let (failed, due) = running.during(worker.conclude(results, began)).await?;
+            (concluded, unfinished) = (Instant::now(), unfinished || failed);
+            let overtaken = running.take_overtaken();
+            let has_more = !overtaken.is_empty() || !running.results.is_empty();
+            wanted = Some(overtaken);
+            if running.is_empty() && !has_more {
+                context.signals.end_pass(seen);
+                if !unfinished {
+                    backoff.reset();
+                }
+            }
+            if unfinished && live {
+                retry_at.get_or_insert_with(|| Instant::now() + backoff.next());
+            }
+            let wait =
+                due.into_iter().chain(retry_at.map(|at| at.saturating_duration_since(Instant::now()))).min();
+            tokio::select! {
+                biased;
+                () = context.signals.wait_for_work() => break,
+                () = sleep(wait) => break,
+                () = std::future::ready(()), if has_more => {}
+                () = running.next() => concluded = Instant::now(),
+            }
         }
     }
 }
@@ -118,19 +141,17 @@ struct Worker<'a> {
     /// Last reported error. Repetitions are not reported.
     last_error: Option<String>,
     device_sync: device_room::DeviceSync,
-    /// Timeout for the manifest of another domain.
-    compare_for: Duration,
+
     /// Contradicting domains that were already reported on this connection.
     warned: BTreeSet<Domain>,
     notices: Notices,
-    teams: TeamWatch,
-    /// Time of the next attempt to enter a chat again, to continue a group, or to request lost messages.
-    due: Option<Millis>,
+    /// Times at which jobs have more to do.
+    dues: BTreeMap<Key, Millis>,
 }
 
 impl Worker<'_> {
-    /// Runs one pass. Returns true if something failed temporarily.
-    async fn pass(&mut self) -> Result<bool, ClientError> {
+    /// Does the work that needs no other relay. Returns true if something failed temporarily.
+    async fn prepare(&mut self) -> Result<bool, ClientError> {
         let (context, emitter) = (self.context, self.emitter);
         let mut retry = false;
         if !self.met_relay {
@@ -176,48 +197,54 @@ impl Worker<'_> {
             retry |= self.handle_error(error).await?;
         }
         self.repair().await?;
-        Box::pin(self.teams.check(context, emitter)).await?;
-        let (reentered, healed, seen, drained, resumed, provided, changed, met, carded, compared) = tokio::join!(
-            Box::pin(reentry::process(context, emitter)),
-            Box::pin(rejoin::rejoin_due(context, emitter)),
-            Box::pin(people::process_requests(context, emitter)),
-            Box::pin(pending::drain(context, emitter)),
-            Box::pin(pending::resume(context, emitter)),
-            Box::pin(pending::provide_rooms(context, emitter)),
-            Box::pin(room_changes::process(context, emitter)),
-            Box::pin(account_chains::fetch(context, emitter)),
-            Box::pin(cards::process(context, emitter)),
-            Box::pin(first_contact::compare_due(context, self.compare_for)),
-        );
-        compared?;
+        Ok(retry)
+    }
+
+    /// Takes the results of jobs, and does what follows from them. Returns whether something failed temporarily, and the time until
+    /// the next work that was not due when the pass began.
+    async fn conclude(
+        &mut self,
+        results: Vec<(Key, Result<Outcome, ClientError>)>,
+        began: Millis,
+    ) -> Result<(bool, Option<Duration>), ClientError> {
+        let (context, emitter, mut retry) = (self.context, self.emitter, false);
+        for (key, result) in results {
+            let outcome = result.unwrap_or_else(|error| Outcome { error: Some(error), ..Outcome::default() });
+            self.dues.remove(&key);
+            self.dues.extend(outcome.due.map(|due| (key, due)));
+            self.stocked &= !outcome.joined;
+            retry |= outcome.retry;
+            if let Some(error) = outcome.error {
+                retry |= self.handle_error(error).await?;
+            }
+        }
         for notice in first_contact::warnings(context, &mut self.warned).await? {
             emitter.emit(Event::Notice(notice)).await;
         }
-        healed?;
         rejoin::ask(context).await?;
-        let named = Box::pin(colleagues::update(context)).await;
-        let turn = Box::pin(heirs::process(context, emitter, &self.teams.lists)).await?;
-        self.due = reentered?.into_iter().chain(turn).chain(self.repair().await?).min();
-        let seen = seen?;
-        // Joining a room consumes a key package.
-        self.stocked &= !seen.joined;
-        let provided = provided?;
-        let (changed, met, carded) = (changed?, met?, carded?);
-        retry |= provided.retry || changed.retry || met.retry || carded.retry;
-        let errors = [
-            seen.error,
-            drained.err(),
-            resumed.err(),
-            provided.error,
-            changed.error,
-            met.error,
-            carded.error,
-            named.err(),
-        ];
-        for error in errors.into_iter().flatten() {
+        if let Err(error) = Box::pin(colleagues::update(context)).await {
             retry |= self.handle_error(error).await?;
         }
-        Ok(retry)
+        room_changes::step_down(context).await?;
+        let gaps = self.repair().await?;
+        self.dues.retain(|_, due| *due > began);
+        let mut reader = context.vault.read().await?;
+        let mut times = vec![roster_checks::due(reader.db()?).await?];
+        times.extend(roster_checks::suspects(reader.db()?).await?.iter().map(|suspect| suspect.due));
+        times.extend(reentries::all(reader.db()?).await?.iter().map(|entry| entry.due));
+        drop(reader);
+        let next =
+            times.into_iter().filter(|due| *due > began).chain(self.dues.values().copied()).chain(gaps).min();
+        // Refused changes are retried at their own time, in a short sync, too.
+        let waits = [
+            next.map(|due| Duration::from_millis(due.0.saturating_sub(clock::now().0))),
+            room_changes::next_due(context, began).await?,
+            rejoin::next_due(context, began).await?,
+            first_contact::next_due(context, began).await?,
+            self.device_sync.due(),
+            self.notices.due(),
+        ];
+        Ok((retry, waits.into_iter().flatten().min()))
     }
 
     /// Follows news about accounts, and queues markers and requests for lost messages. Returns the time of the next request. This needs

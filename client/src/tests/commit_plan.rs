@@ -33,6 +33,7 @@ fn row(id: u64, about: u8, change: RoomChange) -> ChangeRow {
     ChangeRow {
         chat: RoomId::new([0; 32]),
         carried: false,
+        automatic: false,
         id,
         room: RoomId::new([7; 32]),
         change,

@@ -43,7 +43,7 @@ struct State {
 /// Simulated faults.
 #[derive(Default)]
 pub(crate) struct Faults {
-    /// The hub does not answer commits.
+    /// The hub does not answer.
     pub(crate) hub_away: bool,
     /// Accounts whose relays are unreachable.
     pub(crate) away: BTreeSet<AccountId>,
@@ -342,6 +342,9 @@ impl State {
     }
 
     fn entrance(&self, id: RoomId) -> Result<String, Refused> {
+        if self.faults.hub_away {
+            return Err((Refusal::RelayUnreachable, "the hub does not answer"));
+        }
         let room = self.rooms.get(&id).ok_or((Refusal::NotMember, "no such room"))?;
         let tree = room.observer.tree().expect("a tree");
         let entrance = Entrance {

@@ -52,7 +52,12 @@ async fn a_losing_founder_keeps_only_the_removal_that_an_admin_made_first() {
     for by_admin in [true, false] {
         let hub = Hub::new(World::new()).await;
         let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
+        hub.fault(|faults| faults.hub_away = true);
         carol.client.move_room(&room).await.expect("founded");
+        // Carol acts as an owner while she cannot reach Alice.
+        hub.fault(|faults| {
+            (faults.hub_away, faults.away) = (false, [alice.context().owner.account.id()].into())
+        });
         hub.settle(&[&carol]).await;
         let remover = if by_admin { &bob } else { &carol };
         change(remover, &room, RoomChange::Remove { member: member(&dave) }).await;
@@ -60,6 +65,7 @@ async fn a_losing_founder_keeps_only_the_removal_that_an_admin_made_first() {
         assert_eq!(carol.client.members(&room).await.expect("members").len(), 3);
 
         // Alice hears nothing of it.
+        hub.fault(|faults| faults.away.clear());
         hub.take(&alice);
         alice.client.move_room(&room).await.expect("founded");
         hub.settle(&[&alice]).await;
@@ -75,8 +81,14 @@ async fn a_removal_counts_for_a_member_who_follows_later() {
     let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
     bob.client.move_room(&room).await.expect("founded");
     change(&bob, &room, RoomChange::Remove { member: member(&dave) }).await;
-    hub.settle(&[&bob, &carol]).await;
+    hub.settle(&[&bob]).await;
+    let (invitation, rest): (Vec<_>, Vec<_>) =
+        hub.take(&carol).into_iter().partition(|item| matches!(item, Delivery::Welcome(_)));
+    carol.gets(&rest).await;
+    carol.works().await;
     assert_eq!(returned(&carol, &room).await, ["dave"]);
+    carol.gets(&invitation).await;
+    carol.works().await;
     follow_and_find_dave_in_a_rival(&hub, &alice, &carol, room).await;
 }
 
@@ -147,13 +159,12 @@ async fn a_device_that_rejoins_notices_whom_the_founder_has_brought_back() {
 }
 
 #[tokio::test]
-async fn who_is_left_out_by_accident_can_be_added_again() {
+async fn somebody_whom_the_founder_does_not_know_comes_along() {
     let hub = Hub::new(World::new()).await;
     let ([alice, bob, carol, dave], room) = Box::pin(four(&hub)).await;
     let erin = hub.person("erin", 3).await;
     erin.trusts(&bob).await;
-    let add = RoomChange::Add { alias: erin.alias().clone() };
-    change(&bob, &room, add.clone()).await;
+    change(&bob, &room, RoomChange::Add { alias: erin.alias().clone() }).await;
     hub.settle(&[&bob, &carol, &erin]).await;
     assert_eq!(carol.client.members(&room).await.expect("members").len(), 5);
 
@@ -162,11 +173,7 @@ async fn who_is_left_out_by_accident_can_be_added_again() {
     alice.client.move_room(&room).await.expect("founded");
     let all = [&alice, &bob, &carol, &dave, &erin];
     hub.settle(&all).await;
-    assert_eq!(carol.client.members(&room).await.expect("members").len(), 4);
-
-    change(&bob, &room, add).await;
-    hub.settle(&all).await;
-    erin.client.follow_room(&room, None).await.expect("followed");
+    assert_eq!(carol.client.members(&room).await.expect("members").len(), 5);
     carol.client.send_to_room(&room, "welcome back").await.expect("queued");
     hub.settle(&all).await;
     assert_eq!(returned(&carol, &room).await, [""; 0]);

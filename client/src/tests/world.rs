@@ -580,7 +580,7 @@ pub(crate) fn notice(item: &Outgoing) -> Delivery {
     Delivery::Notice(NoticeDelivery {
         room: item.room,
         number: item.number,
-        relay: "b.localhost".parse().expect("a domain"),
+        relay: "h.localhost".parse().expect("a domain"),
         failure: Failure::Expired,
         detail: Text::clipped("it waited for 30 days"),
     })

@@ -40,11 +40,14 @@ await play(async (cast) => {
   const [alice, carol, dave] = ['alice', 'carol', 'dave'].map((name) => cast(new Person(name, 'a.localhost')));
   const bob = cast(new Person('bob', 'b.localhost'));
   const pest = new Person('pest', 'b.localhost');
-  await Promise.all([alice, bob, carol, dave, pest].map((person) => person.enrol()));
+  const olga = new Person('olga', 'a.localhost');
+  await Promise.all([alice, bob, carol, dave, pest, olga].map((person) => person.enrol()));
   await alice.befriend(bob);
   await bob.befriend(carol);
   await does('alice', 'room', 'create', 'Garden', bob.alias);
   await does('bob', 'room', 'show', 'Garden');
+  await does('alice', 'room', 'promote', 'Garden', bob.alias, '--owner');
+  for (const member of [bob, carol, pest]) await olga.befriend(member);
   await carol.befriend(pest);
   await does('carol', 'room', 'create', 'Choir', bob.alias, pest.alias);
   await does('bob', 'room', 'show', 'Choir');
@@ -87,7 +90,7 @@ await play(async (cast) => {
     await bob.page.locator('.head .name', {hasText: dave.alias}).waitFor();
   });
 
-  await step('a member moves the group, and its owner is asked', async () => {
+  await step('an owner moves the group, and the others follow', async () => {
     await alice.choose('Garden');
     await bob.choose('Garden');
     await bob.openDetails();
@@ -98,12 +101,7 @@ await play(async (cast) => {
     await press(bob, 'Move group to my relay');
     await review(bob.page, 'move group');
     await press(bob, 'Move');
-    await alice.page.getByRole('button', {name: 'Stay here'}).waitFor();
-    await review(alice.page, 'offer');
-    await press(alice, 'Stay here');
-    await review(alice.page, 'decline');
-    await press(alice, 'Cancel');
-    await press(alice, 'Follow');
+
     await alice.sees('moved this group to');
     await bob.page.getByText(/go through .?b\.localhost/).waitFor();
     await bob.page.getByLabel('Members who move need an admin').check();
@@ -113,6 +111,29 @@ await play(async (cast) => {
     // Owners never wait for an admin.
     await call(alice, 'room_demote', {room: 'Garden', member: alice.alias});
   });
+
+  await step(
+    'a removed person is still in the room in which a member has stayed, so messages wait for an agreement',
+    async () => {
+      await does('olga', 'room', 'create', 'Band', bob.alias, carol.alias, pest.alias);
+      await does('olga', 'room', 'promote', 'Band', pest.alias);
+      await does('olga', 'room', 'create', 'Club', bob.alias, pest.alias);
+      await does('pest', 'room', 'show', 'Club');
+      await does('pest', 'room', 'move', 'Band');
+      await bob.choose('Band');
+      await bob.sees('moved this group to');
+      await call(bob, 'room_follow', {room: 'Band', decline: true});
+      await does('pest', 'room', 'remove', 'Band', carol.alias);
+      await bob.page.getByRole('button', {name: 'Send anyway'}).waitFor();
+      await bob.say('Who reads this?');
+      await review(bob.page, 'returned');
+      const state = async () => (await bob.history('Band')).find(({text}) => text === 'Who reads this?').state;
+      assert.equal(await state(), 'queued');
+      await press(bob, 'Send anyway');
+      await bob.page.locator('.applicant-bar:visible').waitFor({state: 'hidden'});
+      await until(async () => (await state()) === 'accepted');
+    },
+  );
 
   await step('a revoked device moves its account', async () => {
     await dave.enter();
@@ -170,6 +191,18 @@ await play(async (cast) => {
     await bob.sees('Back again');
   });
 
+  await step('a member moves a group whose hub and owner are gone, and the others are asked', async () => {
+    await does('pest', 'room', 'move', 'Club');
+    await bob.choose('Club');
+    await bob.page.getByRole('button', {name: 'Stay here'}).waitFor();
+    await review(bob.page, 'offer');
+    await press(bob, 'Stay here');
+    await review(bob.page, 'decline');
+    await press(bob, 'Cancel');
+    await press(bob, 'Follow');
+    await bob.sees('moved this group to');
+  });
+
   await step('a backup and the words are enough', async () => {
     const {page} = await carol.start({args: keyOf('laptop')}, 'laptop');
     await page.getByRole('button', {name: 'Recover my account'}).click();
@@ -186,16 +219,13 @@ await play(async (cast) => {
     await carol.sees('Hello from carol');
   });
 
-  await step('the backup brings a removed person back, so messages wait for an agreement', async () => {
+  await step('the backup brings no removed person back', async () => {
     await bob.choose('Choir');
-    await bob.page.getByRole('button', {name: 'Send anyway'}).waitFor();
+    await bob.sees('moved this group to');
     await bob.say('Who reads this?');
-    await review(bob.page, 'returned');
-    assert.equal((await bob.history('Choir')).find(({text}) => text === 'Who reads this?').state, 'queued');
-    await press(bob, 'Send anyway');
-    await bob.page.locator('.applicant-bar:visible').waitFor({state: 'hidden'});
     await carol.choose('Choir');
     await carol.sees('Who reads this?');
+    await until(async () => (await call(carol, 'room_show', {room: 'Choir'})).members === 2);
   });
 
   await step('a relay sends a code before a move, as before a registration', async () => {

@@ -21,7 +21,7 @@ x-environment: &environment
   POSTHOUSE_CLUSTER_LISTEN: "[::]:6483"
 
 x-service: &service
-  image: posthouse-relay:0.3.0
+  image: posthouse-relay:0.4.0-dev
   user: "10001:10001"
   restart: unless-stopped
   stop_grace_period: 60s

@@ -71,7 +71,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: relay
-          image: posthouse-relay:0.3.0
+          image: posthouse-relay:0.4.0-dev
           env:
             - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }
             - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
@@ -156,7 +156,7 @@ spec:
                 matchLabels: { statefulset.kubernetes.io/pod-name: posthouse-relay-0 }
       containers:
         - name: backups
-          image: posthouse-relay:0.3.0
+          image: posthouse-relay:0.4.0-dev
           args: [backup, daily, /backups, --keep=7]
           env:
             - { name: POSTHOUSE_CONFIG, value: /etc/posthouse/relay.toml }

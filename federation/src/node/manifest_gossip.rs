@@ -16,6 +16,7 @@ use posthouse_spec::limits::MAX_GOSSIP;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::{Domain, Millis, Signed};
 use tokio::sync::mpsc;
+use tokio::time::MissedTickBehavior;
 
 use super::directory::{AdoptError, Directory, may_miss_links};
 use super::gossip_message::{GossipMessage, Mesh, Validation};
@@ -77,6 +78,7 @@ impl ManifestGossip {
         let mut neighbour_limits = RateLimiter::new(Rate::new(1, REFILL_MS, BURST), MAX_LIMITED);
         let mut forward_limits = ForwardLimits::new();
         let mut announcements = tokio::time::interval(ANNOUNCEMENT);
+        announcements.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             tokio::select! {
                 _ = announcements.tick() => self.publish().await,

@@ -12,6 +12,7 @@ use libp2p::swarm::{ConnectionId, DialError, ListenError, SwarmEvent};
 use libp2p::{Multiaddr, PeerId, Stream, ping};
 use posthouse_spec::Millis;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
+use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
 use super::config::Clock;
@@ -186,6 +187,7 @@ impl SwarmTask {
     /// Runs until `cancel`, then closes every connection.
     pub(crate) async fn run(mut self, cancel: CancellationToken) {
         let mut inspection = tokio::time::interval(INSPECTION_INTERVAL);
+        inspection.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             tokio::select! {
                 () = cancel.cancelled() => break,

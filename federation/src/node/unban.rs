@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use posthouse_spec::Domain;
+use tokio::time::MissedTickBehavior;
 
 use super::connector::Connector;
 
@@ -12,6 +13,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 /// Ends expired cut-offs, and dials the relays for which items wait.
 pub(super) async fn end_cut_offs(connector: Connector) {
     let mut interval = tokio::time::interval(INTERVAL);
+    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         interval.tick().await;
         for domain in connector.peers.conduct.refresh(connector.local.now()) {

@@ -440,12 +440,13 @@ export default {
   'hub.move': 'Gruppe zu meinem Relay umziehen',
   'hub.move.about':
     'Die Gruppe läuft bei {hub} weiter, mit Mitgliedern, Rollen und Verlauf. Ihre Einladungslinks enden.',
-  'hub.move.admin':
-    'Sie werden Eigentümer. Jedes Mitglied wird gefragt, ob es folgt, außer der Hub schweigt seit 72 Stunden.',
-  'hub.move.member': 'Sie werden Eigentümer. Jedes Mitglied wird gefragt, ob es folgt.',
+  'hub.move.member': 'Wer kein Admin ist, kann das nur tun, solange der Hub nicht antwortet.',
   'hub.readmit': 'Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'hub.returned':
     'Früher entfernt, aber seit dem Umzug der Gruppe wieder da: {who}. Ihre Nachrichten warten, damit sie nicht mitgelesen werden. Bitten Sie einen Admin um das erneute Entfernen.',
+  'hub.takeover': 'Diese Gruppe übernehmen',
+  'hub.takeover.about':
+    'Ihre Eigentümer sind fort. Sie werden alleiniger Eigentümer, und die bisherigen verlieren die Rolle für immer. Die Gruppe läuft bei {hub} weiter, und ihre Einladungslinks enden.',
   'import': 'Chats importieren',
   'import.about': 'Bringen Sie Ihre Chats aus einem anderen Programm mit. Nur Sie sehen sie, auf allen Ihren Geräten.',
   'import.above': 'Geht weiter in: {name}',
@@ -655,9 +656,11 @@ export default {
     one: '1 Nachricht eines anderen Ihrer Geräte fehlt und wurde angefordert',
     other: '{n} Nachrichten eines anderen Ihrer Geräte fehlen und wurden angefordert',
   },
-  'notice.move-offered': '{who} möchte diese Gruppe bei {hub} fortsetzen und würde Eigentümer',
+  'notice.move-offered': '{who} möchte diese Gruppe bei {hub} fortsetzen und kann dabei Eigentümer werden',
   'notice.needs-admin': '{who} ist umgezogen und wartet auf einen Admin',
   'notice.not-in-use': 'Das Konto von {who} wird zurzeit nicht genutzt. Niemand liest Nachrichten dorthin.',
+  'notice.ownerless':
+    'Diese Gruppe hat keinen Eigentümer mehr. Ein Mitglied kann sie übernehmen, indem es sie umzieht.',
   'notice.readmit.admin': '{who} hat festgelegt: Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'notice.readmit.admin.you': 'Sie haben festgelegt: Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'notice.readmit.anyone': '{who} hat festgelegt: Wer umzieht, bleibt in der Gruppe',
@@ -667,6 +670,14 @@ export default {
   'notice.teams.none': '{who} hat diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',
   'notice.teams.none.you': 'Sie haben diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',
   'notice.teams.you': 'Sie haben diese Gruppe an {teams} gebunden',
+  'notice.unavailable': {
+    one: '1 Nachricht von {who} kam nicht an und ist nicht mehr verfügbar',
+    other: '{n} Nachrichten von {who} kamen nicht an und sind nicht mehr verfügbar',
+  },
+  'notice.unavailable.you': {
+    one: '1 Nachricht eines anderen Ihrer Geräte ist nicht mehr verfügbar',
+    other: '{n} Nachrichten eines anderen Ihrer Geräte sind nicht mehr verfügbar',
+  },
   'notice.withheld': '{relay} hält eine Änderung der Geräte von {who} zurück',
   'notice.withheld.you': '{relay} hält eine Änderung Ihrer Geräte zurück',
   'notification': 'Neue Nachricht',

@@ -420,12 +420,13 @@ export default {
   'hub.invited': 'Not here yet',
   'hub.move': 'Move group to my relay',
   'hub.move.about': 'The group continues at {hub}, with its members, roles and history. Its invite links end.',
-  'hub.move.admin':
-    'You become an owner. Each member is asked whether to follow, unless the hub has been silent for 72 hours.',
-  'hub.move.member': 'You become an owner. Each member is asked whether to follow.',
+  'hub.move.member': 'Without being an admin, you can do this only while the hub does not answer.',
   'hub.readmit': 'Members who move need an admin to come back',
   'hub.returned':
     'Removed earlier, but back since the group moved: {who}. Your messages wait, so that they cannot read them. Ask an admin to remove them again.',
+  'hub.takeover': 'Take over this group',
+  'hub.takeover.about':
+    'Its owners are gone. You become the only owner, and they lose the role for good. The group continues at {hub}, and its invite links end.',
   'import': 'Import chats',
   'import.about': 'Bring your chats from another program. Only you see them, on all your devices.',
   'import.above': 'Continues in: {name}',
@@ -628,9 +629,10 @@ export default {
     one: '1 message from another device of yours is missing, and was requested',
     other: '{n} messages from another device of yours are missing, and were requested',
   },
-  'notice.move-offered': '{who} wants to continue this group at {hub}, and would become an owner',
+  'notice.move-offered': '{who} wants to continue this group at {hub}, and may become an owner',
   'notice.needs-admin': '{who} has moved, and waits for an admin',
   'notice.not-in-use': 'The account of {who} is not in use at present. Nobody reads messages to it.',
+  'notice.ownerless': 'This group has no owner left. A member can take it over by moving it.',
   'notice.readmit.admin': '{who} decided that members who move need an admin to come back',
   'notice.readmit.admin.you': 'You decided that members who move need an admin to come back',
   'notice.readmit.anyone': '{who} decided that members who move stay in the group',
@@ -640,6 +642,14 @@ export default {
   'notice.teams.none': '{who} decided that this group follows no team. Its members stay.',
   'notice.teams.none.you': 'You decided that this group follows no team. Its members stay.',
   'notice.teams.you': 'You let this group follow the people of {teams}',
+  'notice.unavailable': {
+    one: '1 message from {who} did not arrive, and is no longer available',
+    other: '{n} messages from {who} did not arrive, and are no longer available',
+  },
+  'notice.unavailable.you': {
+    one: '1 message from another device of yours is no longer available',
+    other: '{n} messages from another device of yours are no longer available',
+  },
   'notice.withheld': '{relay} withholds a change of the devices of {who}',
   'notice.withheld.you': '{relay} withholds a change of your devices',
   'notification': 'New message',

@@ -87,6 +87,10 @@ export function noticeText(notice, shown, ownAccount) {
       return t(`notice.readmit.${notice.by_admin ? 'admin' : 'anyone'}${you}`, {who});
     case 'missing':
       return t(`notice.missing${you}`, {who, n: notice.count});
+    case 'unavailable':
+      return t(`notice.unavailable${you}`, {who, n: notice.count});
+    case 'ownerless':
+      return t('notice.ownerless');
     case 'withheld':
       return t(`notice.withheld${you}`, {who, relay: notice.relay});
     case 'forked':

@@ -132,6 +132,7 @@ function content(message, {threadStart}, actions) {
     reactions(message, actions),
     repliesButton(message, actions),
     message.state === 'failed' && h('p.error', {}, failureText(message), ' ', retry()),
+    message.state === 'accepted' && message.reason && h('p.error', {}, message.reason),
   ];
 }
 

@@ -475,6 +475,45 @@ body! {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         hub_silent_since: Option<Millis>,
     }
+    /// `GET /v1/rooms`: a page of the rooms on whose roster the device is, in the order of their ids.
+    RoomList {
+        /// The rooms. The page after the last one is empty.
+        rooms: Vec<ListedRoom>,
+    }
+    /// A room on whose roster the device is.
+    ListedRoom {
+        /// The room.
+        room: RoomId,
+        /// The current epoch.
+        epoch: Epoch,
+    }
+    /// `POST /v1/rooms/{room}/compare`: the device's state of a room.
+    CompareRequest {
+        /// Its epoch; 0 if the device lacks the room.
+        epoch: Epoch,
+        /// The hashes of the last commits that have led to this epoch, oldest first.
+        commits: Vec<Base64>,
+    }
+    /// How the relay's state of a room relates to the device's.
+    CompareResponse {
+        /// Whether the relay takes part in the room.
+        known: bool,
+        /// Present if the relay lacks commits that the device has: the last epoch that both have in common.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        kept: Option<Epoch>,
+        /// The members, owners and admins first. Empty unless the device is on the roster.
+        members: Vec<RosterAccount>,
+        /// The signature key of the device's leaf, if it is on the roster.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        leaf_key: Option<Base64>,
+    }
+    /// A member of a room.
+    RosterAccount {
+        /// The account.
+        account: AccountId,
+        /// The relay that its leaves name.
+        home: Domain,
+    }
     /// `POST /v1/rooms/{room}/commits`: submits a commit to the room's hub through this relay.
     CommitRequest {
         /// The commit upload as CBOR.

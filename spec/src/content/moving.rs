@@ -1,5 +1,6 @@
 //! What clients tell each other so that messages and chains do not depend on one relay (spec/moving.md).
 
+use crate::Millis;
 use crate::account::Chain;
 use crate::cbor::{List, Octets};
 use crate::limits::{MAX_ANCESTORS, MAX_BODY, MAX_UNREAD};
@@ -26,6 +27,16 @@ record! {
         2 => count: u64,
         /// Its epoch.
         3 => epoch: Epoch,
+    }
+}
+
+record! {
+    /// The decision to add somebody again who had been removed.
+    pub struct AddedAgain {
+        /// The member.
+        1 => account: AccountId,
+        /// Time of the decision. Earlier removals have ended.
+        2 => time: Millis,
     }
 }
 

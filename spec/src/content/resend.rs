@@ -4,9 +4,11 @@
 //! it again. So the request goes to the whole room. The answer is encrypted a second time, to the
 //! key of the device that asked.
 
-use super::{ChainNews, Gap, MimiContent, Newest, Readmission};
+use super::{AddedAgain, ChainNews, Gap, MimiContent, Newest, Readmission};
+use crate::CommitHash;
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
 use crate::directory::TeamRule;
+use crate::ids::Epoch;
 use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
 use crate::labels::AGAIN_SEAL;
 use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_UNREAD};
@@ -34,14 +36,22 @@ record! {
         -3 => chain: Option<ChainNews>,
         /// A marker: the sender's newest count in each room of the conversation.
         -4 => newest: Option<List<Newest, MAX_UNREAD>>,
-        /// The accounts that the founder of a successor is still going to invite.
+        /// The members of the previous room whom the sender still awaits in a successor.
         -5 => awaited: Option<List<AccountId, MAX_LEAVES>>,
         /// The group's rule for members who move.
         -6 => readmission: Option<Readmission>,
-        /// An account that the sender removes from the group before it has arrived in a successor.
+        /// An account that the sender has removed from the group, where no commit of this room shows that.
         -7 => removed: Option<AccountId>,
         /// The teams that the group follows.
         -8 => teams: Option<TeamRule>,
+        /// The epoch of the previous room up to which `awaited` is complete.
+        -9 => based_on: Option<Epoch>,
+        /// Members who were added again after a removal.
+        -10 => added_again: Option<List<AddedAgain, MAX_UNREAD>>,
+        /// People whom the group's teams must not bring back, because a person has removed them or they have left.
+        -11 => excluded: Option<List<AccountId, MAX_LEAVES>>,
+        /// With `awaited`: the sender's last commits of the previous room, if its relay has lost some of them.
+        -12 => commits: Option<List<CommitHash, MAX_UNREAD>>,
     }
 }
 

@@ -105,6 +105,7 @@ const PLAIN: &[Kind] = kinds!(recode {
     "link-preview" = posthouse_spec::content::LinkPreview,
     "count" = posthouse_spec::content::Count,
     "newest" = posthouse_spec::content::Newest,
+    "added-again" = posthouse_spec::content::AddedAgain,
     "gap" = posthouse_spec::content::Gap,
     "resent" = posthouse_spec::content::Resent,
     "head" = posthouse_spec::content::Head,

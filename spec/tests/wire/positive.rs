@@ -4,8 +4,8 @@ use posthouse_spec::account::EventBody;
 use posthouse_spec::card::{JoinAnswer, JoinOutcome};
 use posthouse_spec::client::{Refusal, socket};
 use posthouse_spec::content::{
-    Again, ChainNews, Count, Extras, Gap, Head, Newest, OwnRecords, Pin, Profile, Readmission, Resent,
-    RoomInfo, Timer, Unread,
+    AddedAgain, Again, ChainNews, Count, Extras, Gap, Head, Newest, OwnRecords, Pin, Profile, Readmission,
+    Resent, RoomInfo, Timer, Unread,
 };
 use posthouse_spec::directory::{
     DirectoryAnswer, DirectoryPage, DirectoryRequest, DirectorySearch, FollowedTeam, ListedGroup,
@@ -458,6 +458,16 @@ fn moving(set: &mut VectorSet) {
         ..Unread::default()
     };
     set.put("unread/moving", "unread", "with each statement between clients", all.to_cbor());
+    let awaited = Unread { awaited: Some(list(vec![bob()])), based_on: Some(epoch), ..Unread::default() };
+    set.put("unread/awaited", "unread", "with the members who are awaited in a successor", awaited.to_cbor());
+    let added = AddedAgain { account: bob(), time: NOW };
+    set.one("added-again", "a member who was added after a removal", &added);
+    let decisions = Unread {
+        added_again: Some(list(vec![added])),
+        excluded: Some(list(vec![alice()])),
+        ..Unread::default()
+    };
+    set.put("unread/decisions", "unread", "with decisions about members", decisions.to_cbor());
 }
 
 fn directory(set: &mut VectorSet) {

@@ -162,6 +162,7 @@ fn notes(message: &Message, style: Style) -> Vec<String> {
     let waits = match message.state {
         MessageState::Queued | MessageState::Sealed => Some("queued"),
         MessageState::Failed => Some("failed"),
+        MessageState::Accepted if message.reason.is_some() => Some("incomplete"),
         _ => None,
     };
     if let Some(tally) = &message.receipts {

@@ -100,6 +100,7 @@ pub(crate) fn details(details: &RoomDetails, style: Style) -> String {
     lines.extend(
         details.applicants.iter().map(|applicant| format!("  {:8}{}", "asks", name(&applicant.peer))),
     );
+    lines.extend(details.moves.current_room.map(|room| style.dim(&format!("relays know it as {room}"))));
     lines.extend(moving::questions(&details.room.room, &details.moves, style));
     lines.extend(directory::ties(&details.organisation, style));
     lines.extend(waiting(details, style));

@@ -49,6 +49,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (32, "later index", include_str!("../../../migrations/0032_later_index.sql")),
     (33, "imports", include_str!("../../../migrations/0033_imports.sql")),
     (34, "past epochs", include_str!("../../../migrations/0034_past_epochs.sql")),
+    (35, "comparing", include_str!("../../../migrations/0035_comparing.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -214,13 +214,22 @@ pub(crate) async fn set_asked(
     Ok(())
 }
 
-/// Checks whether a device counts its messages, and so asks for lost ones. Earlier versions do neither.
-pub(crate) async fn is_counting(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    device: &DeviceId,
-) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
-        "SELECT EXISTS (SELECT 1 FROM rooms a JOIN rooms b USING (conversation) JOIN heard_counts h ON h.room = b.room
-             WHERE a.room = ? AND h.device = ?)").bind(room.as_bytes().as_slice()).bind(device.as_bytes().as_slice()).fetch_one(db).await?)
+/// Returns how many counts of a gap a line of the chat shows as missing.
+pub(crate) async fn count_shown(db: &mut SqliteConnection, gap: &Gap) -> Result<u64, VaultError> {
+    let row = sql::query(
+        "SELECT coalesce(sum(min(last, ?4) - max(first, ?3) + 1), 0) AS count FROM missing
+         WHERE room = ?1 AND device = ?2 AND first <= ?4 AND last >= ?3 AND certain",
+    );
+    let row = row.bind(gap.room.as_bytes().as_slice()).bind(gap.device.as_bytes().as_slice());
+    number(&row.bind(int(gap.first)).bind(int(gap.last)).fetch_one(db).await?, "count")
+}
+
+/// Lets the gaps that have been open for a day be requested again. Their authors may have reached the daily limit of answers.
+pub(crate) async fn ask_all_again(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
+    sql::query("UPDATE missing SET asked = 0 WHERE asked = 1 AND noticed BETWEEN ?1 - ?2 AND ?1 - ?2 / 30")
+        .bind(int(now.0))
+        .bind(int(RETENTION_MS))
+        .execute(db)
+        .await?;
+    Ok(())
 }

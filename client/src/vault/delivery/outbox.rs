@@ -109,7 +109,7 @@ macro_rules! pending {
 /// gets only the announcement of that. A person whose domain contradicts this account's relay gets nothing.
 /// A note goes to the device room, as soon as that has another device. In a group, all but control messages go to its current room.
 ///
-/// A group waits for the end of the mailbox, and for an owner's invitation to a successor: the former room still has the people who
+/// A group waits for the end of the mailbox, and for an admin's invitation to a successor: the former room still has the people who
 /// were removed since.
 pub(crate) async fn sealable(
     db: &mut SqliteConnection,
@@ -128,14 +128,14 @@ pub(crate) async fn sealable(
                  (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active' AND d.reason IS NULL
                  ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1)) END
          WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
-             AND r.room NOT IN (SELECT back FROM removals WHERE back IS NOT NULL)
+             AND r.room NOT IN (SELECT back FROM removals WHERE back IS NOT NULL) AND r.room NOT IN (SELECT room FROM suspect_rooms)
              AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
              AND (r.kind IN (1, 4) OR ? AND NOT EXISTS (SELECT 1 FROM requests q
                  CROSS JOIN rooms p ON p.room = q.continues CROSS JOIN members o ON o.room = r.room AND o.account = q.account
                  WHERE q.standing = 'accepted' AND q.offered IS NULL AND q.reason IS NULL AND p.conversation = r.conversation
-                     AND (o.role = ? OR EXISTS (SELECT 1 FROM team_members t WHERE t.chat = r.conversation))))
-         ORDER BY i.local LIMIT +?" )).bind(is_caught_up).bind(int(Role::Owner.code())).bind(limit)
+                     AND o.role >= ?))
+         ORDER BY i.local LIMIT +?" )).bind(is_caught_up).bind(int(Role::Admin.code())).bind(limit)
     .fetch_all(db)
     .await?;
     rows.iter().map(read_pending).collect()
@@ -284,6 +284,19 @@ pub(crate) async fn has_control(db: &mut SqliteConnection, room: &RoomId) -> Res
     .bind(room.as_bytes().as_slice())
     .fetch_one(db)
     .await?)
+}
+
+/// Returns the contents of the control messages that wait for a room.
+pub(crate) async fn waiting_controls(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Vec<Vec<u8>>, VaultError> {
+    let rows = sql::query(
+        "SELECT content FROM messages WHERE +room = ? AND kind = 'control' AND content IS NOT NULL
+             AND local IN (SELECT local FROM intents UNION ALL SELECT local FROM outbox)",
+    )
+    .bind(room.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| Ok(row.try_get("content")?)).collect()
 }
 
 /// Returns true if the progress of a message is reported to the user.

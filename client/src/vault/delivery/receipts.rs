@@ -8,6 +8,7 @@
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
+use posthouse_spec::Millis;
 use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, MessageStub, RoomId};
 
@@ -131,7 +132,8 @@ pub(crate) async fn find_own(
     let bound = |rest: u8| [stub.as_bytes().as_slice(), &[rest; MessageId::LEN - MessageStub::LEN]].concat();
     let row = sql::query(
         "SELECT local, received IS NOT NULL AS elsewhere FROM messages
-         WHERE account = ? AND room = ? AND id BETWEEN ? AND ? LIMIT 1",
+         WHERE account = ?
+         AND room IN (SELECT b.room FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ?) AND id BETWEEN ? AND ? LIMIT 1",
     )
     .bind(own.as_bytes().as_slice())
     .bind(room.as_bytes().as_slice())
@@ -295,6 +297,72 @@ pub(crate) async fn count(
         let (delivered, read) = (reached(DeliveryState::Delivered), reached(DeliveryState::Read));
         message.receipts =
             (!states.is_empty()).then_some(ReceiptCounts { people: states.len() as u64, delivered, read });
+    }
+    Ok(())
+}
+
+/// Returns the recipients of an own message, each with whether a receipt covers it. A direct chat may have changed its room since.
+pub(crate) async fn confirmations(
+    db: &mut SqliteConnection,
+    own: &AccountId,
+    chat: &RoomId,
+    local: u64,
+) -> Result<Vec<(AccountId, bool)>, VaultError> {
+    let rows = sql::query(
+        "SELECT n.account AS account, EXISTS (SELECT 1 FROM rooms b CROSS JOIN receipts h ON h.room = b.room WHERE b.conversation = r.conversation
+         AND h.account = n.account AND h.elsewhere = 0 AND h.delivered >= ?3) AS confirmed
+         FROM rooms r, (SELECT account FROM members WHERE room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?1)
+         UNION SELECT account FROM awaited_members WHERE chat = ?1 AND home IS NOT NULL
+         UNION SELECT peer FROM rooms WHERE room = ?1 AND peer IS NOT NULL) n
+         WHERE r.room = ?1 AND n.account <> ?2 AND ?3 > coalesce((SELECT since FROM arrivals WHERE room = ?1 AND account = n.account), 0)",
+    );
+    let rows = rows
+        .bind(chat.as_bytes().as_slice())
+        .bind(own.as_bytes().as_slice())
+        .bind(int(local))
+        .fetch_all(db)
+        .await?;
+    rows.iter()
+        .map(|row| Ok((id(row, "account", AccountId::from_slice)?, number(row, "confirmed")? == 1)))
+        .collect()
+}
+
+/// Returns the messages of a conversation that a relay could not deliver, and that can still be repeated.
+pub(crate) async fn undelivered(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    since: Millis,
+) -> Result<Vec<(u64, RoomId)>, VaultError> {
+    let rows = sql::query(
+        "SELECT m.local AS local, m.room AS room FROM undelivered u CROSS JOIN messages m USING (local) CROSS JOIN rooms r ON r.room = m.room
+         WHERE m.sent >= ? AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)",
+    );
+    let rows = rows.bind(int(since.0)).bind(room.as_bytes().as_slice()).fetch_all(db).await?;
+    rows.iter().map(|row| Ok((number(row, "local")?, id(row, "room", RoomId::from_slice)?))).collect()
+}
+
+/// Stores that a message may still be repeated to those who lack it, and forgets older ones.
+pub(crate) async fn put_undelivered(
+    db: &mut SqliteConnection,
+    local: u64,
+    since: Millis,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR IGNORE INTO undelivered VALUES (?)").bind(int(local)).execute(&mut *db).await?;
+    sql::query("DELETE FROM undelivered AS u WHERE NOT EXISTS (SELECT 1 FROM messages m WHERE m.local = u.local AND m.sent >= ?)")
+        .bind(int(since.0)).execute(db).await?;
+    Ok(())
+}
+
+/// Stores that a message has reached somebody. `lacking` says who has not got it.
+pub(crate) async fn set_delivered(
+    db: &mut SqliteConnection,
+    local: u64,
+    lacking: Option<&str>,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE messages SET state = 'accepted', reason = ?, details = nullif(json_remove(details, '$.failure'), '{}') WHERE local = ?")
+        .bind(lacking).bind(int(local)).execute(&mut *db).await?;
+    if lacking.is_none() {
+        sql::query("DELETE FROM undelivered WHERE local = ?").bind(int(local)).execute(db).await?;
     }
     Ok(())
 }

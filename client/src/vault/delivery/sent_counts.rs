@@ -1,5 +1,7 @@
 //! Tables of the counts of this device's messages, of the devices that may ask for them again, and of wanted markers.
 
+use posthouse_crypto::Account;
+use posthouse_spec::account::EventBody;
 use posthouse_spec::content::{Gap, Newest};
 use posthouse_spec::limits::{MAX_UNREAD, RETENTION_MS};
 use posthouse_spec::{DeviceId, Epoch, MessageId, Millis, RoomId};
@@ -81,20 +83,30 @@ pub(crate) async fn final_id(db: &mut SqliteConnection, message: MessageId) -> R
     row.fetch_optional(db).await?.map_or(Ok(message), |row| id(&row, "id", MessageId::from_slice))
 }
 
-/// Returns the first counts and contents in a gap that a device may have. Messages that the own relay refused stay unsent.
+/// Returns the first counts and contents in a gap that an account may have: those since its first device came into
+/// the conversation. Messages that the own relay refused stay unsent.
 pub(crate) async fn contents(
     db: &mut SqliteConnection,
     gap: &Gap,
-    asker: &DeviceId,
+    asker: &Account,
     now: Millis,
 ) -> Result<Vec<(u64, Vec<u8>)>, VaultError> {
+    let mut since = Vec::new();
+    let audience =
+        sql::query("SELECT device, since FROM audience JOIN rooms USING (conversation) WHERE room = ?");
+    for row in audience.bind(gap.room.as_bytes().as_slice()).fetch_all(&mut *db).await? {
+        if asker.had(&id(&row, "device", DeviceId::from_slice)?) {
+            since.push(number(&row, "since")?);
+        }
+    }
+    let Some(since) = since.into_iter().min() else { return Ok(Vec::new()) };
     let rows = sql::query(
         "SELECT s.count, m.content FROM sent_counts s CROSS JOIN messages m ON m.local = s.local AND m.id = s.id
          WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3 AND s.sealed >= ?5 AND m.content IS NOT NULL
              AND (m.state <> 'failed' OR m.number IS NOT NULL)
-             AND s.seq > (SELECT since FROM audience JOIN rooms USING (conversation) WHERE room = ?1 AND device = ?4)
+             AND s.seq > ?4
          ORDER BY s.count LIMIT +?6",
-    ).bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last)).bind(asker.as_bytes().as_slice()).bind(int(now.0.saturating_sub(RETENTION_MS)))
+    ).bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last)).bind(int(since)).bind(int(now.0.saturating_sub(RETENTION_MS)))
     .bind(int(MAX_UNREAD as u64));
     rows.fetch_all(db).await?.iter().map(|row| Ok((number(row, "count")?, row.try_get("content")?))).collect()
 }
@@ -115,14 +127,24 @@ pub(crate) async fn audience(db: &mut SqliteConnection, room: &RoomId) -> Result
     rows.fetch_all(db).await?.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect()
 }
 
-/// Ends a device's right to the messages of a room's conversation.
+/// Ends an account's right to the messages of a room's conversation, or of all conversations.
 pub(crate) async fn remove_audience(
     db: &mut SqliteConnection,
-    room: &RoomId,
-    device: &DeviceId,
+    room: Option<&RoomId>,
+    account: &Account,
 ) -> Result<(), VaultError> {
-    sql::query("DELETE FROM audience WHERE conversation = (SELECT conversation FROM rooms WHERE room = ?) AND device = ?")
-        .bind(room.as_bytes().as_slice()).bind(device.as_bytes().as_slice()).execute(db).await?;
+    for event in account.chain().iter().filter_map(|event| event.peek().ok()) {
+        let device = match event.body {
+            EventBody::Genesis(genesis) => genesis.device.device,
+            EventBody::AddDevice(added) => added.device.device,
+            _ => continue,
+        };
+        sql::query("DELETE FROM audience WHERE device = ? AND conversation IN (SELECT conversation FROM rooms WHERE room = coalesce(?, room))")
+            .bind(device.as_bytes().as_slice())
+            .bind(room.map(|room| room.as_bytes().as_slice()))
+            .execute(&mut *db)
+            .await?;
+    }
     Ok(())
 }
 

@@ -78,7 +78,7 @@ pub(crate) async fn clear(db: &mut SqliteConnection, room: &RoomId) -> Result<()
 /// Returns the rooms of this device with deferred items.
 pub(crate) async fn waiting_rooms(db: &mut SqliteConnection) -> Result<Vec<RoomId>, VaultError> {
     let rows = sql::query(
-        "SELECT DISTINCT held.room AS room FROM held JOIN rooms ON rooms.room = held.room WHERE rooms.state IN ('founding', 'active', 'left')",
+        "SELECT DISTINCT held.room AS room FROM held JOIN rooms ON rooms.room = held.room WHERE rooms.state IN ('founding', 'active', 'left') AND rooms.room NOT IN (SELECT room FROM suspect_rooms)",
     )
     .fetch_all(db)
     .await?;
@@ -94,4 +94,10 @@ pub(crate) async fn count_unknown(db: &mut SqliteConnection) -> Result<u64, Vaul
     .fetch_one(db)
     .await?;
     Ok(count.unsigned_abs())
+}
+
+/// Deletes the items of unknown rooms. The authors of messages repeat them once this device is in their room.
+pub(crate) async fn clear_unknown(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    sql::query("DELETE FROM held WHERE room NOT IN (SELECT room FROM rooms) AND room NOT IN (SELECT room FROM requests)").execute(db).await?;
+    Ok(())
 }

@@ -94,24 +94,6 @@ pub(crate) async fn about_account(
     Ok(lines)
 }
 
-/// Checks whether somebody else has made an account an owner of a group after a time.
-pub(crate) async fn was_made_owner(
-    db: &mut SqliteConnection,
-    chat: &RoomId,
-    account: &AccountId,
-    after: Millis,
-) -> Result<bool, VaultError> {
-    Ok(sql::query_scalar(
-        "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ?1 AND sent > ?3 AND account IS NOT ?2
-             AND news ->> 'role' = 'owner' AND news ->> 'account' = lower(hex(?2)))",
-    )
-    .bind(chat.as_bytes().as_slice())
-    .bind(account.as_bytes().as_slice())
-    .bind(int(after.0))
-    .fetch_one(db)
-    .await?)
-}
-
 /// Replaces the text of a system message.
 pub(crate) async fn set_text(db: &mut SqliteConnection, local: u64, text: &str) -> Result<(), VaultError> {
     sql::query("UPDATE messages SET text = ? WHERE local = ?")
@@ -209,4 +191,13 @@ pub(crate) async fn was_added_by(
         .bind(by.to_string())
         .fetch_one(db)
         .await?)
+}
+
+/// Checks whether the newest line of a chat about its owners says that it has none.
+pub(crate) async fn is_told_ownerless(db: &mut SqliteConnection, chat: &RoomId) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT coalesce((SELECT details ->> '$.notice.notice' = 'ownerless' FROM messages WHERE room = ? AND kind = 'room'
+         AND details ->> '$.notice.notice' IN ('ownerless', 'inherited') ORDER BY local DESC LIMIT 1), 0)",
+    );
+    Ok(query.bind(chat.as_bytes().as_slice()).fetch_one(db).await?)
 }

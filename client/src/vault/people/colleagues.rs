@@ -46,3 +46,12 @@ pub(crate) async fn has(db: &mut SqliteConnection, account: &AccountId) -> Resul
         .await?
         .is_some())
 }
+
+/// Forgets the name that the organisation had given to an account.
+pub(crate) async fn remove(db: &mut SqliteConnection, account: &AccountId) -> Result<(), VaultError> {
+    sql::query("DELETE FROM colleagues WHERE account = ?")
+        .bind(account.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}

@@ -56,15 +56,3 @@ pub(crate) async fn lift_by_move(db: &mut SqliteConnection, account: &AccountId)
          WHERE account = ? ON CONFLICT DO UPDATE SET was_deleted = 1").bind(account.as_bytes().as_slice()).execute(&mut *db).await?;
     lift(db, account).await
 }
-
-/// Returns when this device learnt that an account is deleted.
-pub(crate) async fn noticed(
-    db: &mut SqliteConnection,
-    account: &AccountId,
-) -> Result<Option<Millis>, VaultError> {
-    let row = sql::query("SELECT noticed FROM deletions WHERE account = ?")
-        .bind(account.as_bytes().as_slice())
-        .fetch_optional(db)
-        .await?;
-    row.map(|row| number(&row, "noticed").map(Millis)).transpose()
-}

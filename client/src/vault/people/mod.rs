@@ -13,4 +13,5 @@ pub(crate) mod profiles;
 pub(crate) mod relays;
 pub(crate) mod requests;
 pub(crate) mod revocations;
+pub(crate) mod suspensions;
 pub(crate) mod wanted_chains;

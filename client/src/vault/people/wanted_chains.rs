@@ -1,10 +1,9 @@
 //! Table of accounts whose chains are to be fetched, because they share a room with this device.
 
-use posthouse_spec::room::Role;
-use posthouse_spec::{AccountId, Domain, RoomId};
+use posthouse_spec::{AccountId, Domain};
 
 use crate::error::VaultError;
-use crate::vault::db::columns::{id, int, name};
+use crate::vault::db::columns::{id, name};
 use crate::vault::db::sql::{self, SqliteConnection};
 
 #[derive(Debug, Clone)]
@@ -111,12 +110,4 @@ pub(crate) async fn relays(
     let rows =
         sql::query("SELECT home FROM wanted_chains WHERE account = ?").bind(account.as_bytes().as_slice());
     rows.fetch_all(db).await?.iter().map(|row| name(row, "home")).collect()
-}
-
-/// Checks whether the chain of an owner of a room is about to be fetched.
-pub(crate) async fn has_owner_of(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, VaultError> {
-    let query = sql::query_scalar(
-        "SELECT EXISTS (SELECT 1 FROM wanted_chains JOIN members USING (account) WHERE room = ? AND role = ? AND reason IS NULL)",
-    );
-    Ok(query.bind(room.as_bytes().as_slice()).bind(int(Role::Owner.code())).fetch_one(db).await?)
 }

@@ -1,8 +1,11 @@
 //! Tables of the people whom a group's current room lacks: those who are awaited there, and those who were removed.
 
+use posthouse_spec::Millis;
 use posthouse_spec::{AccountId, Domain, RoomId};
 
+use super::added_again;
 use crate::error::VaultError;
+use crate::vault::db::columns::int;
 use crate::vault::db::columns::{id, number, optional_name};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
@@ -24,7 +27,8 @@ pub(crate) async fn inherit(
 ) -> Result<(), VaultError> {
     for (statement, room) in [
         (
-            "INSERT OR REPLACE INTO awaited_members SELECT ?1, account, home, room FROM members WHERE room = ?2",
+            "INSERT OR REPLACE INTO awaited_members SELECT ?1, account, home, room FROM members
+             WHERE room = ?2 AND account NOT IN (SELECT account FROM deletions)",
             from,
         ),
         (
@@ -100,6 +104,8 @@ pub(crate) struct Removal {
     pub(crate) by: AccountId,
     /// Whether the person is in the current room nevertheless, so that nothing is sent there.
     pub(crate) is_back: bool,
+    /// Zero if this device has only concluded it.
+    pub(crate) time: Millis,
 }
 
 pub(crate) async fn put_removal(
@@ -107,9 +113,11 @@ pub(crate) async fn put_removal(
     chat: &RoomId,
     account: &AccountId,
     by: &AccountId,
+    time: Millis,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT INTO removals (chat, account, remover) VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET remover = ?3")
-        .bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).bind(by.as_bytes().as_slice()).execute(&mut *db).await?;
+    added_again::remove(db, chat, account).await?;
+    sql::query("INSERT INTO removals (chat, account, remover, time) VALUES (?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET remover = ?3, time = max(time, ?4)")
+        .bind(chat.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).bind(by.as_bytes().as_slice()).bind(int(time.0)).execute(&mut *db).await?;
     sql::query("UPDATE awaited_members SET home = NULL WHERE chat = ? AND account = ?")
         .bind(chat.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
@@ -119,16 +127,26 @@ pub(crate) async fn put_removal(
 }
 
 pub(crate) async fn removals(db: &mut SqliteConnection, chat: &RoomId) -> Result<Vec<Removal>, VaultError> {
-    let rows = sql::query("SELECT account, remover, back IS NOT NULL AS back FROM removals WHERE chat = ?")
-        .bind(chat.as_bytes().as_slice());
+    let rows =
+        sql::query("SELECT account, remover, back IS NOT NULL AS back, time FROM removals WHERE chat = ?")
+            .bind(chat.as_bytes().as_slice());
     let read = |row: &SqliteRow| {
         Ok(Removal {
             account: id(row, "account", AccountId::from_slice)?,
             by: id(row, "remover", AccountId::from_slice)?,
             is_back: number(row, "back")? == 1,
+            time: Millis(number(row, "time")?),
         })
     };
     rows.fetch_all(db).await?.iter().map(read).collect()
+}
+
+pub(crate) async fn find_removal(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    account: &AccountId,
+) -> Result<Option<Removal>, VaultError> {
+    Ok(removals(db, chat).await?.into_iter().find(|removal| removal.account == *account))
 }
 
 pub(crate) async fn is_removed(
@@ -169,5 +187,29 @@ pub(crate) async fn lift_removal(
         .bind(account.as_bytes().as_slice())
         .execute(db)
         .await?;
+    Ok(())
+}
+
+/// Records that somebody is going to invite a removed person, whom they take for a member.
+pub(crate) async fn expect_back(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    account: &AccountId,
+    room: &RoomId,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR IGNORE INTO awaited_members VALUES (?, ?, NULL, ?)")
+        .bind(chat.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .bind(room.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Forgets who is awaited in a group, and who was removed from it.
+pub(crate) async fn forget(db: &mut SqliteConnection, chat: &RoomId) -> Result<(), VaultError> {
+    for statement in ["DELETE FROM awaited_members WHERE chat = ?", "DELETE FROM removals WHERE chat = ?"] {
+        sql::query(statement).bind(chat.as_bytes().as_slice()).execute(&mut *db).await?;
+    }
     Ok(())
 }

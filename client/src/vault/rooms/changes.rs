@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use posthouse_spec::Epoch;
 use posthouse_spec::{AccountId, Millis, RoomId};
 
 use crate::error::VaultError;
@@ -20,6 +21,8 @@ pub(crate) struct ChangeRow {
     pub(crate) chat: RoomId,
     /// Whether it invites a person by account: a member of the previous room to a successor, or one of a team.
     pub(crate) carried: bool,
+    /// Whether it is a removal on which the client has decided, and not its user.
+    pub(crate) automatic: bool,
     pub(crate) change: RoomChange,
     /// Account that the change is about, once it is known.
     pub(crate) account: Option<AccountId>,
@@ -63,6 +66,7 @@ fn read(row: &SqliteRow) -> Result<ChangeRow, VaultError> {
         room: id(row, "room", RoomId::from_slice)?,
         chat: id(row, "chat", RoomId::from_slice)?,
         carried: number(row, "carried")? == 1,
+        automatic: number(row, "automatic")? == 1,
         change,
         account: optional_id(row, "account", AccountId::from_slice)?,
         state: enum_by_name(row, "state", ChangeState::from_name)?,
@@ -224,7 +228,8 @@ pub(crate) async fn rooms(db: &mut SqliteConnection, now: Millis) -> Result<Vec<
              UNION SELECT room FROM commits UNION SELECT room FROM publications UNION SELECT room FROM leavings
              UNION SELECT room FROM renewals WHERE due <= ?)
          WHERE room NOT IN (SELECT room FROM foundings WHERE room IS NOT NULL)
-             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL)",
+             AND room NOT IN (SELECT room FROM suspect_rooms)
+           AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL)",
     )
     .bind(int(now.0))
     .fetch_all(db)
@@ -257,7 +262,8 @@ pub(crate) async fn next_due(
 pub(crate) async fn is_moving(db: &mut SqliteConnection) -> Result<bool, VaultError> {
     Ok(sql::query_scalar(
         "SELECT EXISTS (SELECT 1 FROM changes WHERE state IN ('waiting', 'deciding') AND reason IS NULL
-             AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL))",
+             AND room NOT IN (SELECT room FROM suspect_rooms)
+           AND room IN (SELECT room FROM rooms WHERE state IN ('founding', 'active') AND current IS NULL))",
     )
     .fetch_one(db)
     .await?)
@@ -269,15 +275,43 @@ pub(crate) async fn insert_carried(
     room: &RoomId,
     account: &AccountId,
     now: Millis,
-) -> Result<(), VaultError> {
+) -> Result<u64, VaultError> {
     let id =
         insert(&mut *db, room, &RoomChange::Devices { member: Who::Account(*account) }, Some(account), now)
             .await?;
     sql::query("UPDATE changes SET carried = 1 WHERE id = ?").bind(int(id)).execute(db).await?;
+    Ok(id)
+}
+
+/// Queues a removal on which the client has decided.
+pub(crate) async fn insert_automatic_removal(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+    now: Millis,
+) -> Result<u64, VaultError> {
+    let id =
+        insert(&mut *db, room, &RoomChange::Remove { member: Who::Account(*account) }, Some(account), now)
+            .await?;
+    sql::query("UPDATE changes SET automatic = 1 WHERE id = ?").bind(int(id)).execute(db).await?;
+    Ok(id)
+}
+
+/// Withdraws such a removal, if it still waits.
+pub(crate) async fn withdraw_automatic_removal(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<(), VaultError> {
+    sql::query("DELETE FROM changes WHERE room = ? AND account = ? AND automatic AND state = 'waiting'")
+        .bind(room.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .execute(db)
+        .await?;
     Ok(())
 }
 
-/// Withdraws such an invitation. Returns whether one was waiting.
+/// Withdraws the invitation of a member of the previous room or of a team. Returns whether one was waiting.
 pub(crate) async fn remove_carried(
     db: &mut SqliteConnection,
     room: &RoomId,
@@ -311,20 +345,47 @@ pub(crate) async fn is_open(
     Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM changes WHERE room = ? AND change = ? AND state IN ('waiting', 'deciding'))").bind(room.as_bytes().as_slice()).bind(json_column(&Some(change))?).fetch_one(db).await?)
 }
 
-/// Moves the user's open changes to the room that replaces theirs; with `all`, also those that are done. Additions of people who
-/// were removed since stay behind.
-pub(crate) async fn move_to(
+/// Moves the user's open changes to the room that replaces theirs. Those that are done stay, because they may have to be repeated.
+pub(crate) async fn move_open(
     db: &mut SqliteConnection,
     from: &RoomId,
     to: &RoomId,
-    all: bool,
 ) -> Result<(), VaultError> {
-    sql::query(
-        "UPDATE changes SET room = ?2, state = 'waiting', reason = NULL, due = 0, attempts = 0
-         WHERE room = ?1 AND change ->> 'want' <> 'devices' AND (state IN ('waiting', 'deciding') OR ?3 AND state = 'done'
-             AND NOT (change ->> 'want' = 'add' AND account NOT IN (SELECT account FROM members WHERE room = ?1)))").bind(from.as_bytes().as_slice()).bind(to.as_bytes().as_slice()).bind(all).execute(&mut *db).await?;
-    sql::query("DELETE FROM changes WHERE room = ?").bind(from.as_bytes().as_slice()).execute(db).await?;
+    sql::query("DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR state = 'refused')")
+        .bind(from.as_bytes().as_slice())
+        .execute(&mut *db)
+        .await?;
+    sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0 WHERE room = ? AND state <> 'done'")
+        .bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(db).await?;
     Ok(())
+}
+
+/// Records the epoch that the commit of a change has ended.
+pub(crate) async fn set_epoch(
+    db: &mut SqliteConnection,
+    change: u64,
+    epoch: Epoch,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE changes SET epoch = ? WHERE id = ?")
+        .bind(int(epoch.0))
+        .bind(int(change))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Removes the finished changes of a former room. Returns those that the user has made in an epoch or later.
+pub(crate) async fn take_done(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    since: Epoch,
+) -> Result<Vec<ChangeRow>, VaultError> {
+    let rows = sql::query(select!(
+        "room = ? AND state = 'done' AND NOT automatic AND coalesce(epoch, 0) >= ? ORDER BY id"
+    ));
+    let rows = rows.bind(room.as_bytes().as_slice()).bind(int(since.0)).fetch_all(&mut *db).await?;
+    sql::query("DELETE FROM changes WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    rows.iter().map(read).collect()
 }
 
 /// Returns the accounts that are being added, removed or given a role, or for which that was refused within the last minutes. What

@@ -337,3 +337,38 @@ pub(crate) async fn clear_leaving(db: &mut SqliteConnection, room: &RoomId) -> R
     sql::query("DELETE FROM leavings WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
     Ok(())
 }
+
+/// Returns the devices that have been in a room since an epoch or longer.
+pub(crate) async fn devices_since(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    epoch: Epoch,
+) -> Result<Vec<DeviceId>, VaultError> {
+    let rows = sql::query("SELECT device FROM stays WHERE room = ? AND since <= ?")
+        .bind(room.as_bytes().as_slice())
+        .bind(int(epoch.0));
+    rows.fetch_all(db).await?.iter().map(|row| id(row, "device", DeviceId::from_slice)).collect()
+}
+
+/// Records that a device has been on the roster of a room since before it joined, so that it asks for earlier messages.
+pub(crate) async fn backdate_stay(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: &DeviceId,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE stays SET since = 0 WHERE room = ? AND device = ?")
+        .bind(room.as_bytes().as_slice())
+        .bind(device.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns the relay that the leaves of an account name in one of the current rooms.
+pub(crate) async fn any_home(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Option<Domain>, VaultError> {
+    let row = sql::query("SELECT m.home FROM members m CROSS JOIN rooms r USING (room) WHERE m.account = ? AND r.current IS NULL LIMIT 1").bind(account.as_bytes().as_slice());
+    row.fetch_optional(db).await?.map(|row| name(&row, "home")).transpose()
+}

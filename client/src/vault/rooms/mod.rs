@@ -1,6 +1,7 @@
 //! Tables of rooms: members, epochs, wanted changes and invite links.
 
 pub(crate) mod absent_members;
+pub(crate) mod added_again;
 pub(crate) mod applicants;
 pub(crate) mod cards;
 pub(crate) mod changes;
@@ -23,5 +24,6 @@ pub(crate) mod profiles;
 pub(crate) mod reentries;
 pub(crate) mod rejoins;
 pub(crate) mod room;
+pub(crate) mod roster_checks;
 pub(crate) mod successors;
 pub(crate) mod teams;

@@ -55,7 +55,7 @@ pub(crate) async fn due(
     now: Millis,
     longest: u64,
 ) -> Result<Vec<PendingRejoin>, VaultError> {
-    let rows = sql::query("SELECT * FROM healing WHERE due <= ? OR due > ? ORDER BY due")
+    let rows = sql::query("SELECT * FROM healing WHERE (due <= ? OR due > ?) AND room NOT IN (SELECT room FROM suspect_rooms) ORDER BY due")
         .bind(int(now.0))
         .bind(int(now.after(longest).0))
         .fetch_all(db)

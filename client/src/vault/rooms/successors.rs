@@ -6,6 +6,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use posthouse_spec::Epoch;
 use posthouse_spec::limits::MAX_ANCESTORS;
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, Millis, RoomId};
@@ -15,6 +16,7 @@ use crate::error::VaultError;
 use crate::model::serde_names;
 use crate::vault::account::records;
 use crate::vault::account::records::Record;
+use crate::vault::db::columns::id;
 use crate::vault::db::columns::json_column;
 use crate::vault::db::sql::{self, SqliteConnection};
 
@@ -38,6 +40,12 @@ pub(crate) struct Succession {
     /// Rooms between `previous` and this one that the device has missed, newest first. Only the founder says so.
     #[serde(default)]
     pub(crate) skipped: Vec<RoomId>,
+    /// The epoch of `previous` whose state it has. Only the founder's record has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) based_on: Option<Epoch>,
+    /// Whether the founder is an owner only until another one has been invited.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_acting: bool,
 }
 
 /// The rank of a successor is the role that its founder had. It is a part of the room id, so that all devices agree on it, whoever
@@ -49,10 +57,13 @@ pub(crate) fn rank(room: &RoomId) -> Role {
     RANKS[usize::from(room.as_bytes()[RoomId::LEN - 1]) % RANKS.len()]
 }
 
-/// Returns a random id for a successor of this rank.
-pub(crate) fn new_id(role: Role) -> RoomId {
+/// Returns an id for a successor of this rank. The later the epoch that it continues, the lower the id, so that the founder who knows
+/// more wins among those of one rank.
+pub(crate) fn new_id(role: Role, epoch: Epoch) -> RoomId {
     loop {
-        let id = RoomId::new(rand::random());
+        let mut bytes: [u8; RoomId::LEN] = rand::random();
+        bytes[..2].copy_from_slice(&(!u16::try_from(epoch.0).unwrap_or(u16::MAX)).to_be_bytes());
+        let id = RoomId::new(bytes);
         if rank(&id) == role {
             return id;
         }
@@ -96,6 +107,16 @@ pub(crate) async fn ancestors(db: &mut SqliteConnection, room: &RoomId) -> Resul
     }
     rooms.truncate(MAX_ANCESTORS);
     Ok(rooms)
+}
+
+/// Returns the rooms of a group other than its current one.
+pub(crate) async fn former_rooms(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+) -> Result<Vec<RoomId>, VaultError> {
+    let rows = sql::query("SELECT room FROM rooms WHERE (room = ?1 OR chat = ?1) AND current IS NOT NULL")
+        .bind(chat.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
 
 /// Derives `chat` and `current` of all rooms from the records.
@@ -167,6 +188,21 @@ async fn is_here(db: &mut SqliteConnection, room: &RoomId) -> Result<bool, Vault
     Ok(query.bind(room.as_bytes().as_slice()).fetch_one(db).await?)
 }
 
+/// Checks whether a successor would lose against one that the account follows already.
+pub(crate) async fn would_lose(
+    db: &mut SqliteConnection,
+    current: &RoomId,
+    id: RoomId,
+    succession: &Succession,
+) -> Result<bool, VaultError> {
+    let mut all: BTreeMap<_, _> =
+        records::beginning_with(db, PREFIX).await?.iter().filter_map(read).collect();
+    all.insert(id, succession.clone());
+    Ok(first_room(&all, id).is_some()
+        && first_room(&all, id) == first_room(&all, *current)
+        && way_to(&all, id) < way_to(&all, *current))
+}
+
 /// Returns the first room of a group, or `None` if the records form a cycle.
 fn first_room(all: &BTreeMap<RoomId, Succession>, room: RoomId) -> Option<RoomId> {
     let earlier = std::iter::successors(Some(room), |room| Some(all.get(room)?.previous));
@@ -196,6 +232,19 @@ fn way_to(all: &BTreeMap<RoomId, Succession>, mut room: RoomId) -> Option<Vec<(R
     Some(way)
 }
 
+/// Returns the successors that an account has founded without being an owner.
+pub(crate) async fn founded_below_owner(
+    db: &mut SqliteConnection,
+    founder: &AccountId,
+) -> Result<Vec<(RoomId, Succession)>, VaultError> {
+    let all = records::beginning_with(db, PREFIX).await?;
+    let founded = all
+        .iter()
+        .filter_map(read)
+        .filter(|(_, found)| found.founder == *founder && found.role < Role::Owner);
+    Ok(founded.collect())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -205,7 +254,19 @@ mod tests {
         let (hub, founder): (Domain, _) = ("a.example".parse().unwrap(), AccountId::new([0; 32]));
         let link = |&(previous, next): &(u8, u8)| {
             let (previous, hub, role) = (room(previous), hub.clone(), Role::Member);
-            (room(next), Succession { previous, hub, founder, role, abandoned: false, skipped: Vec::new() })
+            (
+                room(next),
+                Succession {
+                    previous,
+                    hub,
+                    founder,
+                    role,
+                    abandoned: false,
+                    skipped: Vec::new(),
+                    based_on: None,
+                    is_acting: false,
+                },
+            )
         };
         links.iter().map(link).collect()
     }

@@ -35,6 +35,8 @@ pub(crate) enum Tie {
     Left,
     /// They have left the group or were removed, and stay out while they are in the team.
     Out,
+    /// A person has removed them, or they have left. Only a person adds them again.
+    Excluded,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

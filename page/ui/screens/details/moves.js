@@ -57,31 +57,34 @@ export function followQuestions(chat, element, leavers) {
  * @param {{hub: string, moves: RoomMoves}} details
  * @returns {Section}
  */
-export function hubSection({room, rules, own}, {hub, moves: {admin_readmits, movers}}) {
+export function hubSection({room, rules, own}, {hub, moves: {admin_readmits, movers, takes_over}}) {
   const save = (/** @type {boolean} */ admin) => call('room_readmit', {room, admin, timeout_ms: HUB_TIMEOUT});
   const audit = async () => (await import('../settings/audit.js')).openAudit(room);
+  const move = () => attempt(() => moveGroup(room, own, takes_over));
   const render = () =>
     h('section.hub', {}, [
       h('h3', {}, t('hub')),
       h('p.quiet', {}, t('hub.about', {hub})),
-      hub !== me.domain && choice(() => attempt(() => moveGroup(room, own)), icon('forward'), t('hub.move')),
+      (takes_over || hub !== me.domain) && choice(move, icon('forward'), t(takes_over ? 'hub.takeover' : 'hub.move')),
       choice(() => attempt(audit), icon('eye'), t('audit')),
       mayGovern(own, rules)
         ? switchRow(t('hub.readmit'), admin_readmits, save)
         : admin_readmits && h('p.quiet', {}, t('hub.readmit')),
       movers.map((mover) => h('div.person-row', {}, moverQuestion(room, mover, own))),
     ]);
-  return {key: 'hub', state: [hub, me.domain, admin_readmits, movers, rules, own], render};
+  return {key: 'hub', state: [hub, me.domain, admin_readmits, movers, takes_over, rules, own], render};
 }
 
 /**
  * @param {string} room
  * @param {Group['own']} own
+ * @param {boolean} [takesOver]
  */
-async function moveGroup(room, own) {
-  const details = own !== 'owner' && h('p', {}, t(`hub.move.${own}`));
-  const text = t('hub.move.about', {hub: me.domain});
-  if (!(await confirmDialog({title: t('hub.move'), text, details, action: t('move.now'), isFinal: true}))) return;
+async function moveGroup(room, own, takesOver) {
+  const details = !takesOver && own === 'member' && h('p', {}, t('hub.move.member'));
+  const title = t(takesOver ? 'hub.takeover' : 'hub.move');
+  const text = t(takesOver ? 'hub.takeover.about' : 'hub.move.about', {hub: me.domain});
+  if (!(await confirmDialog({title, text, details, action: t('move.now'), isFinal: true}))) return;
   const {queued} = await call('room_move', {room, timeout_ms: HUB_TIMEOUT});
   if (queued) toast(t('group.change.waits'));
   chats.invalidate(room);

@@ -108,6 +108,13 @@ async fn alarms(State(relay): State<ControlState>) -> Reply<Vec<Alarm>> {
             alarms.push(Alarm::new(what, format!("Run `posthouse-relay peers doctor {domain}`.")));
         }
     }
+    for room in relay.app.rooms.unhealed_rooms(now) {
+        let what = format!("The room {room} has lost changes, as after a restore, and has not healed yet.");
+        alarms.push(Alarm::new(
+            what,
+            "It heals when its members are online. An admin of the group can also run `posthouse room move`.",
+        ));
+    }
     for fork in store.forks().await.map_err(ControlFailure::failed)? {
         let what = format!("{} has another state of a room than this relay.", fork.relay);
         alarms.push(Alarm::new(what, format!("Run `posthouse-relay rooms show {}`.", fork.room)));

@@ -194,6 +194,11 @@ fn restored_text(restored: &Restored, settings: &Settings) -> String {
         let what = if restored.replaced_keys { "data, with other keys," } else { "store" };
         lines.push(format!("the former {what} is in {}; delete it when the relay runs well", kept.display()));
     }
+    lines.push(format!(
+        "everything since {} is undone, so repeat it before people connect: suspensions, deletions, devices that were shut out, \
+         closed rooms, withdrawn tokens and invites, and changes of people and teams. Groups heal when their members connect",
+        utc(restored.description.created)
+    ));
     lines.extend(restored.manifest.map(|seq| format!("signed manifest {seq}; {AFTER_SKIP}")));
     lines.push(match settings.postgres {
         Some(_) => "next: move it to an empty database with `posthouse-relay migrate --to postgres`".into(),

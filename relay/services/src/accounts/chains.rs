@@ -37,7 +37,8 @@ impl Accounts {
         }
         self.ensure_not_deleted(id, &"this account").await?;
         let mut best = self.known_account(id).await?;
-        if !best.chain().starts_with(&chain) {
+        // The address of a suspended person belongs to the organisation, so it must not lead to another relay.
+        if !best.chain().starts_with(&chain) && self.suspended_since(id).await?.is_none() {
             best = self.keep_better(self.verify_chain(chain).await?).await?;
         }
         Chain::new(best.chain().to_vec())

@@ -126,7 +126,7 @@ impl Accounts {
     }
 
     /// Returns since when an account is suspended, if the relay tells that.
-    async fn suspended_since(&self, account: &AccountId) -> ApiResult<Option<Millis>> {
+    pub(super) async fn suspended_since(&self, account: &AccountId) -> ApiResult<Option<Millis>> {
         if !self.0.directory.enabled {
             return Ok(None);
         }

@@ -3,6 +3,8 @@
 use axum::Json;
 use axum::extract::State;
 use posthouse_relay_store::KeyPackageStock;
+use posthouse_spec::Signed;
+use posthouse_spec::account::KeyClaim;
 use posthouse_spec::client::http::{Base64, ClaimRequest, ClaimResponse, KeyPackageCounts, KeyPackageUpload};
 use posthouse_spec::limits::{MAX_KEY_PACKAGE, MAX_UPLOAD};
 
@@ -10,6 +12,7 @@ use super::auth::Caller;
 use super::body::{JsonBody, body_with};
 use crate::accounts::Accounts;
 use crate::error::ApiResult;
+use crate::hub::RoomService;
 
 /// Maximum size of the body of an upload, bytes: all its key packages, and the one of last resort.
 const MAX_UPLOAD_BODY: usize = body_with((MAX_UPLOAD + 1) * MAX_KEY_PACKAGE);
@@ -54,10 +57,15 @@ pub(super) async fn counts(
 )]
 pub(super) async fn claim(
     State(accounts): State<Accounts>,
+    State(rooms): State<RoomService>,
     caller: Caller,
     JsonBody(request): JsonBody<ClaimRequest>,
 ) -> ApiResult<Json<ClaimResponse>> {
     let key_packages = accounts.claim(*caller, &request).await?;
+    let claim = request.claim.read::<Signed<KeyClaim>>().and_then(|claim| claim.peek());
+    if let Ok(KeyClaim { continues: Some(continues), .. }) = claim {
+        rooms.note_healed(&continues.previous);
+    }
     Ok(Json(ClaimResponse { key_packages: Base64::of(&key_packages) }))
 }
 

@@ -115,6 +115,8 @@ fn endpoints() -> OpenApiRouter<App> {
         .routes(routes!(notices::report))
         .routes(routes!(rooms::create, rooms::show))
         .routes(routes!(rooms::entrance))
+        .routes(routes!(rooms::list))
+        .routes(routes!(rooms::compare))
         .routes(routes!(rooms::commit, rooms::missed_commits));
     // A slow connection may take long for a chunk; it is given up only when nothing arrives.
     let files = OpenApiRouter::default()

@@ -6,6 +6,7 @@ use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{
     Base64, CommitRequest, CommitResponse, CommitsResponse, EntranceResponse, RoomCreate, RoomResponse,
 };
+use posthouse_spec::client::http::{CompareRequest, CompareResponse, ListedRoom, RoomList};
 use posthouse_spec::limits::{MAX_HANDSHAKE, MAX_HTTP_BODY};
 use posthouse_spec::room::CommitUpload;
 use posthouse_spec::{Epoch, RoomId};
@@ -137,6 +138,52 @@ pub(super) async fn entrance(
 ) -> ApiResult<Json<EntranceResponse>> {
     let entrance = rooms.entrance(*caller, room).await.map_err(refused)?;
     Ok(Json(EntranceResponse { entrance: Base64::of(&entrance) }))
+}
+
+/// The query of `list`.
+#[derive(Deserialize)]
+pub(super) struct ListQuery {
+    after: Option<RoomId>,
+}
+
+/// Returns a page of the rooms on whose roster the device is.
+#[utoipa::path(
+    get,
+    path = "/v1/rooms",
+    operation_id = "rooms",
+    security(("session" = [])),
+    params(("after" = Option<RoomId>, Query, description = "the last room of the previous page")),
+    responses((status = 200, description = "The rooms, in the order of their ids.", body = RoomList))
+)]
+pub(super) async fn list(
+    State(App { store, .. }): State<App>,
+    caller: Caller,
+    QueryParams(ListQuery { after }): QueryParams<ListQuery>,
+) -> ApiResult<Json<RoomList>> {
+    let rooms = store.rooms_of(*caller, after).await.map_err(store_failed("listing rooms"))?;
+    Ok(Json(RoomList { rooms: rooms.into_iter().map(|(room, epoch)| ListedRoom { room, epoch }).collect() }))
+}
+
+/// Compares the device's state of a room with that of this relay.
+#[utoipa::path(
+    post,
+    path = "/v1/rooms/{room}/compare",
+    operation_id = "compareRoom",
+    security(("session" = [])),
+    params(("room" = RoomId, Path, description = "the room's id")),
+    request_body = CompareRequest,
+    responses((status = 200, description = "The result of the comparison.", body = CompareResponse))
+)]
+pub(super) async fn compare(
+    State(intake): State<RequestIntake>,
+    State(rooms): State<RoomService>,
+    State(clock): State<Clock>,
+    caller: Caller,
+    PathParam(room): PathParam<RoomId>,
+    JsonBody(request): JsonBody<CompareRequest>,
+) -> ApiResult<Json<CompareResponse>> {
+    let _turn = intake.log_reads.take(caller.account).await;
+    Ok(Json(rooms.standing(clock(), *caller, room, &request).await.map_err(refused)?))
 }
 
 fn room_response(info: RoomInfo) -> RoomResponse {

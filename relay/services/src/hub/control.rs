@@ -120,27 +120,30 @@ impl RoomService {
     ) -> Result<ItemOutcome, FollowFault> {
         let place = Some(place.clone());
         let mut cached = self.inner.observers.lock(item.room).await;
-        let known = self.active_row(item.room, None).await?;
-        let Some(mut row) = known else {
-            return Ok(match self.join_room(now, &mut cached, origin, item, place).await? {
-                FollowOutcome::Applied { without } => ItemOutcome::Applied { without },
-                FollowOutcome::Ahead => ItemOutcome::UnknownRoom,
-            });
-        };
-        if row.hub != *origin {
-            return Ok(ItemOutcome::UnknownRoom);
+        if let Some(row) = self.active_row(item.room, None).await? {
+            if row.hub != *origin {
+                return Ok(ItemOutcome::UnknownRoom);
+            }
+            let (decided, bundle) = (item.decided.clone(), Some(item.bundle.clone()));
+            let received = ReceivedDecision { room: item.room, decided, bundle, place: place.clone() };
+            if let FollowOutcome::Applied { without } =
+                self.follow(now, &mut cached, &row, received.clone()).await?
+            {
+                return Ok(ItemOutcome::Applied { without });
+            }
+            let fetched = self.fetch_missing(now, &mut cached, item.room).await;
+            // One of the missing decisions may have removed this relay's last member. Then the room is new again.
+            if self.active_row(item.room, None).await?.is_some() {
+                return match self.follow(now, &mut cached, &fetched?, received).await? {
+                    FollowOutcome::Applied { without } => Ok(ItemOutcome::Applied { without }),
+                    FollowOutcome::Ahead => Err(FollowFault::Later("the hub lacks earlier decisions".into())),
+                };
+            }
         }
-        let received =
-            ReceivedDecision { room: item.room, decided: item.decided, bundle: Some(item.bundle), place };
-        let mut followed = self.follow(now, &mut cached, &row, received.clone()).await?;
-        if followed == FollowOutcome::Ahead {
-            row = self.fetch_missing(now, &mut cached, item.room).await?;
-            followed = self.follow(now, &mut cached, &row, received).await?;
-        }
-        match followed {
-            FollowOutcome::Applied { without } => Ok(ItemOutcome::Applied { without }),
-            FollowOutcome::Ahead => Err(FollowFault::Later("the hub lacks earlier decisions".into())),
-        }
+        Ok(match self.join_room(now, &mut cached, origin, item, place).await? {
+            FollowOutcome::Applied { without } => ItemOutcome::Applied { without },
+            FollowOutcome::Ahead => ItemOutcome::UnknownRoom,
+        })
     }
 }
 

@@ -9,7 +9,7 @@
 //! - Other hubs: `control` receives their lanes, `follow` and `welcome` apply their decisions,
 //!   `manifests` verifies the signatures, and `fetch` requests what is missing.
 //! - Local devices: `commit` submits their commits, and `rejoin` serves devices that were left
-//!   behind.
+//!   behind. `standing` compares their rooms with those of this relay.
 //! - Consistency between relays: `compare` compares digests, and `fork_check` investigates the
 //!   differences (`suspected_forks`).
 //! - `answer` handles requests of other relays, and `service` has the shared state.
@@ -29,6 +29,7 @@ mod observers;
 mod proofs;
 mod rejoin;
 mod service;
+mod standing;
 mod suspected_forks;
 mod welcome;
 

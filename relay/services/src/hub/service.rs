@@ -1,5 +1,6 @@
 //! The shared state of the room service, its public types, and the interfaces that it needs.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
@@ -25,6 +26,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::observers::{LoadError, ObserverCache};
+
 use super::suspected_forks::SuspectedForks;
 
 /// Maximum rate of commits of a device in a room.
@@ -57,6 +59,8 @@ pub(super) struct Inner {
     pub(super) link: OnceLock<Arc<dyn HubLink>>,
     pub(super) observers: ObserverCache,
     pub(super) suspected_forks: SuspectedForks,
+    /// Rooms of which this relay has lost commits, each with the time of the last report.
+    pub(super) unhealed: Mutex<BTreeMap<RoomId, Millis>>,
     pub(super) commits: Mutex<RateLimiter<(DeviceId, RoomId)>>,
     pub(super) compared: Mutex<RateLimiter<Domain>>,
     pub(super) turns: Mutex<CommitTurns>,
@@ -81,6 +85,7 @@ impl RoomService {
             link: OnceLock::new(),
             observers: ObserverCache::default(),
             suspected_forks: SuspectedForks::default(),
+            unhealed: Mutex::default(),
             commits: Mutex::new(RateLimiter::new(COMMIT_RATE, MAX_BUCKETS)),
             compared: Mutex::new(RateLimiter::new(COMPARE_RATE, MAX_COMPARED)),
             turns: Mutex::default(),

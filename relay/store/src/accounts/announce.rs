@@ -129,6 +129,28 @@ impl Tx {
         Ok(())
     }
 
+    /// Lets a device be announced again if all its last-resort key packages have expired. It was left out of the rooms that its account
+    /// has joined since.
+    pub(crate) async fn forget_announcement_if_expired(
+        &mut self,
+        now: Millis,
+        who: &MailboxKey,
+    ) -> Result<(), StoreError> {
+        let query = Query::new(
+            "UPDATE devices SET announced = 0 WHERE account = ? AND device = ? AND NOT EXISTS \
+             (SELECT 1 FROM key_packages k WHERE k.device = devices.id AND k.last_resort = 1 AND k.not_after >= ?)",
+        );
+        let query = query
+            .bind(who.account.as_bytes().as_slice())
+            .bind(who.device.as_bytes().as_slice())
+            .bind(sql(now.0));
+        query
+            .execute(self.conn.tx().await?)
+            .await
+            .map(drop)
+            .map_err(StoreError::sql("check whether a device could be invited"))
+    }
+
     /// Announces a device when it has the last-resort key package of the mandatory suite, and again
     /// if it gets those of all suites later, because it can then join further rooms.
     pub(crate) async fn announce_device(&mut self, now: Millis, who: &MailboxKey) -> Result<(), StoreError> {

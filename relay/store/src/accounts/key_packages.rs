@@ -52,6 +52,7 @@ impl Store {
     ) -> Result<KeyPackageStock, StoreError> {
         self.write(move |tx| {
             Box::pin(async move {
+                tx.forget_announcement_if_expired(now, &who).await?;
                 tx.upload(who, suite, key_packages, last_resort).await?;
                 tx.announce_device(now, &who).await?;
                 stock(tx.conn.tx().await?.into(), who).await

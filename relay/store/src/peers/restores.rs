@@ -45,6 +45,12 @@ impl Store {
             return Ok(());
         }
         self.record_restore(self.domain()).await?;
+        // The copy has key packages that were used since. An invitation with one of those cannot be opened.
+        self.change(
+            "delete the key packages of a copy",
+            Query::new("DELETE FROM key_packages WHERE last_resort = 0"),
+        )
+        .await?;
         std::fs::remove_file(&path).map_err(|error| StoreError::Io {
             doing: "remove",
             path,

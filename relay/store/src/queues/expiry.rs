@@ -122,7 +122,7 @@ impl Tx {
         let doing = "expire mailboxes";
         self.flush().await?;
         let rows = Query::new(
-            "SELECT m.device, m.seq, i.id, i.room, i.submitter, i.number, i.origin, i.mark \
+            "SELECT m.device, m.seq, i.id, i.room, i.submitter, i.number, i.origin, i.mark, i.epoch \
              FROM items i JOIN mailbox m ON m.item = i.id \
              WHERE i.id < ? AND i.received < ? ORDER BY i.id LIMIT ?",
         )
@@ -132,9 +132,12 @@ impl Tx {
         .fetch_all(self.conn.tx().await?)
         .await
         .map_err(StoreError::sql(doing))?;
-        let mut reported = None;
+        let (mut checked, mut reported) = (None, None);
         for row in &rows {
             let item = row.row_id(2)?;
+            if checked.replace(item) != Some(item) && !self.is_lacking(item, row).await? {
+                reported = Some(item);
+            }
             Query::new("DELETE FROM mailbox WHERE device = ? AND seq = ?")
                 .bind(row.row_id(0)?)
                 .bind(row.row_id(1)?)
@@ -158,6 +161,18 @@ impl Tx {
             }
         }
         Ok(rows.len() as u64)
+    }
+
+    /// Checks whether an account has fetched an item with none of its devices. One unused device is no failure.
+    async fn is_lacking(&mut self, item: i64, row: &Row) -> Result<bool, StoreError> {
+        let query = Query::new(
+            "SELECT m.device FROM mailbox m JOIN devices d ON d.id = m.device WHERE m.item = ?1 AND NOT EXISTS \
+             (SELECT 1 FROM members n JOIN devices o ON o.account = n.account AND o.device = n.device \
+             WHERE n.room = ?2 AND n.account = d.account AND o.active = 1 AND n.from_epoch <= ?3 AND coalesce(n.to_epoch > ?3, TRUE) \
+             AND o.id NOT IN (SELECT device FROM mailbox WHERE item = ?1)) LIMIT 1",
+        );
+        let query = query.bind(item).bind(row.blob(3)?).bind(row.row_id(8)?);
+        Ok(!self.rows("find who lacks an expired item", query).await?.is_empty())
     }
 
     async fn notify_expired(

@@ -27,15 +27,18 @@ impl Store {
         // Most devices have already received everything, and then need no database read.
         // [`Store::leave`] ends the watch.
         let watch = mailboxes.watch(who);
-        let outcome = self
+        let mut outcome = self
             .queue_needing(Needs::device(who), move |tx| {
                 Box::pin(async move { tx.hello(&who, &hello).await })
             })
             .await?;
-        if let HelloOutcome::Ready { acked, head, .. } = outcome
-            && acked == head
-        {
-            mailboxes.reached_end(&who, watch, head.next().0);
+        if let HelloOutcome::Ready { acked, head, .. } = &mut outcome {
+            if acked == head {
+                mailboxes.reached_end(&who, watch, head.next().0);
+            } else if self.pending(who, *acked, 1, 0).await?.is_empty() {
+                // All items have expired. The device would wait for the last one.
+                *head = *acked;
+            }
         }
         Ok(outcome)
     }

@@ -4,6 +4,7 @@ mod closed;
 pub(crate) mod commits;
 pub(crate) mod digests;
 pub(crate) mod forks;
+mod memberships;
 pub(crate) mod room;
 pub(crate) mod statistics;
 pub(crate) mod tickets;

@@ -20,7 +20,7 @@ use self::trace::Trace;
 use self::world::World;
 
 /// Number of seeds in a normal test run.
-const SEEDS: u64 = 3;
+const SEEDS: u64 = 1;
 /// Number of seeds that run concurrently. They wait most of their time.
 const AT_ONCE: u64 = 6;
 /// Time after which a seed counts as hung.

@@ -160,12 +160,9 @@ impl World {
                 }
                 self.facts.homes[person] = to;
             }
-            Step::MoveGroup(person) => self.client(person).move_room(&self.group).await?,
+            Step::MoveGroup(person) => self.move_group(person).await?,
             Step::Rivals(one, other) => {
-                tokio::try_join!(
-                    self.client(one).move_room(&self.group),
-                    self.client(other).move_room(&self.group)
-                )?;
+                tokio::try_join!(self.move_group(one), self.move_group(other))?;
             }
             Step::Rescue(person) => drop(self.rescue(person).await?),
             Step::Die(relay) => {
@@ -270,6 +267,17 @@ impl World {
             }
         }
         Ok(())
+    }
+
+    /// Moves the group. A plain member is refused while the hub works.
+    async fn move_group(&self, person: usize) -> Result<()> {
+        match self.client(person).move_room(&self.group).await {
+            Err(error) if error.to_string().contains("only an admin or owner") => {
+                self.trace.note(&format!("refused: {error}"));
+                Ok(())
+            }
+            moved => Ok(moved?),
+        }
     }
 
     /// Moves the group if this person sees a dead hub. Returns whether they do.

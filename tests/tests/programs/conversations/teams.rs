@@ -185,7 +185,7 @@ async fn a_move_keeps_nobody_in_and_a_dead_partner_removes_nobody() -> Result<()
 }
 
 #[tokio::test]
-async fn an_admin_continues_the_group_of_an_owner_who_has_left_the_team() -> Result<()> {
+async fn an_admin_takes_over_the_group_of_an_owner_who_has_left_the_team() -> Result<()> {
     let office = Office::start().await?;
     let (olga, otto, anna, ben) = (
         office.person("olga").await?,
@@ -207,7 +207,13 @@ async fn an_admin_continues_the_group_of_an_owner_who_has_left_the_team() -> Res
     olga.ok(&["inbox"]).await?;
     ensure!(olga.run(&["room", "teams", "Deals", "--none"]).await?.code != Some(0));
     let _online = ben.go_online().await?;
+    group
+        .until(&ben, "the warning", |shown| shown["organisation"]["leavers"][0]["alias"] == olga.alias())
+        .await?;
+    group.await_role(&ben, olga.alias(), "owner").await?;
+    ben.ok(&["room", "move", "Deals"]).await?;
     group.await_role(&anna, ben.alias(), "owner").await?;
+    group.await_gone(&anna, olga.alias()).await?;
     group.say(&anna, "without Olga").await?;
     group.expect_all(&ben, &["without Olga"]).await?;
     assert_eq!(members(&group, &anna).await?, "anna ben");

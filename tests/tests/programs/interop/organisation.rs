@@ -122,11 +122,14 @@ async fn a_colleague_comes_and_goes_and_her_groups_outlive_their_owners() -> Res
     online.0.terminate().await?;
     network.relay(A).admin(&["accounts", "delete", "olga", "--yes"]).await?;
     let _online = ben.go_online().await?;
+    deals.until_line(&ben, "the notice", |line| line["notice"]["notice"] == "ownerless").await?;
+    ben.ok(&["room", "move", "Deals"]).await?;
+    deals.until(&bob, "the question", |shown| shown["moves"]["offers"][0].is_object()).await?;
+    bob.ok(&["room", "follow", "Deals"]).await?;
     for person in [&ben, &bob] {
         deals.await_gone(person, olga.alias()).await?;
     }
-    let heir = if deals.show(&ben).await?["people"][0]["alias"] == ben.alias() { &ben } else { &bob };
-    heir.ok(&["room", "rename", "Deals", "New deals"]).await?;
+    ben.ok(&["room", "rename", "Deals", "New deals"]).await?;
     deals.say(&ben, "we go on").await?;
     deals.until_line(&bob, "his text", |line| line["text"] == "we go on").await?;
     deals

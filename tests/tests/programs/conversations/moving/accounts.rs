@@ -430,7 +430,7 @@ async fn people_of_a_dead_relay_find_each_other_at_the_new_one() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_move_from_an_old_backup_overrules_a_later_successor_but_no_ban() -> Result<()> {
+async fn a_move_from_an_old_backup_undoes_no_later_ban() -> Result<()> {
     let cast = Cast::start(&[D]).await?;
     let Cast { network, alice, bob, .. } = &cast;
     let pest = cast.friend_of(alice, "pest@b.localhost").await?;
@@ -460,14 +460,11 @@ async fn a_move_from_an_old_backup_overrules_a_later_successor_but_no_ban() -> R
     );
     let _online = new.go_online().await?;
     garden
-        .until(bob, "the warning", |shown| {
-            shown["hub"] == D && shown["moves"]["returned"][0]["alias"] == pest.alias()
-        })
+        .until(bob, "the successor", |shown| shown["hub"] != A && member(shown, MOVED)["devices"] == 1)
         .await?;
-    bob.run(&["--timeout", "1", "send", "Garden", "not for the pest"]).await?;
-    ensure!(garden.line(bob, "not for the pest").await?["state"] == "queued");
-    change_room(&new, &["remove", "Garden", pest.alias()]).await?;
-    let _sends = bob.listen().await?;
+    let shown = garden.show(bob).await?;
+    ensure!(member(&shown, pest.alias()).is_null() && member(&shown, MOVED)["role"] == "owner", "{shown}");
+    garden.say(bob, "not for the pest").await?;
     garden.expect_all(&new, &["not for the pest"]).await
 }
 

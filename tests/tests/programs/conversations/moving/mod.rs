@@ -4,4 +4,5 @@ mod accounts;
 mod cast;
 mod chains;
 mod losses;
+mod released;
 mod successors;

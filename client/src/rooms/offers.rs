@@ -1,0 +1,279 @@
+//! Judges invitations to the successor of a known group (spec/moving.md).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use posthouse_crypto::room::Observer;
+use posthouse_spec::account::KeyClaim;
+use posthouse_spec::cbor::List;
+use posthouse_spec::client::delivery::Delivery;
+use posthouse_spec::policy::{Committer, Member};
+use posthouse_spec::room::Role;
+use posthouse_spec::{AccountId, Domain, RoomId};
+
+use super::client_tx::ClientTx;
+use super::succession_rules::GroupState;
+use super::{awaited, devices, owners, removals, succession_rules, team_rule, welcome};
+use crate::error::ClientError;
+use crate::model::room_summary::RoomState;
+use crate::vault::account::records;
+use crate::vault::messages::deferred;
+use crate::vault::people::requests;
+use crate::vault::people::requests::{Answer, RequestRow};
+use crate::vault::rooms::members;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::successors::Succession;
+use crate::vault::rooms::{absent_members, room, roster_checks, successors};
+
+/// Maximum number of a successor's waiting items that are searched for commits.
+const MAX_ITEMS: u32 = 1_000;
+
+/// What to do with an invitation that claims to continue a group.
+pub(crate) enum Verdict {
+    /// Join it as a successor.
+    Follow(Succession),
+    /// Ask the user. It would be followed if these members turn out to be absent.
+    Ask(Succession, BTreeMap<AccountId, Domain>),
+    /// It is to a group that the account is out of. The user is asked as for any other, and it continues the same chat.
+    Return(Succession),
+    /// It would not be followed without a question, and has lost against the current room.
+    Lost,
+    /// The invitation to an earlier room is still open, or may be in the mailbox.
+    Later,
+    /// It is an invitation like any other.
+    Unrelated,
+}
+
+/// Judges a verified invitation by this device's newest state of the group. `absent` are members whose relay does not answer.
+pub(crate) async fn judge(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    absent: &BTreeSet<AccountId>,
+) -> Result<Verdict, ClientError> {
+    let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await? else {
+        return Ok(Verdict::Unrelated);
+    };
+    let (Ok(room), Ok(KeyClaim { device, continues: Some(continues), .. })) =
+        (Observer::from_group_info(&welcome.group_info), welcome.claim.peek())
+    else {
+        return Ok(Verdict::Unrelated);
+    };
+    let previous = welcome::previous_room(tx.vault.db()?, &continues).await?.unwrap_or(continues.previous);
+    let Some(current) = room::current(tx.vault.db()?, &previous).await? else {
+        return later_if_invited(tx, &[previous]).await;
+    };
+    let (hub, founder) = (room.context().ordering.leader.domain.clone(), request.account);
+    // A relay could put a member's claim and leaf into a room of its own.
+    let inviter =
+        room.signer(&welcome.group_info).filter(|by| by.account == founder && by.device == device).cloned();
+    let Some(inviter) = inviter.filter(|_| current.is_group() && room.context().kind == current.kind) else {
+        return Ok(Verdict::Unrelated);
+    };
+    let mut skipped = continues.ancestors.map_or_else(Vec::new, List::into_vec);
+    skipped.truncate(skipped.iter().position(|room| *room == previous).unwrap_or(0));
+    let mut succession = Succession {
+        previous,
+        hub,
+        founder,
+        role: Role::Member,
+        abandoned: false,
+        skipped,
+        based_on: None,
+        is_acting: false,
+    };
+    if current.is_over() {
+        let was_member = members::find(tx.vault.db()?, &current.room, &founder).await?.is_some();
+        return Ok(if was_member { Verdict::Return(succession) } else { Verdict::Unrelated });
+    }
+    let is_own = founder == tx.owner.account.id();
+    let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
+    if !is_own && !has_asked && absent_members::is_removed(tx.vault.db()?, &current.chat, &founder).await? {
+        // They may have been added again in a room that this device has not reached.
+        return later_if_invited(tx, &succession.skipped).await;
+    }
+    if roster_checks::find_suspect(tx.vault.db()?, &current.room)
+        .await?
+        .is_some_and(|suspect| suspect.kept.is_none())
+    {
+        return Ok(Verdict::Later);
+    }
+    // A device that was revoked since may have been a thief's.
+    let is_active = devices::is_active(tx, &founder, &device).await?;
+    if let Some(known) =
+        successors::find(tx.vault.db()?, &request.room).await?.filter(|known| known.hub == succession.hub)
+    {
+        let is_member = is_own
+            || known.founder == founder
+            || current.state == RoomState::Broken
+            || removals::belongs(tx.vault.db()?, &current, &founder).await?;
+        let is_trusted =
+            is_active && is_member || requests::is_consented(tx.vault.db()?, &request.room).await?;
+        return Ok(if is_trusted { Verdict::Follow(known) } else { Verdict::Ask(known, BTreeMap::new()) });
+    }
+    succession.role = role_of(tx, &current, &previous, &inviter).await?.unwrap_or(Role::Member);
+    if succession.role < Role::Owner
+        && let Some((founder, role)) = acting_owner(tx, &previous, &room).await?
+    {
+        succession = Succession { founder, role, is_acting: true, ..succession };
+    }
+    if is_own && is_active {
+        return Ok(Verdict::Follow(succession));
+    }
+    Ok(match doubts(tx, &current, &previous, (room, inviter), absent).await? {
+        None => Verdict::Follow(succession),
+        Some(_)
+            if successors::would_lose(tx.vault.db()?, &current.room, request.room, &succession).await? =>
+        {
+            Verdict::Lost
+        }
+        Some(members) => Verdict::Ask(succession, members),
+    })
+}
+
+/// Returns the founder of a successor and their former role, if they are an owner only because a room needs one.
+async fn acting_owner(
+    tx: &mut ClientTx<'_>,
+    previous: &RoomId,
+    room: &Observer,
+) -> Result<Option<(AccountId, Role)>, ClientError> {
+    let (Some(founder), Some(before)) = (
+        room.members().first().map(|leaf| leaf.member.account),
+        owners::decided_context(tx.vault.db()?, previous).await?,
+    ) else {
+        return Ok(None);
+    };
+    let is_acting = room.context().role(&founder) == Role::Owner
+        && room.context().owners.len() > 1
+        && before.role(&founder) < Role::Owner;
+    Ok(is_acting.then(|| (founder, before.role(&founder))))
+}
+
+/// Goes through the commits of a successor that have arrived. Returns `None` if it is followed at one of them, and otherwise the members
+/// whose absence would change that.
+async fn doubts(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    previous: &RoomId,
+    (mut room, mut by): (Observer, Member),
+    absent: &BTreeSet<AccountId>,
+) -> Result<Option<BTreeMap<AccountId, Domain>>, ClientError> {
+    let (Some(ours), Some(context)) = (
+        awaited::group_state(tx, current).await?,
+        owners::decided_context(tx.vault.db()?, &current.room).await?,
+    ) else {
+        return Ok(Some(BTreeMap::new()));
+    };
+    let ours = GroupState { context, ..ours };
+    let (mut absent, mut homes) = (absent.clone(), team_rule::homes(tx.vault.db()?, current).await?);
+    for member in &ours.members {
+        if owners::is_gone(tx.vault.db()?, current, member).await? {
+            absent.insert(*member);
+        }
+    }
+    let waiting = deferred::next(tx.vault.db()?, &room.room(), 0, MAX_ITEMS).await?;
+    let mut commits = waiting.into_iter().filter_map(|held| match held.item {
+        Delivery::Decided(delivery) => Some(delivery.decided.commit),
+        _ => None,
+    });
+    let is_new_device = awaited::is_new_device(tx, current).await?;
+    let (mut backer, mut could_follow) = (None, false);
+    loop {
+        backer = backer.max(role_of(tx, current, previous, &by).await?);
+        let theirs = GroupState {
+            context: room.context().clone(),
+            members: room.members().iter().map(|leaf| leaf.member.account).collect(),
+        };
+        if let Some(backer) = backer {
+            // A device from a backup has no state by which to judge. It has asked the members for this successor.
+            if is_new_device && theirs.context.role(&tx.owner.account.id()) == Role::Owner
+                || succession_rules::is_followed(&ours, &theirs, backer, &absent)
+            {
+                return Ok(None);
+            }
+            could_follow |= succession_rules::is_followed(&ours, &theirs, backer, &ours.members);
+        }
+        let next = commits.next().and_then(|commit| room.judge(&commit).ok());
+        let committer = next.as_ref().map(|commit| commit.change.committer.clone());
+        match committer.filter(|_| next.is_some_and(|commit| room.apply(commit).is_ok())) {
+            Some(Committer::Member(member) | Committer::External(member)) => by = member,
+            None => {
+                homes.retain(|account, _| could_follow && !theirs.members.contains(account));
+                return Ok(Some(homes));
+            }
+        }
+    }
+}
+
+/// Returns the role with which a leaf backs a successor, or `None` if its word does not count.
+async fn role_of(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    previous: &RoomId,
+    leaf: &Member,
+) -> Result<Option<Role>, ClientError> {
+    if !devices::is_active(tx, &leaf.account, &leaf.device).await?
+        || !removals::belongs(tx.vault.db()?, current, &leaf.account).await?
+        || owners::has_left(tx, current, &leaf.account, &leaf.home).await?
+    {
+        return Ok(None);
+    }
+    let mut role = Role::Owner;
+    for room in [&current.room, previous] {
+        role = role.min(
+            owners::decided_context(tx.vault.db()?, room)
+                .await?
+                .map_or(Role::Member, |context| context.role(&leaf.account)),
+        );
+    }
+    Ok(Some(role))
+}
+
+async fn later_if_invited(tx: &mut ClientTx<'_>, rooms: &[RoomId]) -> Result<Verdict, ClientError> {
+    let mut waits = !tx.is_live();
+    for room in rooms {
+        waits |=
+            requests::by_room(tx.vault.db()?, room).await?.is_some_and(|open| open.answer != Answer::Blocked);
+    }
+    Ok(if waits { Verdict::Later } else { Verdict::Unrelated })
+}
+
+/// Stores that the account follows the successor of an invitation. If the inviter has not founded it, the record is only a guess: it must
+/// not replace that of an own device which knows the founder.
+pub(crate) async fn follow(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+    succession: &Succession,
+) -> Result<(), ClientError> {
+    if successors::find(tx.vault.db()?, &request.room).await?.as_ref() == Some(succession) {
+        return Ok(());
+    }
+    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
+    let room = welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok());
+    let first = room.and_then(|room| Some(room.members().first()?.member.account));
+    let is_founder = first == Some(request.account) && request.account != tx.owner.account.id();
+    Ok(successors::put(tx.vault.db()?, &request.room, succession, is_founder.then_some(tx.now)).await?)
+}
+
+/// Checks whether the room of an invitation has another owner than the inviter, who may then step down.
+pub(crate) async fn has_other_owner(
+    tx: &mut ClientTx<'_>,
+    request: &RequestRow,
+) -> Result<bool, ClientError> {
+    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
+    let Some(room) = welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok()) else {
+        return Ok(false);
+    };
+    let mut others = room
+        .members()
+        .into_iter()
+        .map(|leaf| leaf.member.account)
+        .filter(|account| *account != request.account);
+    Ok(others.any(|account| room.context().role(&account) == Role::Owner))
+}
+
+/// Drops the invitation to a successor, so that no device of the account asks for it again.
+pub(crate) async fn refuse(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
+    requests::block(tx.vault.db()?, room).await?;
+    deferred::clear(tx.vault.db()?, room).await?;
+    let now = tx.now;
+    Ok(records::set(tx.vault.db()?, &format!("refused/{room}"), Some("true".to_owned()), now).await?)
+}

@@ -1,0 +1,280 @@
+//! Compares this device's rooms with the relay's rosters (spec/rooms.md, "Comparing with the relay").
+//!
+//! A device that is on a roster and lacks the room asks its members for a new invitation. A device whose relay has lost commits of a
+//! group continues it in a successor. So it does not matter why an invitation or a commit was lost.
+
+use std::collections::BTreeMap;
+
+use futures::future::join_all;
+use posthouse_spec::card::Card;
+use posthouse_spec::cbor::List;
+use posthouse_spec::client::Refusal;
+use posthouse_spec::client::http::{Base64, CompareRequest, CompareResponse, RoomList, RosterAccount};
+use posthouse_spec::room::LeaveClaim;
+use posthouse_spec::room::Role;
+use posthouse_spec::{Epoch, Millis, PublicKey, RoomId};
+use reqwest::Method;
+
+use super::emitter::Emitter;
+use crate::clock;
+use crate::context::Context;
+use crate::error::{ClientError, VaultError};
+use crate::identity::verification;
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::owners;
+use crate::rooms::successor::Purpose;
+use crate::rooms::{decrypt, moved_accounts, readmission, successor};
+use crate::vault::account::records;
+use crate::vault::db::sql::SqliteConnection;
+use crate::vault::delivery::missing;
+use crate::vault::messages::deferred;
+use crate::vault::people::requests;
+use crate::vault::rooms::reentries::Reentry;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::roster_checks::SuspectRoom;
+use crate::vault::rooms::{contexts, members, reentries, rejoins, room, roster_checks};
+
+/// Interval between two comparisons for which there is no other reason, milliseconds: a day.
+const INTERVAL_MS: u64 = 24 * 60 * 60 * 1_000;
+/// First delay before the members are asked again, milliseconds. It doubles with each attempt, up to about 11 days.
+const FIRST_WAIT_MS: u64 = 15_000;
+/// Delay after a comparison that has failed or was interrupted, milliseconds.
+const RETRY_MS: u64 = 30_000;
+/// Number of members who are asked in one attempt.
+const ASKED_AT_ONCE: usize = 4;
+/// Time that a restored relay has to fetch lost commits from other relays, milliseconds.
+const RECOVERY_MS: u64 = 30_000;
+/// Maximum number of rooms that are compared.
+const MAX_ROOMS: usize = 100_000;
+/// Description of the requests in error texts.
+const DOING: &str = "compare the rooms with the relay";
+
+/// Checks whether the comparison of all rooms is due. A time far ahead was set by a wrong clock.
+pub(super) async fn is_due(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
+    Ok(!(now.after(1)..=now.after(INTERVAL_MS)).contains(&roster_checks::due(db).await?))
+}
+
+/// Compares all rooms.
+pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
+    // This time stays if the request fails. An earlier one shows that another reason has come up meanwhile.
+    let regular = clock::now().after(RETRY_MS);
+    let mut tx = context.vault.begin().await?;
+    roster_checks::set_due(tx.db()?, regular).await?;
+    tx.commit().await?;
+    let listed = list(context).await?;
+    let mut tx = context.vault.begin().await?;
+    let (db, now) = (tx.db()?, clock::now());
+    let hastened = Some(roster_checks::due(db).await?).filter(|due| *due < regular);
+    let (mut lacking, mut next) = (Vec::new(), hastened.unwrap_or(now.after(INTERVAL_MS)));
+    for (id, epoch) in listed.iter().flatten() {
+        if is_lacking(db, id, *epoch).await? {
+            let (attempts, due) = roster_checks::find_lacking(db, id).await?.unwrap_or_default();
+            let due = if due <= now {
+                lacking.push((*id, attempts));
+                let due = now.after(FIRST_WAIT_MS << attempts.min(16));
+                roster_checks::put_lacking(db, id, attempts + 1, due).await?;
+                due
+            } else {
+                due
+            };
+            next = next.min(due);
+        }
+    }
+    if let Some(listed) = &listed {
+        for room in room::open_chats(db)
+            .await?
+            .iter()
+            .filter(|room| room.is_group() && room.state == RoomState::Active)
+        {
+            // Either this device or the relay has missed commits. The relay's log tells which.
+            if listed.get(&room.room) != Some(&room.epoch) {
+                rejoins::begin(db, &room.room, false, now.after(FIRST_WAIT_MS)).await?;
+            }
+        }
+        if hastened.is_none() {
+            deferred::clear_unknown(db).await?;
+        }
+    }
+    missing::ask_all_again(db, now).await?;
+    roster_checks::set_due(db, next).await?;
+    tx.commit().await?;
+    for (id, attempts) in lacking {
+        ask_members(context, &id, attempts).await?;
+    }
+    Ok(())
+}
+
+/// Returns the rooms on whose roster this device is, or `None` if the relay is too old to tell.
+async fn list(context: &Context) -> Result<Option<BTreeMap<RoomId, Epoch>>, ClientError> {
+    let mut rooms = BTreeMap::<RoomId, Epoch>::new();
+    loop {
+        let last = rooms.last_key_value().map(|(room, _)| *room);
+        let path = last.map_or_else(|| "/v1/rooms".to_owned(), |last| format!("/v1/rooms?after={last}"));
+        let Some(page) = if_supported(
+            context.relay.ask::<RoomList>(&context.owner, DOING, Method::GET, &path, None::<&()>).await,
+        )?
+        else {
+            return Ok(None);
+        };
+        if page.rooms.iter().all(|listed| Some(listed.room) <= last) || rooms.len() >= MAX_ROOMS {
+            return Ok(Some(rooms));
+        }
+        rooms.extend(page.rooms.into_iter().map(|listed| (listed.room, listed.epoch)));
+    }
+}
+
+fn if_supported<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
+    match answer {
+        Err(ClientError::Refused { reason: Refusal::NotFound, .. }) => Ok(None),
+        answer => answer.map(Some),
+    }
+}
+
+/// Checks whether this device lacks a room that lists it, although its user has neither left nor refused the room.
+async fn is_lacking(db: &mut SqliteConnection, id: &RoomId, epoch: Epoch) -> Result<bool, VaultError> {
+    let is_missing = match room::by_id(db, id).await? {
+        Some(room) if room.state == RoomState::Removed => room.epoch.next() < epoch,
+        Some(room) => room.is_current() && room::is_awaited(db, &room.chat).await?,
+        None => true,
+    };
+    Ok(is_missing
+        && requests::welcome(db, id).await?.is_none()
+        && records::find(db, &format!("refused/{id}")).await?.is_none_or(|record| record.value.is_none()))
+}
+
+async fn compare(
+    context: &Context,
+    room: &RoomId,
+    state: &CompareRequest,
+) -> Result<Option<CompareResponse>, ClientError> {
+    let path = format!("/v1/rooms/{room}/compare");
+    if_supported(context.relay.ask(&context.owner, DOING, Method::POST, &path, Some(state)).await)
+}
+
+/// Sends the next few members a claim with which any of them can replace this device's leaf.
+async fn ask_members(context: &Context, room: &RoomId, attempts: u64) -> Result<(), ClientError> {
+    let roster = compare(context, room, &CompareRequest { epoch: Epoch(0), commits: Vec::new() }).await?;
+    let Some(CompareResponse { members, leaf_key: Some(key), .. }) = roster else { return Ok(()) };
+    let leaves = List::new(Vec::from_iter(PublicKey::from_slice(&key.0))).unwrap_or_default();
+    let (owner, own) = (&context.owner, context.owner.account.id());
+    let card = Card::Readmit(owner.device.sign(&LeaveClaim {
+        room: *room,
+        account: own,
+        leaves,
+        home: Some(owner.alias.domain.clone()),
+    }));
+    let others: Vec<_> =
+        members.iter().filter(|member| member.account != own || members.len() == 1).collect();
+    let skipped = usize::try_from(attempts).unwrap_or(0) * ASKED_AT_ONCE;
+    let mut asked = Vec::new();
+    for RosterAccount { account, home } in
+        others.iter().copied().cycle().skip(skipped).take(ASKED_AT_ONCE.min(others.len()))
+    {
+        asked.push(verification::find_account(context, account, home));
+    }
+    let found = join_all(asked).await;
+    let mut tx = context.vault.begin().await?;
+    // The invitation may have come meanwhile.
+    if is_lacking(tx.db()?, room, Epoch(u64::MAX)).await? {
+        for member in found.into_iter().flatten().map(|found| found.known.account) {
+            moved_accounts::queue_card(tx.db()?, &member, member.home(), &card).await?;
+        }
+    }
+    tx.commit().await?;
+    context.signals.want_work();
+    Ok(())
+}
+
+/// Asks the relay whether it has lost commits of a group, and if so, brings this device back into a room with the others.
+pub(super) async fn examine(
+    context: &Context,
+    emitter: &Emitter,
+    suspect: SuspectRoom,
+) -> Result<(), ClientError> {
+    let id = &suspect.room;
+    let mut reader = context.vault.read().await?;
+    let epoch = room::by_id(reader.db()?, id).await?.map_or(Epoch(0), |room| room.epoch);
+    let commits = roster_checks::commits(reader.db()?, id)
+        .await?
+        .iter()
+        .map(|hash| Base64(hash.as_bytes().to_vec()))
+        .collect();
+    drop(reader);
+    let answer = match compare(context, id, &CompareRequest { epoch, commits }).await {
+        Err(error) if error.is_temporary() || matches!(error, ClientError::Vault(_)) => return Err(error),
+        // A relay that cannot answer must not stop the group for ever.
+        answer => answer.unwrap_or_default(),
+    };
+    let mut tx = ClientTx::begin(context).await?;
+    let Some(mut room) = room::by_id(tx.vault.db()?, id).await?.filter(RoomRow::is_current) else {
+        return Ok(());
+    };
+    match answer
+        .and_then(|answer| Some((answer.kept?, answer.known)))
+        .filter(|_| room.state == RoomState::Active)
+    {
+        Some((kept, is_known)) => {
+            recover(
+                &mut tx,
+                &room,
+                SuspectRoom { kept: Some(kept), ..suspect },
+                is_known,
+                suspect.kept.is_some(),
+            )
+            .await?
+        }
+        None => {
+            roster_checks::end_suspicion(tx.vault.db()?, id).await?;
+            if room.state == RoomState::Active {
+                decrypt::drain(&mut tx, &mut room).await?;
+            }
+        }
+    }
+    emitter.emit_all(tx.commit().await?.0).await;
+    context.signals.want_work();
+    context.signals.connection.notify_one();
+    Ok(())
+}
+
+/// Acts on a confirmed loss. `has_waited` means that other relays and members have had their time to repair it.
+async fn recover(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    suspect: SuspectRoom,
+    is_known: bool,
+    has_waited: bool,
+) -> Result<(), ClientError> {
+    let (id, own, now) = (&room.room, &tx.owner.alias.domain, tx.now);
+    let (kept, members) = (suspect.kept.unwrap_or(Epoch(0)), members::list(tx.vault.db()?, id).await?);
+    if room.hub != *own && !is_known {
+        // Only an invitation tells this relay of the room again.
+        let claim = tx.vault.room(id)?.0.move_claim(&tx.owner.device, own).ok();
+        reentries::put(
+            tx.vault.db()?,
+            &Reentry { room: *id, claim, founds: false, attempts: 0, due: Millis(0) },
+        )
+        .await?;
+        roster_checks::end_suspicion(tx.vault.db()?, id).await?;
+        return Ok(room::set_awaited(tx.vault.db()?, id, now).await?);
+    }
+    let invitations = requests::to_successors(tx.vault.db()?).await?;
+    let is_invited = invitations.iter().any(|request| {
+        request.continues == Some(*id) && now < tx.local_time(request.received).after(RECOVERY_MS)
+    });
+    if room.hub != *own || has_waited && (is_invited || owners::are_deleted(tx.vault.db()?, room).await?) {
+        // The relay catches up with the hub, another member has been faster, or a person has to take the group over.
+        let wait = (now.0.saturating_sub(suspect.since.0) / 2).clamp(2_000, 4 * RECOVERY_MS);
+        return Ok(roster_checks::set_kept(tx.vault.db()?, id, kept, now.after(wait)).await?);
+    }
+    let role = contexts::newest(tx.vault.db()?, id)
+        .await?
+        .map_or(Role::Member, |context| context.role(&tx.owner.account.id()));
+    let can_recover = is_known && members.iter().any(|member| member.row.home != *own);
+    let wait = readmission::founding_delay(role, members.len()) + if can_recover { RECOVERY_MS } else { 0 };
+    roster_checks::set_kept(tx.vault.db()?, id, kept, now.after(wait)).await?;
+    if has_waited {
+        successor::found(tx, room, Purpose::Heal).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,204 @@
+//! Tables for the comparison of this device's rooms with the relay's rosters.
+
+use posthouse_spec::{CommitHash, Epoch, Millis, RoomId};
+
+use crate::error::VaultError;
+use crate::vault::db::columns::{id, int, number, optional_number};
+use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
+
+/// Number of commits of a room whose hashes are kept.
+const MAX_COMMITS: u64 = 64;
+
+/// A group of which the relay may have lost commits. Nothing is sent or read there.
+#[derive(Clone, Copy)]
+pub(crate) struct SuspectRoom {
+    pub(crate) room: RoomId,
+    /// The last epoch that the relay has in common with this device. Absent until the relay has confirmed a loss.
+    pub(crate) kept: Option<Epoch>,
+    pub(crate) since: Millis,
+    /// Time of the next comparison.
+    pub(crate) due: Millis,
+}
+
+/// Stores the hash of the commit that ended an epoch. Only consecutive ones are kept.
+pub(crate) async fn log_commit(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    epoch: Epoch,
+    hash: &CommitHash,
+) -> Result<(), VaultError> {
+    sql::query(
+        "DELETE FROM commit_log WHERE room = ?1 AND (epoch >= ?2 OR epoch <= ?2 - ?3
+         OR NOT EXISTS (SELECT 1 FROM commit_log WHERE room = ?1 AND epoch = ?2 - 1))",
+    )
+    .bind(room.as_bytes().as_slice())
+    .bind(int(epoch.0))
+    .bind(int(MAX_COMMITS))
+    .execute(&mut *db)
+    .await?;
+    sql::query("INSERT INTO commit_log VALUES (?, ?, ?)")
+        .bind(room.as_bytes().as_slice())
+        .bind(int(epoch.0))
+        .bind(hash.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns the hashes of a room's last commits, oldest first.
+pub(crate) async fn commits(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<CommitHash>, VaultError> {
+    let rows = sql::query("SELECT hash FROM commit_log WHERE room = ? ORDER BY epoch")
+        .bind(room.as_bytes().as_slice());
+    rows.fetch_all(db).await?.iter().map(|row| id(row, "hash", CommitHash::from_slice)).collect()
+}
+
+/// Returns the epoch after the last of these commits that this device has merged too.
+pub(crate) async fn last_shared_epoch(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    commits: &[CommitHash],
+) -> Result<Option<Epoch>, VaultError> {
+    let rows = sql::query("SELECT epoch, hash FROM commit_log WHERE room = ? ORDER BY epoch DESC")
+        .bind(room.as_bytes().as_slice());
+    for row in rows.fetch_all(db).await? {
+        if commits.contains(&id(&row, "hash", CommitHash::from_slice)?) {
+            return Ok(Some(Epoch(number(&row, "epoch")?).next()));
+        }
+    }
+    Ok(None)
+}
+
+/// Checks whether this device has ended an epoch with another commit.
+pub(crate) async fn has_other_commit(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    epoch: Epoch,
+    hash: &CommitHash,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM commit_log WHERE room = ? AND epoch = ? AND hash <> ?)",
+    );
+    Ok(query
+        .bind(room.as_bytes().as_slice())
+        .bind(int(epoch.0))
+        .bind(hash.as_bytes().as_slice())
+        .fetch_one(db)
+        .await?)
+}
+
+/// Suspects one active group, or all.
+pub(crate) async fn suspect(
+    db: &mut SqliteConnection,
+    room: Option<&RoomId>,
+    now: Millis,
+) -> Result<(), VaultError> {
+    sql::query(
+        "INSERT OR IGNORE INTO suspect_rooms SELECT room, NULL, ?2, 0 FROM rooms
+         WHERE room = coalesce(?1, room) AND kind IN (2, 3) AND state = 'active' AND current IS NULL",
+    )
+    .bind(room.map(|room| room.as_bytes().as_slice()))
+    .bind(int(now.0))
+    .execute(db)
+    .await?;
+    Ok(())
+}
+
+fn read_suspect(row: &SqliteRow) -> Result<SuspectRoom, VaultError> {
+    Ok(SuspectRoom {
+        room: id(row, "room", RoomId::from_slice)?,
+        kept: optional_number(row, "kept")?.map(Epoch),
+        since: Millis(number(row, "since")?),
+        due: Millis(number(row, "due")?),
+    })
+}
+
+pub(crate) async fn find_suspect(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Option<SuspectRoom>, VaultError> {
+    let row = sql::query("SELECT * FROM suspect_rooms WHERE room = ?").bind(room.as_bytes().as_slice());
+    row.fetch_optional(db).await?.as_ref().map(read_suspect).transpose()
+}
+
+/// Returns the suspect rooms that no successor has replaced.
+pub(crate) async fn suspects(db: &mut SqliteConnection) -> Result<Vec<SuspectRoom>, VaultError> {
+    let rows =
+        sql::query("SELECT s.* FROM suspect_rooms s CROSS JOIN rooms r USING (room) WHERE r.current IS NULL");
+    rows.fetch_all(db).await?.iter().map(read_suspect).collect()
+}
+
+pub(crate) async fn set_kept(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    kept: Epoch,
+    due: Millis,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE suspect_rooms SET kept = ?, due = ? WHERE room = ?")
+        .bind(int(kept.0))
+        .bind(int(due.0))
+        .bind(room.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+pub(crate) async fn end_suspicion(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+    sql::query("DELETE FROM suspect_rooms WHERE room = ?")
+        .bind(room.as_bytes().as_slice())
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns how often this device has asked for a room that it lacks, and when it asks next.
+pub(crate) async fn find_lacking(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Option<(u64, Millis)>, VaultError> {
+    let row = sql::query("SELECT * FROM lacking_rooms WHERE room = ?").bind(room.as_bytes().as_slice());
+    row.fetch_optional(db)
+        .await?
+        .map(|row| Ok((number(&row, "attempts")?, Millis(number(&row, "due")?))))
+        .transpose()
+}
+
+pub(crate) async fn put_lacking(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    attempts: u64,
+    due: Millis,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR REPLACE INTO lacking_rooms VALUES (?, ?, ?)")
+        .bind(room.as_bytes().as_slice())
+        .bind(int(attempts))
+        .bind(int(due.0))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Records that this device has joined a room that it lacked.
+pub(crate) async fn end_lacking(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+    for statement in ["DELETE FROM lacking_rooms WHERE room = ?", "DELETE FROM suspect_rooms WHERE room = ?"]
+    {
+        sql::query(statement).bind(room.as_bytes().as_slice()).execute(&mut *db).await?;
+    }
+    Ok(())
+}
+
+/// Returns the time of the next comparison of all rooms.
+pub(crate) async fn due(db: &mut SqliteConnection) -> Result<Millis, VaultError> {
+    let row = sql::query("SELECT coalesce(min(due), 0) AS due FROM roster_check").fetch_one(db).await?;
+    Ok(Millis(number(&row, "due")?))
+}
+
+pub(crate) async fn set_due(db: &mut SqliteConnection, due: Millis) -> Result<(), VaultError> {
+    sql::query("INSERT OR REPLACE INTO roster_check VALUES (1, ?)").bind(int(due.0)).execute(db).await?;
+    Ok(())
+}
+
+/// Lets the next comparison happen by a time at the latest.
+pub(crate) async fn hasten(db: &mut SqliteConnection, due: Millis) -> Result<(), VaultError> {
+    sql::query("UPDATE roster_check SET due = min(due, ?)").bind(int(due.0)).execute(db).await?;
+    Ok(())
+}

@@ -1,0 +1,168 @@
+//! People and devices that are away for longer than a relay keeps their messages.
+
+use posthouse_client::OldDevices;
+use posthouse_client::{Conversation, MessageState};
+
+use crate::bed::story;
+
+#[test]
+fn a_member_follows_a_move_whose_invitation_has_expired() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        let group = world.group("alice", "bob").await;
+        world.offline("bob").await;
+        world.move_group("alice", &group).await;
+        world.pass_days(32).await;
+        world.online("bob").await;
+        world.all_hear_each_other("alice bob", &group).await;
+        assert_eq!(world["bob"].client.rooms().await.expect("the rooms").len(), 1);
+    });
+}
+
+#[test]
+fn an_expired_invitation_to_a_group_comes_again_as_a_request() {
+    story(async |world| {
+        world.add_people("alice@a bob@b").await;
+        let group = world.group("alice", "").await;
+        world.offline("bob").await;
+        world.change("alice", &group, "add", "bob").await;
+        world.pass_days(100).await;
+        world.say("alice", &Conversation::Room(group), "tulips").await;
+        world.online("bob").await;
+        world.wait(30).await;
+        assert_eq!(world["bob"].state(&group).await, None, "a stranger's group needs consent");
+        world.joins("bob", &group).await;
+        world.gets("bob", &Conversation::Room(group), "tulips").await;
+    });
+}
+
+#[test]
+fn a_direct_chat_works_after_its_invitation_has_expired() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        world.offline("bob").await;
+        world.say("alice", &world.with("bob").await, "tulips").await;
+        world.pass_days(32).await;
+        world.online("bob").await;
+        world.say("alice", &world.with("bob").await, "roses").await;
+        world.wait(30).await;
+        world.accept_all("bob").await;
+        world.gets("bob", &world.with("alice").await, "roses").await;
+    });
+}
+
+#[test]
+fn a_message_that_is_lost_for_good_leaves_a_line_at_both_ends() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        world.introduce("alice", "bob").await;
+        let (with_alice, with_bob) = (world.with("alice").await, world.with("bob").await);
+        world.offline("bob").await;
+        world.say("alice", &with_bob, "tulips").await;
+        world.pass_days(32).await;
+        world.say("alice", &with_bob, "roses").await;
+        world.online("bob").await;
+        world.gets("bob", &with_alice, "roses").await;
+        world.wait(60).await;
+        let lines = world["bob"].history(&with_alice).await;
+        let is_loss = |text: &String| text.contains("1 message from") && text.contains("no longer available");
+        assert!(lines.iter().filter_map(|line| line.text.as_ref()).any(is_loss), "{lines:#?}");
+        let lost = world["alice"].find(&with_bob, "tulips").await.expect("her own message");
+        assert_eq!(lost.state, MessageState::Failed);
+    });
+}
+
+#[test]
+fn an_unused_device_makes_no_message_fail() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        world.introduce("alice", "bob").await;
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        world.offline("laptop").await;
+        let with_bob = world.with("bob").await;
+        world.say("alice", &with_bob, "tulips").await;
+        world.gets("bob", &world.with("alice").await, "tulips").await;
+        world.wait(5).await;
+        world.pass_days(32).await;
+        let sent = world["alice"].find(&with_bob, "tulips").await.expect("her own message");
+        assert_eq!(sent.state, MessageState::Accepted, "{:?}", sent.reason);
+    });
+}
+
+#[test]
+fn a_failure_in_a_group_names_who_lacks_the_message() {
+    story(async |world| {
+        world.add_people("alice@a bob@a carol@a").await;
+        let chat = Conversation::Room(world.group("alice", "bob carol").await);
+        world.offline("carol").await;
+        world.say("alice", &chat, "tulips").await;
+        world.wait(5).await;
+        world.pass_days(32).await;
+        let reason =
+            world["alice"].find(&chat, "tulips").await.and_then(|sent| sent.reason).unwrap_or_default();
+        assert!(reason.contains("carol@") && !reason.contains("bob@"), "{reason}");
+    });
+}
+
+#[test]
+fn a_device_catches_up_although_all_of_its_mail_has_expired() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        let chat = Conversation::Room(world.group("alice", "bob").await);
+        world.offline("bob").await;
+        world.say("alice", &chat, "tulips").await;
+        world.offline("alice").await;
+        world.pass_days(32).await;
+        world.online("bob").await;
+        world.say("bob", &chat, "roses").await;
+        assert_eq!(
+            world["bob"].find(&chat, "roses").await.expect("his own message").state,
+            MessageState::Accepted
+        );
+    });
+}
+
+#[test]
+fn an_invitation_that_is_accepted_late_leads_to_the_present_members() {
+    story(async |world| {
+        world.add_people("alice@a bob@a eve@a").await;
+        let group = world.group("alice", "eve").await;
+        world.change("alice", &group, "add", "bob").await;
+        world.offline("bob").await;
+        world.change("alice", &group, "remove", "eve").await;
+        world.pass_days(32).await;
+        world.online("bob").await;
+        world.wait(30).await;
+        world.joins("bob", &group).await;
+        world.all_see("bob", &group, "alice:owner bob:member").await;
+    });
+}
+
+#[test]
+fn somebody_who_is_removed_and_added_again_while_away_is_a_member() {
+    story(async |world| {
+        world.add_people("alice@a bob@b").await;
+        let group = world.group("alice", "bob").await;
+        world.offline("bob").await;
+        world.change("alice", &group, "remove", "bob").await;
+        world.pass_days(32).await;
+        world.change("alice", &group, "add", "bob").await;
+        world.online("bob").await;
+        world.wait(60).await;
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("alice bob", &group).await;
+    });
+}
+
+#[test]
+fn a_device_whose_key_packages_have_expired_comes_into_newer_groups() {
+    story(async |world| {
+        world.add_people("alice@a bob@b").await;
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        world.offline("laptop").await;
+        world.pass_days(100).await;
+        let group = world.group("alice", "bob").await;
+        world.online("laptop").await;
+        world.joins("laptop", &group).await;
+    });
+}

@@ -1,0 +1,109 @@
+//! A person's device: a vault, and a client that is connected or not.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use posthouse_client::{Client, Conversation, Event, Message, Page, Profile, RoomState, Unlock, Until};
+use posthouse_spec::room::Role;
+use posthouse_spec::{AccountId, Alias, RoomId};
+use tokio::sync::mpsc;
+use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
+
+pub(crate) struct Device {
+    pub(crate) client: Client,
+    pub(crate) account: AccountId,
+    pub(crate) words: String,
+    pub(super) name: String,
+    sync: Option<JoinHandle<()>>,
+}
+
+impl Device {
+    pub(super) async fn new(name: &str, client: Client, words: String) -> Self {
+        let account = client.whoami().await.expect("an account").account;
+        Self { client, account, words, name: name.to_owned(), sync: None }
+    }
+
+    /// Returns the profile and the key of the device with this name.
+    pub(super) fn vault(name: &str) -> (Profile, Unlock) {
+        (
+            Profile::locate(Some(Path::new("people")), name).expect("a name"),
+            Unlock::KeyFile(format!("{name}.key").into()),
+        )
+    }
+
+    pub(super) fn backup(&self) -> PathBuf {
+        format!("{}.backup", self.account).into()
+    }
+
+    pub(crate) fn is_online(&self) -> bool {
+        self.sync.is_some()
+    }
+
+    /// Connects, and stays connected. A sync that has failed, as during a suspension, is started again.
+    pub(crate) fn connect(&mut self) {
+        if self.sync.as_ref().is_some_and(|sync| !sync.is_finished()) {
+            return;
+        }
+        let (client, name) = (self.client.clone(), self.name.clone());
+        self.sync = Some(tokio::spawn(async move {
+            let (sender, mut events) = mpsc::channel(64);
+            let show = async {
+                while let Some(event) = events.recv().await {
+                    if let Event::Notice(notice) = event {
+                        println!("    {name} is told: {}: {}", notice.code, notice.detail);
+                    }
+                }
+            };
+            let (ended, ()) =
+                tokio::join!(client.sync(Until::Cancelled(CancellationToken::new()), sender), show);
+            println!("    the sync of {name} has ended: {ended:?}");
+        }));
+    }
+
+    /// Ends the client at whatever point it is, and opens its vault again.
+    pub(crate) async fn disconnect(&mut self) {
+        let Some(sync) = self.sync.take() else { return };
+        sync.abort();
+        let _ = sync.await;
+        self.client.clone().close().await.expect("the vault closes");
+        let (profile, unlock) = Self::vault(&self.name);
+        self.client = Client::open(&profile, unlock).await.expect("the vault opens");
+    }
+
+    pub(crate) async fn alias(&self) -> Alias {
+        self.client.whoami().await.expect("an account").alias
+    }
+
+    /// Returns all lines of a chat; none if the device does not know it.
+    pub(crate) async fn history(&self, chat: &Conversation) -> Vec<Message> {
+        self.client.history(chat, Page::default()).await.unwrap_or_default()
+    }
+
+    /// Returns the message with a text. It must not be there twice.
+    pub(crate) async fn find(&self, chat: &Conversation, text: &str) -> Option<Message> {
+        let mut found = self.history(chat).await;
+        found.retain(|message| message.text.as_deref() == Some(text));
+        assert!(found.len() < 2, "{} has `{text}` twice", self.name);
+        found.pop()
+    }
+
+    /// Checks whether any chat has a text.
+    pub(crate) async fn has_anywhere(&self, text: &str) -> bool {
+        for room in self.client.rooms().await.expect("the rooms") {
+            if self.find(&Conversation::Room(room.room), text).await.is_some() {
+                return true;
+            }
+        }
+        false
+    }
+
+    pub(crate) async fn state(&self, group: &RoomId) -> Option<RoomState> {
+        self.client.room(group).await.ok().map(|room| room.state)
+    }
+
+    pub(crate) async fn members(&self, group: &RoomId) -> BTreeMap<AccountId, Role> {
+        let members = self.client.members(group).await.unwrap_or_default();
+        members.into_iter().map(|member| (member.account, member.role)).collect()
+    }
+}

@@ -1,0 +1,118 @@
+//! Runs a test in a process of its own, on the deterministic machine of `machine.c`.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::OnceLock;
+use std::time::Duration;
+
+use super::world::World;
+
+/// Environment variable with the seed. Only the process on the machine has it.
+const SEED: &str = "POSTHOUSE_MACHINE_SEED";
+/// Environment variable with a filter for the logs of relays and clients.
+const LOG: &str = "POSTHOUSE_LOG";
+/// Real time after which a run counts as stuck.
+const TIMEOUT: Duration = Duration::from_secs(600);
+
+/// The result of one run.
+pub(crate) struct Run {
+    pub(crate) passed: bool,
+    /// The trace, and the message of a panic.
+    pub(crate) output: String,
+}
+
+impl Run {
+    /// Returns the lines of the trace. Each has the virtual time, which counts all readings of the clock.
+    pub(crate) fn trace(&self) -> Vec<&str> {
+        self.output.lines().filter(|line| line.starts_with('[')).collect()
+    }
+}
+
+/// Runs a fixed sequence of events. `POSTHOUSE_REPLAY_SEED` chooses other keys and another order of the threads.
+pub(crate) fn story(events: impl AsyncFnOnce(&mut World)) {
+    if !is_inside(events) {
+        let run = run(&test_name(), variable("POSTHOUSE_REPLAY_SEED").unwrap_or(0));
+        println!("{}", run.output);
+        assert!(run.passed, "the story has failed");
+    }
+}
+
+/// Runs the events if this process is on the machine. Returns `false` otherwise.
+pub(crate) fn is_inside(events: impl AsyncFnOnce(&mut World)) -> bool {
+    let Some(seed) = variable(SEED) else { return false };
+    if let Ok(filter) = std::env::var(LOG) {
+        tracing_subscriber::fmt().with_env_filter(filter).with_ansi(false).with_thread_names(true).init();
+    }
+    // Unwinding would wait for the threads of the relays.
+    std::panic::set_hook(Box::new(|panic| {
+        println!("FAILED: {panic}");
+        std::process::exit(1);
+    }));
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    runtime.block_on(Box::pin(async {
+        let mut world = World::new(seed);
+        events(&mut world).await;
+        world.log("passed");
+        std::process::exit(0)
+    }))
+}
+
+/// Runs a test of this program on the machine.
+pub(crate) fn run(test: &str, seed: u64) -> Run {
+    let folder = posthouse_tests::temporary_folder("posthouse-").expect("a folder");
+    let output = folder.path().join("output");
+    let file = std::fs::File::create(&output).expect("a file");
+    let mut command = Command::new(std::env::current_exe().expect("this program"));
+    command.args([test, "--exact", "--include-ignored", "--nocapture", "--test-threads=1", "--quiet"]);
+    command.env_clear().envs(std::env::var(LOG).map(|filter| (LOG, filter)));
+    command
+        .env("LD_PRELOAD", library())
+        .env(SEED, seed.to_string())
+        .env("POSTHOUSE_OVERRIDES", "overrides.toml");
+    command.current_dir(folder.path()).stdin(Stdio::null());
+    command.stdout(file.try_clone().expect("a file")).stderr(file);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let ended = runtime.block_on(async {
+        tokio::time::timeout(TIMEOUT, tokio::process::Command::from(command).kill_on_drop(true).status())
+            .await
+    });
+    let mut output = std::fs::read_to_string(output).expect("the output");
+    let passed = ended.as_ref().is_ok_and(|status| status.as_ref().is_ok_and(|status| status.success()));
+    if !passed {
+        output.push_str(&format!("seed {seed} ended with {ended:?}\n"));
+    }
+    Run { passed: passed && output.trim_end().ends_with("passed"), output }
+}
+
+pub(crate) fn test_name() -> String {
+    std::thread::current().name().expect("the name of the test").to_owned()
+}
+
+pub(crate) fn variable(name: &str) -> Option<u64> {
+    std::env::var(name).ok().map(|value| value.parse().expect("a number"))
+}
+
+/// Compiles the machine, once for each run of the tests.
+fn library() -> &'static Path {
+    static LIBRARY: OnceLock<PathBuf> = OnceLock::new();
+    LIBRARY.get_or_init(|| {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
+        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/replay/bed/machine.c");
+        // Another run may be using the library.
+        let (new, library) =
+            (folder.join(format!("machine-{}.so", std::process::id())), folder.join("machine.so"));
+        let mut compiler = Command::new("cc");
+        compiler.args(["-shared", "-fPIC", "-O2", "-Wall", "-Wextra", "-o"]).args([&new, &source]);
+        assert!(compiler.args(["-ldl", "-lpthread"]).status().expect("a C compiler").success());
+        std::fs::rename(new, &library).expect("the folder is writable");
+        library
+    })
+}
+
+/// Checks whether the system lets a process switch off random addresses, which seed some hash tables.
+pub(crate) fn has_fixed_addresses() -> bool {
+    Command::new("setarch")
+        .args(["--addr-no-randomize", "true"])
+        .status()
+        .is_ok_and(|status| status.success())
+}

@@ -1,0 +1,211 @@
+//! People whose organisation suspends or deletes their account.
+
+use posthouse_client::{Conversation, RoomState};
+use posthouse_spec::RoomId;
+
+use crate::bed::{World, story};
+
+/// Returns a group of Olga that follows the team Sales.
+async fn team_group(world: &mut World, team: &str) -> RoomId {
+    world.operate("a", "teams create Sales").await;
+    world.operate("a", &format!("teams add Sales {team}")).await;
+    let group = world.group("olga", "").await;
+    world.follow_teams("olga", &group).await;
+    world.wait(45).await;
+    group
+}
+
+#[test]
+fn a_suspended_person_who_moves_gets_nothing_that_was_written_since() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("c", false).await;
+        world.add_people("ben@a dan@a").await;
+        world.introduce("ben", "dan").await;
+        let (bens, dans) = (world.group("ben", "dan").await, world.group("dan", "ben").await);
+        world.operate("a", "accounts suspend dan").await;
+        let chats = [Conversation::Room(bens), Conversation::Room(dans), world.with("dan").await];
+        for chat in &chats {
+            world.say("ben", chat, "salaries").await;
+        }
+        world.offline("ben").await;
+        world.move_account("dan", "c").await.expect("the account is his");
+        world.online("ben").await;
+        world.wait(60).await;
+        for chat in &chats[..2] {
+            world.say("ben", chat, "bonuses").await;
+        }
+        world.never_gets("dan", "salaries").await;
+        world.never_gets("dan", "bonuses").await;
+        assert_eq!(world["ben"].client.room(&dans).await.expect("the group").hub.as_str(), "a.localhost");
+    });
+}
+
+#[test]
+fn the_work_address_of_a_suspended_person_does_not_lead_to_their_new_one() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("dan@a customer@c").await;
+        let at_work = world.with("dan").await;
+        world.operate("a", "accounts suspend dan").await;
+        world.move_account("dan", "c").await.expect("the account is his");
+        world.say("customer", &at_work, "an order").await;
+        world.never_gets("dan", "an order").await;
+    });
+}
+
+#[test]
+fn a_short_suspension_changes_no_role() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a adam@a bob@a").await;
+        let group = team_group(world, "olga adam bob").await;
+        world.change("olga", &group, "admin", "adam").await;
+        for name in ["olga", "adam"] {
+            world.operate("a", &format!("accounts suspend {name}")).await;
+            world.wait(60).await;
+            world.operate("a", &format!("accounts restore {name}")).await;
+            world.online(name).await;
+            world.wait(60).await;
+        }
+        world.all_hear_each_other("olga adam bob", &group).await;
+        world.all_see("olga adam bob", &group, "olga:owner adam:admin bob:member").await;
+        let moves = world["adam"].client.room_moves(&group).await.expect("the group");
+        assert!(!moves.takes_over, "her message has shown that she is back");
+    });
+}
+
+#[test]
+fn a_suspension_does_not_undo_a_removal_by_hand() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a eve@a").await;
+        let group = team_group(world, "olga eve").await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.operate("a", "accounts suspend eve").await;
+        world.wait(60).await;
+        world.operate("a", "accounts restore eve").await;
+        world.online("eve").await;
+        world.wait(60).await;
+        assert_eq!(world["eve"].state(&group).await, Some(RoomState::Removed));
+    });
+}
+
+#[test]
+fn nobody_inherits_a_group_until_a_person_decides() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a out@b anna@a").await;
+        let group = world.group("olga", "out anna").await;
+        world.operate("a", "accounts delete olga --yes").await;
+        world.offline("olga").await;
+        world.pass_days(4).await;
+        world.wait(30).await;
+        assert_ne!(world["anna"].members(&group).await[&world["out"].account].name(), "owner");
+        let lines = world["anna"].history(&Conversation::Room(group)).await;
+        assert!(
+            lines.iter().filter_map(|line| line.text.as_ref()).any(|text| text.contains("no owner")),
+            "{lines:#?}"
+        );
+        world.move_group("anna", &group).await;
+        world
+            .until("the outsider agrees", async || {
+                world["out"].client.follow_room(&group, None).await.is_ok()
+            })
+            .await;
+        world.all_hear_each_other("anna out", &group).await;
+        world.all_see("anna out", &group, "anna:owner out:member").await;
+    });
+}
+
+#[test]
+fn a_group_arrives_although_its_inviter_was_deleted() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a ben@a cara@a").await;
+        world.offline("cara").await;
+        let group = team_group(world, "olga ben cara").await;
+        world.change("olga", &group, "owner", "ben").await;
+        world.operate("a", "accounts delete olga --yes").await;
+        world.online("cara").await;
+        world.all_hear_each_other("ben cara", &group).await;
+    });
+}
+
+#[test]
+fn a_member_who_never_saw_a_suspended_person_does_not_readmit_them() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("alice@a eve@a carl@b").await;
+        let group = world.group("alice", "carl").await;
+        world.offline("carl").await;
+        world.change("alice", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.operate("a", "accounts suspend eve").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.online("carl").await;
+        world.wait(60).await;
+        world.say("alice", &Conversation::Room(group), "salaries").await;
+        world.never_gets("eve", "salaries").await;
+    });
+}
+
+#[test]
+fn a_removal_by_hand_during_a_suspension_stays() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a eve@a").await;
+        let group = team_group(world, "olga eve").await;
+        world.change("olga", &group, "admin", "eve").await;
+        world.operate("a", "accounts suspend eve").await;
+        world.wait(60).await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.operate("a", "accounts restore eve").await;
+        world.online("eve").await;
+        world.wait(60).await;
+        world.all_see("olga", &group, "olga:owner").await;
+    });
+}
+
+#[test]
+fn a_move_after_the_end_of_a_suspension_takes_nothing_over() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a adam@a").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.operate("a", "accounts suspend olga").await;
+        world
+            .until("a move would take over", async || {
+                world["adam"].client.room_moves(&group).await.is_ok_and(|moves| moves.takes_over)
+            })
+            .await;
+        world.operate("a", "accounts restore olga").await;
+        world.online("olga").await;
+        world.move_group("adam", &group).await;
+        world.all_hear_each_other("olga adam", &group).await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+    });
+}
+
+#[test]
+fn a_leaver_whom_an_admin_has_readmitted_counts_again() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("b", false).await;
+        world.add_people("olga@a eve@a").await;
+        let group = world.group("olga", "eve").await;
+        world.operate("a", "accounts suspend eve").await;
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(30).await;
+        world.change("olga", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.change("olga", &group, "owner", "eve").await;
+        world.move_group("eve", &group).await;
+        world
+            .until("olga follows", async || {
+                world["olga"].client.room(&group).await.is_ok_and(|room| room.hub.as_str() == "b.localhost")
+            })
+            .await;
+    });
+}

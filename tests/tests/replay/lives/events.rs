@@ -1,0 +1,257 @@
+//! The random events.
+
+use std::collections::BTreeSet;
+
+use posthouse_client::{ChangeState, Conversation, OldDevices};
+use rand::rngs::StdRng;
+use rand::seq::IndexedRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
+
+use super::record::{Decision, Record, Written};
+use crate::bed::World;
+
+/// Number of events of a seed.
+const EVENTS: usize = 24;
+
+/// The relays. The first one has a directory.
+const RELAYS: [&str; 3] = ["a", "b", "c"];
+
+/// The people who make backups.
+const WITH_BACKUP: [&str; 2] = ["olga", "dave"];
+
+/// What a life has beside the events that all have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Plain,
+    /// Bob has a second device, which stays off until the end.
+    UnusedDevice,
+    /// The group follows a team. Finn joins and leaves the team, and may be deleted.
+    Team,
+    /// People move their accounts, with their device or with a backup.
+    MovingAccounts,
+}
+
+pub(super) struct Life {
+    pub(super) record: Record,
+    kind: Kind,
+    /// The people who are suspended now.
+    suspended: BTreeSet<&'static str>,
+    rng: StdRng,
+    at: usize,
+}
+
+impl Life {
+    /// Creates the group. Olga owns it, and Adam is an admin.
+    pub(super) async fn begin(world: &mut World) -> Self {
+        let kind = match world.seed % 4 {
+            0 => Kind::Plain,
+            1 => Kind::UnusedDevice,
+            2 => Kind::Team,
+            _ => Kind::MovingAccounts,
+        };
+        world.add_relay("a", true).await;
+        world.add_people("olga@a adam@b bob@b cara@a dave@c").await;
+        let mut record = Record::new(
+            world.group("olga", "adam bob cara dave").await,
+            &["olga", "adam", "bob", "cara", "dave"],
+        );
+        world.change("olga", &record.group, "admin", "adam").await;
+        match kind {
+            Kind::Plain => {}
+            Kind::UnusedDevice => {
+                world.recover("laptop", "bob", OldDevices::Keep).await;
+                world.offline("laptop").await;
+            }
+            Kind::Team => {
+                world.add_people("finn@a").await;
+                record.people.push("finn");
+                record.decisions.push(("finn", Decision::Remove));
+                world.operate("a", "teams create Sales").await;
+                world.operate("a", "teams add Sales olga cara").await;
+                world.follow_teams("olga", &record.group).await;
+            }
+            Kind::MovingAccounts => {
+                for name in WITH_BACKUP {
+                    world.back_up(name).await;
+                }
+            }
+        }
+        for relay in RELAYS {
+            world.relay(relay).back_up().await;
+        }
+        Self { record, kind, suspended: BTreeSet::new(), rng: StdRng::seed_from_u64(world.seed), at: 0 }
+    }
+
+    /// Runs the events, and then ends all faults.
+    pub(super) async fn run(&mut self, world: &mut World) {
+        while self.at < EVENTS {
+            self.at += 1;
+            Box::pin(self.event(world)).await;
+            world.wait(self.choose(&[0, 1, 1, 3, 10])).await;
+        }
+        world.log("the faults end");
+        repair(world).await;
+        for name in std::mem::take(&mut self.suspended) {
+            world.operate("a", &format!("accounts restore {name}")).await;
+        }
+        for name in world.devices.keys().cloned().collect::<Vec<_>>() {
+            world.online(&name).await;
+        }
+    }
+
+    fn choose<T: Copy>(&mut self, from: &[T]) -> T {
+        *from.choose(&mut self.rng).expect("a choice")
+    }
+
+    async fn event(&mut self, world: &mut World) {
+        let (who, relay) = (self.choose(&self.record.people.clone()), self.choose(&RELAYS));
+        match self.rng.random_range(0..115) {
+            30..40 if world[who].is_online() => world.offline(who).await,
+            30..48 => world.online(who).await,
+            48..62 => self.decide(world).await,
+            // While the owner is suspended, a move would be the decision to take the group over.
+            62..69 if !self.suspended.contains("olga") => {
+                let moved = world[who].client.move_room(&self.record.group).await;
+                world.log(format_args!("{who} moves the group: {moved:?}"));
+            }
+            69..73 => {
+                let other =
+                    self.choose(&RELAYS.into_iter().filter(|other| *other != relay).collect::<Vec<_>>());
+                world.log(format_args!("{relay} and {other} are cut off from each other"));
+                world.cut(relay, other);
+            }
+            73..76 => {
+                world.log(format_args!("{relay} freezes"));
+                world.relay(relay).freeze().await;
+            }
+            76..79 => {
+                world.log(format_args!("{relay} is killed"));
+                world.relay(relay).kill().await;
+            }
+            79..86 => repair(world).await,
+            86..89 if world.relays[relay].answers() => back_up(world, relay).await,
+            89..93 => {
+                world.log(format_args!("{relay} is restored"));
+                world.relay(relay).restore().await;
+                self.record.written.iter_mut().for_each(|written| written.is_before_restore = true);
+            }
+            93..96 => {
+                // Nothing is promised for a relay that is away for longer than the retention.
+                repair(world).await;
+                world.wait(20).await;
+                self.record.before_expiry(world).await;
+                world.pass_days(self.choose(&[32, 100])).await;
+            }
+            96..100 if world.relays["a"].answers() && self.kind != Kind::MovingAccounts => {
+                self.suspend_or_restore(world).await
+            }
+            100.. if world.relays["a"].answers() && self.kind == Kind::Team => self.change_team(world).await,
+            105.. if world.relays[relay].answers() && self.kind == Kind::MovingAccounts => {
+                self.move_account(world, who, relay).await
+            }
+            _ => self.write(world, who).await,
+        }
+    }
+
+    async fn write(&mut self, world: &World, author: &'static str) {
+        let (text, group) = (format!("text {}", self.at), &self.record.group);
+        let members = world[author].members(group).await.into_keys().collect();
+        let is_queued = world[author].client.send_texts(&Conversation::Room(*group), &[&text]).await.is_ok();
+        world.log(format_args!("{author} writes `{text}`: {is_queued}"));
+
+        self.record.written.extend(is_queued.then(|| Written {
+            author,
+            text,
+            members,
+            has_receipt: false,
+            is_before_restore: false,
+            exempt: BTreeSet::new(),
+        }));
+    }
+
+    /// Each person has one other who decides about them, so the last decision is the one that counts.
+    async fn decide(&mut self, world: &World) {
+        let (by, whom) = self.choose(&[("olga", "bob"), ("adam", "cara"), ("adam", "dave")]);
+        let decision = match self.record.last_decision(whom) {
+            Some(Decision::Ban) => return,
+            Some(Decision::Remove) => Decision::Add,
+            _ if by == "olga" => self.choose(&[Decision::Remove, Decision::Promote, Decision::Demote]),
+            _ => self.choose(&[Decision::Remove, Decision::Remove, Decision::Ban]),
+        };
+        if world.try_change(by, &self.record.group, decision.name(), whom).await.is_ok() {
+            self.record.decisions.push((whom, decision));
+        }
+    }
+
+    async fn suspend_or_restore(&mut self, world: &mut World) {
+        let who = self.choose(&["olga", "cara"]);
+        let action = if self.suspended.remove(who) {
+            "restore"
+        } else {
+            self.suspended.insert(who);
+            "suspend"
+        };
+        if self.kind == Kind::Team {
+            self.record.paused.insert(who);
+        }
+        operate(world, &format!("accounts {action} {who}")).await;
+    }
+
+    async fn change_team(&mut self, world: &mut World) {
+        let (command, decision) = match self.record.last_decision("finn") {
+            Some(Decision::Delete) => return,
+            Some(Decision::Add) => self.choose(&[
+                ("teams remove Sales finn", Decision::Remove),
+                ("teams remove Sales finn", Decision::Remove),
+                ("accounts delete finn --yes", Decision::Delete),
+            ]),
+            _ => ("teams add Sales finn", Decision::Add),
+        };
+        self.record.decisions.push(("finn", decision));
+        operate(world, command).await;
+    }
+
+    async fn move_account(&mut self, world: &mut World, who: &'static str, to: &str) {
+        if world[who].alias().await.domain == world.relays[to].domain {
+            return;
+        }
+        // A change that still waits would be lost with the device.
+        let changes = world[who].client.changes(&self.record.group).await.unwrap_or_default();
+        let is_idle =
+            changes.iter().all(|change| matches!(change.state, ChangeState::Done | ChangeState::Refused));
+        let has_backup = WITH_BACKUP.contains(&who);
+        let moved = if has_backup && is_idle && self.rng.random() {
+            self.record.written.iter_mut().for_each(|written| {
+                written.exempt.insert(who);
+            });
+            world.move_from_backup(who, to).await
+        } else {
+            world.move_account(who, to).await
+        };
+        moved.expect("the account moves");
+        if has_backup {
+            world.back_up(who).await;
+        }
+        // Nothing is promised for an account that is newer than the backup of its relay.
+        back_up(world, to).await;
+    }
+}
+
+/// Runs an operator's command. A backup follows, because a restore undoes what the operator has done since.
+async fn operate(world: &mut World, command: &str) {
+    world.operate("a", command).await;
+    back_up(world, "a").await;
+}
+
+async fn back_up(world: &mut World, relay: &str) {
+    world.log(format_args!("{relay} is backed up"));
+    world.relay(relay).back_up().await;
+}
+
+async fn repair(world: &mut World) {
+    world.log("all relays and links work");
+    world.restore_links();
+    for relay in RELAYS {
+        world.relay(relay).start().await;
+    }
+}

@@ -1,0 +1,99 @@
+//! Random lives of one group: a seed chooses the `events`, and the `invariants` must hold after them.
+//!
+//! `POSTHOUSE_REPLAY_SEED=17` replays one seed and prints its trace. `POSTHOUSE_REPLAY_SEEDS` and `POSTHOUSE_REPLAY_FROM` choose a range.
+
+mod events;
+mod invariants;
+mod record;
+
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use parking_lot::Mutex;
+
+use self::events::Life;
+use crate::bed::World;
+use crate::bed::machine::{is_inside, run, test_name, variable};
+
+/// Number of seeds in an ordinary run.
+const SEEDS: u64 = 4;
+
+async fn live(world: &mut World) {
+    let mut life = Life::begin(world).await;
+    life.run(world).await;
+    invariants::check(world, &life.record).await;
+}
+
+/// Calls a function for each seed, on all cores. It returns what has failed.
+fn for_each_seed(default: u64, check: impl Fn(u64) -> Option<String> + Sync) {
+    let first = variable("POSTHOUSE_REPLAY_SEED").or(variable("POSTHOUSE_REPLAY_FROM")).unwrap_or(0);
+    let count = variable("POSTHOUSE_REPLAY_SEED")
+        .map(|_| 1)
+        .or(variable("POSTHOUSE_REPLAY_SEEDS"))
+        .unwrap_or(default);
+    let (next, failures) = (AtomicU64::new(first), Mutex::new(Vec::new()));
+    std::thread::scope(|scope| {
+        for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
+            scope.spawn(|| {
+                for seed in std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed))
+                    .take_while(|seed| *seed < first + count)
+                {
+                    let failure = check(seed).map(|why| format!("seed {seed}: {why}"));
+                    println!("{}", failure.clone().unwrap_or(format!("seed {seed} passed")));
+                    failures.lock().extend(failure);
+                }
+            });
+        }
+    });
+    let failures = failures.into_inner();
+    assert!(
+        failures.is_empty(),
+        "{} of {count} seeds failed; POSTHOUSE_REPLAY_SEED replays one\n{}",
+        failures.len(),
+        failures.join("\n")
+    );
+}
+
+#[test]
+fn the_invariants_hold() {
+    if !is_inside(live) {
+        let test = test_name();
+        for_each_seed(SEEDS, |seed| {
+            let run = run(&test, seed);
+            if variable("POSTHOUSE_REPLAY_SEED").is_some() {
+                println!("{}", run.output);
+            }
+            (!run.passed).then(|| {
+                run.output
+                    .rsplit("FAILED: ")
+                    .next()
+                    .unwrap_or_default()
+                    .lines()
+                    .take(3)
+                    .collect::<Vec<_>>()
+                    .join(" ")
+            })
+        });
+    }
+}
+
+#[test]
+fn a_seed_replays_exactly() {
+    if is_inside(live) {
+        return;
+    }
+    if !crate::bed::machine::has_fixed_addresses() {
+        return posthouse_tests::tools::not_permitted(
+            "a process without random addresses",
+            "Allow the system call `personality`.",
+        );
+    }
+    let test = test_name();
+    for_each_seed(1, |seed| {
+        let (one, other) = (run(&test, seed), run(&test, seed));
+        let (one, other) = (one.trace(), other.trace());
+        assert!(one.len() > 20, "{one:?}");
+        (one != other).then(|| {
+            format!("the traces differ at {:?}", one.iter().zip(&other).find(|(one, other)| one != other))
+        })
+    });
+}

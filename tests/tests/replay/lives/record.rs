@@ -1,0 +1,114 @@
+//! The record of what people have done, by which the invariants judge the result.
+
+use std::collections::BTreeSet;
+
+use posthouse_client::Conversation;
+use posthouse_spec::room::Role;
+use posthouse_spec::{AccountId, RoomId};
+
+use crate::bed::World;
+
+/// A text that somebody has written to the group.
+pub(super) struct Written {
+    pub(super) author: &'static str,
+    pub(super) text: String,
+    /// The members that the author saw.
+    pub(super) members: BTreeSet<AccountId>,
+
+    /// Whether the author has seen a receipt for it.
+    pub(super) has_receipt: bool,
+    /// Whether a relay was restored since.
+    pub(super) is_before_restore: bool,
+    /// The people for whom nothing is promised, such as those who have lost their device since.
+    pub(super) exempt: BTreeSet<&'static str>,
+}
+
+/// What the owner, the admin or the operator has wanted for somebody.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Decision {
+    Add,
+    Remove,
+    Ban,
+    Delete,
+    Promote,
+    Demote,
+}
+
+impl Decision {
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Add => "add",
+            Self::Remove => "remove",
+            Self::Ban => "ban",
+            Self::Delete => "delete",
+            Self::Promote => "admin",
+            Self::Demote => "member",
+        }
+    }
+
+    pub(super) fn ends_membership(self) -> bool {
+        matches!(self, Self::Remove | Self::Ban | Self::Delete)
+    }
+}
+
+pub(super) struct Record {
+    pub(super) group: RoomId,
+    /// The first device of each person.
+    pub(super) people: Vec<&'static str>,
+    pub(super) written: Vec<Written>,
+    pub(super) decisions: Vec<(&'static str, Decision)>,
+    /// The people whom a suspension may have taken out of the team's group for a while.
+    pub(super) paused: BTreeSet<&'static str>,
+}
+
+impl Record {
+    pub(super) fn new(group: RoomId, people: &[&'static str]) -> Self {
+        Self {
+            group,
+            people: people.to_vec(),
+            written: Vec::new(),
+            decisions: Vec::new(),
+            paused: BTreeSet::new(),
+        }
+    }
+
+    fn decisions_about(&self, name: &str) -> impl DoubleEndedIterator<Item = Decision> {
+        self.decisions.iter().filter(move |(whom, _)| *whom == name).map(|(_, decision)| *decision)
+    }
+
+    pub(super) fn last_decision(&self, name: &str) -> Option<Decision> {
+        self.decisions_about(name).next_back()
+    }
+
+    /// Returns the role that people have given to somebody, or `None` if they are no member.
+    pub(super) fn role(&self, name: &str) -> Option<Role> {
+        match (name, self.last_decision(name)) {
+            ("olga", _) => Some(Role::Owner),
+            ("adam", _) | (_, Some(Decision::Promote)) => Some(Role::Admin),
+            (_, last) => last.is_none_or(|last| !last.ends_membership()).then_some(Role::Member),
+        }
+    }
+
+    pub(super) fn was_always_member(&self, name: &str) -> bool {
+        !self.paused.contains(name) && !self.decisions_about(name).any(Decision::ends_membership)
+    }
+
+    /// Checks whether somebody has come back, so that they may get a text that waited meanwhile.
+    pub(super) fn has_come_back(&self, name: &str) -> bool {
+        self.paused.contains(name) || self.decisions_about(name).any(|decision| decision == Decision::Add)
+    }
+
+    /// Notes what people have before so much time passes that waiting messages expire.
+    pub(super) async fn before_expiry(&mut self, world: &World) {
+        let chat = Conversation::Room(self.group);
+        for written in &mut self.written {
+            let sent = world[written.author].find(&chat, &written.text).await;
+            written.has_receipt |=
+                sent.and_then(|sent| sent.receipts).is_some_and(|receipts| receipts.delivered > 0);
+            // After a restore, author and reader must be online within the retention (docs/limits.md).
+            written.exempt.extend(
+                self.people.iter().filter(|name| written.is_before_restore && !world[name].is_online()),
+            );
+        }
+    }
+}

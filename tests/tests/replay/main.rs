@@ -1,0 +1,14 @@
+//! Real clients and real relays in one process, with a virtual clock. A seed decides everything, so each run can be replayed.
+//!
+//! `bed` is the test bed, `lives` has random events, and the other modules are stories: fixed sequences of events.
+#![cfg(target_os = "linux")]
+#![expect(clippy::print_stdout, reason = "the trace is the output of a run")]
+#![expect(clippy::panic, reason = "the test bed fails the test that uses it")]
+
+mod absences;
+mod bed;
+mod leavers;
+mod lives;
+mod moves;
+mod outages;
+mod restores;
