@@ -3,7 +3,6 @@
 
 mod commit_decisions;
 mod conflicting_commits;
-mod convergence;
 mod delivery;
 mod digests;
 mod faults;

@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::time::{SystemTime, UNIX_EPOCH};
 
 use async_trait::async_trait;
 use parking_lot::Mutex;
 use posthouse_crypto::{SigningKey, Verified, key_hash, lineage, manifest_hash, verify};
 use posthouse_federation::host::{Inbox as _, Outbox as _, Received};
-use posthouse_federation::{Clock, LaneId, ReceiveError};
+use posthouse_federation::{LaneId, ReceiveError};
 use posthouse_relay::config::Config;
 use posthouse_relay::federation::host::{KeysService, RelayHost};
 use posthouse_relay::federation::mailbags::Holder;
@@ -42,45 +41,14 @@ pub(crate) struct TestNetwork {
     rooms: Mutex<BTreeMap<Domain, RoomService>>,
     stores: Mutex<BTreeMap<Domain, Store>>,
     down: Mutex<BTreeSet<Domain>>,
-    /// Pairs of relays that cannot reach each other, the lower domain first.
-    apart: Mutex<BTreeSet<(Domain, Domain)>>,
+
     /// For each request that a commit has caused: the committer, and the relay that is asked.
     pub(crate) charged: Mutex<Vec<(AccountId, Domain)>>,
-    /// Clock of the relays; `None` for the fixed time [`NOW`]. Real clients need the real time.
-    clock: Option<Clock>,
 }
 
 impl TestNetwork {
-    /// Creates a network for relays that real clients use.
-    pub(crate) fn live() -> Self {
-        let clock = || {
-            let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-            Millis(u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
-        };
-        Self { clock: Some(Arc::new(clock)), ..Self::default() }
-    }
-
-    /// Returns the clock of the relays.
-    pub(crate) fn clock(&self) -> Clock {
-        self.clock.clone().unwrap_or_else(|| Arc::new(|| NOW))
-    }
-
-    /// Interrupts the connection between two relays, or restores it.
-    pub(crate) fn set_disconnected(&self, one: &Domain, other: &Domain, apart: bool) {
-        let pair = (one.min(other).clone(), one.max(other).clone());
-        let mut all = self.apart.lock();
-        if apart {
-            all.insert(pair)
-        } else {
-            all.remove(&pair)
-        };
-    }
-
-    /// Returns whether one relay can reach another.
-    pub(crate) fn reaches(&self, one: &Domain, other: &Domain) -> bool {
-        let pair = (one.min(other).clone(), one.max(other).clone());
-        let down = self.down.lock().contains(other);
-        !down && !self.apart.lock().contains(&pair)
+    fn is_up(&self, other: &Domain) -> bool {
+        !self.down.lock().contains(other)
     }
 
     pub(crate) fn set_down(&self, relay: &TestRelay, down: bool) {
@@ -124,15 +92,15 @@ struct HubConnection {
 impl HubLink for HubConnection {
     async fn room(&self, hub: &Domain, request: RoomRequest) -> Result<RoomResponse, LinkError> {
         let rooms = self.network.rooms.lock().get(hub).cloned();
-        match rooms.filter(|_| self.network.reaches(&self.from, hub)) {
-            Some(rooms) => Ok(rooms.answer(self.network.clock()(), &self.from, request).await),
+        match rooms.filter(|_| self.network.is_up(hub)) {
+            Some(rooms) => Ok(rooms.answer(NOW, &self.from, request).await),
             None => Err(LinkError(format!("{hub} does not answer"))),
         }
     }
 
     async fn chain(&self, home: &Domain, account: AccountId) -> Result<Option<Chain>, LinkError> {
         let store = self.network.stores.lock().get(home).cloned();
-        let Some(store) = store.filter(|_| self.network.reaches(&self.from, home)) else {
+        let Some(store) = store.filter(|_| self.network.is_up(home)) else {
             return Err(LinkError(format!("{home} does not answer")));
         };
         let record = store.record(&account).await.map_err(|error| LinkError(error.to_string()))?;
@@ -233,11 +201,6 @@ impl TestRelay {
         self.folder.path().join("relay.db")
     }
 
-    /// Returns the folder for files.
-    pub(crate) fn media(&self) -> std::path::PathBuf {
-        self.folder.path().join("media")
-    }
-
     pub(crate) async fn relay_ref(&self) -> RelayRef {
         let manifest = self.network.manifest(&self.domain).await.expect("every relay has one");
         RelayRef { domain: self.domain.clone(), lineage: lineage(&manifest) }
@@ -260,7 +223,7 @@ impl TestRelay {
             class,
             incarnation: state.incarnation,
             first: state.oldest,
-            created: self.network.clock()(),
+            created: NOW,
             items: List::new(items).expect("it fits"),
         };
         verify(&self.node.sign(&envelope), &self.node.public()).expect("just signed")
@@ -281,15 +244,6 @@ impl TestRelay {
         let (next, refused) = (received.next, received.refused.clone());
         self.host.acknowledged(&lane, incarnation, next, refused).await.expect("the store answers");
         Ok(received)
-    }
-
-    /// Receives an envelope without returning the acknowledgement.
-    pub(crate) async fn take(
-        &self,
-        from: &Self,
-        envelope: Verified<Envelope>,
-    ) -> Result<Received, ReceiveError> {
-        self.host.receive(&from.domain, envelope).await
     }
 
     /// Transfers the items of both lanes.
@@ -330,7 +284,7 @@ async fn parts(
     network.rooms.lock().insert(own.clone(), rooms.clone());
     network.stores.lock().insert(own.clone(), store.clone());
     let none = Config { domain: own.to_string(), ..Config::default() }.settings().expect("sound").mailbags;
-    let holder = Arc::new(Holder::new(store.clone(), &none, network.clock()));
-    let host = RelayHost::new(store.clone(), rooms.clone(), Arc::new(NoKeys), holder, network.clock());
+    let holder = Arc::new(Holder::new(store.clone(), &none, Arc::new(|| NOW)));
+    let host = RelayHost::new(store.clone(), rooms.clone(), Arc::new(NoKeys), holder, Arc::new(|| NOW));
     Parts { store, rooms, host, sessions, stop }
 }

@@ -24,7 +24,6 @@ pub(crate) enum SocketFrame {
     Hello(Hello),
     Submit(Submit),
     Ack(u64),
-    CreateRoom(RoomNo),
     Commit(Request),
     Ready { accepted: u64 },
     Answer { number: u64, answer: Answer },
@@ -45,7 +44,7 @@ struct Intent {
 #[derive(Debug)]
 pub(crate) struct SimulatedDevice {
     held: u64,
-    pub(crate) last_number: u64,
+    last_number: u64,
     intents: VecDeque<Intent>,
     /// Current epoch of each room of which the device is a member.
     pub(crate) rooms: BTreeMap<RoomNo, u64>,
@@ -53,7 +52,7 @@ pub(crate) struct SimulatedDevice {
     early: Vec<Delivery>,
     commit: Option<Request>,
     pub(crate) socket: Option<u64>,
-    pub(crate) ready: bool,
+    ready: bool,
     /// Numbers of unanswered submits, and whether their answers still count.
     sent: VecDeque<(u64, bool)>,
     paused: bool,
@@ -104,9 +103,7 @@ impl Simulation {
 
     /// Connects a device.
     pub(crate) fn connect(&mut self, device: DeviceNo) {
-        if self.devices[device].socket.is_some()
-            || self.group.as_ref().is_some_and(|group| !group.uses(device))
-        {
+        if self.devices[device].socket.is_some() {
             return;
         }
         if !self.relays[home(device)].up {
@@ -154,11 +151,6 @@ impl Simulation {
 
     fn device_receives(&mut self, device: DeviceNo, socket: u64, line: SocketFrame) {
         match line {
-            SocketFrame::Ready { .. } | SocketFrame::Answer { .. } | SocketFrame::CommitAnswer(_)
-                if self.group.is_some() =>
-            {
-                self.with_group(|group, sim| group.handle_frame(sim, device, &line));
-            }
             SocketFrame::Ready { accepted } => {
                 self.devices[device].number_behind(accepted);
                 self.devices[device].ready = true;
@@ -188,13 +180,9 @@ impl Simulation {
     /// Stores a delivery in the vault. Deliveries before the Welcome of their room wait there. This
     /// happens if the relay learned the room's state from another source than the Welcome's lane.
     fn keep(&mut self, device: DeviceNo, delivery: Delivery) {
-        if self.group.is_some() {
-            return self.with_group(|group, sim| group.handle_delivery(sim, device, delivery));
-        }
         let one = &mut self.devices[device];
         let room = delivery.room();
-        let known =
-            room.is_some_and(|room| one.rooms.contains_key(&room)) || self.laws.knew(device, &delivery);
+        let known = one.rooms.contains_key(&room) || self.laws.knew(device, &delivery);
         if !known {
             return one.early.push(delivery);
         }
@@ -214,7 +202,7 @@ impl Simulation {
         self.check_delivery(device, &delivery);
         let one = &mut self.devices[device];
         match delivery {
-            Delivery::Welcome { room, epoch, .. } => {
+            Delivery::Welcome { room, epoch } => {
                 one.rooms.insert(room, epoch);
             }
             Delivery::Decided { room, epoch, change } => {

@@ -33,7 +33,6 @@ impl Simulation {
             70..78 => self.deny(relay),
             78..92 => {
                 let (device, later) = (self.rng.below(self.devices.len()), self.rng.between(10, 20_000));
-                let device = self.group.as_ref().map_or(device, |group| group.any_leaf(&mut self.rng));
                 self.disconnect(device, later);
             }
             // The relay's disk is slow for a while.
@@ -77,17 +76,6 @@ impl Simulation {
         self.after(down, Event::Start { relay, boot });
     }
 
-    /// Copies a relay's disk again if its rooms have changed. Only digests, which are not simulated,
-    /// would bring back lost commits.
-    pub(crate) fn renew_copy(&mut self, relay: RelayNo) {
-        let disk = &self.relays[relay].disk;
-        if let Some((_, copy)) = self.copy.as_mut().filter(|(of, _)| *of == relay)
-            && !copy.has_rooms_of(disk)
-        {
-            **copy = disk.clone();
-        }
-    }
-
     /// Replaces a relay's disk by its copy.
     pub(crate) fn restore(&mut self, relay: RelayNo) {
         self.crash(relay);
@@ -106,9 +94,6 @@ impl Simulation {
 
     /// Starts a relay, which contacts the relays of its rooms.
     pub(crate) fn start(&mut self, relay: RelayNo) {
-        if self.relays[relay].dead {
-            return;
-        }
         self.trace.line(self.now, || format!("r{relay} starts"));
         let owner = &mut self.relays[relay];
         (owner.up, owner.boot) = (true, owner.boot + 1);
@@ -154,7 +139,7 @@ impl Simulation {
     }
 
     /// Blocks the traffic between a relay and some others, in one direction or in both.
-    pub(crate) fn partition(&mut self, relay: RelayNo) {
+    fn partition(&mut self, relay: RelayNo) {
         let both = self.rng.chance(600);
         for other in 0..self.relays.len() {
             if other == relay || !self.rng.chance(600) {

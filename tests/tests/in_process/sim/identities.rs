@@ -11,20 +11,13 @@ use posthouse_spec::{AccountId, DeviceId, Domain, PublicKey, RoomId};
 pub(crate) type RelayNo = usize;
 pub(crate) type DeviceNo = usize;
 pub(crate) type RoomNo = usize;
-pub(crate) type PersonNo = usize;
 
 /// Maximum number of relays in one simulation.
 pub(crate) const MAX_RELAYS: usize = 10;
 /// Number of devices of each relay.
 pub(crate) const DEVICES: usize = 2;
-/// Maximum number of rooms at the start of a simulation.
+/// Maximum number of rooms in one simulation.
 pub(crate) const MAX_ROOMS: usize = 3;
-/// Number of room ids, which limits the successors of a group.
-pub(crate) const ROOM_IDS: usize = 96;
-/// Maximum number of people in a group that moves.
-pub(crate) const MAX_PEOPLE: usize = 6;
-/// Number of devices that never move. The [leaves](leaf) of people follow them.
-const FIXED_DEVICES: usize = MAX_RELAYS * DEVICES;
 
 pub(crate) struct Identities {
     pub(crate) domains: Vec<Domain>,
@@ -41,12 +34,12 @@ static IDENTITIES: LazyLock<Identities> = LazyLock::new(|| {
     let device = |n: usize| RosterEntry {
         account: AccountId::new([n as u8 + 1; 32]),
         device: DeviceId::new([n as u8 + 1; 32]),
-        home: domains[home(n)].clone(),
+        home: domains[n / DEVICES].clone(),
     };
     Identities {
         publics: keys.iter().map(SigningKey::public).collect(),
-        devices: (0..FIXED_DEVICES + MAX_PEOPLE * MAX_RELAYS).map(device).collect(),
-        rooms: (0..ROOM_IDS).map(|n| RoomId::new([n as u8 + 1; 32])).collect(),
+        devices: (0..MAX_RELAYS * DEVICES).map(device).collect(),
+        rooms: (0..MAX_ROOMS).map(|n| RoomId::new([n as u8 + 1; 32])).collect(),
         domains,
         keys,
     }
@@ -57,16 +50,7 @@ pub(crate) fn identities() -> &'static Identities {
 }
 
 pub(crate) fn home(device: DeviceNo) -> RelayNo {
-    device.checked_sub(FIXED_DEVICES).map_or(device / DEVICES, |leaf| leaf % MAX_RELAYS)
-}
-
-/// Returns the device of a person at one relay. It has another mailbox and leaf at each home.
-pub(crate) fn leaf(person: PersonNo, relay: RelayNo) -> DeviceNo {
-    FIXED_DEVICES + person * MAX_RELAYS + relay
-}
-
-pub(crate) fn person_of(leaf: DeviceNo) -> PersonNo {
-    (leaf - FIXED_DEVICES) / MAX_RELAYS
+    device / DEVICES
 }
 
 pub(crate) fn relay_no(domain: &Domain) -> RelayNo {

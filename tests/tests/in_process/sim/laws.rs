@@ -150,15 +150,12 @@ impl Laws {
 
     /// Returns whether a device that has left a room was a member in the epoch of a delivery.
     pub(crate) fn knew(&self, device: DeviceNo, delivery: &Delivery) -> bool {
-        let known = delivery.room().and_then(|room| self.seen.get(&(device, room))?.epoch);
+        let known = self.seen.get(&(device, delivery.room())).and_then(|seen| seen.epoch);
         match delivery {
             Delivery::Message { epoch, .. }
             | Delivery::EpochEnd { epoch, .. }
             | Delivery::Decided { epoch, .. } => known.is_some_and(|known| *epoch < known),
-            Delivery::Welcome { .. }
-            | Delivery::Notice { .. }
-            | Delivery::Restored { .. }
-            | Delivery::Card(_) => true,
+            Delivery::Welcome { .. } | Delivery::Notice { .. } | Delivery::Restored { .. } => true,
         }
     }
 
@@ -211,8 +208,7 @@ impl Laws {
     fn delivery(&mut self, device: DeviceNo, delivery: &Delivery) -> Result<(), (&'static str, String)> {
         match *delivery {
             Delivery::Message { origin, epoch, message, .. } => self.message(device, origin, epoch, message),
-            Delivery::Card(_) => Ok(()),
-            Delivery::Welcome { room, epoch, .. } => {
+            Delivery::Welcome { room, epoch } => {
                 let seen = self.seen.entry((device, room)).or_default();
                 if seen.epoch.is_some_and(|own| own >= epoch) {
                     let detail = format!(
@@ -313,9 +309,6 @@ impl Simulation {
     /// Records a fact that a transaction has made durable.
     pub(crate) fn learn(&mut self, relay: RelayNo, fact: Fact) {
         self.trace.line(self.now, || format!("r{relay} has {fact:?}"));
-        if self.group.is_some() {
-            return;
-        }
         match fact {
             Fact::Accepted { device, number, epoch, message } => {
                 if let Err(detail) = self.laws.accepted(device, number, epoch, message) {

@@ -115,26 +115,21 @@ impl Simulation {
         self.after(after, Event::Dialled { from, boot, to, number });
     }
 
-    /// Returns whether a relay could connect to another one now.
-    pub(crate) fn reaches(&self, from: RelayNo, to: RelayNo) -> bool {
-        let (a, b) = (&self.relays[from], &self.relays[to]);
-        let welcome =
-            a.policy.permits(&identities().domains[to]) && b.policy.permits(&identities().domains[from]);
-        let apart = a.skew.abs_diff(b.skew) > MAX_CLOCK_SKEW_MS;
-        b.up && self.net.open(from, to) && welcome && !apart
-    }
-
     pub(crate) fn dialled(&mut self, from: RelayNo, to: RelayNo, number: u64) {
         if self.relays[from].memory.dialling.get(&to) != Some(&number) {
             return;
         }
         self.relays[from].memory.dialling.remove(&to);
-        if !self.reaches(from, to) {
+        let (a, b) = (&self.relays[from], &self.relays[to]);
+        let welcome =
+            a.policy.permits(&identities().domains[to]) && b.policy.permits(&identities().domains[from]);
+        let apart = a.skew.abs_diff(b.skew) > MAX_CLOCK_SKEW_MS;
+        if !b.up || !self.net.open(from, to) || !welcome || apart {
             self.trace.line(self.now, || format!("r{from} cannot reach r{to}"));
             return self.dial_failed(from, to);
         }
         let conn = self.net.id();
-        let boots = [self.relays[from].boot, self.relays[to].boot];
+        let boots = [a.boot, b.boot];
         self.net.conns.insert(conn, Conn { ends: [from, to], boots, dead: [false; 2] });
         self.trace.line(self.now, || format!("r{from} is connected to r{to}: connection {conn}"));
         // The newest connection becomes the session of both ends.

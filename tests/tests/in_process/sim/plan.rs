@@ -25,21 +25,10 @@ pub(crate) enum Mutation {
     KeepThePositions,
     /// The cursors in a hello are ignored, so a restore is found only on lanes with new items.
     IgnoreTheHello,
-    /// The successor that a device has followed last becomes its current room.
-    LastSuccessorWins,
-    /// A device sends no marker after a restore.
-    NoMarkerAfterRestore,
-    /// A device sends no marker when a member comes back.
-    NoMarkerAfterReturn,
-    /// A message that is sent again in another room does not name its earlier id.
-    NoEarlierId,
-    /// A device goes on writing although a successor has brought a removed person back.
-    WriteToTheRemoved,
 }
 
 impl Mutation {
-    /// The bugs of relays. The others are those of members of a group.
-    pub(crate) const OF_RELAYS: [Self; 9] = [
+    pub(crate) const ALL: [Self; 9] = [
         Self::AcknowledgeBeforeCommit,
         Self::ForgetTheCursor,
         Self::SkipDeferral,
@@ -69,8 +58,6 @@ pub(crate) enum Profile {
     /// One relay is restored from an older copy of its disk. Only data that no other relay has may
     /// be lost.
     Restore,
-    /// A [group](crate::sim::group) and its members move, while relays are restored or die.
-    Moving,
 }
 
 impl Profile {
@@ -129,20 +116,6 @@ impl Plan {
             fault_every: rng.between(500, 6_000),
             sudden: if rng.chance(500) { rng.between(1, 8) } else { 0 },
             mutation,
-        }
-    }
-
-    /// Returns the plan for a group that moves. It has few relays, so that most faults hit a member.
-    pub(crate) fn moving(seed: u64, mutation: Option<Mutation>) -> Self {
-        let plan = Self::of(seed, mutation);
-        Self {
-            profile: Profile::Moving,
-            relays: 3 + plan.relays % 3,
-            rooms: 0,
-            messages: 20,
-            commits: 0,
-            calm_until: 5_000,
-            ..plan
         }
     }
 

@@ -134,8 +134,6 @@ pub(crate) struct Memory {
 
 pub(crate) struct SimulatedRelay {
     pub(crate) up: bool,
-    /// Whether the relay never starts again.
-    pub(crate) dead: bool,
     /// Number of starts. Events of an earlier start are ignored.
     pub(crate) boot: u64,
     /// Difference between the relay's clock and the simulated time, in milliseconds.
@@ -162,7 +160,6 @@ impl SimulatedRelay {
     pub(crate) fn new(disk: Store, bounds: Bounds) -> Self {
         Self {
             up: true,
-            dead: false,
             boot: 1,
             skew: 0,
             policy: Policy::Open,

@@ -9,7 +9,6 @@ use posthouse_relay::rules::quota::Quota;
 use posthouse_spec::Millis;
 
 use crate::sim::devices::{SimulatedDevice, SocketFrame};
-use crate::sim::group::{Group, GroupEvent};
 use crate::sim::identities::{DEVICES, DeviceNo, RelayNo, RoomNo, home};
 use crate::sim::laws::{BrokenLaw, Laws};
 use crate::sim::net::{AskId, ConnId, Frame, Net, Reply, Request, StreamId};
@@ -56,7 +55,6 @@ pub(crate) enum Event {
     SetClock { relay: RelayNo },
     Allow { relay: RelayNo },
     Quiet,
-    Group(GroupEvent),
 }
 
 struct Due {
@@ -93,8 +91,6 @@ pub(crate) struct Simulation {
     pub(crate) relays: Vec<SimulatedRelay>,
     pub(crate) devices: Vec<SimulatedDevice>,
     pub(crate) laws: Laws,
-    /// The group of [`Profile::Moving`], which has its own devices and laws.
-    pub(crate) group: Option<Box<Group>>,
     pub(crate) trace: Trace,
     pub(crate) broken: Option<BrokenLaw>,
     /// Whether each acknowledgement is compared with the disk when it is sent. Otherwise a planted
@@ -142,7 +138,6 @@ impl Simulation {
             laws: Laws::default(),
             trace: Trace::new(tracing),
             broken: None,
-            group: None,
             strict,
             copy: None,
             restored: false,
@@ -162,13 +157,7 @@ impl Simulation {
             plan,
         };
         simulation.batch = simulation.batch.min(usize::try_from(simulation.credit).unwrap_or(1));
-        if simulation.plan.profile == Profile::Moving {
-            simulation.group = Some(Box::new(Group::begin(&mut simulation)));
-        } else {
-            simulation.begin_rooms();
-        }
-        simulation.at(simulation.plan.calm_until, Event::Fault);
-        simulation.at(simulation.plan.quiet_at, Event::Quiet);
+        simulation.begin_rooms();
         simulation
     }
 
@@ -220,6 +209,8 @@ impl Simulation {
             let restored = self.rng.between(copied + 500, self.plan.quiet_at - 1);
             self.at(restored, Event::Restore { relay });
         }
+        self.at(self.plan.calm_until, Event::Fault);
+        self.at(self.plan.quiet_at, Event::Quiet);
     }
 
     /// Runs until the network is at rest, or until a law is broken.
@@ -237,11 +228,6 @@ impl Simulation {
             }
             if self.events.is_multiple_of(256) {
                 self.check_bounds();
-            }
-            match &self.group {
-                Some(group) if group.is_over() => return,
-                Some(_) => continue,
-                None => {}
             }
             // Nothing waits for the contact that reveals a restore, so it needs time of its own.
             let earliest = self.plan.quiet_at + if self.restored { 2 * LINGER_MS } else { 0 };
@@ -273,9 +259,6 @@ impl Simulation {
         match event {
             Event::Commit { relay, boot } if self.is_current(relay, boot) => {
                 self.commit(relay);
-                if self.group.is_some() {
-                    self.renew_copy(relay);
-                }
                 self.maybe_crash(relay);
             }
             Event::Dialled { from, boot, to, number } if self.is_current(from, boot) => {
@@ -316,17 +299,10 @@ impl Simulation {
             Event::Heal { relay } => self.heal(relay),
             Event::SetClock { relay } => self.relays[relay].skew = 0,
             Event::Allow { relay } => self.relays[relay].policy = Default::default(),
-            Event::Group(event) => self.with_group(|group, sim| group.handle_event(sim, event)),
             Event::Quiet => self.end_faults(),
             // The event belongs to an earlier start of its relay, or to a broken connection.
             _ => {}
         }
-    }
-
-    pub(crate) fn with_group(&mut self, act: impl FnOnce(&mut Group, &mut Self)) {
-        let mut group = self.group.take().expect("the plan has a group");
-        act(&mut group, self);
-        self.group = Some(group);
     }
 
     fn random_message(&mut self, device: DeviceNo) {

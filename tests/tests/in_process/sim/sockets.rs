@@ -37,9 +37,6 @@ impl Simulation {
             SocketFrame::Ack(through) => {
                 self.write(relay, Transaction::DeviceAck { device, through }, After::Nothing)
             }
-            SocketFrame::CreateRoom(room) => {
-                self.write(relay, Transaction::CreateRoom { room, founder: device }, After::Nothing);
-            }
             SocketFrame::Commit(request) => self.propose(relay, device, socket, request),
             _ => {}
         }

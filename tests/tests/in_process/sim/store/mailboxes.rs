@@ -9,7 +9,6 @@ use posthouse_spec::client::socket::Hello;
 use posthouse_spec::{Incarnation, MailboxSeq};
 
 use super::{Outcome, Store, TxContext};
-use crate::sim::group::Card;
 use crate::sim::identities::{DeviceNo, RelayNo, RoomNo};
 use crate::sim::items::{Change, MessageNo};
 use crate::sim::plan::Mutation;
@@ -20,22 +19,20 @@ pub(crate) enum Delivery {
     Restored { room: RoomNo, relay: RelayNo },
     Message { room: RoomNo, origin: RelayNo, epoch: u64, message: MessageNo },
     Decided { room: RoomNo, epoch: u64, change: Change },
-    Welcome { room: RoomNo, epoch: u64, nonce: u32 },
-    Card(Card),
+    Welcome { room: RoomNo, epoch: u64 },
     EpochEnd { room: RoomNo, origin: RelayNo, epoch: u64 },
     Notice { room: RoomNo, number: u64, relay: RelayNo, failure: Failure },
 }
 
 impl Delivery {
-    pub(crate) fn room(&self) -> Option<RoomNo> {
+    pub(crate) fn room(&self) -> RoomNo {
         match self {
             Self::Message { room, .. }
             | Self::Decided { room, .. }
             | Self::Welcome { room, .. }
             | Self::EpochEnd { room, .. }
             | Self::Notice { room, .. }
-            | Self::Restored { room, .. } => Some(*room),
-            Self::Card(_) => None,
+            | Self::Restored { room, .. } => *room,
         }
     }
 }
@@ -79,7 +76,7 @@ impl Mailbox {
 }
 
 impl Store {
-    pub(crate) fn deliver(&mut self, device: DeviceNo, delivery: Delivery, context: &mut TxContext) {
+    pub(super) fn deliver(&mut self, device: DeviceNo, delivery: Delivery, context: &mut TxContext) {
         let Some(mailbox) = self.mailboxes.get_mut(&device) else { return };
         mailbox.rows.push_back((mailbox.next, delivery));
         mailbox.next += 1;
@@ -90,7 +87,7 @@ impl Store {
     pub(super) fn has_space(&self, device: DeviceNo, room: RoomNo) -> bool {
         let Some(mailbox) = self.mailboxes.get(&device) else { return false };
         let mut backlog = Backlog::default();
-        for _ in mailbox.rows.iter().filter(|(_, delivery)| delivery.room() == Some(room)) {
+        for _ in mailbox.rows.iter().filter(|(_, delivery)| delivery.room() == room) {
             backlog.add(4);
         }
         self.quota.admits(backlog, 4)

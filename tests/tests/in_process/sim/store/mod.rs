@@ -246,12 +246,6 @@ impl Store {
         }
     }
 
-    /// Returns whether another store has applied the same commits and Welcomes.
-    pub(crate) fn has_rooms_of(&self, other: &Self) -> bool {
-        let epoch = |(no, room): (&RoomNo, &Room)| (*no, room.epoch);
-        self.welcomed == other.welcomed && self.rooms.iter().map(epoch).eq(other.rooms.iter().map(epoch))
-    }
-
     /// Returns the next expected position of an incoming lane.
     pub(crate) fn cursor(&self, lane: &InLane) -> u64 {
         self.cursors.get(lane).copied().unwrap_or(1)

@@ -64,14 +64,11 @@ impl Store {
         founder: DeviceNo,
         context: &mut TxContext,
     ) -> Outcome {
-        if self.rooms.contains_key(&room) {
-            return Outcome::Done;
-        }
         let roster: Roster = [identities().devices[founder].clone()].into_iter().collect();
         let rosters = BTreeMap::from([(0, Arc::new(roster))]);
         self.rooms
             .insert(room, Room { hub: self.own, epoch: 0, active: true, rosters, log: BTreeMap::new() });
-        self.deliver(founder, Delivery::Welcome { room, epoch: 0, nonce: 0 }, context);
+        self.deliver(founder, Delivery::Welcome { room, epoch: 0 }, context);
         Outcome::Done
     }
 
@@ -131,7 +128,7 @@ impl Store {
             room.rosters.insert(epoch + 1, Arc::clone(&new));
         }
         self.tell_decided(advance, &old, &new, context);
-        self.invite(advance.decision, advance.invited, context);
+        self.invite(*no, *epoch + 1, advance.invited, context);
         self.end_epoch(*no, *epoch, hub, &old, context);
         self.release(*no, epoch + 1, context);
         Step::Done
@@ -177,14 +174,14 @@ impl Store {
         Outcome::Done
     }
 
-    fn invite(&mut self, decision: &SignedDecision, invited: &[DeviceNo], context: &mut TxContext) {
-        let (own, room, epoch) = (self.own, decision.room, decision.epoch + 1);
+    fn invite(&mut self, room: RoomNo, epoch: u64, invited: &[DeviceNo], context: &mut TxContext) {
+        let own = self.own;
         for device in invited.iter().filter(|device| home(**device) == own) {
             // A ticket permits one Welcome, which may arrive from two sources.
             if !self.welcomed.insert((room, epoch, *device)) {
                 continue;
             }
-            self.deliver(*device, Delivery::Welcome { room, epoch, nonce: decision.change.nonce }, context);
+            self.deliver(*device, Delivery::Welcome { room, epoch }, context);
         }
     }
 
@@ -224,7 +221,7 @@ impl Store {
         if self.rooms.get(&decision.room).is_some_and(|room| room.epoch >= epoch) {
             // This relay already learned of the epoch from the hub, and all local members have left
             // since.
-            self.invite(decision, invited, context);
+            self.invite(decision.room, epoch, invited, context);
             return Step::Done;
         }
         let roster: Roster = roster.iter().map(|n| identities().devices[*n].clone()).collect();
@@ -233,7 +230,7 @@ impl Store {
         (room.hub, room.epoch, room.active) = (hub, epoch, true);
         room.rosters.insert(epoch, Arc::new(roster));
         room.log.insert(decision.epoch, decision.clone());
-        self.invite(decision, invited, context);
+        self.invite(decision.room, epoch, invited, context);
         self.release(decision.room, epoch, context);
         Step::Done
     }
@@ -248,7 +245,7 @@ impl Store {
         if !self.pass(Some(place), context) {
             return Step::Repeat;
         }
-        self.invite(decision, invited, context);
+        self.invite(decision.room, decision.epoch + 1, invited, context);
         Step::Done
     }
 }
