@@ -247,7 +247,7 @@ async fn peer(db: &mut SqliteConnection, account: AccountId) -> Result<PeerRef, 
     Ok(PeerRef { alias: contacts::alias_and_standing(db, &account).await?.0, account })
 }
 
-/// Checks whether the own relay reaches the hub of a room. It passes this request on.
+/// Checks whether this account's relay reaches the hub of a room. The relay forwards this request to the hub.
 async fn hub_answers(context: &Context, room: &RoomId) -> Result<bool, ClientError> {
     const HUB_TIMEOUT: Duration = Duration::from_secs(10);
     let path = format!("/v1/rooms/{room}/entrance");

@@ -100,7 +100,7 @@ pub(super) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
     .await
 }
 
-/// Compares another member's list with the own one. Somebody whom that member knew and has left out was removed; somebody who
+/// Compares another member's list with this device's. Somebody whom that member knew and has left out was removed; somebody who
 /// joined later comes along. Returns the user's changes that are repeated, because the founder did not know them.
 pub(super) async fn take(
     tx: &mut ClientTx<'_>,

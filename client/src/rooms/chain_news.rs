@@ -124,7 +124,7 @@ pub(super) async fn take(tx: &mut ClientTx<'_>, room: &RoomRow, news: &ChainNews
     Ok(())
 }
 
-/// Checks whether the own chain waits to be sent to a room.
+/// Checks whether this account's chain waits to be sent to a room.
 async fn is_answered(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, ClientError> {
     let own = tx.owner.account.id();
     let tells_chain = |content: &Vec<u8>| {

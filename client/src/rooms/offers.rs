@@ -237,7 +237,7 @@ async fn later_if_invited(tx: &mut ClientTx<'_>, rooms: &[RoomId]) -> Result<Ver
 }
 
 /// Stores that the account follows the successor of an invitation. If the inviter has not founded it, the record is only a guess: it must
-/// not replace that of an own device which knows the founder.
+/// not replace the record of another device of this account that knows the founder.
 pub(crate) async fn follow(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,

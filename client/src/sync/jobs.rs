@@ -51,7 +51,7 @@ pub(super) enum Key {
     Resume,
     /// Send cards, and follow invite links.
     Cards,
-    /// Compare the manifests of other domains with those of the own relay.
+    /// Compare the manifests of other domains with those that this account's relay has.
     Manifests,
     /// Update the groups that follow teams.
     Teams,

@@ -107,7 +107,7 @@ async fn absent(context: &Context, members: &BTreeMap<AccountId, Domain>) -> BTr
     let mut asked = Vec::new();
     for (home, account) in one_of_each {
         asked.push(async move {
-            // Only the own relay's word counts. A timeout here could be this device's own fault.
+            // Only a refusal by this account's relay counts. A timeout here could be this device's own fault.
             match verification::find_account(context, account, home).await {
                 Err(ClientError::Refused {
                     reason: Refusal::RelayUnreachable | Refusal::UnknownRelay,

@@ -1,6 +1,6 @@
 //! Work that needs HTTP requests to the relay.
 //!
-//! A pass does what needs only the own relay, and starts the [`jobs`] that are due. It does not wait for them. A pass is repeated on
+//! A pass does what needs only this account's relay, and starts the [`jobs`] that are due. It does not wait for them. A pass is repeated on
 //! request, when something is due, and after a growing delay if something failed temporarily.
 
 use std::collections::BTreeMap;

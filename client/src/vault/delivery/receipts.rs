@@ -301,7 +301,7 @@ pub(crate) async fn count(
     Ok(())
 }
 
-/// Returns the recipients of an own message, each with whether a receipt covers it. A direct chat may have changed its room since.
+/// Returns the recipients of a sent message, each with whether a receipt covers it. A direct chat may have changed its room since.
 pub(crate) async fn confirmations(
     db: &mut SqliteConnection,
     own: &AccountId,
