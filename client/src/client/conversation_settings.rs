@@ -26,6 +26,7 @@ use crate::vault::messages::actions;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::people::contacts;
 use crate::vault::rooms::facts::Subject;
+use crate::vault::rooms::own_settings;
 use crate::vault::rooms::{facts, room};
 
 /// Maximum length of a draft, bytes. It may be longer than a message, because a pasted text can still be shortened or sent as a
@@ -200,6 +201,7 @@ impl Client {
             outgoing::Outgoing { to: &to, author: &own, id: &id, about, content: &content, quiet: false };
         let queued = outgoing::insert_mark(tx.vault.db()?, &mark, now).await?;
         outbox::intend_to(tx.vault.db()?, queued, &to).await?;
+        own_settings::put(tx.vault.db()?, &within, Some(&subject), change.version, &content).await?;
         settle(&mut tx, &room, own, id, change.version, &fact, change.happened(id)).await?;
         self.finish(tx).await?;
         Ok(queued)

@@ -38,7 +38,8 @@ impl Client {
         let (mut exchanged, mut people) = (false, Vec::new());
         if let Some(room) = room {
             exchanged = receipts::are_exchanged(db, &room).await?;
-            let recipients = receipts::recipients(db, &self.0.owner.account.id(), &room.room).await?;
+            let recipients =
+                receipts::recipients(db, &self.0.owner.account.id(), &room.room, local..=local).await?;
             people = recipients.iter().filter_map(|person| person.shown(&message)).collect();
         }
         let (id, room, state) = (message.id, message.room, message.state);

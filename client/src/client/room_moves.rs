@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use posthouse_runtime::time::timeout;
+use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::EntranceResponse;
-use posthouse_spec::content::Readmission;
+use posthouse_spec::content::{MimiContent, Readmission, Unread};
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, RoomId};
 use reqwest::Method;
@@ -34,7 +35,7 @@ use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
-use crate::vault::rooms::{absent_members, facts, movers, room, successors};
+use crate::vault::rooms::{absent_members, facts, movers, own_settings, room, successors};
 
 impl Client {
     /// Continues a group at this account's relay, with the same members, roles and rules. Its hub is not needed. A plain member can do
@@ -216,9 +217,20 @@ impl Client {
         }
         let before = facts::find(tx.vault.db()?, &row.conversation(), &Subject::Readmission).await?;
         let version = tx.time().0.max(before.map_or(0, |before| before.version + 1));
-        readmission::take_rule(&mut tx, &row, self.0.owner.account.id(), &Readmission { version, by_admin })
-            .await?;
-        readmission::offer_rule(&mut tx, &row).await?;
+        let rule = Readmission { version, by_admin };
+        readmission::take_rule(&mut tx, &row, self.0.owner.account.id(), &rule).await?;
+        let content =
+            MimiContent::unread(rand::random(), &Unread { readmission: Some(rule), ..Unread::default() })
+                .to_cbor();
+        own_settings::put(
+            tx.vault.db()?,
+            &row.conversation(),
+            Some(&Subject::Readmission),
+            version,
+            &content,
+        )
+        .await?;
+        tx.queue_control(&row.room, &content).await?;
         self.finish(tx).await
     }
 }

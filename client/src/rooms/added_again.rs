@@ -13,6 +13,7 @@ use super::client_tx::ClientTx;
 
 use crate::error::ClientError;
 use crate::vault::messages::unattributed::Unattributed;
+use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{absent_members, added_again, changes, contexts};
 
@@ -66,7 +67,7 @@ async fn end_removal(tx: &mut ClientTx<'_>, room: &RoomRow, added: &AddedAgain) 
     if absent_members::is_removed(db, &room.chat, account).await? {
         absent_members::lift_removal(db, &room.chat, account).await?;
         absent_members::stop_awaiting(db, &room.chat, account).await?;
-        changes::withdraw_automatic_removal(db, &room.current, account).await?;
+        changes::withdraw(db, &room.current, account, Automatic::Removal).await?;
     }
     added_again::put(db, &room.chat, added).await?;
     tx.work = true;

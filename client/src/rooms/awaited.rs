@@ -3,7 +3,7 @@
 use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
 use posthouse_spec::room::Role;
-use posthouse_spec::{AccountId, Epoch, RoomId};
+use posthouse_spec::{AccountId, Epoch, Millis, RoomId};
 
 use super::added_again;
 use super::client_tx::ClientTx;
@@ -11,12 +11,13 @@ use super::succession_rules::GroupState;
 use super::{room_events, succession_rules};
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
-use crate::model::room_change::RoomChange;
+
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::sent_counts;
 use crate::vault::messages::order::EventTime;
-use crate::vault::messages::unattributed::Unattributed;
+
 use crate::vault::rooms::absent_members::AwaitedMember;
+use crate::vault::rooms::changes::{Automatic, ChangeRow};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{absent_members, changes, contexts, members, room, roster_checks, successors};
 
@@ -77,6 +78,10 @@ pub(super) async fn invite(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), 
 pub(super) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
     let Some(succession) = successors::find(tx.vault.db()?, &room.current).await? else { return Ok(()) };
     let based_on = match room::by_id(tx.vault.db()?, &succession.previous).await? {
+        // A device from a backup awaits nobody, and its list would say that everybody was removed.
+        Some(previous) if succession.based_on.is_none() && is_new_device(tx, &previous).await? => {
+            return Ok(());
+        }
         Some(previous) if succession.based_on.is_none() && succession.skipped.is_empty() => {
             known_epoch(tx, &previous).await?
         }
@@ -105,20 +110,17 @@ pub(super) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<()
 pub(super) async fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
-    message: &Unattributed,
+    (by, time): (AccountId, Millis),
     listed: &[AccountId],
     said: &Unread,
-) -> Result<Vec<RoomChange>, ClientError> {
-    let by = message.account;
+) -> Result<Vec<ChangeRow>, ClientError> {
     let (Some(succession), Some(context)) = (
         successors::find(tx.vault.db()?, &room.room).await?,
         contexts::newest(tx.vault.db()?, &room.room).await?,
     ) else {
         return Ok(Vec::new());
     };
-    let Some(previous) =
-        room::by_id(tx.vault.db()?, &succession.previous).await?.filter(|_| room.is_current())
-    else {
+    let Some((previous, next)) = last_known(tx, &room.room).await?.filter(|_| room.is_current()) else {
         return Ok(Vec::new());
     };
     let is_founder =
@@ -126,7 +128,8 @@ pub(super) async fn take(
     // A founder is an owner for a while, which gives no right.
     let is_acting = by == succession.founder && context.owners.len() > 1;
     let role = if is_acting { succession.role.min(context.role(&by)) } else { context.role(&by) };
-    let based_on = said.based_on.filter(|_| succession.skipped.is_empty());
+    let based_on =
+        if next == room.room { said.based_on } else { said.based_on.and(successors::founder_epoch(&next)) };
     let kept = known_epoch(tx, &previous).await?;
     let merged = roster_checks::last_shared_epoch(
         tx.vault.db()?,
@@ -135,8 +138,8 @@ pub(super) async fn take(
     )
     .await?;
     let shared = based_on.unwrap_or(kept).min(kept).max(merged.unwrap_or(Epoch(0)));
-    let repeated = if is_founder && based_on.is_some() {
-        repeat_changes(tx, &previous.room, room, shared).await?
+    let repeated = if is_founder && based_on.is_some() && next == room.room {
+        repeat_changes(tx, &[(previous.room, shared)], &previous, room).await?
     } else {
         Vec::new()
     };
@@ -149,10 +152,15 @@ pub(super) async fn take(
         let was_known = known.iter().any(|device| chain.had(device)) || based_on.is_none() && is_founder;
         if home.is_none() && is_founder {
             absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?;
-        } else if home.is_some() && was_known && role >= Role::Admin && role > context.role(&account) {
-            absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by, message.received).await?;
+        } else if home.is_some()
+            && was_known
+            && role >= Role::Admin
+            && role > context.role(&account)
+            && !added_again::is_later(tx, room, &account, time).await?
+        {
+            absent_members::put_removal(tx.vault.db()?, &room.chat, &account, &by, time).await?;
             absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?;
-            changes::remove_carried(tx.vault.db()?, &room.room, &account).await?;
+            changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Invitation).await?;
             sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &chain).await?;
             left_out.push(account);
         }
@@ -166,6 +174,21 @@ pub(super) async fn take(
     Ok(repeated)
 }
 
+/// Returns the newest room before a successor that this device has been in, and the room that has continued it.
+async fn last_known(
+    tx: &mut ClientTx<'_>,
+    successor: &RoomId,
+) -> Result<Option<(RoomRow, RoomId)>, ClientError> {
+    let mut next = *successor;
+    for ancestor in successors::ancestors(tx.vault.db()?, successor).await? {
+        if let Some(known) = room::by_id(tx.vault.db()?, &ancestor).await? {
+            return Ok(Some((known, next)));
+        }
+        next = ancestor;
+    }
+    Ok(None)
+}
+
 /// Answers a list with the removals that its sender has missed. If the sender adds such a person all the same, that is no new decision.
 async fn object(tx: &mut ClientTx<'_>, room: &RoomRow, listed: &[AccountId]) -> Result<(), ClientError> {
     let Some(context) = contexts::newest(tx.vault.db()?, &room.room).await? else { return Ok(()) };
@@ -174,30 +197,57 @@ async fn object(tx: &mut ClientTx<'_>, room: &RoomRow, listed: &[AccountId]) -> 
         if listed.contains(&removal.account) {
             absent_members::expect_back(tx.vault.db()?, &room.chat, &removal.account, &room.room).await?;
             if role >= Role::Admin && role > context.role(&removal.account) {
-                tx.tell(&room.room, &Unread { removed: Some(removal.account), ..Unread::default() }).await?;
+                tx.tell_as_of(
+                    &room.room,
+                    &Unread { removed: Some(removal.account), ..Unread::default() },
+                    removal.time,
+                )
+                .await?;
             }
         }
     }
     Ok(())
 }
 
-/// Repeats the user's changes of a former room, from an epoch on. Returns them.
-pub(super) async fn repeat_changes(
+/// Repeats the user's changes that the new current room lacks: those in rooms that have lost, and those after the epoch at which a
+/// room was continued.
+pub(super) async fn repeat_missed_changes(
     tx: &mut ClientTx<'_>,
-    from: &RoomId,
+    from: &RoomRow,
     to: &RoomRow,
-    since: Epoch,
-) -> Result<Vec<RoomChange>, ClientError> {
-    let mut done = changes::take_done(tx.vault.db()?, from, since).await?;
-    let Some(from) = room::by_id(tx.vault.db()?, from).await?.filter(|_| !done.is_empty()) else {
-        return Ok(Vec::new());
-    };
-    let Some(before) = group_state(tx, &from).await? else { return Ok(Vec::new()) };
-    done.retain(|row| succession_rules::is_in_force(&row.change, row.account.as_ref(), &before));
-    for row in &done {
-        let now = tx.now;
-        changes::insert(tx.vault.db()?, &to.room, &row.change, row.account.as_ref(), now).await?;
-        tx.work = true;
+) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    let winners = [vec![to.room], successors::ancestors(db, &to.room).await?].concat();
+    let mut missed = Vec::new();
+    for room in successors::ancestors(db, &from.room).await?.into_iter().rev().chain([from.room]) {
+        let since = match winners.windows(2).find(|step| step[1] == room) {
+            Some(step) => successors::founder_epoch(&step[0]),
+            None => Some(Epoch(0)),
+        };
+        missed.extend(since.map(|since| (room, since)));
     }
-    Ok(done.into_iter().map(|row| row.change).collect())
+    repeat_changes(tx, &missed, from, to).await.map(drop)
+}
+
+/// Repeats the user's changes of former rooms, each from an epoch on, if they are still in force in the room `from`. Returns them.
+async fn repeat_changes(
+    tx: &mut ClientTx<'_>,
+    rooms: &[(RoomId, Epoch)],
+    from: &RoomRow,
+    to: &RoomRow,
+) -> Result<Vec<ChangeRow>, ClientError> {
+    let Some(before) = group_state(tx, from).await? else { return Ok(Vec::new()) };
+    let mut repeated = Vec::new();
+    for (room, since) in rooms {
+        for row in changes::done_since(tx.vault.db()?, room, *since).await? {
+            if succession_rules::is_in_force(&row.change, row.account.as_ref(), &before) {
+                changes::repeat(tx.vault.db()?, row.id, &to.room).await?;
+                repeated.push(row);
+                tx.work = true;
+            } else {
+                changes::remove(tx.vault.db()?, row.id).await?;
+            }
+        }
+    }
+    Ok(repeated)
 }

@@ -33,7 +33,9 @@ use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::own_commits::OwnCommit;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, key_package_claims, leaf_renewals, members, own_commits, room};
+use crate::vault::rooms::{
+    absent_members, changes, key_package_claims, leaf_renewals, members, own_commits, room,
+};
 
 /// Maximum number of commits for one room in one pass, so that other rooms get their turn.
 const MAX_COMMITS: usize = 8;
@@ -161,6 +163,10 @@ async fn propose(
         let now = tx.now;
         let (revoked, replaced) = outdated_leaves(&mut tx, id, &wanted).await?;
         let renewal = leaf_renewals::is_due(tx.vault.db()?, id, now).await?;
+        let chat = room::chat_id(tx.vault.db()?, id).await?;
+        let awaited = absent_members::awaited(tx.vault.db()?, &chat).await?;
+        let awaited =
+            awaited.iter().filter(|member| member.home.is_some()).map(|member| member.account).collect();
         let (state, keys) = tx.vault.room(id)?;
         let renewed = state.has_renewed() || state.context().kind == RoomKind::Own;
         let mut leaves: BTreeMap<AccountId, Vec<u32>> = BTreeMap::new();
@@ -184,6 +190,7 @@ async fn propose(
             suite,
             context: state.context(),
             leaves,
+            awaited,
             revoked,
             replaced,
             now,
@@ -338,7 +345,7 @@ async fn reject_or_split(
 }
 
 /// Drops a commit that the hub refused, and requeues or refuses its changes.
-/// Returns whether an invitation was postponed.
+/// Returns whether a change was postponed.
 async fn handle_refusal(
     context: &Context,
     id: &RoomId,
@@ -349,6 +356,9 @@ async fn handle_refusal(
     own_commit::drop_own(&mut tx.vault, id).await?;
     let deciding = changes::in_state(tx.vault.db()?, id, ChangeState::Deciding).await?;
     let no_ticket = lacks_ticket(error);
+    // A restore has lost the room. The changes wait for its successor, or until this account's relay knows it again.
+    let is_lost = matches!(error, ClientError::Refused { reason: Refusal::UnknownRoom, .. })
+        && room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| room.is_group());
     // `attempts` also counts commits that lost to others, so it limits only this kind of refusal.
     let is_final = !no_ticket || deciding.iter().any(|change| change.attempts + 1 >= MAX_ATTEMPTS);
     let mut postponed = Vec::new();
@@ -357,6 +367,10 @@ async fn handle_refusal(
         if let (true, true, Some(account)) = (no_ticket, adds, &change.account) {
             // The commit may succeed with other key packages.
             key_package_claims::remove(tx.vault.db()?, Some(id), account).await?;
+        }
+        if is_lost {
+            postponed.push(change);
+            continue;
         }
         // Of several changes, only one may be the cause. Each gets a commit of its own.
         if is_final && deciding.len() == 1 {

@@ -9,7 +9,7 @@ use posthouse_crypto::message_id;
 use posthouse_spec::AccountId;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::client::Delivery;
-use posthouse_spec::content::{MimiContent, Unread};
+use posthouse_spec::content::{Extras, MimiContent, Unread};
 use posthouse_spec::{MessageId, Millis, RoomId};
 
 use crate::clock;
@@ -142,7 +142,19 @@ impl<'a> ClientTx<'a> {
 
     /// Queues a request or a statement for the clients in a room.
     pub(crate) async fn tell(&mut self, room: &RoomId, unread: &Unread) -> Result<(), ClientError> {
-        self.queue_control(room, &MimiContent::unread(rand::random(), unread).to_cbor()).await.map(drop)
+        self.tell_as_of(room, unread, self.time()).await
+    }
+
+    /// Queues a statement about a decision of an earlier time.
+    pub(crate) async fn tell_as_of(
+        &mut self,
+        room: &RoomId,
+        unread: &Unread,
+        time: Millis,
+    ) -> Result<(), ClientError> {
+        let content = MimiContent::unread(rand::random(), unread)
+            .with_extras(&Extras { written: Some(time), ..Extras::default() });
+        self.queue_control(room, &content.to_cbor()).await.map(drop)
     }
 
     /// Reports a notice to the user after the commit.

@@ -22,6 +22,7 @@ use crate::error::ClientError;
 use crate::model::body::MessageBody;
 use crate::model::message::MessageState;
 use crate::model::room_summary::RoomState;
+use crate::vault::account::records;
 use crate::vault::messages::message::Incoming;
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::messages::{message, unattributed};
@@ -181,12 +182,24 @@ async fn take_repair(
         return Ok(Some(late));
     }
     if let Some(Ok(unread)) = unread {
+        // A statement may have waited for a connection, and must not outweigh a later decision.
+        let time = content
+            .extras()
+            .ok()
+            .and_then(|extras| extras.written)
+            .map_or(message.received, |written| written.min(message.received));
         undecrypted::answer(tx, message, &unread).await?;
         if let Some(gaps) = &unread.gaps {
             lost_messages::answer(tx, room, message, gaps).await?;
         }
         if let Some(newest) = &unread.newest {
             counts::take_marker(tx, room, message, newest).await?;
+        }
+        if unread.wants_markers == Some(true) {
+            lost_messages::compare(tx, &room.current).await?;
+            if room.kind == RoomKind::Own {
+                records::mark_all_unsynced(tx.vault.db()?).await?;
+            }
         }
         if let Some(added) = &unread.added_again
             && devices::is_active(tx, &message.account, &message.device).await?
@@ -197,16 +210,16 @@ async fn take_repair(
         if let Some(awaited) = &unread.awaited
             && devices::is_active(tx, &message.account, &message.device).await?
         {
-            for change in awaited::take(tx, room, message, awaited, &unread).await? {
+            for change in awaited::take(tx, room, (message.account, time), awaited, &unread).await? {
                 removals::carry_along(tx, room, &change).await?;
             }
         }
         // Nobody removes a revoked device from a former room.
         if let Some(removed) = unread.removed
             && devices::is_active(tx, &message.account, &message.device).await?
-            && !added_again::is_later(tx, room, &removed, message.received).await?
+            && !added_again::is_later(tx, room, &removed, time).await?
         {
-            removals::remove_awaited(tx, room, message.account, removed, message.received).await?;
+            removals::remove_awaited(tx, room, message.account, removed, time).await?;
         }
         if let Some(rule) = &unread.teams
             && devices::is_active(tx, &message.account, &message.device).await?
@@ -245,9 +258,14 @@ async fn store_in_chat(
     }
     let sender = &message.account;
     // A role in a former room gives no right.
-    let context = match room.is_current() {
+    let at_the_time = match room.is_current() {
         true => contexts::at(tx.vault.db()?, &room.room, message.epoch).await?,
-        false => contexts::newest(tx.vault.db()?, &room.current).await?,
+        false => None,
+    };
+    // A message that is sent again can be of an epoch that this device has skipped.
+    let context = match at_the_time {
+        None => contexts::newest(tx.vault.db()?, &room.current).await?,
+        context => context,
     };
     if let Some(context) = &context
         && take_control(tx, room, context, message, &content).await?

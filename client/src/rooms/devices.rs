@@ -81,7 +81,7 @@ pub(crate) async fn reconcile(
         return closed::retire_direct(tx, room).await;
     }
     if is_stranded_owner(tx, room, &found).await? {
-        readmission::plan_successor(tx, room, !found.has_active_leaf).await?;
+        readmission::plan_successor(tx, room, !found.has_moved || !found.has_active_leaf).await?;
     }
     // Only a few members get a claim. A device that lacks a successor follows only an admin's invitation without a question.
     let lets_admins_go_first =
@@ -145,14 +145,14 @@ pub(crate) struct DeviceComparison {
     pub(crate) replacement: Option<Replacement>,
 }
 
-/// Checks whether another account owns a room, has moved, and only a successor can bring it back.
+/// Checks whether another account owns a room, has moved or was forgotten by its relay, and only a successor can bring it back.
 async fn is_stranded_owner(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     found: &DeviceComparison,
 ) -> Result<bool, ClientError> {
     let account = found.account.id();
-    Ok(found.has_moved
+    Ok((found.has_moved || !readmission::forgotten_leaves(tx, room, &account).await?.is_empty())
         && found.replacement.is_none()
         && account != tx.owner.account.id()
         && tx.vault.room(room)?.0.context().role(&account) == Role::Owner

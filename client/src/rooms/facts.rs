@@ -2,6 +2,7 @@
 //! who may change the room can set them; in a direct room, both can. Also processes profiles, which
 //! accounts set for themselves.
 
+use posthouse_spec::Millis;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{Fact, MimiContent, Timer};
 use posthouse_spec::limits::MAX_TIMER;
@@ -20,11 +21,14 @@ use crate::vault::people::profiles;
 use crate::vault::people::profiles::ProfileRow;
 use crate::vault::rooms::facts;
 use crate::vault::rooms::facts::{FactRow, Subject};
+use crate::vault::rooms::room;
 use crate::vault::rooms::room::RoomRow;
 
 /// Version of a timer that a member sends to new members without the right to change the room. Any
 /// other version replaces it.
 const UNCONFIRMED: u64 = 0;
+/// Age from which a fact that arrives is taken for a repetition, milliseconds.
+const REPEATED_AFTER_MS: u64 = 10_000;
 
 /// Processes a fact from a member.
 pub(super) async fn take(
@@ -53,6 +57,12 @@ pub(super) async fn take(
         }
         return Ok(());
     }
+    if matches!(fact, Fact::Pin(_))
+        && room.is_group()
+        && is_from_before_joining(tx, room, message, Millis(fact.version())).await?
+    {
+        return Ok(());
+    }
     let context = context.filter(|_| room.kind != RoomKind::Direct);
     let role = context.map(|context| (context.role(&message.account), &context.policy));
     let version = match role {
@@ -68,6 +78,17 @@ pub(super) async fn take(
     };
     let time = room_events::time_of_change(content, id, fact.version(), message.received);
     settle(tx, room, message.account, id, version, &fact, time).await
+}
+
+/// Checks whether a fact is a repetition of one that was set before this device knew the group.
+async fn is_from_before_joining(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    message: &Unattributed,
+    set: Millis,
+) -> Result<bool, ClientError> {
+    let joined = room::created(tx.vault.db()?, &room.chat).await?;
+    Ok(set.after(REPEATED_AFTER_MS) < message.received && tx.local_time(set) < joined)
 }
 
 /// Stores a fact, and adds a system message if it changes anything.

@@ -25,7 +25,8 @@ use crate::model::invite_link::JoinState;
 use crate::model::message::MessageState;
 use crate::model::room::RoomEvent;
 use crate::model::room_summary::RoomState;
-use crate::vault::delivery::missing;
+use crate::vault::delivery::sent_counts::{self, Marker};
+use crate::vault::delivery::{missing, receipts};
 use crate::vault::messages::message;
 use crate::vault::messages::message::Incoming;
 use crate::vault::messages::order::{self, EventTime};
@@ -65,6 +66,11 @@ pub(crate) async fn join(
     check(&state, request, own, welcome, hub, decision).map_err(invalid)?;
     let before = room::by_id(tx.vault.db()?, &request.room).await?;
     let is_back = before.as_ref().is_some_and(|before| !before.is_over());
+    let previous =
+        successors::find(tx.vault.db()?, &request.room).await?.map(|succession| succession.previous);
+    let known_as = request.continues.or(previous).unwrap_or(request.room);
+    let chat_before = room::current(tx.vault.db()?, &known_as).await?.or(before.clone());
+    let was_member = chat_before.as_ref().is_some_and(|before| !before.is_over());
     let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
     check_leaves(&state, &account, inviter, is_back || has_asked).map_err(invalid)?;
     // If a device of this account is in the room already, there is no new member.
@@ -106,9 +112,17 @@ pub(crate) async fn join(
         introduction::after_accepting(tx, &request.alias).await?;
     }
     requests::remove(tx.vault.db()?, &request.room).await?;
-    let mut room = enter_chat(tx, room, before.as_ref(), request, &members).await?;
-    if has_asked {
+    let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members).await?;
+    // What was sent to a device that the account has lost is for this one now.
+    let is_only_device = members
+        .iter()
+        .all(|member| member.account != own || member.device == device || !account.is_active(&member.device));
+    if has_asked || is_only_device && was_member {
         members::backdate_stay(tx.vault.db()?, &room.room, &device).await?;
+    }
+    if chat_before.is_some() && !was_member {
+        // The others take this device for a new one, although it has outdated settings.
+        sent_counts::want_marker(tx.vault.db()?, &room.room, Marker::Asking).await?;
     }
     for member in members.iter().filter(|member| member.account != request.account) {
         device_checks::refresh_newcomer(tx, member).await?;
@@ -148,12 +162,13 @@ pub(crate) async fn join(
     emit_room_changed(tx, &room).await
 }
 
-/// Stores the members of a joined room, and makes it a part of its chat. `before` is what was known of it.
+/// Stores the members of a joined room, and makes it a part of its chat. `before` is what was known of it, and
+/// `known_as` is the room that it continues, or else itself.
 async fn enter_chat(
     tx: &mut ClientTx<'_>,
     room: RoomRow,
     before: Option<&RoomRow>,
-    request: &RequestRow,
+    known_as: &RoomId,
     leaves: &[Member],
 ) -> Result<RoomRow, ClientError> {
     let id = room.room;
@@ -167,8 +182,7 @@ async fn enter_chat(
     }
     after_commit::record(tx, &id).await?;
     if room.is_group() {
-        let previous = successors::find(tx.vault.db()?, &id).await?.map(|succession| succession.previous);
-        successor::relink(tx, &request.continues.or(previous).unwrap_or(id)).await?;
+        successor::relink(tx, known_as).await?;
     }
     let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
     if room.is_current() {
@@ -211,6 +225,9 @@ async fn compare_members(
     // Without itself among the members, the device has nothing to compare with.
     if came.contains(&tx.owner.account.id()) {
         return Ok(());
+    }
+    for account in &came {
+        receipts::set_joined(tx.vault.db()?, &room.chat, account).await?;
     }
     let removed = (!gone.is_empty()).then_some(RoomEvent::Removed { by: None, accounts: gone });
     let added = (!came.is_empty()).then_some(RoomEvent::Added { by: None, accounts: came });

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use posthouse_spec::Millis;
 use posthouse_spec::cbor::{Cbor as _, List, Octets};
+use posthouse_spec::client::delivery::{Failure, NoticeDelivery};
 use posthouse_spec::content::{Again, Gap, MimiContent, Resent, Unread};
 use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::slot::SlotKind;
@@ -14,19 +15,23 @@ use posthouse_spec::{BodyHash, Domain, RoomId};
 use super::added_again;
 use super::awaited;
 use super::client_tx::ClientTx;
-use super::{closed, counts, room_events, undecrypted};
-use crate::error::ClientError;
+use super::devices::Urgency;
+use super::undelivered;
+use super::{closed, counts, devices, room_events, team_rule, undecrypted};
+use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::vault::account::records;
+use crate::vault::delivery::sent_counts::Marker;
 use crate::vault::delivery::{missing, sent_ciphertexts, sent_counts, slot_state};
 use crate::vault::messages::unattributed::Unattributed;
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
+use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
-use crate::vault::rooms::{members, reentries, room};
+use crate::vault::rooms::{members, movers, own_settings, reentries, room};
 
 /// Size at which an answer is full, bytes. A longer message gets an answer of its own.
 const ANSWER_BYTES: usize = 48 * 1024;
@@ -36,8 +41,11 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Compares counts with the others in a room, because messages may have been lost in both directions.
 pub(crate) async fn compare(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), ClientError> {
-    sent_counts::want_marker(tx.vault.db()?, room, false).await?;
+    sent_counts::want_marker(tx.vault.db()?, room, Marker::IfCounted).await?;
     missing::ask_again(tx.vault.db()?, room, None).await?;
+    // A receipt is only for those who were in the room when it was written.
+    slot_state::want(tx.vault.db()?, room, SlotKind::Receipts).await?;
+    slot_state::repeat(tx.vault.db()?, room, SlotKind::Receipts).await?;
     tx.work = true;
     Ok(())
 }
@@ -54,7 +62,16 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
                 reentries::put(tx.vault.db()?, &Reentry::direct(room.room)).await?;
                 tx.work = true;
             }
-            _ => compare(tx, &room.room).await?,
+            _ => {
+                // If the relay has lost the room, its answer to a message says so.
+                sent_counts::want_marker(
+                    tx.vault.db()?,
+                    &room.room,
+                    if room.first_epoch.0 == 0 { Marker::Always } else { Marker::IfCounted },
+                )
+                .await?;
+                compare(tx, &room.room).await?;
+            }
         }
     }
     if *relay == tx.owner.alias.domain {
@@ -62,6 +79,38 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
         roster_checks::suspect(tx.vault.db()?, None, now).await?;
         tx.compare_rooms_soon().await?;
         records::mark_all_unsynced(tx.vault.db()?).await?;
+    }
+    Ok(())
+}
+
+/// Handles a relay's notice that a message was not delivered.
+pub(crate) async fn take_notice(tx: &mut ClientTx<'_>, notice: &NoticeDelivery) -> Result<(), ClientError> {
+    if notice.failure == Failure::Lost
+        && let Some(room) = room::by_id(tx.vault.db()?, &notice.room).await?
+    {
+        if room.peer.is_some() {
+            replace_direct(tx, &room).await?;
+        } else if room.is_group() && room.is_current() {
+            invite_again(tx, &room, &notice.relay).await?;
+        }
+    }
+    undelivered::take_notice(tx, notice).await
+}
+
+/// Invites the members again whose relay has lost a group. Those who have joined it ask for that themselves.
+async fn invite_again(tx: &mut ClientTx<'_>, room: &RoomRow, relay: &Domain) -> Result<(), ClientError> {
+    if room.state != RoomState::Active || *relay == tx.owner.alias.domain {
+        return Ok(());
+    }
+    for member in members::list(tx.vault.db()?, &room.room)
+        .await?
+        .into_iter()
+        .filter(|member| member.row.home == *relay)
+    {
+        let (db, account) = (tx.vault.db()?, member.row.account);
+        let mover = Mover { is_forgotten: true, ..movers::find(db, &room.room, &account).await? };
+        movers::put(db, &room.room, &account, &mover).await?;
+        devices::reconcile(tx, &room.room, &account, Urgency::Soon).await?;
     }
     Ok(())
 }
@@ -80,18 +129,21 @@ pub(crate) async fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Res
 
 /// Queues the wanted markers, and the requests that are due.
 pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
-    for (room, always) in sent_counts::wanted_markers(tx.vault.db()?).await? {
+    for (room, kind) in sent_counts::wanted_markers(tx.vault.db()?).await? {
         sent_counts::remove_marker(tx.vault.db()?, &room).await?;
         // A device that another member has added, or that has lost messages, may still await people who will never come.
         let Some(row) = room::by_id(tx.vault.db()?, &room).await? else { continue };
         if row.is_current() && row.chat != room && row.first_epoch.0 == 0 {
             awaited::announce(tx, &row).await?;
         }
+        if row.is_current() {
+            repeat_settings(tx, &row).await?;
+        }
         let added_again = added_again::to_pass_on(tx, &row).await?;
         let newest = sent_counts::newest_of_conversation(tx.vault.db()?, &room, tx.now).await?;
-        if always || !newest.is_empty() || added_again.is_some() {
-            tx.tell(&room, &Unread { newest: List::new(newest).ok(), added_again, ..Unread::default() })
-                .await?;
+        if kind != Marker::IfCounted || !newest.is_empty() || added_again.is_some() {
+            let (newest, wants_markers) = (List::new(newest).ok(), (kind == Marker::Asking).then_some(true));
+            tx.tell(&room, &Unread { newest, added_again, wants_markers, ..Unread::default() }).await?;
         }
     }
     let mut requests: BTreeMap<RoomId, Vec<Gap>> = BTreeMap::new();
@@ -111,6 +163,16 @@ pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
         }
     }
     Ok(())
+}
+
+/// Sends the settings again that the user has changed. They have versions and no counts, so nobody would notice their loss.
+async fn repeat_settings(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    for content in own_settings::in_force(tx.vault.db()?, &room.conversation()).await? {
+        let content = MimiContent::from_cbor(&content)
+            .map_err(|fault| VaultError::Content(format!("a setting: {fault}")))?;
+        tx.queue_control(&room.room, &MimiContent { salt: rand::random(), ..content }.to_cbor()).await?;
+    }
+    team_rule::repeat(tx, room).await
 }
 
 /// Answers a request for gaps in this device's messages.
@@ -139,14 +201,19 @@ pub(super) async fn answer(
         {
             continue;
         }
+        let standing = sent_counts::standing(tx.vault.db()?, &rest.room, &asker, &device).await?;
         while left > 0 && rest.first <= rest.last {
             let (gap, resent) =
-                first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, &asker, tx.now).await?);
+                first_answer(&rest, sent_counts::contents(tx.vault.db()?, &rest, standing, tx.now).await?);
+            let left_out = sent_counts::left_out(tx.vault.db()?, &gap, standing, tx.now).await?;
+            undelivered::after_answer(tx, room, request, standing, &left_out).await?;
+            let lost = Some(left_out.iter().filter(|message| message.is_lost).count() as u64);
             (rest.first, left) = (gap.last + 1, left - 1);
             let body = BodyHash::new(rand::random());
             let sealed =
                 resent.and_then(|resent| undecrypted::seal(&key, &room.room, &body, &resent.to_cbor()));
-            let again = MimiContent::again(rand::random(), &Again { device, body, sealed, gap: Some(gap) });
+            let again =
+                MimiContent::again(rand::random(), &Again { device, body, sealed, gap: Some(gap), lost });
             let local = tx.queue_control(&room.room, &again.to_cbor()).await?;
             sent_ciphertexts::set_resent(tx.vault.db()?, &device, &body, local, tx.now).await?;
         }
@@ -194,7 +261,10 @@ pub(super) async fn take_answer(
             late.push(Unattributed { room: gap.room, content: content.to_vec(), ..answer.clone() });
         }
     }
-    let count = missing::count_shown(tx.vault.db()?, gap).await?.saturating_sub(late.len() as u64);
+    // An author of version 0.3.0 does not say what was meant for this device.
+    let open =
+        missing::count(tx.vault.db()?, gap, again.lost.is_none()).await?.saturating_sub(late.len() as u64);
+    let count = again.lost.map_or(open, |lost| lost.min(open));
     if count > 0 {
         room_events::put_notice(tx, &answer.room, ChatNotice::Unavailable { account: answer.account, count })
             .await?;

@@ -66,5 +66,5 @@ pub(crate) mod team_changes;
 pub(crate) mod team_rule;
 pub(crate) mod timers;
 pub(crate) mod undecrypted;
-pub(crate) mod undelivered;
+mod undelivered;
 pub(crate) mod welcome;

@@ -246,9 +246,8 @@ pub(crate) async fn follow(
     if successors::find(tx.vault.db()?, &request.room).await?.as_ref() == Some(succession) {
         return Ok(());
     }
-    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
-    let room = welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok());
-    let first = room.and_then(|room| Some(room.members().first()?.member.account));
+    let first =
+        invited_room(tx, request).await?.and_then(|room| Some(room.members().first()?.member.account));
     let is_founder = first == Some(request.account) && request.account != tx.owner.account.id();
     Ok(successors::put(tx.vault.db()?, &request.room, succession, is_founder.then_some(tx.now)).await?)
 }
@@ -258,8 +257,7 @@ pub(crate) async fn has_other_owner(
     tx: &mut ClientTx<'_>,
     request: &RequestRow,
 ) -> Result<bool, ClientError> {
-    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
-    let Some(room) = welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok()) else {
+    let Some(room) = invited_room(tx, request).await? else {
         return Ok(false);
     };
     let mut others = room
@@ -268,6 +266,18 @@ pub(crate) async fn has_other_owner(
         .map(|leaf| leaf.member.account)
         .filter(|account| *account != request.account);
     Ok(others.any(|account| room.context().role(&account) == Role::Owner))
+}
+
+/// Checks whether this account is an owner in the room of an invitation.
+pub(crate) async fn is_owner_in(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<bool, ClientError> {
+    let own = tx.owner.account.id();
+    Ok(invited_room(tx, request).await?.is_some_and(|room| room.context().role(&own) == Role::Owner))
+}
+
+/// Returns the public state of the room of an invitation.
+async fn invited_room(tx: &mut ClientTx<'_>, request: &RequestRow) -> Result<Option<Observer>, ClientError> {
+    let welcome = requests::welcome(tx.vault.db()?, &request.room).await?;
+    Ok(welcome.and_then(|welcome| Observer::from_group_info(&welcome.group_info).ok()))
 }
 
 /// Drops the invitation to a successor, so that no device of the account asks for it again.

@@ -33,6 +33,8 @@ pub(crate) struct RoomView<'a> {
     pub(crate) context: &'a RoomContext,
     /// Accounts in the room, with their leaves.
     pub(crate) leaves: BTreeMap<AccountId, Vec<u32>>,
+    /// Members of the group who have not arrived in this room.
+    pub(crate) awaited: BTreeSet<AccountId>,
     /// Leaves of revoked devices that this account may remove, by account.
     pub(crate) revoked: BTreeMap<AccountId, Vec<u32>>,
     /// Members whose leaves this device replaces.
@@ -211,6 +213,9 @@ impl Draft {
             RoomChange::Remove { .. } => self.remove(view, &account),
             RoomChange::Ban { .. } => self.ban(view, &account),
             RoomChange::Unban { .. } => self.unban(&account),
+            RoomChange::Role { role, .. } if view.awaited.contains(&account) => {
+                self.set_role(view, account, *role)
+            }
             _ if !view.leaves.contains_key(&account) => Step::Refused(not_in_room(&change.change)),
             RoomChange::Role { role, .. } => self.set_role(view, account, *role),
             RoomChange::Transfer { .. } => self.transfer(view, account),

@@ -18,7 +18,7 @@ use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::messages::order::EventTime;
 use crate::vault::messages::retention::ConversationId;
 use crate::vault::rooms::profiles::RoomProfileRow;
-use crate::vault::rooms::{profiles, room};
+use crate::vault::rooms::{own_settings, profiles, room};
 
 /// Version of a profile that a member sends to new members without the right to change the room.
 /// Any other version replaces it.
@@ -106,6 +106,7 @@ pub(crate) async fn change(
         picture: picture.map(<[u8]>::to_vec),
     };
     profiles::put(tx.vault.db()?, room, &row).await?;
+    own_settings::put(tx.vault.db()?, &ConversationId::Room(*room), None, row.version, &content).await?;
     if spread {
         tx.queue_control(&current, &content).await?;
     }

@@ -23,6 +23,8 @@ use crate::vault::rooms::{absent_members, contexts, facts, movers, reentries, ro
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Time for which an owner waits for the claim of another one who has moved, milliseconds.
 const CLAIM_WAIT_MS: u64 = 15_000;
+/// Time that an owner has to answer the offer of a successor, milliseconds.
+const ANSWER_WAIT_MS: u64 = 3 * 60 * 1_000;
 
 /// Checks whether members of a group who move need an admin.
 pub(crate) async fn needs_admin(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
@@ -91,13 +93,18 @@ pub(super) async fn replacement(
         .then_some(Replacement { leaves, claim }))
 }
 
-/// Returns how this device replaces the leaf of a device that lacks the room, if that has asked for it.
+/// Returns how this device replaces the leaf of a device that lacks the room, if that has asked for it or cannot ask.
 pub(super) async fn renewal(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     account: &Account,
 ) -> Result<Option<Replacement>, ClientError> {
-    let Some(claim) = movers::find(tx.vault.db()?, room, &account.id()).await?.claim else { return Ok(None) };
+    let Some(claim) = movers::find(tx.vault.db()?, room, &account.id()).await?.claim else {
+        let (own, leaves) = (tx.owner.account.id(), forgotten_leaves(tx, room, &account.id()).await?);
+        let may_replace =
+            !leaves.is_empty() && removals::may_remove(tx.vault.room(room)?.0.context(), &own, &account.id());
+        return Ok(may_replace.then_some(Replacement { leaves, claim: None }));
+    };
     let (own, is_own) = (tx.owner.device.device_id(), account.id() == tx.owner.account.id());
     let (state, _) = tx.vault.room(room)?;
     let leaves = state.check_leave(&claim).unwrap_or_default();
@@ -111,19 +118,51 @@ pub(super) async fn renewal(
     Ok(fits.then(|| Replacement { leaves, claim: (!is_own).then_some(claim) }))
 }
 
-/// Plans a successor for an owner whose leaves nobody can replace. `has_new_device` means that no claim can come, as after a move from
+/// Returns the leaves of a member who cannot know of a room: their relay has lost it, and none of their devices has acted there.
+pub(super) async fn forgotten_leaves(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<Vec<u32>, ClientError> {
+    if !movers::find(tx.vault.db()?, room, account).await?.is_forgotten {
+        return Ok(Vec::new());
+    }
+    let (state, _) = tx.vault.room(room)?;
+    let leaves: Vec<u32> = state
+        .members()
+        .iter()
+        .filter(|leaf| leaf.member.account == *account)
+        .map(|leaf| leaf.member.leaf)
+        .collect();
+    Ok(if leaves.iter().any(|leaf| state.has_acted(*leaf)) { Vec::new() } else { leaves })
+}
+
+/// Plans a successor for an owner whose leaves nobody can replace. `lacks_claim` means that no claim can come, as after a move from
 /// a backup. Otherwise the owner's invitation to this room may have gone to the relay that they have left.
 pub(super) async fn plan_successor(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
-    has_new_device: bool,
+    lacks_claim: bool,
 ) -> Result<(), ClientError> {
     let (state, _) = tx.vault.room(room)?;
     let (role, size) = (state.context().role(&tx.owner.account.id()), state.members().len());
-    if has_new_device || role == Role::Owner && successors::find(tx.vault.db()?, room).await?.is_some() {
-        let due = tx.now.after(founding_delay(role, size) + if has_new_device { 0 } else { CLAIM_WAIT_MS });
+    if lacks_claim || role == Role::Owner && successors::find(tx.vault.db()?, room).await?.is_some() {
+        let due = tx.now.after(founding_delay(role, size) + if lacks_claim { 0 } else { CLAIM_WAIT_MS });
         reentries::put(tx.vault.db()?, &Reentry { room: *room, claim: None, founds: true, attempts: 1, due })
             .await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Plans a successor of an owner who is asked about another one, and does not answer. It wins, and so brings back those who have
+/// followed the other one.
+pub(crate) async fn plan_counter_move(tx: &mut ClientTx<'_>, chat: &RoomId) -> Result<(), ClientError> {
+    let (own, due) = (tx.owner.account.id(), tx.now.after(ANSWER_WAIT_MS + founding_delay(Role::Owner, 0)));
+    let db = tx.vault.db()?;
+    let room = room::current_id(db, chat).await?;
+    if owners::decided_context(db, &room).await?.is_some_and(|context| context.role(&own) == Role::Owner) {
+        reentries::put(db, &Reentry { room, claim: None, founds: true, attempts: 1, due }).await?;
         tx.work = true;
     }
     Ok(())

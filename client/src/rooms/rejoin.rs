@@ -249,6 +249,10 @@ async fn catch_up(context: &Context, id: &RoomId, progress: &mut Progress) -> Re
         let fault = |fault| context.relay.wrong(DOING, &format!("the decisions: {fault}"));
         let decisions: Decisions = answer.decisions.read().map_err(fault)?;
         if decisions.decided.is_empty() {
+            if decisions.epoch < room.epoch && room.kind == RoomKind::Direct {
+                // A direct room has no successor. If the relay does not catch up soon, a new one replaces it.
+                return Err(RejoinError::NotMember);
+            }
             if decisions.epoch < room.epoch {
                 suspect_loss(context, id).await?;
                 let why = format!("the relay is behind, in epoch {} of {}", decisions.epoch, room.epoch);
@@ -285,6 +289,10 @@ async fn apply_decisions(
                 _ => break,
             };
             match taken {
+                // A later commit may remove this device, or end the epoch of a waiting message.
+                Ok(ItemOutcome::Done) if room.state == RoomState::Active => {
+                    decrypt::drain(&mut tx, &mut room).await?
+                }
                 Ok(ItemOutcome::Done) => {}
                 Ok(ItemOutcome::Later) => break,
                 Err(ClientError::Room { doing, why }) => {

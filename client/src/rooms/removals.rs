@@ -17,12 +17,14 @@ use crate::model::moving::ChatNotice;
 use crate::model::room::RoomEvent;
 use crate::model::room_change::ChangeState;
 use crate::model::room_change::{RoomChange, Who};
+use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::sent_counts;
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::contacts;
 use crate::vault::people::requests;
 use crate::vault::rooms::absent_members::{Removal, UNKNOWN_MEMBER};
+use crate::vault::rooms::changes::{Automatic, ChangeRow};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{self, Tie};
 use crate::vault::rooms::{absent_members, changes, contexts, members, movers, room, successors};
@@ -64,7 +66,7 @@ pub(crate) async fn note(
     team_rule::went(tx, room, account, by).await?;
     end_audience(tx, room, account).await?;
     movers::remove(tx.vault.db()?, &room.current, account).await?;
-    if changes::remove_carried(tx.vault.db()?, &room.current, account).await? {
+    if changes::withdraw(tx.vault.db()?, &room.current, account, Automatic::Invitation).await? {
         absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
         awaited::announce(tx, room).await?;
     }
@@ -116,7 +118,7 @@ pub(super) async fn after_commit(
                 added_again::decide(tx, room, *account).await?;
             }
             let was_awaited = absent_members::stop_awaiting(tx.vault.db()?, &room.chat, account).await?;
-            changes::remove_carried(tx.vault.db()?, &room.room, account).await?;
+            changes::withdraw(tx.vault.db()?, &room.room, account, Automatic::Invitation).await?;
             new.extend((!was_awaited).then_some(*account));
             if let Some(removal) = intruder.as_ref().filter(|_| !was_awaited) {
                 // Whom a removed person brings along goes with them.
@@ -262,7 +264,10 @@ pub(crate) async fn announce_removal(
     }
     if is_awaited {
         remove_awaited(tx, room, own, account, tx.time()).await?;
-        tx.tell(&room.room, &removed).await?;
+        // In a room that is still being founded, the statement would wait, and reach them if they are added again meanwhile.
+        if room.state != RoomState::Founding {
+            tx.tell(&room.room, &removed).await?;
+        }
     }
     tell_former_rooms(tx, room, account).await?;
     Ok(true)
@@ -273,17 +278,22 @@ pub(crate) async fn announce_removal(
 pub(super) async fn carry_along(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
-    change: &RoomChange,
+    change: &ChangeRow,
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
-    if let RoomChange::Remove { member } | RoomChange::Ban { member } = change
+    if let RoomChange::Remove { member } | RoomChange::Ban { member } = &change.change
         && let Some(account) = contacts::account_of(tx.vault.db()?, member).await?
         && contexts::newest(tx.vault.db()?, &room.room)
             .await?
             .is_some_and(|context| may_remove(&context, &own, &account))
     {
-        note(tx, room, &account, &own, tx.time()).await?;
-        tell_former_rooms(tx, room, account).await?;
+        let time = Millis(tx.time().0.saturating_sub(tx.now.0.saturating_sub(change.created.0)));
+        if matches!(change.change, RoomChange::Ban { .. })
+            || !added_again::is_later(tx, room, &account, time).await?
+        {
+            note(tx, room, &account, &own, time).await?;
+            tell_former_rooms(tx, room, account).await?;
+        }
     }
     Ok(())
 }

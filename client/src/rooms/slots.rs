@@ -124,7 +124,7 @@ async fn apply(tx: &mut ClientTx<'_>, room: &RoomRow, opened: DecryptedSlot) -> 
     let allowed = privacy::find(tx.vault.db()?, Some(&room.conversation())).await?;
     match content.body {
         SlotBody::Receipts(told) if allowed.receipts => {
-            apply_receipts(tx, room, &writer.account, &told).await
+            apply_receipts(tx, room, (&writer.account, &writer.device), &told).await
         }
         SlotBody::LastSeen(LastSeen { at }) => {
             let who = (&writer.device, &writer.account);
@@ -150,7 +150,7 @@ async fn apply(tx: &mut ClientTx<'_>, room: &RoomRow, opened: DecryptedSlot) -> 
 async fn apply_receipts(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
-    account: &AccountId,
+    (account, device): (&AccountId, &DeviceId),
     told: &Receipts,
 ) -> Result<(), ClientError> {
     let own = tx.owner.account.id();
@@ -165,7 +165,11 @@ async fn apply_receipts(
             Some(stub) => receipts::find_own(tx.vault.db()?, &own, &room.chat, stub).await?,
             None => None,
         };
+        let before = receipts::delivered(tx.vault.db()?, &room.chat, account).await?;
         news |= set_reached(tx, room, account, had.elsewhere, (had.local, 0)).await?;
+        if !had.elsewhere {
+            undelivered::after_receipt(tx, room, (account, device), before + 1..=had.local).await?;
+        }
         last.0 = last.0.max(had.local);
         if let Some(read) = read {
             news |= set_reached(tx, room, account, read.elsewhere, (read.local, read.local)).await?;
@@ -173,7 +177,6 @@ async fn apply_receipts(
         }
     }
     if news {
-        undelivered::after_receipt(tx, &room.room).await?;
         let (alias, _) = contacts::alias_and_standing(tx.vault.db()?, account).await?;
         let (delivered, read) = last;
         let told = ReceiptUpdate { room: room.chat, alias, account: *account, delivered, read };

@@ -1,6 +1,7 @@
 //! Continues a group in a new room: founds a successor, and switches to one (spec/moving.md).
 
-use posthouse_spec::Epoch;
+use std::collections::BTreeSet;
+
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::room::{RelayRef, Role, RoomContext};
@@ -15,8 +16,7 @@ use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
 use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
-use crate::vault::delivery::missing;
-use crate::vault::delivery::sent_counts;
+use crate::vault::delivery::{missing, receipts, sent_counts};
 use crate::vault::messages::deferred;
 use crate::vault::people::deleted_accounts;
 use crate::vault::rooms::absent_members::AwaitedMember;
@@ -131,10 +131,10 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
         removals::note(tx, to, &leaving.account, &leaving.account, tx.time()).await?;
     }
-    changes::move_open(tx.vault.db()?, &from.room, &to.room).await?;
-    if has_lost && !is_withdrawn {
-        awaited::repeat_changes(tx, &from.room, to, Epoch(0)).await?;
+    if !is_withdrawn {
+        awaited::repeat_missed_changes(tx, from, to).await?;
     }
+    changes::move_open(tx.vault.db()?, &from.room, &to.room).await?;
     if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
         deferred::clear(tx.vault.db()?, &from.room).await?;
     }
@@ -154,8 +154,9 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
         }
     }
     for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
-        removals::carry_along(tx, to, &change.change).await?;
+        removals::carry_along(tx, to, &change).await?;
     }
+    note_newcomers(tx, from, to).await?;
     // A device from a backup would await, and invite, people who were removed since.
     let is_outdated = to.first_epoch.0 > 0 && awaited::is_new_device(tx, from).await?;
     if !is_withdrawn && !is_outdated {
@@ -168,6 +169,7 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
         }
     }
     sent_counts::add_audience(tx.vault.db()?, &to.room).await?;
+    receipts::carry_newest(tx.vault.db()?, &from.room, &to.room).await?;
     invite_links::revoke_all(tx.vault.db()?, &from.room).await?;
     reentries::remove(tx.vault.db()?, &to.room).await?;
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
@@ -188,4 +190,24 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     }
     lost_messages::compare(tx, &to.room).await?;
     decisions::emit_room_changed(tx, to).await
+}
+
+/// Records who has joined the group in a room that this device was not in. Its earlier messages were not for them.
+async fn note_newcomers(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
+    let known: BTreeSet<_> = members::select(tx.vault.db()?, &from.room, Some(&to.chat))
+        .await?
+        .iter()
+        .map(|member| member.row.account)
+        .collect();
+    // A device from a backup knows no members.
+    if known.contains(&tx.owner.account.id()) {
+        for member in members::list(tx.vault.db()?, &to.room)
+            .await?
+            .iter()
+            .filter(|member| !known.contains(&member.row.account))
+        {
+            receipts::set_joined(tx.vault.db()?, &to.chat, &member.row.account).await?;
+        }
+    }
+    Ok(())
 }

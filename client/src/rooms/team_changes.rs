@@ -12,6 +12,7 @@ use super::{decisions, removals, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{suspensions, wanted_chains};
+use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
 use crate::vault::rooms::{changes, contexts, members, teams};
@@ -105,7 +106,7 @@ pub(crate) async fn reconcile(
         let mut judged = lists.judge(&rule, &account, homes.get(&account), &known);
         if judged.is_none()
             && known.tie == Tie::Wanted
-            && !changes::remove_carried(tx.vault.db()?, &room.room, &account).await?
+            && !changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Invitation).await?
             && busy.contains(&account)
         {
             // The commit is on its way. Without the tie they would count as added by hand.
@@ -124,7 +125,7 @@ pub(crate) async fn reconcile(
             left.entry(judged.team).or_default().push(account);
         }
         if judged.tie != Tie::Left && known.tie == Tie::Left {
-            changes::withdraw_automatic_removal(tx.vault.db()?, &room.room, &account).await?;
+            changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Removal).await?;
             decisions::emit_room_changed(tx, room).await?;
         }
         ties.insert(account, judged.tie);

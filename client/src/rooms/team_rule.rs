@@ -18,6 +18,7 @@ use crate::model::room_change::RoomChange;
 use crate::text::printable::legible_line;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::messages::system_messages;
+use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
@@ -126,7 +127,7 @@ async fn changed(
     for (account, member) in teams::members(tx.vault.db()?, &room.chat).await? {
         if !rule.teams.iter().any(|team| teams::key(team) == member.team) {
             if member.tie == Tie::Wanted {
-                changes::remove_carried(tx.vault.db()?, &room.current, &account).await?;
+                changes::withdraw(tx.vault.db()?, &room.current, &account, Automatic::Invitation).await?;
             }
             let other = known_team_of(tx, rule, &account).await?.filter(|other| other.0 == member.team.0);
             teams::put_member(
@@ -174,6 +175,20 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
     }
     tx.tell(&room.room, &Unread { teams: Some(with_members(&rule, members)), excluded, ..Unread::default() })
         .await
+}
+
+/// Lets an owner say again which teams a group follows. It leaves out who has come with them, because that may be outdated.
+pub(super) async fn repeat(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let own = tx.owner.account.id();
+    if let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await?.filter(|rule| rule.version > 0)
+        && contexts::newest(tx.vault.db()?, &room.room)
+            .await?
+            .is_some_and(|context| context.role(&own) == Role::Owner)
+    {
+        tx.tell(&room.room, &Unread { teams: Some(with_members(&rule, ByTeam::new())), ..Unread::default() })
+            .await?;
+    }
+    Ok(())
 }
 
 /// Returns the accounts in the stored lists of the followed teams.

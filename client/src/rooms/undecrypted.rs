@@ -117,8 +117,10 @@ async fn resend(tx: &mut ClientTx<'_>, message: &Unattributed, unread: &Unread) 
         }
         left -= 1;
         let inner = sealed.content.and_then(|content| seal(&key, &room, body, &content));
-        let again =
-            MimiContent::again(rand::random(), &Again { device, body: *body, sealed: inner, gap: None });
+        let again = MimiContent::again(
+            rand::random(),
+            &Again { device, body: *body, sealed: inner, gap: None, lost: None },
+        );
         let local = tx.queue_control(&room, &again.to_cbor()).await?;
         sent_ciphertexts::set_resent(tx.vault.db()?, &device, body, local, now).await?;
     }

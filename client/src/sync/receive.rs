@@ -19,7 +19,7 @@ use crate::model::event::Event;
 use crate::model::message::Message;
 use crate::rooms::client_tx::{ClientTx, ItemOutcome};
 use crate::rooms::devices::Urgency;
-use crate::rooms::undelivered;
+
 use crate::rooms::{cards, decrypt, desync, devices, lost_messages, welcome};
 use crate::vault::account::owner;
 use crate::vault::messages::message;
@@ -153,7 +153,7 @@ async fn take_one(tx: &mut ClientTx<'_>, push: &Push) -> Result<(), ClientError>
     };
     match &item {
         Delivery::Welcome(invitation) => welcome::take(tx, invitation).await,
-        Delivery::Notice(notice) => undelivered::take_notice(tx, notice).await,
+        Delivery::Notice(notice) => lost_messages::take_notice(tx, notice).await,
         Delivery::Restored(restored) => lost_messages::after_restore(tx, &restored.relay).await,
         Delivery::Card(card) => cards::take(tx, card).await,
         Delivery::Message(message) => route(tx, &message.room, &item).await,

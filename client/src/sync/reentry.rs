@@ -14,9 +14,9 @@ use crate::rooms::client_tx::ClientTx;
 use crate::rooms::direct_room::DirectRoomOutcome;
 use crate::rooms::successor::Purpose;
 use crate::rooms::{devices, direct_room, moved_accounts, successor};
-use crate::vault::delivery::sent_counts;
+use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::people::contacts::{Contact, Relationship};
-use crate::vault::people::{contacts, deleted_accounts, former_aliases};
+use crate::vault::people::{contacts, deleted_accounts, former_aliases, requests};
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, reentries, room};
@@ -101,7 +101,7 @@ async fn renew_direct(context: &Context, emitter: &Emitter, peer: &AccountId) ->
     let room = room::direct(tx.db()?, peer).await?;
     if let Some(room) = &room {
         // The other person answers in the room in which this account wrote last.
-        sent_counts::want_marker(tx.db()?, &room.room, true).await?;
+        sent_counts::want_marker(tx.db()?, &room.room, Marker::Always).await?;
     }
     tx.commit().await?;
     Ok(room.is_some())
@@ -112,7 +112,8 @@ async fn enter_group(context: &Context, emitter: &Emitter, entry: &Reentry) -> R
     let mut tx = ClientTx::begin(context).await?;
     let room = match room::by_id(tx.vault.db()?, &entry.room).await?.filter(RoomRow::is_current) {
         Some(room) if room.state == RoomState::Active && entry.founds => {
-            devices::has_stranded_owner(&mut tx, &room).await?.then_some(room)
+            let is_split = !requests::offers(tx.vault.db()?, &room.room).await?.is_empty();
+            (is_split || devices::has_stranded_owner(&mut tx, &room).await?).then_some(room)
         }
         room => room.filter(|room| room.state == RoomState::Broken),
     };

@@ -10,6 +10,7 @@ use posthouse_spec::card::Card;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, CompareRequest, CompareResponse, RoomList, RosterAccount};
+use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::room::Role;
 use posthouse_spec::{Epoch, Millis, PublicKey, RoomId};
@@ -28,6 +29,7 @@ use crate::rooms::{decrypt, moved_accounts, readmission, successor};
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing;
+use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::deferred;
 use crate::vault::people::requests;
 use crate::vault::rooms::reentries::Reentry;
@@ -82,11 +84,7 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
         }
     }
     if let Some(listed) = &listed {
-        for room in room::open_chats(db)
-            .await?
-            .iter()
-            .filter(|room| room.is_group() && room.state == RoomState::Active)
-        {
+        for room in room::open_chats(db).await?.iter().filter(|room| room.state == RoomState::Active) {
             // Either this device or the relay has missed commits. The relay's log tells which.
             if listed.get(&room.room) != Some(&room.epoch) {
                 rejoins::begin(db, &room.room, false, now.after(FIRST_WAIT_MS)).await?;
@@ -97,6 +95,17 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
         }
     }
     missing::ask_all_again(db, now).await?;
+    if roster_checks::set_done(db, now)
+        .await?
+        .is_some_and(|last| now > last.after(RETENTION_MS - INTERVAL_MS))
+    {
+        // Mail may have expired, in any chat.
+        let chats = room::open_chats(db).await?.into_iter().map(|room| room.room);
+        for room in chats.chain(room::device_room(db).await?) {
+            sent_counts::want_marker(db, &room, Marker::Asking).await?;
+        }
+        context.signals.want_work();
+    }
     roster_checks::set_due(db, next).await?;
     tx.commit().await?;
     for (id, attempts) in lacking {

@@ -281,8 +281,9 @@ async fn close_up_after_restore(
     }
     tx.commit().await?;
     if lost > 0 {
+        let count = if lost == 1 { "a message".to_owned() } else { format!("{lost} messages") };
         let detail = format!(
-            "the relay has forgotten {lost} messages that it had accepted; it may have been restored from a backup. \
+            "the relay has forgotten {count} that it had accepted; it may have been restored from a backup. \
              Those that have not arrived are sent again"
         );
         let notice = Notice { code: "relay-restored".to_owned(), detail, alias: None, room: None };

@@ -16,7 +16,7 @@ use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
-use crate::rooms::room_events;
+use crate::rooms::{readmission, room_events};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -73,6 +73,10 @@ pub(super) async fn admit(
                 );
                 tx.notice("move-offered", detail, Some(chat));
                 room_events::put_notice(&mut tx, &succession.previous, offer).await?;
+                // Whether an owner yields to somebody who has taken the group over is a person's decision.
+                if offers::is_owner_in(&mut tx, request).await? {
+                    readmission::plan_counter_move(&mut tx, &chat).await?;
+                }
             }
         }
         Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,

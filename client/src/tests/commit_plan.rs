@@ -1,6 +1,6 @@
 //! Combining requested changes into commits, as a table of cases. No MLS, no network.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_spec::account::Invited;
 use posthouse_spec::room::{RelayRef, Role, RoomContext, RoomKind, Suite};
@@ -99,7 +99,17 @@ fn planned_without(
     let revoked = revoked.iter().map(|(of, leaf)| (account(*of), vec![*leaf])).collect();
     let ready = &changes.iter().map(|change| change.id).filter(|id| *id != UNPREPARED).collect();
     plan(
-        &RoomView { own, suite, context, leaves, revoked, replaced: BTreeMap::new(), now, ready },
+        &RoomView {
+            own,
+            suite,
+            context,
+            leaves,
+            awaited: BTreeSet::new(),
+            revoked,
+            replaced: BTreeMap::new(),
+            now,
+            ready,
+        },
         changes,
         packages,
     )

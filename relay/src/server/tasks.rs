@@ -166,7 +166,7 @@ pub(super) fn check_neighbours(tasks: &TaskTracker, stop: &CancellationToken, ap
     tasks.spawn(every(period.min(LOSSES), stop.clone(), move || {
         let (store, now) = (store.clone(), clock());
         async move {
-            let before = Millis(now.0.saturating_sub(period.as_secs() * 1000));
+            let before = Millis(now.0.saturating_sub(period.min(LOSSES).as_secs() * 1000));
             if let Err(error) =
                 store.announce_restores(now).await.and(store.report_lost_rooms(now, before).await)
             {

@@ -52,6 +52,8 @@ record! {
         -11 => excluded: Option<List<AccountId, MAX_LEAVES>>,
         /// With `awaited`: the sender's last commits of the previous room, if its relay has lost some of them.
         -12 => commits: Option<List<CommitHash, MAX_UNREAD>>,
+        /// Whether the sender asks all devices for a marker.
+        -13 => wants_markers: Option<bool>,
     }
 }
 
@@ -67,6 +69,8 @@ record! {
         3 => sealed: Option<Octets<MAX_BODY>>,
         /// The counts that this answer covers. Then `body` is random, and `sealed` contains a [`Resent`](super::Resent).
         -1 => gap: Option<Gap>,
+        /// The number of messages in `gap` that were meant for the device, and cannot be sent again.
+        -2 => lost: Option<u64>,
     }
 }
 

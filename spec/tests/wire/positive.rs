@@ -444,6 +444,8 @@ fn moving(set: &mut VectorSet) {
         "the answer for a gap",
         Again { gap: Some(gap.clone()), ..again(true) }.to_cbor(),
     );
+    let lost = Again { gap: Some(gap.clone()), lost: Some(2), ..again(false) };
+    set.put("again/lost", "again", "the answer for a gap that cannot be filled", lost.to_cbor());
     let news = ChainNews { account: alice(), events: chain() };
     set.one("chain-news", "a whole chain", &news);
     let rule = Readmission { version: 2, by_admin: true };

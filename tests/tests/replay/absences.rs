@@ -1,7 +1,6 @@
 //! People and devices that are away for longer than a relay keeps their messages.
 
-use posthouse_client::OldDevices;
-use posthouse_client::{Conversation, MessageState};
+use posthouse_client::{ContactStatus, Conversation, MessageState, OldDevices};
 
 use crate::bed::story;
 
@@ -64,9 +63,8 @@ fn a_message_that_is_lost_for_good_leaves_a_line_at_both_ends() {
         world.online("bob").await;
         world.gets("bob", &with_alice, "roses").await;
         world.wait(60).await;
-        let lines = world["bob"].history(&with_alice).await;
-        let is_loss = |text: &String| text.contains("1 message from") && text.contains("no longer available");
-        assert!(lines.iter().filter_map(|line| line.text.as_ref()).any(is_loss), "{lines:#?}");
+        let line = "1 message from alice@a.localhost did not arrive, and is no longer available";
+        assert_eq!(world["bob"].losses(&with_alice).await, [line]);
         let lost = world["alice"].find(&with_bob, "tulips").await.expect("her own message");
         assert_eq!(lost.state, MessageState::Failed);
     });
@@ -164,5 +162,113 @@ fn a_device_whose_key_packages_have_expired_comes_into_newer_groups() {
         let group = world.group("alice", "bob").await;
         world.online("laptop").await;
         world.joins("laptop", &group).await;
+    });
+}
+
+#[test]
+fn the_loss_of_somebodys_first_messages_shows_and_no_receipt_covers_them() {
+    story(async |world| {
+        world.add_people("alice@a bob@b carol@a").await;
+        let group = world.group("alice", "carol").await;
+        let chat = Conversation::Room(group);
+        world.say("carol", &chat, "before bob").await;
+        world.change("alice", &group, "add", "bob").await;
+        world.joins("bob", &group).await;
+        world.wait(15).await;
+        world.offline("bob").await;
+        for text in ["tulips", "roses"] {
+            world.say("carol", &chat, text).await;
+        }
+        world.pass_days(32).await;
+        world.online("bob").await;
+        world.wait(60).await;
+        let line = "2 messages from carol@a.localhost did not arrive, and are no longer available";
+        assert_eq!(world["bob"].losses(&chat).await, [line]);
+        world.say("carol", &chat, "lilies").await;
+        world.wait(5).await;
+        for (text, receivers) in [("roses", 1), ("lilies", 2)] {
+            let sent = world["carol"].find(&chat, text).await.expect("her own message");
+            assert_eq!(world["carol"].receivers(&sent).await.len(), receivers, "{text}");
+        }
+    });
+}
+
+#[test]
+fn a_new_device_misses_no_message_from_before_its_time() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        let group = world.group("alice", "bob").await;
+        let chat = Conversation::Room(group);
+        world.say("alice", &chat, "tulips").await;
+        world.wait(5).await;
+        world.move_group("alice", &group).await;
+        world.wait(15).await;
+        world.pass_days(32).await;
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        world.pass_days(32).await;
+        world.all_hear_each_other("alice laptop", &group).await;
+        world.wait(60).await;
+        assert_eq!(world["laptop"].losses(&chat).await, [""; 0]);
+        let sent = world["alice"].find(&chat, "tulips").await.expect("her own message");
+        assert_eq!((world["alice"].receivers(&sent).await.len(), sent.reason), (1, None));
+    });
+}
+
+#[test]
+fn a_message_that_another_device_has_received_does_not_fail_while_its_author_is_away() {
+    story(async |world| {
+        world.add_people("alice@a bob@a").await;
+        world.introduce("alice", "bob").await;
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        let with_bob = world.with("bob").await;
+        for name in ["laptop", "bob"] {
+            world.offline(name).await;
+        }
+        world.say("alice", &with_bob, "tulips").await;
+        world.offline("alice").await;
+        world.online("bob").await;
+        world.pass_days(32).await;
+        world.online("alice").await;
+        world.say("alice", &with_bob, "roses").await;
+        world.wait(30).await;
+        let sent = world["alice"].find(&with_bob, "tulips").await.expect("her own message");
+        assert_eq!((sent.state, sent.reason), (MessageState::Accepted, None));
+    });
+}
+
+#[test]
+fn a_member_who_was_away_gets_the_new_name_and_timer() {
+    story(async |world| {
+        world.add_people("alice@a bob@b").await;
+        let group = world.group("alice", "bob").await;
+        let chat = Conversation::Room(group);
+        world.offline("bob").await;
+        world.rename("alice", &group, "Orchard").await.expect("she is the owner");
+        world["alice"].client.set_timer(&chat, Some(60)).await.expect("she is the owner");
+        world.wait(5).await;
+        world.pass_days(32).await;
+        world.online("bob").await;
+        world.wait(30).await;
+        assert_eq!(world["bob"].client.room_profile(&group).await.expect("the group").name, "Orchard");
+        assert_eq!(world["bob"].client.timer(&chat).await.expect("the group"), Some(60));
+    });
+}
+
+#[test]
+fn a_device_that_was_away_learns_whom_its_user_has_blocked() {
+    story(async |world| {
+        world.add_people("alice@a eve@a").await;
+        world.introduce("alice", "eve").await;
+        world.recover("laptop", "alice", OldDevices::Keep).await;
+        world.offline("laptop").await;
+        world["alice"].client.block(&world["eve"].alias().await).await.expect("she knows Eve");
+        world.wait(5).await;
+        world.pass_days(32).await;
+        world.online("laptop").await;
+        let is_blocked = async || {
+            let people = world["laptop"].client.contacts().await.expect("the contacts");
+            people.iter().any(|person| person.standing == ContactStatus::Blocked)
+        };
+        world.until("the laptop knows of the block", is_blocked).await;
     });
 }

@@ -1,6 +1,6 @@
 //! People whose organisation suspends or deletes their account.
 
-use posthouse_client::{Conversation, RoomState};
+use posthouse_client::{Conversation, MessageState, OldDevices, RoomState};
 use posthouse_spec::RoomId;
 
 use crate::bed::{World, story};
@@ -207,5 +207,53 @@ fn a_leaver_whom_an_admin_has_readmitted_counts_again() {
                 world["olga"].client.room(&group).await.is_ok_and(|room| room.hub.as_str() == "b.localhost")
             })
             .await;
+    });
+}
+
+#[test]
+fn no_receipt_covers_a_message_that_was_withheld_from_a_leaver() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("c", false).await;
+        world.add_people("ben@a dan@a").await;
+        world.introduce("ben", "dan").await;
+        world.operate("a", "accounts suspend dan").await;
+        world.say("ben", &world.with("dan").await, "salaries").await;
+        world.move_account("dan", "c").await.expect("the account is his");
+        world.wait(60).await;
+        let chat = world.with("dan").await;
+        world.say("ben", &chat, "farewell").await;
+        world.gets("dan", &world.with("ben").await, "farewell").await;
+        world.wait(30).await;
+        let withheld = world["ben"].find(&chat, "salaries").await.expect("his own message");
+        assert_eq!(
+            (withheld.state, world["ben"].receivers(&withheld).await),
+            (MessageState::Failed, Vec::new())
+        );
+    });
+}
+
+#[test]
+fn a_message_that_a_readmitted_leaver_lacks_neither_fails_nor_counts_as_theirs() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("b", false).await;
+        world.add_people("alice@a carol@a eve@a").await;
+        let group = world.group("alice", "carol eve").await;
+        let chat = Conversation::Room(group);
+        world.operate("a", "accounts suspend eve").await;
+        world.say("alice", &chat, "salaries").await;
+        world.wait(5).await;
+        world["carol"].client.leave(&group).await.expect("she is a member");
+        world.move_account("eve", "b").await.expect("the account is hers");
+        world.wait(30).await;
+        world.change("alice", &group, "add", "eve").await;
+        world.all_hear_each_other("alice eve", &group).await;
+        world.recover("laptop", "eve", OldDevices::Keep).await;
+        world.all_hear_each_other("alice laptop", &group).await;
+        world.wait(30).await;
+        let sent = world["alice"].find(&chat, "salaries").await.expect("her own message");
+        assert_eq!((sent.state, world["alice"].receivers(&sent).await), (MessageState::Accepted, Vec::new()));
+        assert!(sent.reason.is_some_and(|reason| reason.contains("eve@")));
     });
 }

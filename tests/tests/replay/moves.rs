@@ -1,8 +1,6 @@
 //! Groups and accounts that change their relay.
 
-use posthouse_client::Conversation;
-use posthouse_client::OldDevices;
-use posthouse_client::RoomState;
+use posthouse_client::{Conversation, OldDevices, RoomState};
 
 use crate::bed::story;
 
@@ -227,5 +225,132 @@ fn a_move_from_a_backup_keeps_a_later_removal_that_only_plain_members_know() {
         world.wait(120).await;
         world.all_see("alice bob", &group, "alice:owner bob:member").await;
         world.all_hear_each_other("alice bob", &group).await;
+    });
+}
+
+#[test]
+fn an_owner_brings_back_a_member_whose_move_nobody_follows() {
+    story(async |world| {
+        world.add_people("olga@a bob@b eve@a").await;
+        let group = world.group("olga", "bob eve").await;
+        world.cut("a", "b");
+        world.move_group("bob", &group).await;
+        world.change("olga", &group, "ban", "eve").await;
+        world.restore_links();
+        world.wait(300).await;
+        world.all_hear_each_other("olga bob", &group).await;
+        world.all_see("olga bob", &group, "olga:owner bob:member").await;
+        assert_eq!(world["olga"].client.room_moves(&group).await.expect("the group").offers, []);
+    });
+}
+
+#[test]
+fn a_member_who_has_not_arrived_in_a_successor_can_get_a_role() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        let group = world.group("olga", "bob").await;
+        world.relay("b").kill().await;
+        world.move_group("olga", &group).await;
+        world.wait(10).await;
+        world.change("olga", &group, "admin", "bob").await;
+        world.relay("b").start().await;
+        world.all_hear_each_other("olga bob", &group).await;
+        world.all_see("olga bob", &group, "olga:owner bob:admin").await;
+    });
+}
+
+#[test]
+fn a_ban_outlasts_two_moves_of_which_its_author_misses_the_first() {
+    story(async |world| {
+        world.add_people("adam@a olga@b eve@a").await;
+        let group = world.group("adam", "olga eve").await;
+        world.change("adam", &group, "owner", "olga").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.change("adam", &group, "ban", "eve").await;
+        world.wait(10).await;
+        world.move_group("olga", &group).await;
+        world.restore_links();
+        let is_banned = async || {
+            world["olga"]
+                .client
+                .room_rules(&group)
+                .await
+                .is_ok_and(|rules| rules.is_some_and(|rules| rules.banned.len() == 1))
+        };
+        world.until("the ban is in the current room", is_banned).await;
+    });
+}
+
+#[test]
+fn an_open_invitation_to_a_group_follows_an_account_that_moves() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        world.add_relay("c", false).await;
+        let group = world.group("olga", "").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.move_account("bob", "c").await.expect("the account moves");
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("olga bob", &group).await;
+    });
+}
+
+#[test]
+fn a_device_from_a_backup_gets_what_was_written_to_the_lost_one() {
+    story(async |world| {
+        world.add_people("olga@a dave@b").await;
+        let group = world.group("olga", "dave").await;
+        world.back_up("dave").await;
+        world.relay("b").kill().await;
+        world.say("olga", &Conversation::Room(group), "tulips").await;
+        world.move_from_backup("dave", "a").await.expect("the account moves");
+        world.gets("dave", &Conversation::Room(group), "tulips").await;
+    });
+}
+
+#[test]
+fn somebody_who_is_removed_and_added_again_before_they_arrive_stays() {
+    story(async |world| {
+        world.add_people("olga@a adam@b dave@c").await;
+        let group = world.group("olga", "adam dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.relay("a").kill().await;
+        world.offline("adam").await;
+        world.move_group("adam", &group).await;
+        for change in ["remove", "add"] {
+            world.change("adam", &group, change, "dave").await;
+        }
+        world.online("adam").await;
+        world.relay("a").start().await;
+        world.wait(120).await;
+        world.joins("dave", &group).await;
+        world.all_see("olga adam dave", &group, "olga:owner adam:admin dave:member").await;
+    });
+}
+
+#[test]
+fn a_newcomer_to_a_moved_group_neither_lacks_earlier_messages_nor_sees_their_pins() {
+    story(async |world| {
+        world.add_people("olga@a alice@b dave@a").await;
+        let group = world.group("olga", "alice").await;
+        let chat = Conversation::Room(group);
+        world.say("alice", &chat, "tulips").await;
+        let pinned = world["olga"].find(&chat, "tulips").await.expect("it has arrived");
+        world["olga"].client.pin(pinned.local, true).await.expect("she is the owner");
+        world.wait(30).await;
+        world.relay("b").kill().await;
+        world.move_group("olga", &group).await;
+        world.change("olga", &group, "add", "dave").await;
+        world.joins("dave", &group).await;
+        world.relay("b").start().await;
+        world.wait(120).await;
+        world.all_hear_each_other("olga alice dave", &group).await;
+        let sent = world["alice"].find(&chat, "tulips").await.expect("her own message");
+        assert_eq!((world["alice"].receivers(&sent).await, sent.reason), (vec![world["olga"].account], None));
+        let lines = world["dave"].history(&Conversation::Room(world["dave"].id_of(&group).await)).await;
+        assert!(
+            lines.iter().filter_map(|line| line.text.as_ref()).all(|text| !text.contains("pinned")),
+            "{lines:#?}"
+        );
     });
 }

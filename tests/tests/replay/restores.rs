@@ -1,6 +1,6 @@
 //! Relays that are restored from a backup.
 
-use posthouse_client::Conversation;
+use posthouse_client::{Conversation, MessageState};
 
 use crate::bed::story;
 
@@ -131,5 +131,126 @@ fn a_relay_that_has_forgotten_its_last_members_removal_takes_a_new_member() {
         world.change("ada", &group, "add", "eva").await;
         world.joins("eva", &group).await;
         world.all_hear_each_other("ada eva", &group).await;
+    });
+}
+
+#[test]
+fn a_lost_timer_and_a_lost_pin_come_again() {
+    story(async |world| {
+        world.add_people("ada@a ben@b").await;
+        world.introduce("ada", "ben").await;
+        let (with_ada, with_ben) = (world.with("ada").await, world.with("ben").await);
+        world.relay("b").back_up().await;
+        world.offline("ben").await;
+        let hello = world["ada"].find(&with_ben, "hello").await.expect("her own message");
+        world["ada"].client.pin(hello.local, true).await.expect("a pin");
+        world["ada"].client.set_timer(&with_ben, Some(60)).await.expect("a timer");
+        world.wait(5).await;
+        world.relay("b").restore().await;
+        world.online("ben").await;
+        let has_both = async || {
+            world["ben"].client.timer(&with_ada).await.is_ok_and(|timer| timer == Some(60))
+                && world["ben"].find(&with_ada, "hello").await.is_some_and(|hello| hello.pinned)
+        };
+        world.until("ben has the timer and the pin", has_both).await;
+    });
+}
+
+#[test]
+fn a_loss_shows_although_its_recipient_is_away_for_a_month_after_the_restore() {
+    story(async |world| {
+        world.add_people("ada@a ben@b").await;
+        world.introduce("ada", "ben").await;
+        let (with_ada, with_ben) = (world.with("ada").await, world.with("ben").await);
+        world.relay("b").back_up().await;
+        world.offline("ben").await;
+        world.say("ada", &with_ben, "tulips").await;
+        world.relay("b").restore().await;
+        world.wait(60).await;
+        world.pass_days(32).await;
+        world.online("ben").await;
+        world.until("ben sees the loss", async || world["ben"].losses(&with_ada).await.len() == 1).await;
+        let sent = world["ada"].find(&with_ben, "tulips").await.expect("her own message");
+        assert_eq!(sent.state, MessageState::Failed);
+    });
+}
+
+#[test]
+fn an_invitation_comes_again_that_was_lost_together_with_its_room() {
+    story(async |world| {
+        world.add_people("ada@a ben@b").await;
+        world.relay("b").back_up().await;
+        world.offline("ben").await;
+        let group = world.group("ada", "").await;
+        world.change("ada", &group, "add", "ben").await;
+        world.relay("b").restore().await;
+        world.online("ben").await;
+        world.joins("ben", &group).await;
+        world.all_hear_each_other("ada ben", &group).await;
+    });
+}
+
+#[test]
+fn an_owner_follows_a_move_whose_invitation_was_lost_together_with_its_room() {
+    story(async |world| {
+        world.add_people("olga@a adam@b").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.relay("a").back_up().await;
+        world.offline("olga").await;
+        world.move_group("adam", &group).await;
+        world.relay("a").restore().await;
+        world.online("olga").await;
+        world.all_hear_each_other("olga adam", &group).await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+    });
+}
+
+#[test]
+fn a_direct_chat_goes_on_after_its_relay_has_lost_a_commit() {
+    story(async |world| {
+        world.add_people("ada@a ben@a").await;
+        world.offline("ben").await;
+        world.say("ada", &world.with("ben").await, "hello").await;
+        world.relay("a").back_up().await;
+        world.online("ben").await;
+        world.introduce("ben", "ada").await;
+        world.relay("a").restore().await;
+        world.say("ada", &world.with("ben").await, "tulips").await;
+        world.gets("ben", &world.with("ada").await, "tulips").await;
+    });
+}
+
+#[test]
+fn a_ban_that_waits_for_a_hub_which_loses_the_room_is_made_in_the_successor() {
+    story(async |world| {
+        world.add_people("olga@a adam@b eve@a").await;
+        world.relay("a").back_up().await;
+        let group = world.group("olga", "adam eve").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("olga").await;
+        world.offline("eve").await;
+        world.relay("a").restore().await;
+        world.change("adam", &group, "ban", "eve").await;
+        world.wait(30).await;
+        world.online("olga").await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+    });
+}
+
+#[test]
+fn a_loss_shows_although_the_authors_copy_has_disappeared() {
+    story(async |world| {
+        world.add_people("ada@a ben@b").await;
+        world.introduce("ada", "ben").await;
+        let (with_ada, with_ben) = (world.with("ada").await, world.with("ben").await);
+        world.relay("b").back_up().await;
+        world.offline("ben").await;
+        world["ada"].client.set_timer(&with_ben, Some(5)).await.expect("a timer");
+        world.say("ada", &with_ben, "tulips").await;
+        world.wait(30).await;
+        world.relay("b").restore().await;
+        world.online("ben").await;
+        world.until("ben sees the loss", async || world["ben"].losses(&with_ada).await.len() == 1).await;
     });
 }

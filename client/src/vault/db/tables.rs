@@ -161,6 +161,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "roster_check",
     "suspensions",
     "undelivered",
+    "own_settings",
     "unknown_heads",
     "reentries",
     "colleagues",

@@ -4,6 +4,7 @@ use posthouse_spec::content::Gap;
 use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{AccountId, DeviceId, Epoch, Millis, RoomId};
 
+use super::sent_counts::COUNTS_KEPT_MS;
 use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
@@ -97,10 +98,10 @@ pub(crate) async fn forget(db: &mut SqliteConnection, room: &RoomId) -> Result<(
     Ok(())
 }
 
-/// Stores a gap, and deletes those that nobody can fill any more.
+/// Stores a gap, and deletes those about which their authors no longer know anything.
 pub(crate) async fn put(db: &mut SqliteConnection, row: &MissingRow, now: Millis) -> Result<(), VaultError> {
     sql::query("DELETE FROM missing WHERE noticed < ?")
-        .bind(int(now.0.saturating_sub(RETENTION_MS)))
+        .bind(int(now.0.saturating_sub(COUNTS_KEPT_MS)))
         .execute(&mut *db)
         .await?;
     sql::query(
@@ -214,14 +215,14 @@ pub(crate) async fn set_asked(
     Ok(())
 }
 
-/// Returns how many counts of a gap a line of the chat shows as missing.
-pub(crate) async fn count_shown(db: &mut SqliteConnection, gap: &Gap) -> Result<u64, VaultError> {
+/// Returns how many counts of a gap are missing: all of them, or those that a line of the chat shows.
+pub(crate) async fn count(db: &mut SqliteConnection, gap: &Gap, only_shown: bool) -> Result<u64, VaultError> {
     let row = sql::query(
         "SELECT coalesce(sum(min(last, ?4) - max(first, ?3) + 1), 0) AS count FROM missing
-         WHERE room = ?1 AND device = ?2 AND first <= ?4 AND last >= ?3 AND certain",
+         WHERE room = ?1 AND device = ?2 AND first <= ?4 AND last >= ?3 AND certain >= ?5",
     );
     let row = row.bind(gap.room.as_bytes().as_slice()).bind(gap.device.as_bytes().as_slice());
-    number(&row.bind(int(gap.first)).bind(int(gap.last)).fetch_one(db).await?, "count")
+    number(&row.bind(int(gap.first)).bind(int(gap.last)).bind(only_shown).fetch_one(db).await?, "count")
 }
 
 /// Lets the gaps that have been open for a day be requested again. Their authors may have reached the daily limit of answers.

@@ -8,3 +8,4 @@ pub(crate) mod send_keys;
 pub(crate) mod sent_ciphertexts;
 pub(crate) mod sent_counts;
 pub(crate) mod slot_state;
+pub(crate) mod undelivered;

@@ -5,13 +5,14 @@
 //! the relay accepted those of the account's other devices. It does not know how the two are
 //! interleaved. So it stores one position for each.
 
-use std::collections::HashMap;
 use std::collections::hash_map::Entry;
+use std::collections::{BTreeSet, HashMap};
+use std::ops::RangeInclusive;
 
-use posthouse_spec::Millis;
 use posthouse_spec::limits::MAX_SLOT_LEAVES;
 use posthouse_spec::{AccountId, Alias, DeviceId, MessageId, MessageStub, RoomId};
 
+use super::undelivered;
 use crate::error::VaultError;
 use crate::model::message::Direction;
 use crate::model::message::Message;
@@ -43,6 +44,20 @@ pub(crate) async fn set_newest(
     .bind(int(local))
     .execute(db)
     .await?;
+    Ok(())
+}
+
+/// Lets the receipts of a room name what has arrived in the room that it replaces.
+pub(crate) async fn carry_newest(
+    db: &mut SqliteConnection,
+    from: &RoomId,
+    to: &RoomId,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE OR IGNORE heard SET room = ? WHERE room = ?")
+        .bind(to.as_bytes().as_slice())
+        .bind(from.as_bytes().as_slice())
+        .execute(db)
+        .await?;
     Ok(())
 }
 
@@ -171,6 +186,21 @@ pub(crate) async fn set_reached(
     Ok(done.rows_affected() > 0)
 }
 
+/// Returns how far an account has received this device's messages.
+pub(crate) async fn delivered(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<u64, VaultError> {
+    let row = sql::query(
+        "SELECT coalesce(max(delivered), 0) AS delivered FROM receipts WHERE room = ? AND account = ? AND elsewhere = 0",
+    );
+    number(
+        &row.bind(room.as_bytes().as_slice()).bind(account.as_bytes().as_slice()).fetch_one(db).await?,
+        "delivered",
+    )
+}
+
 /// Records that an account joined a room. It does not get earlier messages.
 pub(crate) async fn set_joined(
     db: &mut SqliteConnection,
@@ -198,6 +228,8 @@ pub(crate) struct Recipient {
     /// Received and read positions, among this device's messages and among those of the account's
     /// other devices.
     places: [(u64, u64); 2],
+    /// The messages that the account lacks, although its position may be beyond them.
+    lacks: BTreeSet<u64>,
 }
 
 impl Recipient {
@@ -208,7 +240,7 @@ impl Recipient {
         let (delivered, read) = self.places[usize::from(message.received.is_some())];
         let state = match message.local {
             local if local <= self.since => return None,
-            _ if !has_receipts(message) => DeliveryState::Sent,
+            local if !has_receipts(message) || self.lacks.contains(&local) => DeliveryState::Sent,
             local if local <= read => DeliveryState::Read,
             local if local <= delivered => DeliveryState::Delivered,
             _ => DeliveryState::Sent,
@@ -223,12 +255,14 @@ impl Recipient {
     }
 }
 
-/// Returns all accounts in a room except the own one.
+/// Returns all accounts in a room except the own one, to judge the messages with the local ids `among`.
 pub(crate) async fn recipients(
     db: &mut SqliteConnection,
     own: &AccountId,
     room: &RoomId,
+    among: RangeInclusive<u64>,
 ) -> Result<Vec<Recipient>, VaultError> {
+    let mut lacks = undelivered::by_account(db, among).await?;
     let rows = sql::query(
         "SELECT n.account AS account, c.alias AS alias, coalesce(a.since, 0) AS since,
              coalesce(h.delivered, 0) AS delivered, coalesce(h.read, 0) AS read,
@@ -246,9 +280,11 @@ pub(crate) async fn recipients(
     .await?;
     rows.iter()
         .map(|row| {
+            let account = id(row, "account", AccountId::from_slice)?;
             Ok(Recipient {
                 alias: optional_name(row, "alias")?,
-                account: id(row, "account", AccountId::from_slice)?,
+                account,
+                lacks: lacks.remove(&account).unwrap_or_default(),
                 since: number(row, "since")?,
                 places: [
                     (number(row, "delivered")?, number(row, "read")?),
@@ -283,12 +319,16 @@ pub(crate) async fn count(
     messages: &mut [Message],
 ) -> Result<(), VaultError> {
     let mut rooms: HashMap<RoomId, Vec<Recipient>> = HashMap::new();
+    let locals = || messages.iter().map(|message| message.local);
+    let among = locals().min().unwrap_or(0)..=locals().max().unwrap_or(0);
     for message in messages.iter_mut().filter(|message| has_receipts(message)) {
         let Some(room) = message.room else { continue };
         let people = match rooms.entry(room) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(match room::by_id(db, &room).await? {
-                Some(row) if are_exchanged(db, &row).await? => recipients(db, own, &room).await?,
+                Some(row) if are_exchanged(db, &row).await? => {
+                    recipients(db, own, &room, among.clone()).await?
+                }
                 _ => Vec::new(),
             }),
         };
@@ -301,7 +341,7 @@ pub(crate) async fn count(
     Ok(())
 }
 
-/// Returns the recipients of a sent message, each with whether a receipt covers it. A direct chat may have changed its room since.
+/// Returns the recipients of a sent message, each with whether a receipt proves that they have it. A direct chat may have changed its room since.
 pub(crate) async fn confirmations(
     db: &mut SqliteConnection,
     own: &AccountId,
@@ -310,7 +350,8 @@ pub(crate) async fn confirmations(
 ) -> Result<Vec<(AccountId, bool)>, VaultError> {
     let rows = sql::query(
         "SELECT n.account AS account, EXISTS (SELECT 1 FROM rooms b CROSS JOIN receipts h ON h.room = b.room WHERE b.conversation = r.conversation
-         AND h.account = n.account AND h.elsewhere = 0 AND h.delivered >= ?3) AS confirmed
+         AND h.account = n.account AND h.elsewhere = 0 AND h.delivered >= ?3)
+         AND NOT EXISTS (SELECT 1 FROM undelivered u WHERE u.local = ?3 AND u.account = n.account) AS confirmed
          FROM rooms r, (SELECT account FROM members WHERE room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?1)
          UNION SELECT account FROM awaited_members WHERE chat = ?1 AND home IS NOT NULL
          UNION SELECT peer FROM rooms WHERE room = ?1 AND peer IS NOT NULL) n
@@ -327,42 +368,17 @@ pub(crate) async fn confirmations(
         .collect()
 }
 
-/// Returns the messages of a conversation that a relay could not deliver, and that can still be repeated.
-pub(crate) async fn undelivered(
+/// Checks whether a receipt proves that anybody has a sent message, also somebody who has left since.
+pub(crate) async fn is_received(
     db: &mut SqliteConnection,
-    room: &RoomId,
-    since: Millis,
-) -> Result<Vec<(u64, RoomId)>, VaultError> {
-    let rows = sql::query(
-        "SELECT m.local AS local, m.room AS room FROM undelivered u CROSS JOIN messages m USING (local) CROSS JOIN rooms r ON r.room = m.room
-         WHERE m.sent >= ? AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?)",
+    chat: &RoomId,
+    local: u64,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM rooms r CROSS JOIN rooms b USING (conversation) CROSS JOIN receipts h ON h.room = b.room
+         WHERE r.room = ?1 AND h.elsewhere = 0 AND h.delivered >= ?2
+             AND ?2 > coalesce((SELECT since FROM arrivals WHERE room = ?1 AND account = h.account), 0)
+             AND NOT EXISTS (SELECT 1 FROM undelivered u WHERE u.local = ?2 AND u.account = h.account))",
     );
-    let rows = rows.bind(int(since.0)).bind(room.as_bytes().as_slice()).fetch_all(db).await?;
-    rows.iter().map(|row| Ok((number(row, "local")?, id(row, "room", RoomId::from_slice)?))).collect()
-}
-
-/// Stores that a message may still be repeated to those who lack it, and forgets older ones.
-pub(crate) async fn put_undelivered(
-    db: &mut SqliteConnection,
-    local: u64,
-    since: Millis,
-) -> Result<(), VaultError> {
-    sql::query("INSERT OR IGNORE INTO undelivered VALUES (?)").bind(int(local)).execute(&mut *db).await?;
-    sql::query("DELETE FROM undelivered AS u WHERE NOT EXISTS (SELECT 1 FROM messages m WHERE m.local = u.local AND m.sent >= ?)")
-        .bind(int(since.0)).execute(db).await?;
-    Ok(())
-}
-
-/// Stores that a message has reached somebody. `lacking` says who has not got it.
-pub(crate) async fn set_delivered(
-    db: &mut SqliteConnection,
-    local: u64,
-    lacking: Option<&str>,
-) -> Result<(), VaultError> {
-    sql::query("UPDATE messages SET state = 'accepted', reason = ?, details = nullif(json_remove(details, '$.failure'), '{}') WHERE local = ?")
-        .bind(lacking).bind(int(local)).execute(&mut *db).await?;
-    if lacking.is_none() {
-        sql::query("DELETE FROM undelivered WHERE local = ?").bind(int(local)).execute(db).await?;
-    }
-    Ok(())
+    Ok(query.bind(chat.as_bytes().as_slice()).bind(int(local)).fetch_one(db).await?)
 }

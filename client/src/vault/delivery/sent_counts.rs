@@ -10,6 +10,9 @@ use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
+/// Time for which a loss can be found, milliseconds: a year. The messages themselves are repeated only within the retention.
+pub(crate) const COUNTS_KEPT_MS: u64 = 365 * 24 * 60 * 60 * 1_000;
+
 /// A message with its count.
 pub(crate) struct CountedMessage {
     pub(crate) room: RoomId,
@@ -21,7 +24,7 @@ pub(crate) struct CountedMessage {
     pub(crate) provisional: Option<MessageId>,
 }
 
-/// Stores a count. Deletes the oldest of the room if they are past the retention; the newest always stays.
+/// Stores a count. Deletes the oldest of the room if they are no longer kept; the newest always stays.
 pub(crate) async fn put(
     db: &mut SqliteConnection,
     message: &CountedMessage,
@@ -29,7 +32,7 @@ pub(crate) async fn put(
 ) -> Result<(), VaultError> {
     sql::query(
         "DELETE FROM sent_counts WHERE sealed < ? AND seq IN (SELECT seq FROM sent_counts WHERE room = ? ORDER BY count LIMIT 2)",
-    ).bind(int(now.0.saturating_sub(RETENTION_MS))).bind(message.room.as_bytes().as_slice()).execute(&mut *db).await?;
+    ).bind(int(now.0.saturating_sub(COUNTS_KEPT_MS))).bind(message.room.as_bytes().as_slice()).execute(&mut *db).await?;
     sql::query("INSERT INTO sent_counts (room, count, epoch, local, id, provisional, sealed) VALUES (?, ?, ?, ?, ?, ?, ?)")
         .bind(message.room.as_bytes().as_slice()).bind(int(message.count)).bind(int(message.epoch.0)).bind(int(message.local)).bind(message.id.as_bytes().as_slice())
         .bind(message.provisional.as_ref().map(|id| id.as_bytes().as_slice())).bind(int(now.0)).execute(db).await?;
@@ -51,7 +54,7 @@ pub(crate) async fn newest(db: &mut SqliteConnection, room: &RoomId) -> Result<O
     row.fetch_optional(db).await?.as_ref().map(read_newest).transpose()
 }
 
-/// Returns the newest count in each room of a conversation, if it is within the retention.
+/// Returns the newest count in each room of a conversation, if it is still kept.
 pub(crate) async fn newest_of_conversation(
     db: &mut SqliteConnection,
     room: &RoomId,
@@ -61,7 +64,7 @@ pub(crate) async fn newest_of_conversation(
         "SELECT s.* FROM rooms r JOIN sent_counts s ON s.room = r.room
              AND s.count = (SELECT max(count) FROM sent_counts WHERE room = r.room)
          WHERE r.conversation = (SELECT conversation FROM rooms WHERE room = ?) AND s.sealed >= ? ORDER BY s.seq DESC LIMIT +?",
-    ).bind(room.as_bytes().as_slice()).bind(int(now.0.saturating_sub(RETENTION_MS))).bind(int(MAX_UNREAD as u64));
+    ).bind(room.as_bytes().as_slice()).bind(int(now.0.saturating_sub(COUNTS_KEPT_MS))).bind(int(MAX_UNREAD as u64));
     rows.fetch_all(db).await?.iter().rev().map(read_newest).collect()
 }
 
@@ -83,32 +86,105 @@ pub(crate) async fn final_id(db: &mut SqliteConnection, message: MessageId) -> R
     row.fetch_optional(db).await?.map_or(Ok(message), |row| id(&row, "id", MessageId::from_slice))
 }
 
+/// Since when a device that asks for messages has been in a conversation. `account` and `device` are positions among all counted messages.
+#[derive(Clone, Copy)]
+pub(crate) struct Standing {
+    /// The first device of its account.
+    account: u64,
+    device: u64,
+    /// The local id of the last message before the account joined.
+    arrival: u64,
+    /// Whether no other device of the account has been there.
+    pub(crate) is_only_device: bool,
+}
+
+/// Returns the standing of a device in the conversation of a room.
+pub(crate) async fn standing(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    asker: &Account,
+    device: &DeviceId,
+) -> Result<Standing, VaultError> {
+    const NEVER: u64 = i64::MAX.unsigned_abs();
+    let arrival = sql::query(
+        "SELECT coalesce(max(a.since), 0) AS since FROM rooms r CROSS JOIN arrivals a ON a.room = coalesce(r.chat, r.room) WHERE r.room = ? AND a.account = ?",
+    );
+    let arrival = arrival
+        .bind(room.as_bytes().as_slice())
+        .bind(asker.id().as_bytes().as_slice())
+        .fetch_one(&mut *db)
+        .await?;
+    let mut standing =
+        Standing { account: NEVER, device: NEVER, arrival: number(&arrival, "since")?, is_only_device: true };
+    let audience =
+        sql::query("SELECT device, since FROM audience JOIN rooms USING (conversation) WHERE room = ?");
+    for row in audience.bind(room.as_bytes().as_slice()).fetch_all(db).await? {
+        let (listed, since) = (id(&row, "device", DeviceId::from_slice)?, number(&row, "since")?);
+        if asker.had(&listed) {
+            standing.account = standing.account.min(since);
+            if listed == *device {
+                standing.device = since;
+            } else {
+                standing.is_only_device = false;
+            }
+        }
+    }
+    Ok(standing)
+}
+
 /// Returns the first counts and contents in a gap that an account may have: those since its first device came into
 /// the conversation. Messages that the own relay refused stay unsent.
 pub(crate) async fn contents(
     db: &mut SqliteConnection,
     gap: &Gap,
-    asker: &Account,
+    asker: Standing,
     now: Millis,
 ) -> Result<Vec<(u64, Vec<u8>)>, VaultError> {
-    let mut since = Vec::new();
-    let audience =
-        sql::query("SELECT device, since FROM audience JOIN rooms USING (conversation) WHERE room = ?");
-    for row in audience.bind(gap.room.as_bytes().as_slice()).fetch_all(&mut *db).await? {
-        if asker.had(&id(&row, "device", DeviceId::from_slice)?) {
-            since.push(number(&row, "since")?);
-        }
-    }
-    let Some(since) = since.into_iter().min() else { return Ok(Vec::new()) };
     let rows = sql::query(
         "SELECT s.count, m.content FROM sent_counts s CROSS JOIN messages m ON m.local = s.local AND m.id = s.id
-         WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3 AND s.sealed >= ?5 AND m.content IS NOT NULL
+         WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3 AND s.seq > ?4 AND s.sealed >= ?5 AND m.content IS NOT NULL
              AND (m.state <> 'failed' OR m.number IS NOT NULL)
-             AND s.seq > ?4
          ORDER BY s.count LIMIT +?6",
-    ).bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last)).bind(int(since)).bind(int(now.0.saturating_sub(RETENTION_MS)))
-    .bind(int(MAX_UNREAD as u64));
+    );
+    let rows = rows.bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last));
+    let rows = rows
+        .bind(int(asker.account))
+        .bind(int(now.0.saturating_sub(RETENTION_MS)))
+        .bind(int(MAX_UNREAD as u64));
     rows.fetch_all(db).await?.iter().map(|row| Ok((number(row, "count")?, row.try_get("content")?))).collect()
+}
+
+/// A message in a gap that is not sent again.
+pub(crate) struct LeftOut {
+    pub(crate) local: u64,
+    /// Whether it was meant for the device that asks. Otherwise the account has no right to it.
+    pub(crate) is_lost: bool,
+}
+
+/// Returns the messages in a gap that a device will never get. Those that were deleted for everybody, were never sent, or have a
+/// newer count in another room are no loss.
+pub(crate) async fn left_out(
+    db: &mut SqliteConnection,
+    gap: &Gap,
+    asker: Standing,
+    now: Millis,
+) -> Result<Vec<LeftOut>, VaultError> {
+    let rows = sql::query(
+        "SELECT s.local, s.seq > ?4 AS is_lost FROM sent_counts s LEFT JOIN messages m ON m.local = s.local
+         WHERE s.room = ?1 AND s.count BETWEEN ?2 AND ?3
+             AND (s.seq <= ?4 AND s.local > ?7 OR s.seq > ?5 AND (s.sealed < ?6 OR m.content IS NULL))
+             AND (m.local IS NULL OR (m.content IS NOT NULL OR m.deleted = 0) AND (m.state <> 'failed' OR m.number IS NOT NULL))
+             AND NOT EXISTS (SELECT 1 FROM sent_counts later WHERE later.local = s.local AND later.seq > s.seq)",
+    );
+    let rows = rows.bind(gap.room.as_bytes().as_slice()).bind(int(gap.first)).bind(int(gap.last));
+    let rows = rows
+        .bind(int(asker.account))
+        .bind(int(asker.device))
+        .bind(int(now.0.saturating_sub(RETENTION_MS)))
+        .bind(int(asker.arrival));
+    let read =
+        |row: &SqliteRow| Ok(LeftOut { local: number(row, "local")?, is_lost: number(row, "is_lost")? == 1 });
+    rows.fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Lets the devices of a room ask for what is sent from now on.
@@ -148,25 +224,42 @@ pub(crate) async fn remove_audience(
     Ok(())
 }
 
-/// Queues a marker for a room. Unless `always` is set, it is dropped if there is no count to name.
+/// The kinds of marker. Of two that are wanted for a room, the later kind is sent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Marker {
+    /// It is dropped if there is no count to name.
+    IfCounted,
+    Always,
+    /// It also asks the other devices for their markers.
+    Asking,
+}
+
+/// Queues a marker for a room.
 pub(crate) async fn want_marker(
     db: &mut SqliteConnection,
     room: &RoomId,
-    always: bool,
+    kind: Marker,
 ) -> Result<(), VaultError> {
     sql::query("INSERT INTO markers VALUES (?1, ?2) ON CONFLICT DO UPDATE SET always = max(always, ?2)")
         .bind(room.as_bytes().as_slice())
-        .bind(always)
+        .bind(int(kind as u64))
         .execute(db)
         .await?;
     Ok(())
 }
 
-/// Returns the active rooms that get a marker, each with its `always`.
-pub(crate) async fn wanted_markers(db: &mut SqliteConnection) -> Result<Vec<(RoomId, bool)>, VaultError> {
+/// Returns the active rooms that get a marker.
+pub(crate) async fn wanted_markers(db: &mut SqliteConnection) -> Result<Vec<(RoomId, Marker)>, VaultError> {
     let rows =
         sql::query("SELECT room, always FROM markers CROSS JOIN rooms USING (room) WHERE state = 'active'");
-    let read = |row: &SqliteRow| Ok((id(row, "room", RoomId::from_slice)?, number(row, "always")? == 1));
+    let read = |row: &SqliteRow| {
+        let kind = match number(row, "always")? {
+            0 => Marker::IfCounted,
+            1 => Marker::Always,
+            _ => Marker::Asking,
+        };
+        Ok((id(row, "room", RoomId::from_slice)?, kind))
+    };
     rows.fetch_all(db).await?.iter().map(read).collect()
 }
 

@@ -297,30 +297,28 @@ pub(crate) async fn insert_automatic_removal(
     Ok(id)
 }
 
-/// Withdraws such a removal, if it still waits.
-pub(crate) async fn withdraw_automatic_removal(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<(), VaultError> {
-    sql::query("DELETE FROM changes WHERE room = ? AND account = ? AND automatic AND state = 'waiting'")
-        .bind(room.as_bytes().as_slice())
-        .bind(account.as_bytes().as_slice())
-        .execute(db)
-        .await?;
-    Ok(())
+/// The changes that a client makes by itself.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Automatic {
+    /// The invitation of a member of the previous room or of a team.
+    Invitation,
+    Removal,
 }
 
-/// Withdraws the invitation of a member of the previous room or of a team. Returns whether one was waiting.
-pub(crate) async fn remove_carried(
+/// Withdraws such a change about an account. Returns whether one was waiting.
+pub(crate) async fn withdraw(
     db: &mut SqliteConnection,
     room: &RoomId,
     account: &AccountId,
+    kind: Automatic,
 ) -> Result<bool, VaultError> {
-    let done =
-        sql::query("DELETE FROM changes WHERE room = ? AND account = ? AND carried AND state = 'waiting'")
-            .bind(room.as_bytes().as_slice())
-            .bind(account.as_bytes().as_slice());
+    let done = sql::query(
+        "DELETE FROM changes WHERE room = ? AND account = ? AND iif(?, carried, automatic) AND state = 'waiting'",
+    );
+    let done = done
+        .bind(room.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .bind(kind == Automatic::Invitation);
     Ok(done.execute(db).await?.rows_affected() > 0)
 }
 
@@ -351,7 +349,7 @@ pub(crate) async fn move_open(
     from: &RoomId,
     to: &RoomId,
 ) -> Result<(), VaultError> {
-    sql::query("DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR state = 'refused')")
+    sql::query("DELETE FROM changes WHERE room = ? AND (change ->> 'want' = 'devices' OR automatic OR state = 'refused')")
         .bind(from.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
@@ -374,8 +372,8 @@ pub(crate) async fn set_epoch(
     Ok(())
 }
 
-/// Removes the finished changes of a former room. Returns those that the user has made in an epoch or later.
-pub(crate) async fn take_done(
+/// Returns the finished changes that the user has made in a room, in an epoch or later.
+pub(crate) async fn done_since(
     db: &mut SqliteConnection,
     room: &RoomId,
     since: Epoch,
@@ -383,9 +381,15 @@ pub(crate) async fn take_done(
     let rows = sql::query(select!(
         "room = ? AND state = 'done' AND NOT automatic AND coalesce(epoch, 0) >= ? ORDER BY id"
     ));
-    let rows = rows.bind(room.as_bytes().as_slice()).bind(int(since.0)).fetch_all(&mut *db).await?;
-    sql::query("DELETE FROM changes WHERE room = ?").bind(room.as_bytes().as_slice()).execute(db).await?;
+    let rows = rows.bind(room.as_bytes().as_slice()).bind(int(since.0)).fetch_all(db).await?;
     rows.iter().map(read).collect()
+}
+
+/// Lets a finished change be made again in another room. It keeps its place among the user's other changes.
+pub(crate) async fn repeat(db: &mut SqliteConnection, change: u64, room: &RoomId) -> Result<(), VaultError> {
+    sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0, epoch = NULL WHERE id = ?")
+.bind(room.as_bytes().as_slice()).bind(int(change)).execute(db).await?;
+    Ok(())
 }
 
 /// Returns the accounts that are being added, removed or given a role, or for which that was refused within the last minutes. What

@@ -20,6 +20,7 @@ pub(crate) mod members;
 pub(crate) mod movers;
 pub(crate) mod own_commits;
 pub(crate) mod own_key_packages;
+pub(crate) mod own_settings;
 pub(crate) mod profiles;
 pub(crate) mod reentries;
 pub(crate) mod rejoins;

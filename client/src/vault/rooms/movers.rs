@@ -18,6 +18,8 @@ pub(crate) struct Mover {
     pub(crate) held: bool,
     /// The home to which the user has agreed, as an admin.
     pub(crate) approved: Option<Domain>,
+    /// Whether their relay has lost the room, and with it their invitation.
+    pub(crate) is_forgotten: bool,
 }
 
 pub(crate) async fn find(
@@ -34,6 +36,7 @@ pub(crate) async fn find(
         was_deleted: number(&row, "was_deleted")? == 1,
         held: number(&row, "held")? == 1,
         approved: optional_name(&row, "approved")?,
+        is_forgotten: number(&row, "is_forgotten")? == 1,
     })
 }
 
@@ -43,13 +46,14 @@ pub(crate) async fn put(
     account: &AccountId,
     mover: &Mover,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO movers VALUES (?, ?, ?, ?, ?, ?)")
+    sql::query("INSERT OR REPLACE INTO movers VALUES (?, ?, ?, ?, ?, ?, ?)")
         .bind(room.as_bytes().as_slice())
         .bind(account.as_bytes().as_slice())
         .bind(mover.claim.as_ref().map(Signed::to_cbor))
         .bind(mover.was_deleted)
         .bind(mover.held)
         .bind(mover.approved.as_ref().map(Domain::as_str))
+        .bind(mover.is_forgotten)
         .execute(db)
         .await?;
     Ok(())

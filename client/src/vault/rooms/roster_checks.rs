@@ -193,7 +193,10 @@ pub(crate) async fn due(db: &mut SqliteConnection) -> Result<Millis, VaultError>
 }
 
 pub(crate) async fn set_due(db: &mut SqliteConnection, due: Millis) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO roster_check VALUES (1, ?)").bind(int(due.0)).execute(db).await?;
+    sql::query("INSERT INTO roster_check (id, due) VALUES (1, ?1) ON CONFLICT DO UPDATE SET due = ?1")
+        .bind(int(due.0))
+        .execute(db)
+        .await?;
     Ok(())
 }
 
@@ -201,4 +204,11 @@ pub(crate) async fn set_due(db: &mut SqliteConnection, due: Millis) -> Result<()
 pub(crate) async fn hasten(db: &mut SqliteConnection, due: Millis) -> Result<(), VaultError> {
     sql::query("UPDATE roster_check SET due = min(due, ?)").bind(int(due.0)).execute(db).await?;
     Ok(())
+}
+
+/// Stores the time of a comparison. Returns that of the previous one.
+pub(crate) async fn set_done(db: &mut SqliteConnection, now: Millis) -> Result<Option<Millis>, VaultError> {
+    let row = sql::query("SELECT max(done) AS done FROM roster_check").fetch_one(&mut *db).await?;
+    sql::query("UPDATE roster_check SET done = ?").bind(int(now.0)).execute(db).await?;
+    Ok(optional_number(&row, "done")?.map(Millis))
 }

@@ -70,6 +70,13 @@ pub(crate) fn new_id(role: Role, epoch: Epoch) -> RoomId {
     }
 }
 
+/// Returns the epoch of the previous room that the founder of a successor had reached. The id of an earlier version is random, and
+/// nearly always names an epoch that no room reaches.
+pub(crate) fn founder_epoch(room: &RoomId) -> Option<Epoch> {
+    let [high, low, ..] = *room.as_bytes();
+    Some(!u16::from_be_bytes([high, low])).filter(|epoch| *epoch < u16::MAX).map(|epoch| Epoch(epoch.into()))
+}
+
 /// Returns the room and the value of a record about a successor.
 pub(crate) fn read(record: &Record) -> Option<(RoomId, Succession)> {
     Some((

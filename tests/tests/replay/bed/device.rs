@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use posthouse_client::{Client, Conversation, Event, Message, Page, Profile, RoomState, Unlock, Until};
-use posthouse_spec::room::Role;
+use posthouse_client::{
+    Client, Conversation, DeliveryState, Event, Message, Page, Profile, RoomState, Unlock, Until,
+};
+use posthouse_spec::room::{Role, RoomKind};
 use posthouse_spec::{AccountId, Alias, RoomId};
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
@@ -75,6 +77,19 @@ impl Device {
         self.client.whoami().await.expect("an account").alias
     }
 
+    /// Returns the id under which this device knows a group. Somebody who has joined it after a move knows it by a later room.
+    pub(crate) async fn id_of(&self, group: &RoomId) -> RoomId {
+        let mut groups = self.client.rooms().await.expect("the rooms");
+        groups.retain(|room| room.kind == RoomKind::Group);
+        if let [only] = &groups[..] { only.room } else { *group }
+    }
+
+    /// Returns the direct chat with an account, by the address that this device knows for it.
+    pub(crate) async fn direct_chat(&self, account: &AccountId) -> Option<Conversation> {
+        let contacts = self.client.contacts().await.expect("the contacts");
+        Some(Conversation::With(contacts.into_iter().find(|contact| contact.account == *account)?.alias?))
+    }
+
     /// Returns all lines of a chat; none if the device does not know it.
     pub(crate) async fn history(&self, chat: &Conversation) -> Vec<Message> {
         self.client.history(chat, Page::default()).await.unwrap_or_default()
@@ -88,6 +103,22 @@ impl Device {
         found.pop()
     }
 
+    /// Returns the lines of a chat that tell of messages which are lost for good.
+    pub(crate) async fn losses(&self, chat: &Conversation) -> Vec<String> {
+        let lines = self.history(chat).await.into_iter().filter_map(|line| line.text);
+        lines.filter(|line| line.contains("no longer available")).collect()
+    }
+
+    /// Returns the people who have received an own message, by their receipts.
+    pub(crate) async fn receivers(&self, sent: &Message) -> Vec<AccountId> {
+        let people = self.client.receipts(sent.local).await.expect("an own message").people;
+        people
+            .iter()
+            .filter(|person| person.state >= DeliveryState::Delivered)
+            .map(|person| person.account)
+            .collect()
+    }
+
     /// Checks whether any chat has a text.
     pub(crate) async fn has_anywhere(&self, text: &str) -> bool {
         for room in self.client.rooms().await.expect("the rooms") {
@@ -99,11 +130,11 @@ impl Device {
     }
 
     pub(crate) async fn state(&self, group: &RoomId) -> Option<RoomState> {
-        self.client.room(group).await.ok().map(|room| room.state)
+        self.client.room(&self.id_of(group).await).await.ok().map(|room| room.state)
     }
 
     pub(crate) async fn members(&self, group: &RoomId) -> BTreeMap<AccountId, Role> {
-        let members = self.client.members(group).await.unwrap_or_default();
+        let members = self.client.members(&self.id_of(group).await).await.unwrap_or_default();
         members.into_iter().map(|member| (member.account, member.role)).collect()
     }
 }

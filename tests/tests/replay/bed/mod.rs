@@ -7,5 +7,6 @@ pub(crate) mod machine;
 mod relay;
 mod world;
 
+pub(crate) use self::device::Device;
 pub(crate) use self::machine::story;
 pub(crate) use self::world::World;

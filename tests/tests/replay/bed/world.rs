@@ -6,8 +6,8 @@ use std::ops::Index;
 use std::time::Duration;
 
 use posthouse_client::{
-    Client, ClientError, Conversation, DirectoryKind, Move, NewRoom, OldDevices, Recovery, RoomChange,
-    RoomState,
+    Client, ClientError, Conversation, DirectoryKind, Move, NewRoom, OldDevices, ProfileChange, Recovery,
+    RoomChange, RoomState,
 };
 use posthouse_spec::room::{Role, RoomKind, Suite};
 use posthouse_spec::{Alias, RoomId};
@@ -19,8 +19,8 @@ use super::relay::Relay;
 
 /// Time after which everything is done that waits for no timer, seconds.
 const MOMENT: u64 = 2;
-/// Time after which an awaited state counts as never reached, seconds.
-const TIMEOUT: u64 = 300;
+/// Time after which an awaited state counts as never reached, seconds. Relays that have no traffic notice a restore after six minutes.
+const TIMEOUT: u64 = 900;
 
 pub(crate) struct World {
     pub(crate) seed: u64,
@@ -82,13 +82,14 @@ impl World {
 
     /// Waits until a check finds no fault, and fails with the last one otherwise.
     pub(crate) async fn until_no_fault(&self, check: impl AsyncFn() -> Option<String>) {
-        let deadline = Instant::now() + Duration::from_secs(TIMEOUT);
+        let began = Instant::now();
         while let Some(fault) = check().await {
-            if Instant::now() > deadline {
+            let waited = began.elapsed().as_secs();
+            if waited > TIMEOUT {
                 self.show_chats().await;
                 panic!("{fault}");
             }
-            self.wait(MOMENT).await;
+            self.wait(MOMENT.max(waited / 10)).await;
         }
     }
 
@@ -301,15 +302,20 @@ impl World {
 
     /// Checks that each of some people hears all the others. Returns what they have written.
     pub(crate) async fn all_hear_each_other(&self, names: &str, group: &RoomId) -> Vec<String> {
-        let (chat, time) = (Conversation::Room(*group), self.began.elapsed().as_secs());
+        let time = self.began.elapsed().as_secs();
         for author in names.split(' ') {
             self.until(format_args!("{author} writes"), async || {
-                self[author].client.send_to_room(group, &format!("{author} at {time}")).await.is_ok()
+                self[author]
+                    .client
+                    .send_to_room(&self[author].id_of(group).await, &format!("{author} at {time}"))
+                    .await
+                    .is_ok()
             })
             .await;
         }
         for author in names.split(' ') {
             for reader in names.split(' ') {
+                let chat = Conversation::Room(self[reader].id_of(group).await);
                 self.gets(reader, &chat, &format!("{author} at {time}")).await;
             }
         }
@@ -357,6 +363,12 @@ impl World {
         self.log(format_args!("{by} moves the group"));
         self[by].client.move_room(group).await.expect("the move is allowed");
         self.wait(MOMENT).await;
+    }
+
+    pub(crate) async fn rename(&self, by: &str, group: &RoomId, name: &str) -> Result<(), ClientError> {
+        self.log(format_args!("{by} calls the group `{name}`"));
+        let change = ProfileChange { name: Some(name.to_owned()), ..ProfileChange::default() };
+        self[by].client.set_room_profile(group, &change).await.map(drop)
     }
 
     /// Lets a group follow the team Sales of its owner's relay.

@@ -7,7 +7,7 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 
-use super::record::{Decision, Record, Written};
+use super::record::{Decision, PAIRS, Record, Written};
 use crate::bed::World;
 
 /// Number of events of a seed.
@@ -106,14 +106,13 @@ impl Life {
     async fn event(&mut self, world: &mut World) {
         let (who, relay) = (self.choose(&self.record.people.clone()), self.choose(&RELAYS));
         match self.rng.random_range(0..115) {
+            0..7 => self.write_directly(world).await,
+            // A change that has not left a lost device is lost with it.
+            7..10 if self.kind != Kind::MovingAccounts => self.rename(world).await,
             30..40 if world[who].is_online() => world.offline(who).await,
             30..48 => world.online(who).await,
             48..62 => self.decide(world).await,
-            // While the owner is suspended, a move would be the decision to take the group over.
-            62..69 if !self.suspended.contains("olga") => {
-                let moved = world[who].client.move_room(&self.record.group).await;
-                world.log(format_args!("{who} moves the group: {moved:?}"));
-            }
+            62..69 if !self.suspended.contains("olga") => self.move_group(world, who).await,
             69..73 => {
                 let other =
                     self.choose(&RELAYS.into_iter().filter(|other| *other != relay).collect::<Vec<_>>());
@@ -133,7 +132,6 @@ impl Life {
             89..93 => {
                 world.log(format_args!("{relay} is restored"));
                 world.relay(relay).restore().await;
-                self.record.written.iter_mut().for_each(|written| written.is_before_restore = true);
             }
             93..96 => {
                 // Nothing is promised for a relay that is away for longer than the retention.
@@ -154,7 +152,7 @@ impl Life {
     }
 
     async fn write(&mut self, world: &World, author: &'static str) {
-        let (text, group) = (format!("text {}", self.at), &self.record.group);
+        let (text, group) = (format!("text {}", self.at), &world[author].id_of(&self.record.group).await);
         let members = world[author].members(group).await.into_keys().collect();
         let is_queued = world[author].client.send_texts(&Conversation::Room(*group), &[&text]).await.is_ok();
         world.log(format_args!("{author} writes `{text}`: {is_queued}"));
@@ -162,11 +160,45 @@ impl Life {
         self.record.written.extend(is_queued.then(|| Written {
             author,
             text,
+            to: None,
             members,
             has_receipt: false,
-            is_before_restore: false,
+
             exempt: BTreeSet::new(),
         }));
+    }
+
+    /// Nobody decides to take the group over from an owner who is suspended, or seems to be.
+    async fn move_group(&self, world: &World, who: &str) {
+        let (client, group) = (&world[who].client, world[who].id_of(&self.record.group).await);
+        if client.room_moves(&group).await.is_ok_and(|moves| !moves.takes_over) {
+            let moved = client.move_room(&group).await;
+            world.log(format_args!("{who} moves the group: {moved:?}"));
+        }
+    }
+
+    async fn write_directly(&mut self, world: &World) {
+        let (one, other) = self.choose(&PAIRS);
+        let (author, to) = self.choose(&[(one, other), (other, one)]);
+        let (text, chat) = (format!("text {}", self.at), world.with(to).await);
+        let is_queued = world[author].client.send_texts(&chat, &[&text]).await.is_ok();
+        world.log(format_args!("{author} writes `{text}` to {to}: {is_queued}"));
+        let members = BTreeSet::from([world[to].account]);
+        self.record.written.extend(is_queued.then(|| Written {
+            author,
+            text,
+            to: Some(to),
+            members,
+            has_receipt: false,
+            exempt: BTreeSet::new(),
+        }));
+    }
+
+    async fn rename(&mut self, world: &World) {
+        let name = format!("name {}", self.at);
+        if world.rename("olga", &self.record.group, &name).await.is_ok() {
+            self.record.name = name;
+        }
     }
 
     /// Each person has one other who decides about them, so the last decision is the one that counts.

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use posthouse_client::{ChangeState, Conversation, MessageState, RoomState};
+use posthouse_client::{ChangeState, MessageState, RoomState};
 
-use super::record::{Record, Written};
+use super::record::{Decision, PAIRS, Record, Written};
 use crate::bed::World;
 
 pub(super) async fn check(world: &World, record: &Record) {
@@ -13,6 +13,13 @@ pub(super) async fn check(world: &World, record: &Record) {
         record.people.iter().copied().partition(|name| record.role(name).is_some());
     one_room(world, record, &members).await;
     let texts = world.all_hear_each_other(&members.join(" "), &record.group).await;
+    for (one, other) in PAIRS {
+        for (author, reader) in [(one, other), (other, one)] {
+            let text = format!("{author} to {reader}");
+            world.say(author, &world.with(reader).await, &text).await;
+            world.gets(reader, &world.with(author).await, &text).await;
+        }
+    }
     for written in &record.written {
         delivery(world, record, written).await;
     }
@@ -27,8 +34,12 @@ async fn one_room(world: &World, record: &Record, members: &[&str]) {
     let wanted: BTreeMap<_, _> =
         members.iter().filter_map(|name| Some((world[*name].account, record.role(name)?))).collect();
     let moves = async |name: &str| {
-        let moves = world[name].client.room_moves(group).await.ok()?;
-        Some((moves.current_room, moves.offers.len() + moves.returned.len() + moves.movers.len()))
+        let id = world[name].id_of(group).await;
+        let moves = world[name].client.room_moves(&id).await.ok()?;
+        Some((
+            moves.current_room.unwrap_or(id),
+            moves.offers.len() + moves.returned.len() + moves.movers.len(),
+        ))
     };
     let fault = async || {
         let (first, shown) =
@@ -47,13 +58,25 @@ async fn one_room(world: &World, record: &Record, members: &[&str]) {
                 _ => {}
             }
         }
+        let rules = world["olga"].client.room_rules(group).await.ok().flatten();
+        let banned = rules.map(|rules| rules.banned).unwrap_or_default();
+        for name in record.people.iter().filter(|name| record.last_decision(name) == Some(Decision::Ban)) {
+            if banned.iter().all(|person| person.account != world[*name].account) {
+                return Some(format!("removals: {name} is not banned, although a person has banned them"));
+            }
+        }
         for (name, device) in world.devices.iter().filter(|(_, device)| wanted.contains_key(&device.account))
         {
+            let group = &device.id_of(group).await;
             let changes = device.client.changes(group).await.unwrap_or_default();
             for (holds, what) in [
                 (device.state(group).await == Some(RoomState::Active), "is not in the group"),
                 (moves(name).await == first, "is in another room than olga, or has an open question"),
                 (device.members(group).await == wanted, "has other members"),
+                (
+                    device.client.room_profile(group).await.is_ok_and(|profile| profile.name == record.name),
+                    "has another name for the group",
+                ),
                 (
                     changes.iter().all(|change| change.state != ChangeState::Waiting),
                     "has a change that waits",
@@ -74,12 +97,12 @@ async fn one_room(world: &World, record: &Record, members: &[&str]) {
     }
 }
 
-/// Each member whom the author saw has the text once, or one of the two is told. Nobody has it whose removal the author knew.
+/// Each recipient whom the author saw has the text once, or one of the two is told. Nobody has it whose removal the author knew.
 async fn delivery(world: &World, record: &Record, written: &Written) {
-    let (chat, Written { author, text, exempt, .. }) = (Conversation::Room(record.group), written);
-    let sent = async || world[*author].find(&chat, text).await;
+    let Written { author, text, to, exempt, .. } = written;
+    let sent = written.find(world, record.group, &world[*author]).await;
     assert!(
-        !written.has_receipt || sent().await.is_none_or(|sent| sent.state != MessageState::Failed),
+        !written.has_receipt || sent.is_none_or(|sent| sent.state != MessageState::Failed),
         "delivery: `{text}` has failed after a receipt"
     );
     for reader in record.people.iter().copied().filter(|reader| reader != author) {
@@ -88,27 +111,32 @@ async fn delivery(world: &World, record: &Record, written: &Written) {
                 record.has_come_back(reader) || !world[reader].has_anywhere(text).await,
                 "removals: {reader} reads `{text}`, although {author} knew of the removal"
             );
-        } else if [reader, author].iter().all(|name| record.was_always_member(name) && !exempt.contains(name))
+        } else if [reader, author]
+            .iter()
+            .all(|name| (to.is_some() || record.was_always_member(name)) && !exempt.contains(name))
         {
-            let is_settled = async || {
-                let sent = sent().await.expect("the author has it");
-                let is_gap = |line: &String| line.contains(author) && line.contains("no longer available");
-                world[reader].find(&chat, text).await.is_some()
-                    || sent.state == MessageState::Failed
-                    || sent.state == MessageState::Accepted && sent.reason.is_some()
-                    || world[reader]
-                        .history(&chat)
-                        .await
-                        .iter()
-                        .filter_map(|line| line.text.as_ref())
-                        .any(is_gap)
-            };
-            world
-                .until_no_fault(async || {
-                    (!is_settled().await)
-                        .then(|| format!("delivery: {reader} lacks `{text}`, and nobody is told"))
-                })
-                .await;
+            world.until_no_fault(async || silent_loss(world, record, written, reader).await).await;
         }
     }
+}
+
+/// Describes how a reader lacks a text without anybody being told, or although its author sees a receipt.
+async fn silent_loss(world: &World, record: &Record, written: &Written, reader: &str) -> Option<String> {
+    let (Written { author, text, .. }, device) = (written, &world[reader]);
+    for own in world.devices.values().filter(|own| own.account == device.account) {
+        if written.find(world, record.group, own).await.is_some() {
+            return None;
+        }
+    }
+    let Some(sent) = written.find(world, record.group, &world[*author]).await else {
+        return Some(format!("delivery: {author} has lost the own `{text}`"));
+    };
+    if world[*author].receivers(&sent).await.contains(&device.account) {
+        return Some(format!("delivery: {reader} lacks `{text}`, and {author} sees a receipt"));
+    }
+    let chat = written.chat(world, record.group, device).await.expect("they have heard each other");
+    let is_told = sent.state == MessageState::Failed
+        || sent.state == MessageState::Accepted && sent.reason.is_some()
+        || device.losses(&chat).await.iter().any(|line| line.contains(author));
+    (!is_told).then(|| format!("delivery: {reader} lacks `{text}`, and nobody is told"))
 }

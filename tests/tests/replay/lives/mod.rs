@@ -1,4 +1,4 @@
-//! Random lives of one group: a seed chooses the `events`, and the `invariants` must hold after them.
+//! Random lives of a group and two direct chats: a seed chooses the `events`, and the `invariants` must hold after them.
 //!
 //! `POSTHOUSE_REPLAY_SEED=17` replays one seed and prints its trace. `POSTHOUSE_REPLAY_SEEDS` and `POSTHOUSE_REPLAY_FROM` choose a range.
 

@@ -2,25 +2,42 @@
 
 use std::collections::BTreeSet;
 
-use posthouse_client::Conversation;
+use posthouse_client::{Conversation, Message};
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, RoomId};
 
-use crate::bed::World;
+use crate::bed::{Device, World};
 
-/// A text that somebody has written to the group.
+/// The pairs who have a direct chat. It begins with their first text.
+pub(super) const PAIRS: [(&str, &str); 2] = [("olga", "bob"), ("olga", "dave")];
+
+/// A text that somebody has written.
 pub(super) struct Written {
     pub(super) author: &'static str,
     pub(super) text: String,
+    /// The other person of a direct chat. Without one, the text is for the group.
+    pub(super) to: Option<&'static str>,
     /// The members that the author saw.
     pub(super) members: BTreeSet<AccountId>,
 
     /// Whether the author has seen a receipt for it.
     pub(super) has_receipt: bool,
-    /// Whether a relay was restored since.
-    pub(super) is_before_restore: bool,
+
     /// The people for whom nothing is promised, such as those who have lost their device since.
     pub(super) exempt: BTreeSet<&'static str>,
+}
+
+impl Written {
+    /// Returns the text's chat on a device, unless that is a direct chat which the device does not have.
+    pub(super) async fn chat(&self, world: &World, group: RoomId, device: &Device) -> Option<Conversation> {
+        let Some(to) = self.to else { return Some(Conversation::Room(device.id_of(&group).await)) };
+        let other = if device.account == world[to].account { self.author } else { to };
+        device.direct_chat(&world[other].account).await
+    }
+
+    pub(super) async fn find(&self, world: &World, group: RoomId, device: &Device) -> Option<Message> {
+        device.find(&self.chat(world, group, device).await?, &self.text).await
+    }
 }
 
 /// What the owner, the admin or the operator has wanted for somebody.
@@ -53,6 +70,8 @@ impl Decision {
 
 pub(super) struct Record {
     pub(super) group: RoomId,
+    /// The last name that the owner has given to the group.
+    pub(super) name: String,
     /// The first device of each person.
     pub(super) people: Vec<&'static str>,
     pub(super) written: Vec<Written>,
@@ -65,6 +84,7 @@ impl Record {
     pub(super) fn new(group: RoomId, people: &[&'static str]) -> Self {
         Self {
             group,
+            name: "G".to_owned(),
             people: people.to_vec(),
             written: Vec::new(),
             decisions: Vec::new(),
@@ -100,15 +120,10 @@ impl Record {
 
     /// Notes what people have before so much time passes that waiting messages expire.
     pub(super) async fn before_expiry(&mut self, world: &World) {
-        let chat = Conversation::Room(self.group);
         for written in &mut self.written {
-            let sent = world[written.author].find(&chat, &written.text).await;
+            let sent = written.find(world, self.group, &world[written.author]).await;
             written.has_receipt |=
                 sent.and_then(|sent| sent.receipts).is_some_and(|receipts| receipts.delivered > 0);
-            // After a restore, author and reader must be online within the retention (docs/limits.md).
-            written.exempt.extend(
-                self.people.iter().filter(|name| written.is_before_restore && !world[name].is_online()),
-            );
         }
     }
 }

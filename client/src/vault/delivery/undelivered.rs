@@ -1,0 +1,114 @@
+//! Table of the people who are known to lack an own message.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+use posthouse_spec::limits::RETENTION_MS;
+use posthouse_spec::{AccountId, DeviceId, Millis, RoomId};
+
+use crate::error::VaultError;
+use crate::vault::db::columns::{id, int, number};
+use crate::vault::db::sql::{self, SqliteConnection};
+
+/// Stores that an account lacks a message: by the word of one of its devices, or else by that of its relay.
+pub(crate) async fn put(
+    db: &mut SqliteConnection,
+    local: u64,
+    account: &AccountId,
+    device: Option<&DeviceId>,
+) -> Result<(), VaultError> {
+    sql::query("INSERT OR IGNORE INTO undelivered VALUES (?, ?, coalesce(?, x''))")
+        .bind(int(local))
+        .bind(account.as_bytes().as_slice())
+        .bind(device.map(|device| device.as_bytes().as_slice()))
+        .execute(db)
+        .await?;
+    Ok(())
+}
+
+/// Returns the accounts that lack a message.
+pub(crate) async fn accounts(db: &mut SqliteConnection, local: u64) -> Result<Vec<AccountId>, VaultError> {
+    Ok(by_account(db, local..=local).await?.into_keys().collect())
+}
+
+/// Returns the messages that each account lacks, in a range of local ids.
+pub(crate) async fn by_account(
+    db: &mut SqliteConnection,
+    among: RangeInclusive<u64>,
+) -> Result<BTreeMap<AccountId, BTreeSet<u64>>, VaultError> {
+    let rows = sql::query("SELECT account, local FROM undelivered WHERE local BETWEEN ? AND ?");
+    let mut lacks = BTreeMap::<_, BTreeSet<_>>::new();
+    for row in rows.bind(int(*among.start())).bind(int(*among.end())).fetch_all(db).await? {
+        lacks.entry(id(&row, "account", AccountId::from_slice)?).or_default().insert(number(&row, "local")?);
+    }
+    Ok(lacks)
+}
+
+/// Applies a device's receipt for the message `named`. Returns the messages that its account no longer lacks, each with its chat.
+///
+/// A receipt covers earlier messages only as far as the device would have noticed their loss, and has not asked for them in vain.
+/// A recent message is repeated when it is missed, unless a request for it has failed. The loss of any other shows only to a device
+/// for which it was meant, and only by a count of the same room.
+pub(crate) async fn take_receipt(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    (account, device): (&AccountId, &DeviceId),
+    named: u64,
+    now: Millis,
+) -> Result<Vec<(u64, RoomId)>, VaultError> {
+    let rows = sql::query(
+        "SELECT DISTINCT u.local, m.room FROM undelivered u CROSS JOIN messages m USING (local) CROSS JOIN rooms r ON r.room = m.room
+         WHERE u.account = ?2 AND u.local <= ?4 AND r.conversation = (SELECT conversation FROM rooms WHERE room = ?1)
+             AND NOT EXISTS (SELECT 1 FROM undelivered WHERE local = u.local AND account = ?2 AND device = ?3)
+             AND (m.sent >= ?5 AND NOT EXISTS (SELECT 1 FROM undelivered WHERE local = u.local AND account = ?2 AND device <> x'') OR EXISTS (
+                 SELECT 1 FROM sent_counts s CROSS JOIN sent_counts n ON n.local = ?4 AND n.room = s.room
+                     CROSS JOIN audience a ON a.conversation = r.conversation AND a.device = ?3 AND a.since < s.seq
+                 WHERE s.local = u.local))",
+    );
+    let rows = rows
+        .bind(room.as_bytes().as_slice())
+        .bind(account.as_bytes().as_slice())
+        .bind(device.as_bytes().as_slice());
+    let mut ended = Vec::new();
+    for row in rows.bind(int(named)).bind(int(now.0.saturating_sub(RETENTION_MS))).fetch_all(&mut *db).await?
+    {
+        let local = number(&row, "local")?;
+        sql::query("DELETE FROM undelivered WHERE local = ? AND account = ?")
+            .bind(int(local))
+            .bind(account.as_bytes().as_slice())
+            .execute(&mut *db)
+            .await?;
+        ended.push((local, id(&row, "room", RoomId::from_slice)?));
+    }
+    Ok(ended)
+}
+
+/// Returns the messages of a chat, in a range of local ids, that have failed because somebody lacks them, each with its chat.
+pub(crate) async fn failed(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    among: RangeInclusive<u64>,
+) -> Result<Vec<(u64, RoomId)>, VaultError> {
+    let rows = sql::query(
+        "SELECT DISTINCT u.local, m.room FROM undelivered u CROSS JOIN messages m USING (local)
+         WHERE u.local BETWEEN ? AND ? AND m.state = 'failed' AND m.room = ?",
+    );
+    let rows = rows
+        .bind(int(*among.start()))
+        .bind(int(*among.end()))
+        .bind(chat.as_bytes().as_slice())
+        .fetch_all(db)
+        .await?;
+    rows.iter().map(|row| Ok((number(row, "local")?, id(row, "room", RoomId::from_slice)?))).collect()
+}
+
+/// Stores that a message has reached somebody. `reason` says who lacks it.
+pub(crate) async fn set_delivered(
+    db: &mut SqliteConnection,
+    local: u64,
+    reason: Option<&str>,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE messages SET state = 'accepted', reason = ?, details = nullif(json_remove(details, '$.failure'), '{}') WHERE local = ?")
+        .bind(reason).bind(int(local)).execute(db).await?;
+    Ok(())
+}
