@@ -10,7 +10,6 @@ mod alerts;
 mod api;
 mod backups;
 mod certificates;
-mod changing_relays;
 mod chat;
 mod cluster;
 mod connection;
