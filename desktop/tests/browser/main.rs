@@ -101,6 +101,10 @@ async fn run_in(form: &str, script: &str, domains: &[&str]) -> Result<()> {
                 Some(("stop", domain)) => network.relay(domain).kill().await?,
                 Some(("start", domain)) => network.relay(domain).start().await?,
                 Some(("expire", domain)) => delete_chunks(&network.relay(domain).data())?,
+                Some(("delete", alias)) => {
+                    let (name, domain) = alias.split_once('@').context("an alias")?;
+                    network.relay(domain).admin(&["accounts", "delete", name, "--yes"]).await?;
+                }
                 _ => bail!("the script asked for `{request}`"),
             }
             answers.write_all(b"done\n").await?;

@@ -203,6 +203,23 @@ await play(async (cast) => {
     await bob.sees('moved this group to');
   });
 
+  await step('a member takes over a group whose owner is deleted', async () => {
+    const nora = new Person('nora', 'b.localhost');
+    await nora.enrol();
+    await nora.befriend(bob);
+    await does('nora', 'room', 'create', 'Archive', bob.alias);
+    await bob.choose('Archive');
+    await ask(`delete ${nora.alias}`);
+    await bob.sees('can take it over');
+    await bob.openDetails();
+    await press(bob, 'Take over this group');
+    await bob.page.getByText('You become the only owner').waitFor();
+    await review(bob.page, 'take over');
+    await press(bob, 'Move');
+    await bob.uncoverChat();
+    await bob.sees('took it over');
+  });
+
   await step('a backup and the words are enough', async () => {
     const {page} = await carol.start({args: keyOf('laptop')}, 'laptop');
     await page.getByRole('button', {name: 'Recover my account'}).click();

@@ -21,6 +21,8 @@ const WIDE_CHANGES = /** @type {const} */ ([
 export const me = {alias: '', name: '', account: '', domain: '', hasUnseenWords: false};
 export const meChanged = new Signal();
 export const chats = new ChatStore(call);
+/** Says that this window has moved a group, which adds lines to its chat. No event reports them. */
+export const groupMoved = new Signal();
 export const drafts = new DraftStore(call, draftFiles, chats);
 let online = false;
 /** Returns whether the program is connected to the relay. */

@@ -11,7 +11,7 @@ import {t} from '../i18n/texts.js';
 import {h} from '../lib/dom.js';
 import {reconcile} from '../lib/reconcile.js';
 import {debounce} from '../lib/timing.js';
-import {chats} from '../state/account.js';
+import {chats, groupMoved} from '../state/account.js';
 import {allows} from '../state/chats.js';
 import {onceOpened} from '../state/files.js';
 import {grouping} from '../state/messages.js';
@@ -152,6 +152,7 @@ export class MessageList {
       on('marked', this.refresh),
       on('disappeared', this.refresh),
       onceOpened.subscribe(this.refresh),
+      groupMoved.subscribe(this.refresh),
       on('caught-up', this.refresh),
       on('history-news', this.refresh),
       on('chats-changed', ({erased}) => erased.includes(this.#chat.key) && this.refresh()),

@@ -10,7 +10,7 @@
 import {call, on} from '../../api/connection.js';
 import {t} from '../../i18n/texts.js';
 import {fill, h} from '../../lib/dom.js';
-import {chats, me} from '../../state/account.js';
+import {chats, groupMoved, me} from '../../state/account.js';
 import {isOver} from '../../state/chats.js';
 import {leaversText} from '../../state/event-text.js';
 import {nameText} from '../../state/names.js';
@@ -88,6 +88,7 @@ async function moveGroup(room, own, takesOver) {
   const {queued} = await call('room_move', {room, timeout_ms: HUB_TIMEOUT});
   if (queued) toast(t('group.change.waits'));
   chats.invalidate(room);
+  groupMoved.emit();
 }
 
 /**
