@@ -1,7 +1,8 @@
 //! Messages that a relay has accepted, and could not deliver everywhere.
 //!
-//! A relay knows devices, and not whether a message has reached its recipient in another way. So a relay's notice does not
-//! end a receipt, and only a receipt ends a failure. A device that asks for a message in vain lacks it, whatever its later receipts cover.
+//! A relay knows only devices, and cannot tell whether a message has reached its recipient in another way. So its failure notice never
+//! overrides a receipt, and only a receipt clears a failure. If a device requests a message that cannot be sent again, the message
+//! stays undelivered to that device, even if its later receipts cover the message.
 
 use std::ops::RangeInclusive;
 

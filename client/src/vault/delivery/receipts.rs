@@ -255,7 +255,7 @@ impl Recipient {
     }
 }
 
-/// Returns all accounts in a room except the own one, to judge the messages with the local ids `among`.
+/// Returns the other members of a room. Their delivery state is loaded for the messages whose local ids are in `among`.
 pub(crate) async fn recipients(
     db: &mut SqliteConnection,
     own: &AccountId,

@@ -1,4 +1,4 @@
-//! Table of the people who are known to lack an own message.
+//! Table of the people who are known not to have received a message that this device sent.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -10,7 +10,7 @@ use crate::error::VaultError;
 use crate::vault::db::columns::{id, int, number};
 use crate::vault::db::sql::{self, SqliteConnection};
 
-/// Stores that an account lacks a message: by the word of one of its devices, or else by that of its relay.
+/// Stores that an account lacks a message: as reported by one of its devices, or else by its relay.
 pub(crate) async fn put(
     db: &mut SqliteConnection,
     local: u64,
@@ -46,9 +46,9 @@ pub(crate) async fn by_account(
 
 /// Applies a device's receipt for the message `named`. Returns the messages that its account no longer lacks, each with its chat.
 ///
-/// A receipt covers earlier messages only as far as the device would have noticed their loss, and has not asked for them in vain.
-/// A recent message is repeated when it is missed, unless a request for it has failed. The loss of any other shows only to a device
-/// for which it was meant, and only by a count of the same room.
+/// A receipt covers an earlier message only if the device would have noticed its loss, and has made no unsuccessful request for it.
+/// A recent message is sent again on request, unless such a request has already failed. The loss of any other message is noticed only
+/// by a device that was one of its recipients, and only through a later count in the same room.
 pub(crate) async fn take_receipt(
     db: &mut SqliteConnection,
     room: &RoomId,

@@ -109,9 +109,9 @@ impl Device {
         lines.filter(|line| line.contains("no longer available")).collect()
     }
 
-    /// Returns the people who have received an own message, by their receipts.
+    /// Returns the people whose receipts confirm a message that this device sent.
     pub(crate) async fn receivers(&self, sent: &Message) -> Vec<AccountId> {
-        let people = self.client.receipts(sent.local).await.expect("an own message").people;
+        let people = self.client.receipts(sent.local).await.expect("this device sent the message").people;
         people
             .iter()
             .filter(|person| person.state >= DeliveryState::Delivered)

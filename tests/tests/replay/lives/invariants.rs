@@ -129,7 +129,7 @@ async fn silent_loss(world: &World, record: &Record, written: &Written, reader: 
         }
     }
     let Some(sent) = written.find(world, record.group, &world[*author]).await else {
-        return Some(format!("delivery: {author} has lost the own `{text}`"));
+        return Some(format!("delivery: {author} no longer has the sent `{text}`"));
     };
     if world[*author].receivers(&sent).await.contains(&device.account) {
         return Some(format!("delivery: {reader} lacks `{text}`, and {author} sees a receipt"));
