@@ -41,6 +41,10 @@ export function reconcile(parent, items, view) {
  */
 function replace(stale, fresh) {
   const hadFocus = stale.contains(document.activeElement);
+  const label = hadFocus && document.activeElement?.getAttribute('aria-label');
   stale.replaceWith(fresh);
   if (hadFocus) fresh.focus({preventScroll: true});
+  // Otherwise a key that was meant for a button would act on the whole entry.
+  const same = label && [...fresh.querySelectorAll('button')].find((one) => one.getAttribute('aria-label') === label);
+  if (same) same.focus({preventScroll: true});
 }
