@@ -12,11 +12,14 @@ use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Cbor as _, Domain, RoomId};
 use reqwest::Method;
 
+use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::rooms::invite_links::LinkRow;
+use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::TeamKey;
-use crate::vault::rooms::{contexts, invite_links, profiles, room};
+use crate::vault::rooms::{contexts, invite_links, profiles, room, roster_checks, successors};
 
 const DOING: &str = "read the directory";
 
@@ -92,21 +95,40 @@ pub(crate) async fn set_listing(
         .map(drop)
 }
 
-/// Sends the relay what has changed about the groups that this device has listed. A link that it refuses is revoked.
+/// Sends the relay what has changed about the groups that this account has listed. A link that it refuses is revoked.
 pub(crate) async fn update_listings(context: &Context) -> Result<(), ClientError> {
     let listed = invite_links::listed(context.vault.read().await?.db()?).await?;
     for (link, published) in listed {
-        let group = listing(context, &link).await?.map(|group| group.to_cbor());
-        if group == Some(published) {
+        let mut reader = context.vault.read().await?;
+        let db = reader.db()?;
+        let Some(room) = room::current(db, &link.room).await? else { continue };
+        let has_ended = link.revoked || room.is_over();
+        if !has_ended
+            && (!roster_checks::is_intact(db, &room).await?
+                || profiles::find(db, &room.chat).await?.is_none())
+        {
             continue;
         }
-        let done = set_listing(context, &link.room, group.clone()).await;
+        let group = if has_ended { None } else { listing(db, context, &link, &room).await? };
+        let group = group.map(|group| group.to_cbor());
+        // A device that has just got the link may not have caught up with the group.
+        let is_behind = group.is_none() && link.is_adopted && !link.revoked && published.is_empty();
+        if is_behind || group.as_ref() == Some(&published) {
+            continue;
+        }
+        let former =
+            if published.is_empty() { successors::former_rooms(db, &room.chat).await? } else { Vec::new() };
+        drop(reader);
+        for former in former {
+            set_listing(context, &former, None).await?;
+        }
+        let done = set_listing(context, &room.room, group.clone()).await;
         if done.as_ref().is_err_and(ClientError::is_temporary) {
             return done;
         }
         let (mut tx, group) = (context.vault.begin().await?, group.filter(|_| done.is_ok()));
         if group.is_none() {
-            invite_links::revoke(tx.db()?, link.id).await?;
+            invite_links::revoke(tx.db()?, link.id, clock::now()).await?;
         }
         invite_links::set_listed(tx.db()?, link.id, group).await?;
         tx.commit().await?;
@@ -115,17 +137,17 @@ pub(crate) async fn update_listings(context: &Context) -> Result<(), ClientError
     Ok(())
 }
 
-/// Returns the entry for a link, or `None` if the link has ended or this account owns the group no more.
-async fn listing(context: &Context, link: &LinkRow) -> Result<Option<ListedGroup>, ClientError> {
-    let (mut reader, own) = (context.vault.read().await?, context.owner.account.id());
-    let db = reader.db()?;
-    let is_owner =
-        contexts::newest(db, &link.room).await?.is_some_and(|context| context.role(&own) == Role::Owner);
-    let Some(room) =
-        room::by_id(db, &link.room).await?.filter(|room| is_owner && !link.revoked && !room.is_over())
-    else {
+/// Returns the entry for a link, or `None` if this account no longer owns the group.
+async fn listing(
+    db: &mut SqliteConnection,
+    context: &Context,
+    link: &LinkRow,
+    room: &RoomRow,
+) -> Result<Option<ListedGroup>, ClientError> {
+    let own = context.owner.account.id();
+    if contexts::newest(db, &room.room).await?.is_none_or(|context| context.role(&own) != Role::Owner) {
         return Ok(None);
-    };
+    }
     let text = InviteLink {
         maker: context.owner.alias.clone(),
         key: link.secret.public(),
@@ -135,6 +157,6 @@ async fn listing(context: &Context, link: &LinkRow) -> Result<Option<ListedGroup
         name: Text::clipped(&profile.name),
         description: Text::clipped(&profile.description),
         link: Text::clipped(&text.to_string()),
-        approve: link.approve,
+        approve: link.needs_approval(&context.owner.account.now()),
     }))
 }

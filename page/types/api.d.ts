@@ -1328,7 +1328,7 @@ export interface Methods {
       warnings: Warning[];
     };
   };
-  /** Lists the invite links to a room that were created here. */
+  /** Lists your invite links to a room. */
   room_links: {
     params: {
       /** The room: its name, its id, or the first 8 digits of that or more. */
@@ -2920,7 +2920,7 @@ export interface AuditedGroup {
   name: string;
   /** The relays whose teams it follows. They name its members. */
   named_by: Domain[];
-  /** Whether this device has given its name, its description and an invite link to the own relay. */
+  /** Whether this account has given its name, its description and an invite link to the own relay. */
   listed: boolean;
 }
 
@@ -3083,7 +3083,7 @@ export interface Chat {
   may_write: boolean;
   /** Number of unread messages that mention the user. They count even if the chat is muted. */
   mentions: number;
-  /** Number of people who wait for the user to let them in. Only the device that made the invite link has them. */
+  /** Number of people who wait for the user to let them in. */
   applicants: number;
   /** Number of own messages that have failed. */
   failed: number;
@@ -3225,6 +3225,17 @@ export type ChatNotice =
   /** All owners of the group are gone. A member can take it over by moving it. */
   | {
       notice: 'ownerless';
+    }
+  /**
+   * A plain member says that the group follows teams. This device of an owner has not heard that from an admin, so
+   * it adds and removes nobody until the user chooses the teams.
+   */
+  | {
+      notice: 'teams-unconfirmed';
+      /** The member. */
+      account: AccountId;
+      /** The names of the teams. */
+      teams: string[];
     }
   /** A notice of a newer version. */
   | {
@@ -3982,7 +3993,7 @@ export interface MovePlan {
   groups: number;
   /** Number of devices. */
   devices: number;
-  /** Number of this device's invite links. They end. */
+  /** Number of the account's invite links. They end. */
   links: number;
   /** Whether the vault is an outdated copy. Then the other devices should be revoked. */
   is_copy: boolean;

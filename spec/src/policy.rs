@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::codes;
 use crate::ids::{AccountId, DeviceId};
 use crate::name::Domain;
-use crate::room::{Role, RoomContext, RoomKind, Suite};
+use crate::room::{Membership, Role, RoomContext, RoomKind, Suite};
 
 /// One leaf of a room's tree.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -54,6 +54,9 @@ pub struct Change {
     /// `true` if the commit contains proposals that this protocol does not use (PSK, ReInit, custom
     /// ones).
     pub foreign: bool,
+    /// The decisions that the commit carries out by adding or removing accounts. The policy
+    /// ignores them, and clients up to 0.3.0 do not send them.
+    pub memberships: Option<Vec<Membership>>,
 }
 
 codes! {

@@ -272,11 +272,44 @@ impl Payload for LeaveClaim {
 
 record! {
     /// Authenticated data of a member's commit that removes accounts which asked to leave. With
-    /// their leave claims, any member may remove them. A commit without such removals has no
-    /// authenticated data.
+    /// their leave claims, any member may remove them.
     pub struct Departures {
         /// The leave claims. The commit removes at least one leaf of each.
         1 => claims: List<Signed<LeaveClaim>, MAX_DEPARTURES>,
+    }
+}
+
+codes! {
+    /// What was last decided about an account in a group.
+    pub enum MembershipState {
+        /// It was added.
+        1 => Added = "added",
+        /// It was removed or banned.
+        2 => Removed = "removed",
+        /// It has left.
+        3 => Left = "left",
+    }
+}
+
+record! {
+    /// The last decision about whether an account is in a group. Of two, the later one counts.
+    pub struct Membership {
+        /// The account.
+        1 => account: AccountId,
+        /// What was decided.
+        2 => state: MembershipState,
+        /// Time of the decision, or 0 if it is unknown.
+        3 => time: Millis,
+    }
+}
+
+record! {
+    /// [`Departures`] as members read them. The extension has no effect on the validity of the commit.
+    pub struct CommitData {
+        /// The leave claims.
+        1 => claims: List<Signed<LeaveClaim>, MAX_DEPARTURES>,
+        /// The decisions that the commit carries out by adding or removing accounts.
+        -1 => memberships: Option<List<Membership, MAX_LEAVES>>,
     }
 }
 

@@ -52,6 +52,7 @@ fn by(member: &Member) -> Change {
         updated: Vec::new(),
         context: None,
         foreign: false,
+        memberships: None,
     }
 }
 
@@ -320,6 +321,7 @@ fn any_change() -> impl Strategy<Value = Change> {
             updated,
             context: None,
             foreign,
+            memberships: None,
         },
     )
 }

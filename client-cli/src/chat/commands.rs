@@ -93,7 +93,7 @@ pub(crate) static COMMANDS: &[Command] = &[
     run("demote", "room demote CHAT", "make an admin a member").takes("WHO", People(Members)).asks("Make {people} an ordinary member of {chat}?"),
     run("rename", "room rename CHAT --", "rename this group").takes("NAME", Text).says(""),
     run("topic", "room describe CHAT --", "describe this group").takes("TEXT", Text).says("the description is changed"),
-    run("move", "room move CHAT", "move this group to your relay").asks("Move {chat} to your relay? Its invite links end. Unless you own it, each member is asked."),
+    run("move", "room move CHAT", "move this group to your relay").asks("Move {chat} to your relay?"),
     run("follow", "room follow CHAT", "agree to a move of this group").takes("[--decline]", Words),
     run("readmit", "room readmit CHAT", "set who readmits movers").takes("anyone|admin", Words),
     run("leave", "room leave CHAT", "leave this group").asks("Leave {chat}? Only a member can let you in again.").says("you have left the group"),

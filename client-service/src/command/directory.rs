@@ -8,7 +8,7 @@ use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
 use crate::session::resolve;
-use crate::session::room_changes::send_or_queue;
+use crate::session::room_changes::{send_or_queue, share};
 use crate::session::vault_session::{RequestOptions, VaultSession};
 
 /// Maximum number of pages in which the name of a team is searched.
@@ -70,6 +70,7 @@ pub(super) async fn publish(
     } else {
         Box::pin(client.unlist_room(&room)).await?;
     }
+    share(session, options, output).await?;
     show(client, room, false, output).await
 }
 

@@ -15,7 +15,7 @@ use super::values::absolute;
 use crate::failure::{Exit, Failure};
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
-use crate::session::room_changes::send_pending;
+use crate::session::room_changes::share;
 use crate::session::vault_session::{RequestOptions, VaultSession};
 use crate::session::{events, resolve};
 
@@ -289,15 +289,6 @@ async fn places(
         places.insert(number, place);
     }
     Ok(places)
-}
-
-/// Passes a change to the account's other devices, if it has any.
-async fn share(
-    session: &VaultSession,
-    options: RequestOptions,
-    output: &OutputSender,
-) -> Result<(), Failure> {
-    if session.client().has_other_devices() { send_pending(session, options, output).await } else { Ok(()) }
 }
 
 async fn own_export(

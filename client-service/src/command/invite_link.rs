@@ -17,7 +17,7 @@ use crate::failure::{Exit, Failure, is_fatal};
 use crate::output::channel::OutputSender;
 use crate::output::line::Line;
 use crate::session::resolve;
-use crate::session::room_changes::{Watch, check_refused, send_or_queue, wait_for_decisions};
+use crate::session::room_changes::{Watch, check_refused, send_or_queue, share, wait_for_decisions};
 use crate::session::vault_session::{
     ConnectionState, LiveSync, PENDING_EVENTS, RequestOptions, VaultSession,
 };
@@ -35,7 +35,7 @@ pub enum InviteLinkCommand {
     #[command(
         name = "link",
         after_help = "Examples:\n  posthouse room link Garden\n  posthouse room link Garden --approve --uses 10 --days 7\n\n\
-This device lets people in, and tells you who asks, whenever it is connected: `listen` does it at once. Relays learn nothing of a link."
+Each of your devices lets people in, and tells you who asks, whenever it is connected: `listen` does it at once. Relays learn nothing of a link."
     )]
     #[serde(rename = "room-link")]
     #[schema(title = "room-link")]
@@ -53,7 +53,7 @@ This device lets people in, and tells you who asks, whenever it is connected: `l
         #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_DAYS))]
         days: Option<u64>,
     },
-    /// Lists the invite links to a room that were created here.
+    /// Lists your invite links to a room.
     #[command(name = "links", after_help = "Examples:\n  posthouse room links Garden")]
     #[serde(rename = "room-links")]
     #[schema(title = "links: [room-link]")]
@@ -73,7 +73,7 @@ This device lets people in, and tells you who asks, whenever it is connected: `l
     },
     /// Follows an invite link, and waits for a while to be let in.
     #[command(after_help = "Examples:\n  posthouse room join posthouse:join/alice@a.example/4ODg…\n\n\
-The device that made the link is asked. If it is offline, it answers later. Run the same command again to see the state.")]
+The person who made the link is asked. If their devices are offline, one answers later. Run the same command again to see the state.")]
     #[serde(rename = "room-join")]
     #[schema(title = "join")]
     Join {
@@ -138,7 +138,8 @@ impl InviteLinkCommand {
                     }
                     Ok(link) => link,
                 };
-                output.line(Line::RoomLink(link)).await
+                output.line(Line::RoomLink(link)).await?;
+                share(session, options, output).await
             }
             Self::List { room } => {
                 for link in client.links(&find(room).await?).await? {
@@ -148,7 +149,8 @@ impl InviteLinkCommand {
             }
             Self::Revoke { room, link } => {
                 let link = client.revoke_link(&find(room).await?, &link).await?;
-                output.line(Line::RoomLink(link)).await
+                output.line(Line::RoomLink(link)).await?;
+                share(session, options, output).await
             }
             Self::Applicants { room, offline } => {
                 let options = options.offline(offline);

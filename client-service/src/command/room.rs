@@ -273,7 +273,7 @@ The relay of a team decides who joins and reads along. The devices of admins mak
     /// Lists a group in the directory, where colleagues find it and join.
     #[command(
         after_help = "Examples:\n  posthouse room publish Choir\n  posthouse room publish Choir --approve\n  posthouse room publish Choir --off\n\n\
-Your relay learns the name and the description, and gets an invite link, which its operator can use too. This device lets people in."
+Your relay learns the name and the description, and gets an invite link, which its operator can use too. Your devices let people in."
     )]
     #[serde(rename = "room-publish")]
     #[schema(title = "room-teams")]
@@ -583,12 +583,7 @@ async fn decide_move(
             } else {
                 "Members, roles and rules stay"
             };
-            options
-                .confirm(
-                    output,
-                    format!("Move {name} from {} to {own}? Its invite links end. {roles}.", found.hub),
-                )
-                .await?;
+            options.confirm(output, format!("Move {name} from {} to {own}? {roles}.", found.hub)).await?;
             Box::pin(client.move_room(&room)).await?;
             Box::pin(moving::send_backlog(session, options, output)).await?;
         }

@@ -84,6 +84,18 @@ pub(crate) async fn send_pending(
     }
 }
 
+/// Passes a change to the account's other devices, if it has any.
+///
+/// # Errors
+/// The vault fails, or the relay rejects this device.
+pub(crate) async fn share(
+    session: &VaultSession,
+    options: RequestOptions,
+    output: &OutputSender,
+) -> Result<(), Failure> {
+    if session.client().has_other_devices() { send_pending(session, options, output).await } else { Ok(()) }
+}
+
 /// Sends what waits in the vault for a room. Returns true, and warns, if it is still only stored on this device.
 ///
 /// # Errors

@@ -79,7 +79,7 @@ pub struct Chat {
     /// Number of unread messages that mention the user. They count even if the chat is muted.
     #[serde(default)]
     pub mentions: u64,
-    /// Number of people who wait for the user to let them in. Only the device that made the invite link has them.
+    /// Number of people who wait for the user to let them in.
     #[serde(default)]
     pub applicants: u64,
     /// Number of own messages that have failed.

@@ -196,8 +196,11 @@ impl Client {
         let mut reader = self.0.vault.read().await?;
         let db = reader.db()?;
         let row = room::current(db, room).await?.ok_or(RoomFault::Unknown(*room))?;
-        let listed =
-            invite_links::listed(db).await?.iter().any(|(link, _)| link.room == row.room && !link.revoked);
+        let rooms = room::of_group(db, room).await?;
+        let listed = invite_links::listed(db)
+            .await?
+            .iter()
+            .any(|(link, _)| rooms.contains(&link.room) && !link.revoked);
         let mut shown = RoomTeams { listed, ..RoomTeams::default() };
         let Some(rule) = teams::rule(db, &row.chat).await? else { return Ok(shown) };
         let full = (team_changes::free_leaves(db, &row).await? == 0)
@@ -228,7 +231,7 @@ impl Client {
         Ok(shown)
     }
 
-    /// Lists a group in the directory. The relay gets its name, its description and an invite link of this device. Without `approve`,
+    /// Lists a group in the directory. The relay gets its name, its description and an invite link of this account. Without `approve`,
     /// whoever the directory lists can join with it.
     ///
     /// # Errors
@@ -237,26 +240,25 @@ impl Client {
         // A relay without a directory does not get the name.
         self.directory(DirectoryKind::Groups, "", None, None).await?;
         self.unlist_room(room).await?;
-        let link = self.create_link(room, LinkTerms { approve, uses: None, days: None }).await?;
-        let mut tx = self.0.vault.begin().await?;
-        invite_links::set_listed(tx.db()?, link.id, Some(Vec::new())).await?;
-        tx.commit().await?;
+        self.store_link(room, LinkTerms { approve, uses: None, days: None }, true).await?;
         directory::update_listings(&self.0).await
     }
 
-    /// Takes a group out of the directory. Its link ends if this device has made it.
+    /// Takes a group out of the directory. Its link ends if this account has made it.
     ///
     /// # Errors
     /// This account does not own the group, or the relay cannot be reached. The link ends even then.
     pub async fn unlist_room(&self, room: &RoomId) -> Result<(), ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
         let row = owned(&mut tx, room, "list it in the directory").await?;
+        let rooms = room::of_group(tx.vault.db()?, room).await?;
         for (link, _) in invite_links::listed(tx.vault.db()?).await? {
-            if link.room == row.room {
-                invite_links::revoke(tx.vault.db()?, link.id).await?;
+            if rooms.contains(&link.room) {
+                invite_links::revoke(tx.vault.db()?, link.id, tx.now).await?;
             }
         }
         tx.commit().await?;
+        self.share_changes();
         directory::update_listings(&self.0).await?;
         directory::set_listing(&self.0, &row.room, None).await
     }

@@ -7,11 +7,12 @@ use posthouse_spec::{Alias, Millis, RoomId};
 
 use super::Client;
 use super::rooms::{context_and_role, not_allowed, usable_room};
+use crate::clock;
 use crate::error::ClientError;
 use crate::model::invite_link::{Applicant, Join, JoinState, LinkFault, LinkTerms, MAX_LINKS, RoomLink};
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange};
-use crate::rooms::admission;
 use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{admission, shared_links};
 use crate::vault::account::owner::Owner;
 use crate::vault::people::contacts;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
@@ -23,13 +24,23 @@ use crate::vault::rooms::{applicants, invite_links, joins, room};
 const DAY: u64 = 24 * 60 * 60 * 1000;
 
 impl Client {
-    /// Creates an invite link to a room. This device admits the people who follow it, while a sync
-    /// runs.
+    /// Creates an invite link to a room. Each device of the account admits the people who follow
+    /// it, while a sync runs.
     ///
     /// # Errors
     /// There is no such room, it is closed, the role does not permit adding members, there are too
     /// many links, or the vault cannot be written.
     pub async fn create_link(&self, room: &RoomId, terms: LinkTerms) -> Result<RoomLink, ClientError> {
+        self.store_link(room, terms, false).await
+    }
+
+    /// Creates a link. `listed` means that it is for the directory.
+    pub(super) async fn store_link(
+        &self,
+        room: &RoomId,
+        terms: LinkTerms,
+        listed: bool,
+    ) -> Result<RoomLink, ClientError> {
         let mut tx = ClientTx::begin(&self.0).await?;
         let row = usable_room(&mut tx, room).await?;
         let (context, role) = context_and_role(&mut tx, &row).await?;
@@ -50,20 +61,26 @@ impl Client {
             used: 0,
             expires: terms.days.map(|days| now.after(days.saturating_mul(DAY))),
             revoked: false,
+            record: format!("{}{:032x}", shared_links::PREFIX, rand::random::<u128>()),
+            is_adopted: false,
+            is_doubted: false,
+            head: Some(self.0.owner.account.now().head()),
         };
-        link.id = invite_links::insert(tx.vault.db()?, &link, now).await?;
+        link.id = shared_links::create(&mut tx, &link, listed).await?;
         tx.commit().await?;
+        self.share_changes();
         Ok(shown(&self.0.owner, &link, room))
     }
 
-    /// Returns the active links to a room that were created on this device, newest first.
+    /// Returns this account's active links to a room, newest first.
     ///
     /// # Errors
     /// The vault cannot be read.
     pub async fn links(&self, room: &RoomId) -> Result<Vec<RoomLink>, ClientError> {
-        let links = invite_links::all(self.0.vault.read().await?.db()?).await?;
-        let current = room::current_id(self.0.vault.read().await?.db()?, room).await?;
-        let here = links.iter().filter(|link| link.room == current && !link.revoked);
+        let mut reader = self.0.vault.read().await?;
+        let (links, rooms) =
+            (invite_links::all(reader.db()?).await?, room::of_group(reader.db()?, room).await?);
+        let here = links.iter().filter(|link| rooms.contains(&link.room) && !link.revoked);
         Ok(here.map(|link| shown(&self.0.owner, link, room)).collect())
     }
 
@@ -76,12 +93,13 @@ impl Client {
         let found = self.links(room).await?.into_iter().find(meant);
         let found = found.ok_or_else(|| LinkFault::Unknown(named.to_owned()))?;
         let mut tx = self.0.vault.begin().await?;
-        invite_links::revoke(tx.db()?, found.id).await?;
+        invite_links::revoke(tx.db()?, found.id, clock::now()).await?;
         tx.commit().await?;
+        self.share_changes();
         Ok(RoomLink { revoked: true, ..found })
     }
 
-    /// Returns the people who wait to be admitted through a link of this device, in order of
+    /// Returns the people who wait to be admitted through a link of this account, in order of
     /// arrival.
     ///
     /// # Errors
@@ -177,8 +195,16 @@ async fn leads_to(tx: &mut ClientTx<'_>, link: &InviteLink) -> Result<Option<Roo
     let Some(maker) = contacts::by_alias(tx.vault.db()?, &link.maker).await? else { return Ok(None) };
     let maker = maker.account.id();
     let rooms = room::list(tx.vault.db()?).await?;
-    let mut here = rooms.iter().map(|listed| &listed.row).filter(|room| room.is_in_use());
-    Ok(here.find(|room| link_tag(&maker, &room.current) == link.tag).map(|room| room.room))
+    for group in rooms.iter().map(|listed| &listed.row).filter(|room| room.is_in_use()).collect::<Vec<_>>() {
+        if room::of_group(tx.vault.db()?, &group.room)
+            .await?
+            .iter()
+            .any(|room| link_tag(&maker, room) == link.tag)
+        {
+            return Ok(Some(group.room));
+        }
+    }
+    Ok(None)
 }
 
 async fn asking(tx: &mut ClientTx<'_>, room: &RoomId, alias: &Alias) -> Result<ApplicantRow, ClientError> {
@@ -198,7 +224,7 @@ fn shown(owner: &Owner, link: &LinkRow, chat: &RoomId) -> RoomLink {
         id: link.id,
         room: *chat,
         link: text.to_string(),
-        approve: link.approve,
+        approve: link.needs_approval(&owner.account.now()),
         uses: link.uses,
         used: link.used,
         expires: link.expires,

@@ -35,7 +35,7 @@ use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
-use crate::vault::rooms::{absent_members, facts, movers, own_settings, room, successors};
+use crate::vault::rooms::{facts, memberships, movers, own_settings, room, successors};
 
 impl Client {
     /// Continues a group at this account's relay, with the same members, roles and rules. Its hub is not needed. A plain member can do
@@ -52,8 +52,7 @@ impl Client {
             .await?
             .map(|context| context.role(&self.0.owner.account.id()));
         let takes_over = takes_over(reader.db()?, &row, &self.0.owner.account.id()).await?;
-        let is_intact = row.state == RoomState::Active
-            && roster_checks::find_suspect(reader.db()?, &row.room).await?.is_none();
+        let is_intact = roster_checks::is_intact(reader.db()?, &row).await?;
         drop(reader);
         if role == Some(Role::Member)
             && is_intact
@@ -137,14 +136,14 @@ impl Client {
         if !offers.is_empty() {
             return self.finish(tx).await;
         }
-        let mut returned = absent_members::removals(tx.vault.db()?, &row.chat).await?;
+        let mut returned = memberships::violated(tx.vault.db()?, &row.chat, &row.room).await?;
         returned.retain(|removal| removal.is_back);
         // The device may have followed by itself.
         if returned.is_empty() && row.room == row.chat || by.is_some() {
             return Err(failed(doing, &"there is no such offer to move it"));
         }
         for removal in returned {
-            absent_members::lift_removal(tx.vault.db()?, &row.chat, &removal.account).await?;
+            memberships::forget(tx.vault.db()?, &row.chat, Some(&removal.membership.account)).await?;
         }
         self.finish(tx).await
     }
@@ -192,9 +191,9 @@ impl Client {
         for (request, hub) in requests::offers(db, &row.room).await? {
             moves.offers.push(SuccessorOffer { by: peer(db, request.account).await?, hub });
         }
-        for removal in absent_members::removals(db, &row.chat).await? {
+        for removal in memberships::violated(db, &row.chat, &row.room).await? {
             if removal.is_back {
-                moves.returned.push(peer(db, removal.account).await?);
+                moves.returned.push(peer(db, removal.membership.account).await?);
             }
         }
         for account in movers::held(db, &row.room).await? {

@@ -15,18 +15,17 @@ use crate::model::room::{NewRoom, PictureChange, ProfileChange, RoomMember, Room
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
 use crate::model::room_summary::{RoomRules, RoomState};
 use crate::model::shown_name::Names;
-use crate::rooms::added_again;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::notes::keep_if_alone;
 use crate::rooms::own_commit::failed;
-use crate::rooms::{after_commit, closed, create, decisions, leaving, plan, profile, removals};
+use crate::rooms::{after_commit, closed, create, decisions, leaving, membership, plan, profile};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{absent_members, cards, changes, contexts, members, profiles, rejoins, room};
+use crate::vault::rooms::{awaited_members, cards, changes, contexts, members, profiles, rejoins, room};
 
 /// Result of creating a room.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,18 +96,11 @@ impl Client {
             _ => None,
         };
         let now = tx.now;
-        if let (RoomChange::Remove { .. } | RoomChange::Ban { .. }, Some(account)) = (change, account)
-            && !removals::announce_removal(&mut tx, &row, account).await?
-        {
+        let id = changes::insert(tx.vault.db()?, &row.room, change, account.as_ref(), now).await?;
+        changes::set_decided(tx.vault.db()?, id).await?;
+        if !membership::apply::decide_without_commit(&mut tx, &row, id).await? {
             return Err(failed("remove them", &plan::in_words(PolicyRule::MayNotRemove)));
         }
-        if let RoomChange::Add { alias } = change
-            && let Some(account) = contacts::account_of(tx.vault.db()?, &Who::Alias(alias.clone())).await?
-        {
-            // The others should know this before they see the commit.
-            added_again::decide(&mut tx, &row, account).await?;
-        }
-        let id = changes::insert(tx.vault.db()?, &row.room, change, account.as_ref(), now).await?;
         self.finish(tx).await?;
         let (change, state) = (change.clone(), ChangeState::Waiting);
         Ok(ChangeStatus { id, room: *room, change, state, reason: None })
@@ -373,7 +365,7 @@ async fn check_member(tx: &mut ClientTx<'_>, room: &RoomRow, member: &Who) -> Re
     };
     if let Some(account) = account
         && (members::find(tx.vault.db()?, &room.room, &account).await?.is_some()
-            || absent_members::find_awaited(tx.vault.db()?, &room.chat, &account).await?.is_some())
+            || awaited_members::find(tx.vault.db()?, &room.chat, &account).await?.is_some())
     {
         return Ok(());
     }

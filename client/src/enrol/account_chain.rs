@@ -195,7 +195,7 @@ pub(super) fn time_after<'a>(seen: impl Iterator<Item = &'a Account>) -> Millis 
 }
 
 /// Gives a relay a chain that is better than its own.
-pub(super) async fn replace(relay: &Relay, account: &Account, doing: &str) -> Result<(), ClientError> {
+pub(crate) async fn replace(relay: &Relay, account: &Account, doing: &str) -> Result<(), ClientError> {
     let (path, request) = (
         format!("/v1/accounts/{}/chain", account.id()),
         ChainRequest { chain: Base64::of(&owner::chain_of(account)?) },

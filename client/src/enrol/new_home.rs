@@ -13,6 +13,7 @@ use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
 use crate::vault::Tx;
 use crate::vault::account::enrolments::NewDeviceKeys;
+use crate::vault::account::former_homes::{self, UntoldHome};
 use crate::vault::account::owner::Owner;
 use crate::vault::account::{enrolments, own_move, owner};
 use crate::vault::db::sql::SqliteConnection;
@@ -24,6 +25,8 @@ use crate::vault::rooms::{contexts, members, reentries, room, successors};
 
 /// Time that a device which follows leaves to the one that has moved for renewing the direct chats, milliseconds: an hour.
 const LEADER_FIRST_MS: u64 = 60 * 60 * 1_000;
+/// Time before the sync tells the former homes, milliseconds. The move itself tells the last one, and should not wait for dead ones.
+const TELL_AFTER_MS: u64 = 60_000;
 
 /// The relay at which the account is registered now.
 pub(super) struct NewHome {
@@ -70,6 +73,13 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     owner::bind_again(&mut *db, &claim, &home.binding).await?;
     owner::set_relay_url(&mut *db, home.relay.url().as_str()).await?;
     own_move::finish(&mut *db, &to).await?;
+    let (url, due) = (context.relay.url().as_str().to_owned(), now.after(TELL_AFTER_MS));
+    former_homes::moved(
+        &mut *db,
+        &UntoldHome { domain: from.domain.clone(), url, attempts: 0, due },
+        &to.domain,
+    )
+    .await?;
     contacts::tell_blocks_again(&mut *db).await?;
     for entry in &entries {
         reentries::put(&mut *db, entry).await?;

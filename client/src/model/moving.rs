@@ -17,7 +17,7 @@ pub struct MovePlan {
     pub groups: u64,
     /// Number of devices.
     pub devices: u64,
-    /// Number of this device's invite links. They end.
+    /// Number of the account's invite links. They end.
     pub links: u64,
     /// Whether the vault is an outdated copy. Then the other devices should be revoked.
     pub is_copy: bool,
@@ -181,6 +181,14 @@ pub enum ChatNotice {
     },
     /// All owners of the group are gone. A member can take it over by moving it.
     Ownerless,
+    /// A plain member says that the group follows teams. This device of an owner has not heard that from an admin, so it adds and
+    /// removes nobody until the user chooses the teams.
+    TeamsUnconfirmed {
+        /// The member.
+        account: AccountId,
+        /// The names of the teams.
+        teams: Vec<String>,
+    },
     /// A notice of a newer version.
     #[serde(other)]
     Unknown,
@@ -200,6 +208,7 @@ impl ChatNotice {
             | Self::Unavailable { account, .. }
             | Self::Withheld { account, .. }
             | Self::Teams { account, .. }
+            | Self::TeamsUnconfirmed { account, .. }
             | Self::JoinedWithTeam { account, .. }
             | Self::LeftTeam { account, .. }
             | Self::Inherited { account }
@@ -262,6 +271,10 @@ impl ChatNotice {
             Self::Teams { teams, .. } => {
                 format!("{who} let this group follow the people of {}", teams.join(", "))
             }
+            Self::TeamsUnconfirmed { teams, .. } => format!(
+                "{who} says that this group follows {}; if that is right, choose its teams again, so that people join and leave with them",
+                teams.join(", ")
+            ),
             Self::JoinedWithTeam { others, team, .. } => {
                 format!("{} joined with the team {team}", with(others))
             }

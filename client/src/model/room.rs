@@ -247,6 +247,8 @@ impl RoomEvent {
         let all = |accounts: &[AccountId]| listed(&accounts.iter().map(name).collect::<Vec<_>>());
         match self {
             Self::Added { by, accounts } => format!("{} added {}", who(by), all(accounts)),
+            // A device that has missed the commit cannot tell a removal from a leave.
+            Self::Removed { by: None, accounts } => format!("no longer in the group: {}", all(accounts)),
             Self::Removed { by, accounts } => format!("{} removed {}", who(by), all(accounts)),
             Self::Left { accounts } => format!("{} left", all(accounts)),
             Self::Role { by, account, role } => {

@@ -5,15 +5,15 @@ use posthouse_spec::Millis;
 use posthouse_spec::card::{Card, JoinAnswer, JoinOutcome};
 
 use super::client_tx::ClientTx;
-use super::desync;
 use super::own_commit::failed;
+use super::{desync, shared_links};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::Applicant;
 use crate::model::room_change::RoomChange;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
-use crate::vault::rooms::{applicants, cards, changes, invite_links, profiles, room};
+use crate::vault::rooms::{cards, changes, invite_links, profiles, room};
 
 /// What is known of the room and of the applicant.
 pub(crate) struct JoinConditions {
@@ -66,7 +66,7 @@ pub(crate) async fn decide(
         }
         JoinOutcome::Waits => {
             let asking = ApplicantRow { standing: ApplicantState::Asking, ..applicant };
-            applicants::put(tx.vault.db()?, &asking).await?;
+            shared_links::put_applicant(tx, &asking, 0).await?;
             send_answer(tx, &asking, outcome).await?;
             let shown = shown(tx, &asking).await?;
             tx.emit(Event::Applicant(shown));
@@ -81,9 +81,15 @@ pub(crate) async fn let_in(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Re
     let (add, now) = (RoomChange::Add { alias: applicant.alias.clone() }, tx.now);
     let account = applicant.account;
     let change = changes::insert(tx.vault.db()?, &applicant.room, &add, Some(&account), now).await?;
-    invite_links::count_use(tx.vault.db()?, applicant.link).await?;
+
+    if applicant.standing == ApplicantState::Asking {
+        changes::set_decided(tx.vault.db()?, change).await?;
+    } else {
+        let requested = tx.local_time(applicant.received);
+        changes::set_requested(tx.vault.db()?, change, requested).await?;
+    }
     let admitted = ApplicantRow { standing: ApplicantState::Admitted, change: Some(change), ..applicant };
-    applicants::put(tx.vault.db()?, &admitted).await?;
+    shared_links::put_applicant(tx, &admitted, 1).await?;
     send_answer(tx, &admitted, JoinOutcome::Admitted).await?;
     tx.work = true;
     Ok(change)
@@ -96,13 +102,13 @@ pub(crate) async fn reject(
     outcome: JoinOutcome,
 ) -> Result<(), ClientError> {
     let over = ApplicantRow { standing: ApplicantState::Over, ..applicant };
-    applicants::put(tx.vault.db()?, &over).await?;
+    shared_links::put_applicant(tx, &over, 0).await?;
     send_answer(tx, &over, outcome).await
 }
 
 /// Withdraws an admission, because the applicant could not be added.
 pub(crate) async fn take_back(tx: &mut ClientTx<'_>, applicant: ApplicantRow) -> Result<(), ClientError> {
-    invite_links::give_back(tx.vault.db()?, applicant.link).await?;
+    shared_links::put_applicant(tx, &applicant, -1).await?;
     let outcome = match current_outcome(tx, &applicant).await? {
         JoinOutcome::Waits | JoinOutcome::Admitted => JoinOutcome::Refused,
         why => why,
@@ -132,6 +138,7 @@ async fn current_outcome(
         return Ok(JoinOutcome::Revoked);
     };
     let conditions = conditions(tx, applicant).await?;
+    let link = LinkRow { approve: link.needs_approval(&tx.owner.account.now()), ..link };
     Ok(join_outcome(&link, &conditions, tx.now))
 }
 
@@ -185,6 +192,10 @@ mod tests {
             used: 1,
             expires: Some(NOW.after(1)),
             revoked: false,
+            record: String::new(),
+            is_adopted: false,
+            is_doubted: false,
+            head: None,
         }
     }
 

@@ -5,21 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_crypto::room::member::Room;
 use posthouse_spec::Epoch;
-use posthouse_spec::Millis;
+use posthouse_spec::cbor::List;
 use posthouse_spec::policy::Member;
 use posthouse_spec::policy::{Change, Committer};
-use posthouse_spec::room::{Role, RoomContext, RoomKind};
+use posthouse_spec::room::{MembershipState, Role, RoomContext, RoomKind};
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{AccountId, ChainSeq, DeviceId, Domain, RoomId};
 
-use super::added_again;
-use super::awaited;
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
+use super::membership::commits::Commit;
 use super::owners;
 use super::{
-    closed, device_checks, devices, facts, leaving, lost_messages, profile, readmission, removals, roles,
-    room_events, slots, team_rule,
+    bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership, profile,
+    readmission, roles, room_events, slots, team_rule,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -33,7 +32,8 @@ use crate::vault::people::{contacts, profiles, wanted_chains};
 use crate::vault::rooms::members::MemberRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
-    absent_members, changes, contexts, foreign_devices, key_package_claims, members, movers, room,
+    awaited_members, changes, contexts, foreign_devices, key_package_claims, leaf_renewals, members,
+    memberships, movers, room,
 };
 
 /// First delay after a commit that lost to another one, milliseconds. It doubles with each loss.
@@ -138,13 +138,8 @@ pub(crate) async fn handle(
     let after = RoomSnapshot::of(state, false);
     // Those who arrive in a successor are no news.
     let mut known = before.clone();
-    let awaited = absent_members::awaited(tx.vault.db()?, &room.chat)
-        .await?
-        .into_iter()
-        .filter(|awaited| awaited.home.is_some());
-    known
-        .accounts
-        .extend(awaited.map(|awaited| awaited.account).filter(|account| after.accounts.contains(account)));
+    let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
+    known.accounts.extend(awaited.into_iter().filter(|account| after.accounts.contains(account)));
     let is_forged = is_by_foreign_device(tx, &room.room, change).await?;
     follow_members(tx, room, &before, &after, change, time).await?;
     if !room.is_current() {
@@ -182,7 +177,20 @@ pub(crate) async fn handle(
     for gone in before.accounts.difference(&after.accounts) {
         members::remove_leaving(tx.vault.db()?, &room.room, gone).await?;
     }
+    let brings_member = change.adds.iter().any(|added| {
+        known.accounts.contains(&added.account)
+            && (!change.removes.is_empty() || !before.accounts.contains(&added.account))
+    });
+    if brings_member
+        && room.chat != room.room
+        && after.context.role(&tx.owner.account.id()) > after.context.role(&by)
+    {
+        // The member may not have followed yet, and may know too little to trust the committer.
+        leaf_renewal::schedule(tx, &room.room, 0).await?;
+        tx.work = true;
+    }
     if is_own {
+        leaf_renewals::remove(tx.vault.db()?, &room.room).await?;
         finish_own_changes(tx, room, &before, &after, change).await?;
     } else if before.had_own {
         retry_own_changes(tx, &room.room).await?;
@@ -220,10 +228,6 @@ async fn follow_members(
         // The device has moved, or comes from another room of the conversation.
         lost_messages::compare(tx, &room.room).await?;
     }
-    if room.is_current() && !change.adds.is_empty() && added_again::to_pass_on(tx, room).await?.is_some() {
-        // The new device may remember removals that have ended.
-        lost_messages::compare(tx, &room.room).await?;
-    }
     record(tx, &room.room).await?;
     for added in &change.adds {
         movers::remove(tx.vault.db()?, &room.room, &added.account).await?;
@@ -233,27 +237,30 @@ async fn follow_members(
     }
 
     owners::after_commit(tx, room, &after.context).await?;
-    let (by, left) = (committer(change), left(change));
     let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
-    // After a rejoin it is not known who has removed them.
-    let is_known = matches!(change.committer, Committer::Member(_));
-    let remover = |account: &AccountId| match is_known {
-        true => (*account, if left.contains(account) { *account } else { by }),
-        false => (*account, removals::assumed_remover(*account, before.context.role(account))),
+    let gone: Vec<AccountId> = before.accounts.difference(&after.accounts).copied().collect();
+    let time = match time {
+        EventTime::At { time, .. } | EventTime::Decided(Some(time)) => {
+            time.min(tx.time().after(memberships::MAX_HUB_AHEAD_MS))
+        }
+        EventTime::Decided(None) => tx.time(),
     };
-    let mut gone: Vec<_> = before.accounts.difference(&after.accounts).map(remover).collect();
-    if !room.is_current() {
+    match &change.committer {
         // Nobody removes revoked or foreign devices from a former room.
-        let (Committer::Member(leaf) | Committer::External(leaf)) = &change.committer;
-        let counts = is_known && devices::is_active(tx, &by, &leaf.device).await?;
-        gone.retain(|(account, _)| counts && !left.contains(account));
+        Committer::Member(by)
+            if room.is_current() || devices::is_active(tx, &by.account, &by.device).await? =>
+        {
+            membership::commits::take(tx, room, &Commit { by: by.account, change, time }, &came, &gone).await
+        }
+        Committer::External(by) if room.is_current() && by.device == tx.owner.device.device_id() => {
+            let gone: Vec<_> = gone.iter().map(|account| (*account, before.context.role(account))).collect();
+            let new = membership::commits::conclude(tx, room, &came, &gone).await?;
+            team_rule::came(tx, room, &new).await?;
+            membership::apply::entered(tx, &room.chat, time).await?;
+            membership::apply::enforce(tx, room).await
+        }
+        _ => Ok(()),
     }
-    let (by, time) = match time {
-        _ if !is_known => (absent_members::UNKNOWN_MEMBER, Millis(0)),
-        EventTime::At { time, .. } | EventTime::Decided(Some(time)) => (by, time),
-        EventTime::Decided(None) => (by, tx.time()),
-    };
-    removals::after_commit(tx, room, &by, &came, &gone, time).await
 }
 
 /// Shows how the members, roles and rules of a successor differ from those of the room that it replaces.
@@ -281,9 +288,10 @@ pub(super) async fn report_differences(
         RoomEvent::Unbanned { .. } => false,
         _ => true,
     };
-    for told in
-        room_news(Some(by), &snapshots[0], &snapshots[1], &BTreeSet::new()).into_iter().filter(is_news)
-    {
+    let known = memberships::all(tx.vault.db()?, &to.chat).await?.into_iter().map(|row| row.membership);
+    let left =
+        known.filter(|known| known.state == MembershipState::Left).map(|known| known.account).collect();
+    for told in room_news(Some(by), &snapshots[0], &snapshots[1], &left).into_iter().filter(is_news) {
         room_events::put(tx, &to.room, Some(by), &told, EventTime::Decided(None)).await?;
     }
     Ok(())
@@ -327,7 +335,8 @@ async fn close_removed(
     if left {
         return closed::close(tx, room, RoomState::Left, leaving::LEFT).await;
     }
-    closed::close_removed(tx, room, by, time).await
+    closed::close_removed(tx, room, by, time).await?;
+    membership::apply::close_unfollowed(tx, room, by).await
 }
 
 /// Marks the changes of a decided own commit as done.
@@ -364,8 +373,13 @@ async fn finish_own_changes(
         devices::reconcile(tx, &room.room, account, Urgency::Later).await?;
     }
     if has_carried && room.chat != room.room {
-        awaited::announce(tx, room).await?;
+        membership::statements::announce(tx, room).await?;
     }
+    let mut banned = after.context.banned.clone().map_or_else(Vec::new, List::into_vec);
+    banned.retain(|account| {
+        !change.adds.is_empty() || !before.context.is_banned(account) && !before.accounts.contains(account)
+    });
+    bans::tell_homes(tx, room, banned).await?;
     if !change.adds.is_empty() {
         profile::offer(tx, &room.chat).await?;
         readmission::offer_rule(tx, room).await?;

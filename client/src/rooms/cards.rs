@@ -1,4 +1,4 @@
-//! Processes received cards: an account has moved or follows an invite link of this device, or a link's creator
+//! Processes received cards: an account has moved or follows an invite link of this account, or a link's creator
 //! answers this account. All other cards are for another device of the account, or invalid, and are
 //! dropped.
 
@@ -16,7 +16,7 @@ use crate::vault::people::contacts;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
 use crate::vault::rooms::joins::JoinRow;
-use crate::vault::rooms::{applicants, invite_links, joins};
+use crate::vault::rooms::{applicants, invite_links, joins, room};
 
 /// Maximum number of remembered applicants for one room.
 const MAX_APPLICANTS: u64 = 10_000;
@@ -61,17 +61,18 @@ async fn take_join_request(
     if standing == contacts::Relationship::Blocked {
         return Ok(());
     }
-    let before = applicants::find(tx.vault.db()?, &link.room, &ask.account).await?;
+    let room = room::current_id(tx.vault.db()?, &link.room).await?;
+    let before = applicants::find(tx.vault.db()?, &room, &ask.account).await?;
     if before.as_ref().is_some_and(|before| before.asked >= ask.created) {
         return Ok(());
     }
-    if before.is_none() && applicants::count(tx.vault.db()?, &link.room).await? >= MAX_APPLICANTS {
+    if before.is_none() && applicants::count(tx.vault.db()?, &room).await? >= MAX_APPLICANTS {
         let detail = "too many people ask to join a room: withdraw its links with `room unlink`";
-        tx.notice("too-many-applicants", detail.to_owned(), Some(link.room));
+        tx.notice("too-many-applicants", detail.to_owned(), Some(room));
         return Ok(());
     }
     let applicant = ApplicantRow {
-        room: link.room,
+        room,
         account: ask.account,
         link: link.id,
         alias: ask.alias.clone(),

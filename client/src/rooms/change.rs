@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_crypto::room::RoomError;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::limits::MAX_DEPARTURES;
-use posthouse_spec::room::RoomKind;
+use posthouse_spec::room::{Membership, RoomKind};
 use posthouse_spec::{AccountId, DeviceId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
@@ -22,7 +22,7 @@ use super::plan::{Plan, RoomView};
 use super::prepare_change::PreparedChanges;
 use super::readmission::Replacement;
 use super::team_rule;
-use super::{create, desync, devices, leaf_renewal, own_commit, plan, prepare_change};
+use super::{create, desync, devices, leaf_renewal, membership, own_commit, plan, prepare_change};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
@@ -34,7 +34,7 @@ use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::own_commits::OwnCommit;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
-    absent_members, changes, key_package_claims, leaf_renewals, members, own_commits, room,
+    awaited_members, changes, key_package_claims, leaf_renewals, members, memberships, own_commits, room,
 };
 
 /// Maximum number of commits for one room in one pass, so that other rooms get their turn.
@@ -158,15 +158,13 @@ async fn propose(
 ) -> Result<Option<OwnCommit>, ClientError> {
     loop {
         let mut tx = ClientTx::begin(context).await?;
-        let wanted = changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await?;
+        let (wanted, mut decisions) = wanted_changes(&mut tx, id).await?;
         let leaving_members = members::leaving(tx.vault.db()?, id).await?;
         let now = tx.now;
         let (revoked, replaced) = outdated_leaves(&mut tx, id, &wanted).await?;
         let renewal = leaf_renewals::is_due(tx.vault.db()?, id, now).await?;
         let chat = room::chat_id(tx.vault.db()?, id).await?;
-        let awaited = absent_members::awaited(tx.vault.db()?, &chat).await?;
-        let awaited =
-            awaited.iter().filter(|member| member.home.is_some()).map(|member| member.account).collect();
+        let awaited = awaited_members::all(tx.vault.db()?, &chat).await?.into_iter().collect();
         let (state, keys) = tx.vault.room(id)?;
         let renewed = state.has_renewed() || state.context().kind == RoomKind::Own;
         let mut leaves: BTreeMap<AccountId, Vec<u32>> = BTreeMap::new();
@@ -197,6 +195,8 @@ async fn propose(
             ready: &prepared.ready,
         };
         let mut plan = plan::plan(&view, &wanted, &packages);
+        let decisions: Vec<_> = plan.taken.iter().filter_map(|change| decisions.remove(change)).collect();
+        plan.contents.memberships = (!decisions.is_empty()).then_some(decisions);
         let due = leaving_members.iter().any(|leaving| leaving.due <= now);
         if plan.contents.leaves.is_empty() && (due || !plan.is_empty()) {
             // Members who are removed anyway need no leave claim.
@@ -213,11 +213,8 @@ async fn propose(
             plan.contents.leaves = stays.take(MAX_DEPARTURES).map(|leaving| leaving.claim.clone()).collect();
         }
         // Every commit of this device also renews its leaf, if it has not done so.
-        plan.contents.renew = !renewed;
-        if plan.is_empty() && plan.contents.leaves.is_empty() && (renewed || !renewal) {
-            if renewed {
-                leaf_renewals::remove(tx.vault.db()?, id).await?;
-            }
+        plan.contents.renew = !renewed || renewal;
+        if plan.is_empty() && plan.contents.leaves.is_empty() && !renewal {
             record_results(&mut tx, id, &plan).await?;
             progress.events.extend(tx.commit().await?.0);
             if plan.refused.is_empty() {
@@ -246,6 +243,31 @@ async fn propose(
             }
         }
     }
+}
+
+/// Returns the waiting changes of a room, and the decisions about members that they carry out. Refuses those that a later decision has
+/// overtaken while they waited.
+async fn wanted_changes(
+    tx: &mut ClientTx<'_>,
+    id: &RoomId,
+) -> Result<(Vec<ChangeRow>, BTreeMap<u64, Membership>), ClientError> {
+    let (mut wanted, mut decisions) = (Vec::new(), BTreeMap::new());
+    for change in changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await? {
+        if let Some(decision) = membership::apply::of_change(tx, &change).await? {
+            let known = memberships::of(tx.vault.db()?, &change.chat, &decision.account).await?;
+            if membership::rules::contradicts(&known.membership, &decision) {
+                let what =
+                    if known.is_out() { "has been removed or has left" } else { "has been added again" };
+                let why =
+                    format!("this person {what} since you asked; repeat the change if you still want it");
+                finish_change(tx, change.id, ChangeState::Refused, Some(&why)).await?;
+                continue;
+            }
+            decisions.insert(change.id, decision);
+        }
+        wanted.push(change);
+    }
+    Ok((wanted, decisions))
 }
 
 /// Returns the key packages of devices that are not in the room yet.
@@ -304,6 +326,11 @@ async fn finish_change(
         key_package_claims::remove(tx.vault.db()?, Some(&row.room), account).await?;
     }
     if state == ChangeState::Done {
+        if !row.automatic
+            && let Some(room) = room::by_id(tx.vault.db()?, &row.room).await?
+        {
+            membership::apply::decide_without_commit(tx, &room, row.id).await?;
+        }
         team_rule::after_own_change(tx, &row).await?;
     }
     tx.emit(Event::Change(row.shown()));

@@ -93,6 +93,11 @@ impl<'a> ClientTx<'a> {
         self.signals.correct_time(self.now)
     }
 
+    /// Converts a time of this device's clock to the relay's clock.
+    pub(crate) fn relay_time(&self, time: Millis) -> Millis {
+        self.signals.correct_time(time)
+    }
+
     /// Converts a time of the relay's clock to this device's clock.
     pub(crate) fn local_time(&self, time: Millis) -> Millis {
         self.signals.local_time(time)
@@ -142,19 +147,30 @@ impl<'a> ClientTx<'a> {
 
     /// Queues a request or a statement for the clients in a room.
     pub(crate) async fn tell(&mut self, room: &RoomId, unread: &Unread) -> Result<(), ClientError> {
-        self.tell_as_of(room, unread, self.time()).await
+        self.tell_as_of(room, unread, self.time()).await.map(drop)
     }
 
-    /// Queues a statement about a decision of an earlier time.
+    /// Queues a statement about members. It does not wait while a removed person is in the room, because the answer may be that they
+    /// were added again.
+    pub(crate) async fn tell_of_members(
+        &mut self,
+        room: &RoomId,
+        unread: &Unread,
+    ) -> Result<(), ClientError> {
+        let local = self.tell_as_of(room, unread, self.time()).await?;
+        Ok(outbox::send_despite_removals(self.vault.db()?, local).await?)
+    }
+
+    /// Queues a statement about a decision of an earlier time. Returns its local number.
     pub(crate) async fn tell_as_of(
         &mut self,
         room: &RoomId,
         unread: &Unread,
         time: Millis,
-    ) -> Result<(), ClientError> {
+    ) -> Result<u64, ClientError> {
         let content = MimiContent::unread(rand::random(), unread)
             .with_extras(&Extras { written: Some(time), ..Extras::default() });
-        self.queue_control(room, &content.to_cbor()).await.map(drop)
+        self.queue_control(room, &content.to_cbor()).await
     }
 
     /// Reports a notice to the user after the commit.

@@ -7,16 +7,14 @@ use posthouse_crypto::message_id;
 use posthouse_spec::cbor::{Cbor as _, Malformed};
 use posthouse_spec::content::{Count, Extras, MimiContent, Unread};
 use posthouse_spec::room::{RoomContext, RoomKind};
-use posthouse_spec::{AccountId, Domain};
+use posthouse_spec::{AccountId, Domain, Millis};
 
-use super::added_again;
 use super::authorship::Authorship;
-use super::awaited;
 use super::client_tx::ClientTx;
 use super::{
-    authorship, chain_news, clearing, counts, device_room, device_room_history, devices, facts, introduction,
-    leaving, lost_messages, message_actions, notes, profile, readmission, removals, room_events, slots,
-    team_rule, timers, undecrypted,
+    authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
+    introduction, leaving, lost_messages, membership, message_actions, missed_changes, notes, profile,
+    readmission, room_events, slots, team_rule, timers, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -30,7 +28,7 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::suspensions;
 use crate::vault::people::{contacts, wanted_chains};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, room};
+use crate::vault::rooms::{changes, contexts, memberships, room};
 
 /// Opened messages of one room that wait for a chain, items.
 const MAX_UNATTRIBUTED: u64 = 1_000;
@@ -162,7 +160,7 @@ async fn is_heard_in_former(
 ) -> Result<bool, ClientError> {
     // If they are still awaited, their relay is back.
     tx.work |= !changes::hasten_carried(tx.vault.db()?, sender).await?.is_empty();
-    Ok(removals::belongs(tx.vault.db()?, room, sender).await?
+    Ok(memberships::belongs(tx.vault.db()?, room, sender).await?
         && room::by_id(tx.vault.db()?, &room.current).await?.is_some_and(|current| !current.is_over()))
 }
 
@@ -182,12 +180,6 @@ async fn take_repair(
         return Ok(Some(late));
     }
     if let Some(Ok(unread)) = unread {
-        // A statement may have waited for a connection, and must not outweigh a later decision.
-        let time = content
-            .extras()
-            .ok()
-            .and_then(|extras| extras.written)
-            .map_or(message.received, |written| written.min(message.received));
         undecrypted::answer(tx, message, &unread).await?;
         if let Some(gaps) = &unread.gaps {
             lost_messages::answer(tx, room, message, gaps).await?;
@@ -201,35 +193,8 @@ async fn take_repair(
                 records::mark_all_unsynced(tx.vault.db()?).await?;
             }
         }
-        if let Some(added) = &unread.added_again
-            && devices::is_active(tx, &message.account, &message.device).await?
-            && removals::belongs(tx.vault.db()?, room, &message.account).await?
-        {
-            added_again::take(tx, room, message, added).await?;
-        }
-        if let Some(awaited) = &unread.awaited
-            && devices::is_active(tx, &message.account, &message.device).await?
-        {
-            for change in awaited::take(tx, room, (message.account, time), awaited, &unread).await? {
-                removals::carry_along(tx, room, &change).await?;
-            }
-        }
-        // Nobody removes a revoked device from a former room.
-        if let Some(removed) = unread.removed
-            && devices::is_active(tx, &message.account, &message.device).await?
-            && !added_again::is_later(tx, room, &removed, time).await?
-        {
-            removals::remove_awaited(tx, room, message.account, removed, time).await?;
-        }
-        if let Some(rule) = &unread.teams
-            && devices::is_active(tx, &message.account, &message.device).await?
-        {
-            team_rule::take(tx, room, message.account, rule).await?;
-        }
-        if let Some(excluded) = &unread.excluded
-            && devices::is_active(tx, &message.account, &message.device).await?
-        {
-            team_rule::take_excluded(tx, room, &message.account, excluded).await?;
+        if room.is_group() {
+            take_statements(tx, room, message, stated_at(message, content), &unread).await?;
         }
         if let Some(rule) = &unread.readmission {
             readmission::take_rule(tx, room, message.account, rule).await?;
@@ -242,6 +207,39 @@ async fn take_repair(
         late.extend(undecrypted::decrypt_resent(tx, message, &again).await?);
     }
     Ok(Some(late))
+}
+
+/// Returns the time of a statement. It may have waited for a connection or a relay, and must not outweigh a later decision.
+fn stated_at(message: &Unattributed, content: &MimiContent) -> Millis {
+    let written = content.extras().ok().and_then(|extras| extras.written);
+    written.map_or(message.received, |written| written.min(message.received))
+}
+
+/// Processes what a member says about the members and teams of a group.
+async fn take_statements(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    message: &Unattributed,
+    time: Millis,
+    said: &Unread,
+) -> Result<(), ClientError> {
+    let by = message.account;
+    // Nobody removes a revoked device from a former room.
+    if !devices::is_active(tx, &by, &message.device).await? {
+        return Ok(());
+    }
+    membership::statements::take(tx, room, (by, time), said).await?;
+    missed_changes::take_basis(tx, room, &by, said).await?;
+    if let Some(homes) = &said.banned {
+        bans::take_homes(tx, room, &by, homes).await?;
+    }
+    if let Some(rule) = &said.teams {
+        team_rule::take(tx, room, by, rule).await?;
+    }
+    if let Some(excluded) = &said.excluded {
+        team_rule::take_excluded(tx, room, &by, excluded).await?;
+    }
+    Ok(())
 }
 
 async fn store_in_chat(
@@ -328,11 +326,14 @@ async fn take_control(
     match (info, leave) {
         (Some(Ok(info)), _) => {
             let time = room_events::time_of_change(content, id, info.version, message.received);
-            profile::take(tx, &room.chat, context, &message.account, id, &info, time).await?
+            let renames = content.extras().ok().and_then(|extras| extras.renames);
+            profile::take(tx, &room.chat, context, &message.account, id, (&info, renames), time).await?
         }
         (_, Some(Ok(_)))
             if !room.is_current() && !devices::is_active(tx, &message.account, &message.device).await? => {}
-        (_, Some(Ok(claim))) => leaving::take(tx, room, &message.account, claim).await?,
+        (_, Some(Ok(claim))) => {
+            leaving::take(tx, room, &message.account, claim, stated_at(message, content)).await?
+        }
         (Some(Err(fault)), _) | (_, Some(Err(fault))) => {
             tracing::info!(room = %room.room, %fault, "malformed content between clients");
         }

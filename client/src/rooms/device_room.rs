@@ -17,8 +17,9 @@ use super::client_tx::ClientTx;
 use super::create::create_local;
 use super::devices::Urgency;
 use super::key_packages::DEFAULT_SUITE;
-use super::{clearing, devices, successor, timers};
+use super::{admission, clearing, devices, shared_links, successor, timers};
 use crate::error::{ClientError, VaultError};
+use crate::model::event::Event;
 use crate::model::person::PersonProfile;
 use crate::model::presence::PrivacyChange;
 use crate::vault::account::records::Record;
@@ -171,6 +172,13 @@ pub(crate) async fn hear(tx: &mut ClientTx<'_>, record: &Record) -> Result<(), C
     // Of two devices that have read a message, the first one counts, although its record is older.
     if records::merge(tx.vault.db()?, record).await? || record.name.starts_with("expiry/") {
         apply(tx, record).await?;
+    }
+    // A linked device has a copy of the records, and takes the links from them when they are sent again.
+    if record.name.starts_with(shared_links::PREFIX)
+        && let Some(applicant) = shared_links::follow(tx, &record.name).await?
+    {
+        let shown = admission::shown(tx, &applicant).await?;
+        tx.emit(Event::Applicant(shown));
     }
     Ok(())
 }

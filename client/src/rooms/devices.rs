@@ -16,8 +16,9 @@ use posthouse_spec::room::RoomKind;
 use posthouse_spec::{AccountId, DeviceId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
+use super::membership::rules::may_remove;
 use super::readmission::Replacement;
-use super::{closed, desync, readmission, removals};
+use super::{closed, desync, readmission};
 use crate::error::ClientError;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::messages::message;
@@ -93,7 +94,7 @@ pub(crate) async fn reconcile(
     };
     let (state, _) = tx.vault.room(room)?;
     let people = state.members().iter().map(|leaf| leaf.member.account).collect::<BTreeSet<_>>().len() as u64;
-    let goes = found.has_revoked && removals::may_remove(state.context(), &own, account);
+    let goes = found.has_revoked && may_remove(state.context(), &own, account);
     if found.missing.is_empty() && !goes {
         return Ok(());
     }
@@ -257,7 +258,7 @@ pub(crate) async fn revoked_leaves(
     let Some(chain) = chain_of(tx, account).await? else { return Ok(Vec::new()) };
     let foreign = foreign_devices::of_account(tx.vault.db()?, room, account).await?;
     let (state, _) = tx.vault.room(room)?;
-    if !removals::may_remove(state.context(), &own, account) {
+    if !may_remove(state.context(), &own, account) {
         return Ok(Vec::new());
     }
     let leaves = state.members().into_iter().map(|leaf| leaf.member);

@@ -111,18 +111,24 @@ pub(crate) async fn settle(
         // Profiles are stored by account.
         Fact::Profile(_) => return Ok(()),
     };
-    let before = facts::find(tx.vault.db()?, &within, &subject).await?.and_then(|fact| fact.value);
+    let before = facts::find(tx.vault.db()?, &within, &subject).await?;
+    let is_overtaken =
+        version > UNCONFIRMED && before.as_ref().is_some_and(|before| before.version > version);
     let newer = facts::put(tx.vault.db()?, &within, &subject, &FactRow { version, id, value }).await?;
-    if !newer || before == value {
+    if !is_overtaken && (!newer || before.and_then(|fact| fact.value) == value) {
         return Ok(());
     }
-    let by = Some(by);
+
     let told = match subject {
-        Subject::Timer => RoomEvent::Timer { by, seconds: value },
-        Subject::Pin(_) => RoomEvent::Pinned { by, pinned: value.is_some() },
+        Subject::Timer => RoomEvent::Timer { by: Some(by), seconds: value },
+        Subject::Pin(_) => RoomEvent::Pinned { by: Some(by), pinned: value.is_some() },
         Subject::Readmission => return Ok(()),
     };
-    room_events::put(tx, &room.room, by, &told, time).await
+    if is_overtaken {
+        room_events::put_overtaken(tx, &room.room, by, &told, time).await
+    } else {
+        room_events::put(tx, &room.room, Some(by), &told, time).await
+    }
 }
 
 /// Sends the message timer again, for members whom this device has just added.

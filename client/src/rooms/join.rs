@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use posthouse_crypto::room::member::Room;
 use posthouse_crypto::{Account, Verified};
-use posthouse_spec::Millis;
 use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::policy::Member;
@@ -16,7 +15,7 @@ use super::decisions::{emit_room_changed, is_hub};
 use super::decrypt::{drain, drain_with};
 use super::devices::Urgency;
 use super::{
-    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, removals, room_events,
+    after_commit, device_checks, devices, introduction, leaf_renewal, lost_messages, membership, room_events,
     successor,
 };
 use crate::error::ClientError;
@@ -37,7 +36,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors;
 use crate::vault::rooms::{
-    absent_members, direct_rooms, foreign_devices, joins, members, own_commits, reentries, room,
+    awaited_members, direct_rooms, foreign_devices, joins, members, own_commits, reentries, room,
 };
 
 /// Age up to which an invitation is taken to be followed by all later commits, milliseconds.
@@ -105,7 +104,7 @@ pub(crate) async fn join(
     room::insert(tx.vault.db()?, &room, now).await?;
     roster_checks::log_commit(tx.vault.db()?, &room.room, decision.epoch, &decision.commit).await?;
     roster_checks::end_lacking(tx.vault.db()?, &room.room).await?;
-    if let Some(asked) = joins::asked_for(tx.vault.db()?, &request.account, &request.room).await? {
+    if let Some(asked) = joins::asked_for(tx.vault.db()?, welcome).await? {
         finish_link_join(tx, asked, &room.room).await?;
     }
     if peer == Some(request.account) && requests::is_consented(tx.vault.db()?, &request.room).await? {
@@ -113,6 +112,9 @@ pub(crate) async fn join(
     }
     requests::remove(tx.vault.db()?, &request.room).await?;
     let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members).await?;
+    if room.is_group() {
+        membership::apply::entered(tx, &room.chat, order::believed(decision.time, welcome.received)).await?;
+    }
     // What was sent to a device that the account has lost is for this one now.
     let is_only_device = members
         .iter()
@@ -187,10 +189,29 @@ async fn enter_chat(
     let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
     if room.is_current() {
         reentries::remove(tx.vault.db()?, &id).await?;
-        removals::enforce(tx, &room).await?;
+        membership::apply::enforce(tx, &room).await?;
         lost_messages::compare(tx, &id).await?;
+    } else {
+        reopen_current(tx, &room).await?;
     }
     Ok(room)
+}
+
+/// Handles this account's return to a group through a room that is not the current one. If a removal without a commit has closed the
+/// current room, this device still has its leaf there, and goes on inviting the others.
+async fn reopen_current(tx: &mut ClientTx<'_>, joined: &RoomRow) -> Result<(), ClientError> {
+    let current = &joined.current;
+    if room::by_id(tx.vault.db()?, current).await?.is_some_and(|room| room.state == RoomState::Removed)
+        && tx.vault.room(current).is_ok_and(|(state, _)| state.own_leaf().is_some())
+    {
+        room::set_state(tx.vault.db()?, current, RoomState::Active, None).await?;
+        after_commit::record(tx, current).await?;
+        for account in awaited_members::all(tx.vault.db()?, &joined.chat).await? {
+            membership::apply::invite_later(tx, joined, &account).await?;
+        }
+        tx.compare_rooms_soon().await?;
+    }
+    Ok(())
 }
 
 /// Stores and shows who has come and gone while this device was out of the current room.
@@ -199,29 +220,15 @@ async fn compare_members(
     room: &RoomRow,
     leaves: &[Member],
 ) -> Result<(), ClientError> {
-    let (mut gone, mut came) = (Vec::new(), Vec::new());
-    for member in members::list(tx.vault.db()?, &room.room).await? {
-        let account = member.row.account;
-        if leaves.iter().all(|leaf| leaf.account != account) {
-            removals::note(
-                tx,
-                room,
-                &account,
-                &removals::assumed_remover(account, member.row.role),
-                Millis(0),
-            )
-            .await?;
-            gone.push(account);
-        }
-    }
-    for account in leaves.iter().map(|leaf| leaf.account).collect::<BTreeSet<_>>() {
-        if !absent_members::stop_awaiting(tx.vault.db()?, &room.chat, &account).await?
-            && members::find(tx.vault.db()?, &room.room, &account).await?.is_none()
-        {
-            absent_members::lift_removal(tx.vault.db()?, &room.chat, &account).await?;
-            came.push(account);
-        }
-    }
+    let before = members::list(tx.vault.db()?, &room.room).await?;
+    let mut now: BTreeSet<_> = leaves.iter().map(|leaf| leaf.account).collect();
+    let gone: Vec<_> = before
+        .iter()
+        .map(|member| (member.row.account, member.row.role))
+        .filter(|(account, _)| !now.remove(account))
+        .collect();
+    let came = membership::commits::conclude(tx, room, &Vec::from_iter(now), &gone).await?;
+    let gone: Vec<_> = gone.into_iter().map(|(account, _)| account).collect();
     // Without itself among the members, the device has nothing to compare with.
     if came.contains(&tx.owner.account.id()) {
         return Ok(());

@@ -20,7 +20,7 @@ use crate::error::{ClientError, VaultError};
 use crate::vault::account::owner::Owner;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{account_news, revocations};
-use crate::vault::rooms::{absent_members, key_package_claims, room, successors};
+use crate::vault::rooms::{awaited_members, key_package_claims, room, successors};
 
 /// Returns the identity that this device puts into its leaves.
 pub(crate) fn leaf_identity(owner: &Owner) -> LeafIdentity<'_> {
@@ -217,9 +217,8 @@ async fn continues(
     let Some(room) = room else { return Ok(None) };
     let Some(succession) = successors::find(db, room).await? else { return Ok(None) };
     let chat = room::chat_id(db, room).await?;
-    let previous = absent_members::find_awaited(db, &chat, account)
-        .await?
-        .map_or(succession.previous, |awaited| awaited.room);
+    let previous =
+        awaited_members::find(db, &chat, account).await?.map_or(succession.previous, |awaited| awaited.room);
     let ancestors = List::new(successors::ancestors(db, room).await?).ok();
     Ok(Some(Continues { previous, room: *room, ancestors }))
 }

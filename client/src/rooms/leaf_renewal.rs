@@ -1,4 +1,4 @@
-//! Renews this device's leaf once after it has joined a room.
+//! Renews this device's leaf after it has joined a room, and to back a successor.
 //!
 //! A leaf from a key package only shows that somebody used that key package. A leaf that its device
 //! has renewed by a commit is signed for this room. It proves to the account's next device that the
@@ -18,7 +18,7 @@ const FOR_EACH_PAIR_MS: u64 = 50;
 /// Delay after an attempt whose result is unknown, milliseconds.
 const AGAIN_MS: u64 = 60_000;
 
-/// Schedules the renewal after joining a room with this number of leaves.
+/// Schedules a renewal in a room with this number of leaves.
 pub(super) async fn schedule(tx: &mut ClientTx<'_>, room: &RoomId, leaves: usize) -> Result<(), ClientError> {
     let due = tx.now.after(renewal_delay(leaves as u64, rand::random()));
     Ok(leaf_renewals::put(tx.vault.db()?, room, due).await?)

@@ -5,18 +5,18 @@
 //! another client was faster, there is nothing left to do.
 
 use posthouse_spec::cbor::Cbor as _;
-use posthouse_spec::content::MimiContent;
+use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::room::{LeaveClaim, Role};
-use posthouse_spec::{AccountId, Signed};
+use posthouse_spec::{AccountId, Millis, Signed};
 
 use super::client_tx::ClientTx;
-use super::{closed, removals};
+use super::{closed, membership};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
-use crate::vault::rooms::members;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{members, memberships};
 
 /// Maximum delay for admins and owners, milliseconds.
 const MANAGERS_WAIT_MS: u64 = 1_000;
@@ -26,12 +26,13 @@ const OTHERS_WAIT_MS: u64 = 3_000;
 /// Reason that is stored with a room that the user left.
 pub(crate) const LEFT: &str = "you left the room";
 
-/// Processes a member's leave claim.
+/// Processes a member's leave claim, which they made at `time`.
 pub(crate) async fn take(
     tx: &mut ClientTx<'_>,
     room: &mut RoomRow,
     sender: &AccountId,
     claim: Signed<LeaveClaim>,
+    time: Millis,
 ) -> Result<(), ClientError> {
     if room.is_over() {
         return Ok(());
@@ -51,14 +52,14 @@ pub(crate) async fn take(
         // Another device of this account left for all of them.
         Ok(_) if *sender == tx.owner.account.id() => closed::close(tx, room, RoomState::Left, LEFT).await,
         Ok(_) if !room.is_current() => {
-            removals::note(tx, room, sender, sender, tx.time()).await?;
-            removals::enforce(tx, room).await
+            membership::apply::left(tx, room, sender, time).await?;
+            membership::apply::enforce(tx, room).await
         }
         Ok(_) => {
             let own = tx.owner.account.id();
             let role = members::find(tx.vault.db()?, &room.room, &own).await?.map(|member| member.role);
             let due = tx.now.after(commit_delay(role.unwrap_or(Role::Member), rand::random()));
-            let leaving = Leaving { account: *sender, claim, due };
+            let leaving = Leaving { account: *sender, claim, due, time };
             members::put_leaving(tx.vault.db()?, &room.room, &leaving).await?;
             tx.work = true;
             Ok(())
@@ -87,7 +88,9 @@ pub(crate) async fn queue_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> 
         doing: format!("leave room {}", room.room),
         why: error.to_string(),
     })?;
-    let content = MimiContent::leave(rand::random(), &claim).to_cbor();
+    let entered = memberships::of(tx.vault.db()?, &room.chat, &owner.account.id()).await?.membership.time;
+    let extras = Extras { written: Some(tx.time().max(entered)), ..Extras::default() };
+    let content = MimiContent::leave(rand::random(), &claim).with_extras(&extras).to_cbor();
     tx.queue_control(&room.room, &content).await.map(drop)
 }
 

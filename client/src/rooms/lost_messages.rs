@@ -12,12 +12,10 @@ use posthouse_spec::limits::MAX_UNREAD;
 use posthouse_spec::slot::SlotKind;
 use posthouse_spec::{BodyHash, Domain, RoomId};
 
-use super::added_again;
-use super::awaited;
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::undelivered;
-use super::{closed, counts, devices, room_events, team_rule, undecrypted};
+use super::{closed, counts, devices, membership, room_events, team_rule, undecrypted};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::model::room_summary::{RoomState, RoomSummary};
@@ -31,7 +29,7 @@ use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
-use crate::vault::rooms::{members, movers, own_settings, reentries, room};
+use crate::vault::rooms::{invite_links, members, movers, own_settings, reentries, room};
 
 /// Size at which an answer is full, bytes. A longer message gets an answer of its own.
 const ANSWER_BYTES: usize = 48 * 1024;
@@ -78,6 +76,7 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
         let now = tx.now;
         roster_checks::suspect(tx.vault.db()?, None, now).await?;
         tx.compare_rooms_soon().await?;
+        invite_links::list_again(tx.vault.db()?, None).await?;
         records::mark_all_unsynced(tx.vault.db()?).await?;
     }
     Ok(())
@@ -131,19 +130,18 @@ pub(crate) async fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Res
 pub(crate) async fn send_due(tx: &mut ClientTx<'_>) -> Result<(), ClientError> {
     for (room, kind) in sent_counts::wanted_markers(tx.vault.db()?).await? {
         sent_counts::remove_marker(tx.vault.db()?, &room).await?;
-        // A device that another member has added, or that has lost messages, may still await people who will never come.
         let Some(row) = room::by_id(tx.vault.db()?, &room).await? else { continue };
-        if row.is_current() && row.chat != room && row.first_epoch.0 == 0 {
-            awaited::announce(tx, &row).await?;
+        if row.is_current() && row.is_group() {
+            membership::statements::announce(tx, &row).await?;
         }
         if row.is_current() {
             repeat_settings(tx, &row).await?;
         }
-        let added_again = added_again::to_pass_on(tx, &row).await?;
+
         let newest = sent_counts::newest_of_conversation(tx.vault.db()?, &room, tx.now).await?;
-        if kind != Marker::IfCounted || !newest.is_empty() || added_again.is_some() {
+        if kind != Marker::IfCounted || !newest.is_empty() {
             let (newest, wants_markers) = (List::new(newest).ok(), (kind == Marker::Asking).then_some(true));
-            tx.tell(&room, &Unread { newest, added_again, wants_markers, ..Unread::default() }).await?;
+            tx.tell(&room, &Unread { newest, wants_markers, ..Unread::default() }).await?;
         }
     }
     let mut requests: BTreeMap<RoomId, Vec<Gap>> = BTreeMap::new();

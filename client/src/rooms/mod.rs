@@ -7,16 +7,15 @@
 //!   (`own_commit`).
 //! - A device that can no longer follow a room (`desync`) rejoins it (`rejoin`).
 //! - Messages that are lost on their way come again (`counts`, `lost_messages`), or their sender is told (`undelivered`).
-//! - A group can continue at another hub (`succession_rules`, `successor`, `offers`, `awaited`, `removals`), and a
+//! - A group can continue at another hub (`succession_rules`, `successor`, `offers`, `membership`, `missed_changes`), and a
 //!   member at another relay (`moved_accounts`, `readmission`).
 //! - A group can follow teams (`team_rule`, `team_changes`), and outlives its owners (`owners`).
 
 pub(crate) mod account_changes;
-pub(crate) mod added_again;
 pub(crate) mod admission;
 pub(crate) mod after_commit;
 pub(crate) mod authorship;
-pub(crate) mod awaited;
+mod bans;
 pub(crate) mod cards;
 pub(crate) mod chain_news;
 pub(crate) mod change;
@@ -45,7 +44,9 @@ pub(crate) mod large_picture;
 pub(crate) mod leaf_renewal;
 pub(crate) mod leaving;
 pub(crate) mod lost_messages;
+pub(crate) mod membership;
 pub(crate) mod message_actions;
+pub(crate) mod missed_changes;
 pub(crate) mod moved_accounts;
 pub(crate) mod notes;
 pub(crate) mod offers;
@@ -56,9 +57,9 @@ pub(crate) mod prepare_change;
 pub(crate) mod profile;
 pub(crate) mod readmission;
 pub(crate) mod rejoin;
-pub(crate) mod removals;
 pub(crate) mod roles;
 pub(crate) mod room_events;
+pub(crate) mod shared_links;
 pub(crate) mod slots;
 pub(crate) mod succession_rules;
 pub(crate) mod successor;

@@ -12,7 +12,7 @@ use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::wanted_chains;
 use crate::vault::rooms::movers::Mover;
-use crate::vault::rooms::{absent_members, cards, movers, room, successors};
+use crate::vault::rooms::{awaited_members, cards, movers, room, successors};
 
 /// Tells the founder of a successor where a member has moved who has not arrived there. If both have left dead relays, they cannot find each other.
 pub(super) async fn tell_founder(
@@ -35,7 +35,7 @@ pub(super) async fn tell_founder(
 /// Checks whether a member is awaited in a room, or was invited at a former home and has not acted.
 async fn is_absent(tx: &mut ClientTx<'_>, room: &RoomId, member: &Account) -> Result<bool, ClientError> {
     let (chat, id) = (room::chat_id(tx.vault.db()?, room).await?, member.id());
-    Ok(absent_members::find_awaited(tx.vault.db()?, &chat, &id).await?.is_some()
+    Ok(awaited_members::find(tx.vault.db()?, &chat, &id).await?.is_some()
         || tx.vault.room(room).is_ok_and(|(state, _)| {
             let mut leaves = state.members().into_iter().map(|leaf| leaf.member);
             leaves

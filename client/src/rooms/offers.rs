@@ -5,24 +5,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use posthouse_crypto::room::Observer;
 use posthouse_spec::account::KeyClaim;
 use posthouse_spec::cbor::List;
-use posthouse_spec::client::delivery::Delivery;
+use posthouse_spec::client::delivery::{Delivery, WelcomeDelivery};
 use posthouse_spec::policy::{Committer, Member};
 use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
 use super::succession_rules::GroupState;
-use super::{awaited, devices, owners, removals, succession_rules, team_rule, welcome};
+use super::{devices, missed_changes, owners, succession_rules, team_rule, welcome};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests;
 use crate::vault::people::requests::{Answer, RequestRow};
-use crate::vault::rooms::members;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
-use crate::vault::rooms::{absent_members, room, roster_checks, successors};
+use crate::vault::rooms::{memberships, room, roster_checks, successors};
 
 /// Maximum number of a successor's waiting items that are searched for commits.
 const MAX_ITEMS: u32 = 1_000;
@@ -37,7 +36,7 @@ pub(crate) enum Verdict {
     Return(Succession),
     /// It would not be followed without a question, and has lost against the current room.
     Lost,
-    /// The invitation to an earlier room is still open, or may be in the mailbox.
+    /// It cannot be judged yet, and the user is not asked.
     Later,
     /// It is an invitation like any other.
     Unrelated,
@@ -59,7 +58,7 @@ pub(crate) async fn judge(
     };
     let previous = welcome::previous_room(tx.vault.db()?, &continues).await?.unwrap_or(continues.previous);
     let Some(current) = room::current(tx.vault.db()?, &previous).await? else {
-        return later_if_invited(tx, &[previous]).await;
+        return later_if_invited(tx, &previous).await;
     };
     let (hub, founder) = (room.context().ordering.leader.domain.clone(), request.account);
     // A relay could put a member's claim and leaf into a room of its own.
@@ -81,14 +80,16 @@ pub(crate) async fn judge(
         is_acting: false,
     };
     if current.is_over() {
-        let was_member = members::find(tx.vault.db()?, &current.room, &founder).await?.is_some();
+        let was_member = team_rule::homes(tx.vault.db()?, &current).await?.contains_key(&founder);
         return Ok(if was_member { Verdict::Return(succession) } else { Verdict::Unrelated });
     }
     let is_own = founder == tx.owner.account.id();
-    let has_asked = roster_checks::find_lacking(tx.vault.db()?, &request.room).await?.is_some();
-    if !is_own && !has_asked && absent_members::is_removed(tx.vault.db()?, &current.chat, &founder).await? {
-        // They may have been added again in a room that this device has not reached.
-        return later_if_invited(tx, &succession.skipped).await;
+    if !is_own
+        && memberships::is_out(tx.vault.db()?, &current.chat, &founder).await?
+        && !has_member(tx, &current, &welcome).await?
+    {
+        // The invitation is kept, because this device may yet learn that they were added again.
+        return Ok(Verdict::Later);
     }
     if roster_checks::find_suspect(tx.vault.db()?, &current.room)
         .await?
@@ -104,10 +105,16 @@ pub(crate) async fn judge(
         let is_member = is_own
             || known.founder == founder
             || current.state == RoomState::Broken
-            || removals::belongs(tx.vault.db()?, &current, &founder).await?;
+            || memberships::belongs(tx.vault.db()?, &current, &founder).await?;
         let is_trusted =
             is_active && is_member || requests::is_consented(tx.vault.db()?, &request.room).await?;
-        return Ok(if is_trusted { Verdict::Follow(known) } else { Verdict::Ask(known, BTreeMap::new()) });
+        return Ok(if is_trusted {
+            Verdict::Follow(known)
+        } else if successors::would_lose(tx.vault.db()?, &current.room, request.room, &known).await? {
+            Verdict::Lost
+        } else {
+            Verdict::Ask(known, BTreeMap::new())
+        });
     }
     succession.role = role_of(tx, &current, &previous, &inviter).await?.unwrap_or(Role::Member);
     if succession.role < Role::Owner
@@ -127,6 +134,28 @@ pub(crate) async fn judge(
         }
         Some(members) => Verdict::Ask(succession, members),
     })
+}
+
+/// Checks whether somebody who belongs to the group has entered the room of an invitation, before it or since.
+async fn has_member(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+    welcome: &WelcomeDelivery,
+) -> Result<bool, ClientError> {
+    let Ok(mut room) = Observer::from_group_info(&welcome.group_info) else { return Ok(false) };
+    for held in deferred::next(tx.vault.db()?, &welcome.room, 0, MAX_ITEMS).await? {
+        if let Delivery::Decided(delivery) = held.item
+            && room.judge(&delivery.decided.commit).is_ok_and(|commit| room.apply(commit).is_err())
+        {
+            break;
+        }
+    }
+    for leaf in room.members().into_iter().map(|leaf| leaf.member) {
+        if room.has_acted(leaf.leaf) && memberships::belongs(tx.vault.db()?, current, &leaf.account).await? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Returns the founder of a successor and their former role, if they are an owner only because a room needs one.
@@ -157,7 +186,7 @@ async fn doubts(
     absent: &BTreeSet<AccountId>,
 ) -> Result<Option<BTreeMap<AccountId, Domain>>, ClientError> {
     let (Some(ours), Some(context)) = (
-        awaited::group_state(tx, current).await?,
+        missed_changes::group_state(tx, current).await?,
         owners::decided_context(tx.vault.db()?, &current.room).await?,
     ) else {
         return Ok(Some(BTreeMap::new()));
@@ -174,7 +203,7 @@ async fn doubts(
         Delivery::Decided(delivery) => Some(delivery.decided.commit),
         _ => None,
     });
-    let is_new_device = awaited::is_new_device(tx, current).await?;
+    let is_new_device = missed_changes::is_new_device(tx, current).await?;
     let (mut backer, mut could_follow) = (None, false);
     loop {
         backer = backer.max(role_of(tx, current, previous, &by).await?);
@@ -191,7 +220,8 @@ async fn doubts(
             }
             could_follow |= succession_rules::is_followed(&ours, &theirs, backer, &ours.members);
         }
-        let next = commits.next().and_then(|commit| room.judge(&commit).ok());
+        // Commits from before the invitation may wait too, if it replaces one that was lost.
+        let next = commits.find_map(|commit| room.judge(&commit).ok());
         let committer = next.as_ref().map(|commit| commit.change.committer.clone());
         match committer.filter(|_| next.is_some_and(|commit| room.apply(commit).is_ok())) {
             Some(Committer::Member(member) | Committer::External(member)) => by = member,
@@ -211,7 +241,7 @@ async fn role_of(
     leaf: &Member,
 ) -> Result<Option<Role>, ClientError> {
     if !devices::is_active(tx, &leaf.account, &leaf.device).await?
-        || !removals::belongs(tx.vault.db()?, current, &leaf.account).await?
+        || !memberships::belongs(tx.vault.db()?, current, &leaf.account).await?
         || owners::has_left(tx, current, &leaf.account, &leaf.home).await?
     {
         return Ok(None);
@@ -227,12 +257,12 @@ async fn role_of(
     Ok(Some(role))
 }
 
-async fn later_if_invited(tx: &mut ClientTx<'_>, rooms: &[RoomId]) -> Result<Verdict, ClientError> {
-    let mut waits = !tx.is_live();
-    for room in rooms {
-        waits |=
-            requests::by_room(tx.vault.db()?, room).await?.is_some_and(|open| open.answer != Answer::Blocked);
-    }
+/// Lets an invitation wait while that to the previous room is open, or may be in the mailbox.
+async fn later_if_invited(tx: &mut ClientTx<'_>, previous: &RoomId) -> Result<Verdict, ClientError> {
+    let waits = !tx.is_live()
+        || requests::by_room(tx.vault.db()?, previous)
+            .await?
+            .is_some_and(|open| open.answer != Answer::Blocked);
     Ok(if waits { Verdict::Later } else { Verdict::Unrelated })
 }
 

@@ -6,8 +6,8 @@ use posthouse_spec::room::RoomContext;
 use posthouse_spec::{AccountId, Domain};
 
 use super::client_tx::ClientTx;
+use super::desync;
 use super::succession_rules;
-use super::{desync, removals};
 use crate::error::{ClientError, VaultError};
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
@@ -16,7 +16,7 @@ use crate::vault::people::{deleted_accounts, suspensions};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::teams::Tie;
-use crate::vault::rooms::{changes, contexts, members, room, successors, teams};
+use crate::vault::rooms::{changes, contexts, members, memberships, room, successors, teams};
 
 /// Returns the roles and rules of a room as people have decided them. A founder who only acts as an owner has their former role, so that
 /// the next move does not make them one for good.
@@ -31,6 +31,17 @@ pub(crate) async fn decided_context(
         }
         None => context,
     }))
+}
+
+/// Checks whether an account is a plain member who acts as an owner of a successor.
+pub(super) async fn is_acting_member(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    let succession = successors::find(db, room).await?;
+    Ok(succession
+        .is_some_and(|found| found.is_acting && found.founder == *account && found.role == Role::Member))
 }
 
 /// Notes that the founder of a successor has stepped down. From now on, only a person can make them an owner.
@@ -71,7 +82,7 @@ pub(crate) async fn is_gone(
 pub(crate) async fn are_gone(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
     let Some(context) = decided_context(db, &room.room).await? else { return Ok(false) };
     for owner in context.owners.iter() {
-        if !is_gone(db, room, owner).await? && removals::belongs(db, room, owner).await? {
+        if !is_gone(db, room, owner).await? && memberships::belongs(db, room, owner).await? {
             return Ok(false);
         }
     }

@@ -29,7 +29,7 @@ use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::Tie;
-use crate::vault::rooms::{absent_members, changes, contexts, key_package_claims, members, movers, teams};
+use crate::vault::rooms::{awaited_members, changes, contexts, key_package_claims, members, movers, teams};
 
 /// Minimum delay of a change of devices that cannot be made yet, milliseconds.
 const MIN_DELAY_MS: u64 = 60 * 1_000;
@@ -322,8 +322,7 @@ async fn prepare_carried(
         return Ok(Prepared::TooEarly);
     }
     let mut tx = ClientTx::begin(context).await?;
-    let awaited =
-        absent_members::find_awaited(tx.vault.db()?, &room.chat, &id).await?.and_then(|awaited| awaited.home);
+    let awaited = awaited_members::find(tx.vault.db()?, &room.chat, &id).await?.map(|awaited| awaited.home);
     let of_team =
         teams::member(tx.vault.db()?, &room.chat, &id, Tie::Wanted).await?.map(|member| member.team.0);
     let is_there = members::find(tx.vault.db()?, &room.room, &id).await?.is_some();

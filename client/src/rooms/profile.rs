@@ -3,7 +3,7 @@
 
 use posthouse_crypto::message_id;
 use posthouse_spec::cbor::{Cbor as _, Octets, Text};
-use posthouse_spec::content::{MimiContent, RoomInfo};
+use posthouse_spec::content::{Extras, MimiContent, RoomInfo};
 use posthouse_spec::limits::{MAX_PICTURE, MAX_ROOM_DESCRIPTION, MAX_ROOM_NAME};
 use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, ChainSeq, MessageId, RoomId};
@@ -37,14 +37,14 @@ pub(crate) fn check(name: &str, description: &str, picture: Option<&[u8]>) -> Re
     }
 }
 
-/// Processes a room profile from a member.
+/// Processes a room profile from a member. `renames` is what the author says about the change.
 pub(crate) async fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
     context: &RoomContext,
     sender: &AccountId,
     id: MessageId,
-    info: &RoomInfo,
+    (info, renames): (&RoomInfo, Option<bool>),
     time: EventTime,
 ) -> Result<(), ClientError> {
     let before = profiles::find(tx.vault.db()?, room).await?;
@@ -71,6 +71,13 @@ pub(crate) async fn take(
     if wins {
         profiles::put(tx.vault.db()?, room, &row).await?;
         report_change(tx, room, before.as_ref(), &row, *sender, time).await?;
+    } else if let Some(renames) = renames
+        && before.is_some_and(|before| before.version > row.version)
+    {
+        let by = Some(*sender);
+        let told =
+            if renames { RoomEvent::Named { by, name: row.name } } else { RoomEvent::Described { by } };
+        room_events::put_overtaken(tx, room, *sender, &told, time).await?;
     }
     Ok(())
 }
@@ -95,7 +102,8 @@ pub(crate) async fn change(
     let replaced = before.as_ref().map_or(0, |before| before.version);
     let change = OwnChange::after(tx, &ConversationId::Room(*room), replaced).await?;
     let info = info(tx, room, change.version, name, description, picture).await?;
-    let content = change.date(MimiContent::room_info(rand::random(), &info)).to_cbor();
+    let extras = Extras { renames: before.as_ref().map(|before| before.name != name), ..change.extras() };
+    let content = MimiContent::room_info(rand::random(), &info).with_extras(&extras).to_cbor();
     let own = tx.owner.account.id();
     let current = room::current_id(tx.vault.db()?, room).await?;
     let row = RoomProfileRow {

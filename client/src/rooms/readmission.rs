@@ -8,7 +8,8 @@ use posthouse_spec::room::{LeaveClaim, Role};
 use posthouse_spec::{AccountId, MessageId, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::{owners, removals, room_events};
+use super::membership::rules::may_remove;
+use super::{owners, room_events};
 use crate::error::{ClientError, VaultError};
 use crate::model::moving::ChatNotice;
 use crate::vault::db::sql::SqliteConnection;
@@ -18,7 +19,7 @@ use crate::vault::people::suspensions;
 use crate::vault::rooms::facts::{FactRow, Subject};
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{absent_members, contexts, facts, movers, reentries, room, successors, teams};
+use crate::vault::rooms::{contexts, facts, memberships, movers, reentries, room, successors, teams};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Time for which an owner waits for the claim of another one who has moved, milliseconds.
@@ -78,7 +79,7 @@ pub(super) async fn replacement(
     };
     let (own, id) = (tx.owner.account.id(), account.id());
     if id == own
-        || absent_members::is_removed(tx.vault.db()?, &row.chat, &id).await?
+        || memberships::is_out(tx.vault.db()?, &row.chat, &id).await?
         || is_held(tx, &row, account).await?
     {
         return Ok(None);
@@ -89,8 +90,7 @@ pub(super) async fn replacement(
         claim.peek().is_ok_and(|claim| claim.home.as_ref() == Some(account.home()))
             && state.check_leave(claim).is_ok_and(|covered| covered == leaves)
     });
-    Ok((claim.is_some() || removals::may_remove(state.context(), &own, &id))
-        .then_some(Replacement { leaves, claim }))
+    Ok((claim.is_some() || may_remove(state.context(), &own, &id)).then_some(Replacement { leaves, claim }))
 }
 
 /// Returns how this device replaces the leaf of a device that lacks the room, if that has asked for it or cannot ask.
@@ -102,7 +102,7 @@ pub(super) async fn renewal(
     let Some(claim) = movers::find(tx.vault.db()?, room, &account.id()).await?.claim else {
         let (own, leaves) = (tx.owner.account.id(), forgotten_leaves(tx, room, &account.id()).await?);
         let may_replace =
-            !leaves.is_empty() && removals::may_remove(tx.vault.room(room)?.0.context(), &own, &account.id());
+            !leaves.is_empty() && may_remove(tx.vault.room(room)?.0.context(), &own, &account.id());
         return Ok(may_replace.then_some(Replacement { leaves, claim: None }));
     };
     let (own, is_own) = (tx.owner.device.device_id(), account.id() == tx.owner.account.id());

@@ -15,7 +15,7 @@ use crate::vault::messages::retention::ConversationId;
 use crate::vault::messages::system_messages;
 use crate::vault::messages::system_messages::SystemMessage;
 use crate::vault::people::{contacts, wanted_chains};
-use crate::vault::rooms::members;
+use crate::vault::rooms::{members, room};
 
 /// Maximum number of requests for the aliases of the people in one event.
 const MAX_ALIAS_REQUESTS: usize = 32;
@@ -39,6 +39,25 @@ pub(crate) async fn put(
     let now = tx.time();
     let local = system_messages::insert(tx.vault.db()?, &line, now).await?;
     Ok(tx.emit_message(local).await?)
+}
+
+/// Adds the line for a change of a setting that arrives after a later one. A repetition, or a change from before this device knew the
+/// chat, gets none.
+pub(super) async fn put_overtaken(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    by: AccountId,
+    news: &RoomEvent,
+    time: EventTime,
+) -> Result<(), ClientError> {
+    let EventTime::At { time: made, id: Some(_) } = time else { return Ok(()) };
+    let chat = room::chat_id(tx.vault.db()?, room).await?;
+    if tx.local_time(made) < room::created(tx.vault.db()?, &chat).await?
+        || system_messages::has_event(tx.vault.db()?, &chat, &by, made).await?
+    {
+        return Ok(());
+    }
+    put(tx, room, Some(by), news, time).await
 }
 
 /// Adds a notice to the history of a room. Returns its local number.
@@ -113,7 +132,12 @@ impl OwnChange {
 
     /// Adds the time to the content that announces the change.
     pub(crate) fn date(self, content: MimiContent) -> MimiContent {
-        content.with_extras(&Extras { written: Some(self.time), ..Extras::default() })
+        content.with_extras(&self.extras())
+    }
+
+    /// Returns the extras with the time of the change.
+    pub(super) fn extras(self) -> Extras {
+        Extras { written: Some(self.time), ..Extras::default() }
     }
 
     /// Returns the time for the system message. `id` is that of the dated content.

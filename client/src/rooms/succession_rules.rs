@@ -6,7 +6,7 @@ use posthouse_spec::AccountId;
 use posthouse_spec::cbor::List;
 use posthouse_spec::room::{Role, RoomContext};
 
-use crate::model::room_change::RoomChange;
+use crate::model::room_change::{RoomChange, Who};
 
 /// Roles, rules and members of a room.
 #[derive(Clone)]
@@ -50,26 +50,38 @@ pub(crate) fn is_followed(
     }
 }
 
-/// Checks whether a finished change about `account` is still in force in a room, so that a successor should have it too.
-pub(crate) fn is_in_force(change: &RoomChange, account: Option<&AccountId>, room: &GroupState) -> bool {
+/// Returns the change that gives a `successor` the effect of a finished one about `account`, if that is still in force in `room`.
+pub(crate) fn repetition(
+    change: &RoomChange,
+    account: Option<&AccountId>,
+    room: &GroupState,
+    successor: &RoomContext,
+) -> Option<RoomChange> {
     let GroupState { context, members } = room;
-    match (change, account) {
+    let is_in_force = match (change, account) {
         (RoomChange::Policy { write, add, change }, _) => {
             let now = &context.policy;
             [(write, now.write), (add, now.add), (change, now.change)]
                 .iter()
                 .all(|(set, now)| set.is_none_or(|set| set == *now))
         }
-        (RoomChange::Add { .. }, Some(account)) => members.contains(account),
-        (RoomChange::Remove { .. }, Some(account)) => !members.contains(account),
+        // The membership needs no repetition, but the role from an earlier one has ended.
+        (RoomChange::Add { .. }, Some(account)) => {
+            let has_ended = members.contains(account)
+                && context.role(account) == Role::Member
+                && successor.role(account) > Role::Member;
+            return has_ended
+                .then_some(RoomChange::Role { member: Who::Account(*account), role: Role::Member });
+        }
         (RoomChange::Ban { .. }, Some(account)) => context.is_banned(account),
         (RoomChange::Unban { .. }, Some(account)) => !context.is_banned(account),
         (RoomChange::Role { role, .. }, Some(account)) => {
             members.contains(account) && context.role(account) == *role
         }
         (RoomChange::Transfer { .. }, Some(account)) => context.role(account) == Role::Owner,
-        (RoomChange::Devices { .. }, _) | (_, None) => false,
-    }
+        (RoomChange::Remove { .. } | RoomChange::Devices { .. }, _) | (_, None) => false,
+    };
+    is_in_force.then(|| change.clone())
 }
 
 /// Returns the roles of a room in which an acting owner has `role` again. The last owner stays one.

@@ -4,27 +4,31 @@ use std::collections::BTreeSet;
 
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Extras, MimiContent};
-use posthouse_spec::room::{RelayRef, Role, RoomContext};
+use posthouse_spec::room::{MembershipState, RelayRef, Role, RoomContext};
 use posthouse_spec::{AccountId, RoomId};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
 use super::own_commit::failed;
-use super::{after_commit, create, decisions, devices, lost_messages, moved_accounts, removals, room_events};
-use super::{awaited, owners};
+use super::owners;
+use super::{
+    after_commit, create, decisions, devices, lost_messages, membership, missed_changes, moved_accounts,
+    room_events,
+};
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
-use crate::model::room_change::ChangeState;
+use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::{missing, receipts, sent_counts};
 use crate::vault::messages::deferred;
 use crate::vault::people::deleted_accounts;
-use crate::vault::rooms::absent_members::AwaitedMember;
+use crate::vault::rooms::memberships::MembershipRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{
-    absent_members, changes, contexts, foreign_devices, invite_links, members, reentries, room, successors,
+    applicants, awaited_members, changes, contexts, foreign_devices, invite_links, members, memberships,
+    reentries, room, successors,
 };
 
 /// Why a successor is founded.
@@ -72,7 +76,7 @@ pub(crate) async fn found(
         move |hub: RelayRef| RoomContext { ordering: RoomContext::direct(hub).ordering, ..context.clone() };
     let id = successors::new_id(if purpose == Purpose::Heal { Role::Member } else { role }, previous.epoch);
     create::create_local(tx, id, previous.kind, previous.suite, at_hub).await?;
-    if awaited::can_tell(tx, previous).await? {
+    if roster_checks::is_intact(tx.vault.db()?, previous).await? {
         let text = format!(
             "This group continues in a new group of the same name, at {hub}. Update Posthouse to see both as one."
         );
@@ -87,18 +91,13 @@ pub(crate) async fn found(
         role,
         abandoned: false,
         skipped: Vec::new(),
-        based_on: Some(awaited::known_epoch(tx, previous).await?),
+        based_on: Some(missed_changes::known_epoch(tx, previous).await?),
         is_acting: role < Role::Owner && purpose != Purpose::TakeOver,
     };
     successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
     relink(tx, &previous.room).await?;
-    for AwaitedMember { account, home, .. } in absent_members::awaited(tx.vault.db()?, &previous.chat).await?
-    {
-        if home.is_some() {
-            changes::insert_carried(tx.vault.db()?, &id, &account, tx.now).await?;
-        } else {
-            absent_members::stop_awaiting(tx.vault.db()?, &previous.chat, &account).await?;
-        }
+    for account in awaited_members::all(tx.vault.db()?, &previous.chat).await? {
+        changes::insert_carried(tx.vault.db()?, &id, &account, tx.now).await?;
     }
     devices::reconcile(tx, &id, &own, Urgency::Now).await
 }
@@ -111,7 +110,8 @@ pub(crate) async fn relink(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<(), C
     match (before, room::current(tx.vault.db()?, room).await?) {
         (Some(before), Some(now)) if before.room != now.room && before.is_over() => {
             // What the device knew of the members is outdated, and it has nothing to take along.
-            absent_members::forget(tx.vault.db()?, &now.chat).await?;
+            awaited_members::clear(tx.vault.db()?, &now.chat).await?;
+            memberships::forget(tx.vault.db()?, &now.chat, None).await?;
             missing::forget(tx.vault.db()?, &before.room).await?;
             sent_counts::add_audience(tx.vault.db()?, &now.room).await?;
             decisions::emit_room_changed(tx, &now).await
@@ -129,10 +129,10 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     let is_withdrawn = left.as_ref().is_some_and(|left| left.abandoned);
     let has_lost = succession.as_ref().is_none_or(|succession| succession.previous != from.room);
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
-        removals::note(tx, to, &leaving.account, &leaving.account, tx.time()).await?;
+        membership::apply::left(tx, to, &leaving.account, leaving.time).await?;
     }
     if !is_withdrawn {
-        awaited::repeat_missed_changes(tx, from, to).await?;
+        missed_changes::repeat(tx, from, to).await?;
     }
     changes::move_open(tx.vault.db()?, &from.room, &to.room).await?;
     if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
@@ -142,25 +142,13 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     let is_inherited = !has_lost
         && context.as_ref().is_some_and(|context| context.owners.len() == 1)
         && owners::are_gone(tx.vault.db()?, from).await?;
-    // Founding a room that loses gives no right to remove anybody.
-    if let (Some(left), Some(context)) = (left.filter(|left| has_lost && left.role < Role::Owner), &context) {
-        for removal in absent_members::removals(tx.vault.db()?, &to.chat).await? {
-            if removal.by == left.founder
-                && removal.by != removal.account
-                && context.role(&removal.account) >= left.role
-            {
-                absent_members::lift_removal(tx.vault.db()?, &to.chat, &removal.account).await?;
-            }
-        }
-    }
-    for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
-        removals::carry_along(tx, to, &change).await?;
-    }
+    lift_lost_removals(tx, from, to).await?;
+    memberships::set_may_return(tx.vault.db()?, &to.chat, None, true).await?;
     note_newcomers(tx, from, to).await?;
     // A device from a backup would await, and invite, people who were removed since.
-    let is_outdated = to.first_epoch.0 > 0 && awaited::is_new_device(tx, from).await?;
+    let is_outdated = to.first_epoch.0 > 0 && missed_changes::is_new_device(tx, from).await?;
     if !is_withdrawn && !is_outdated {
-        absent_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
+        awaited_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
     } else if is_withdrawn && to.state == RoomState::Active {
         // Nobody has kept the devices of a former room up to date.
         foreign_devices::check_later(tx.vault.db()?, &to.room).await?;
@@ -170,7 +158,8 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     }
     sent_counts::add_audience(tx.vault.db()?, &to.room).await?;
     receipts::carry_newest(tx.vault.db()?, &from.room, &to.room).await?;
-    invite_links::revoke_all(tx.vault.db()?, &from.room).await?;
+    applicants::move_all(tx.vault.db()?, &from.room, &to.room).await?;
+    invite_links::list_again(tx.vault.db()?, Some(&to.chat)).await?;
     reentries::remove(tx.vault.db()?, &to.room).await?;
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
     if is_inherited {
@@ -181,15 +170,40 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
             .await?;
     }
     after_commit::report_differences(tx, from, to, by).await?;
-    removals::enforce(tx, to).await?;
-    if !is_withdrawn && to.first_epoch.0 > 0 {
-        awaited::invite(tx, to).await?;
+    membership::apply::enforce(tx, to).await?;
+    for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
+        if !matches!(change.change, RoomChange::Add { .. }) {
+            membership::apply::decide_without_commit(tx, to, change.id).await?;
+        }
     }
-    for awaited in absent_members::awaited(tx.vault.db()?, &to.chat).await? {
-        moved_accounts::tell_founder(tx, &to.room, &awaited.account).await?;
+    for account in awaited_members::all(tx.vault.db()?, &to.chat).await? {
+        if !is_withdrawn && to.first_epoch.0 > 0 {
+            membership::apply::invite_later(tx, to, &account).await?;
+        }
+        moved_accounts::tell_founder(tx, &to.room, &account).await?;
     }
     lost_messages::compare(tx, &to.room).await?;
     decisions::emit_room_changed(tx, to).await
+}
+
+/// Forgets the removals that somebody could make only because they had founded a room, if that room has lost.
+async fn lift_lost_removals(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    let Some(context) = contexts::newest(db, &to.room).await? else { return Ok(()) };
+    let winners = [vec![to.room], successors::ancestors(db, &to.room).await?].concat();
+    for room in [vec![from.room], successors::ancestors(db, &from.room).await?].concat() {
+        let lost = successors::find(db, &room).await?.filter(|_| !winners.contains(&room));
+        let Some(lost) = lost.filter(|lost| lost.role < Role::Owner) else { continue };
+        for MembershipRow { membership, source, .. } in memberships::all(db, &to.chat).await? {
+            if membership.state == MembershipState::Removed
+                && source == Some(lost.founder)
+                && context.role(&membership.account) >= lost.role
+            {
+                memberships::forget(db, &to.chat, Some(&membership.account)).await?;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Records who has joined the group in a room that this device was not in. Its earlier messages were not for them.

@@ -7,15 +7,16 @@ use posthouse_spec::room::Role;
 use posthouse_spec::{AccountId, Domain, Millis};
 
 use super::client_tx::ClientTx;
+use super::membership::rules::may_remove;
 use super::team_rule::ByTeam;
-use super::{decisions, removals, team_rule};
+use super::{decisions, membership, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{suspensions, wanted_chains};
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
-use crate::vault::rooms::{changes, contexts, members, teams};
+use crate::vault::rooms::{changes, contexts, members, memberships, teams};
 
 /// Time after which a list contains what another member has seen, milliseconds. Each of two relays may keep an older one for 10 s.
 const SETTLED_MS: u64 = 30_000;
@@ -99,8 +100,14 @@ pub(crate) async fn reconcile(
     else {
         return Ok(());
     };
-    let (own, homes) = (tx.owner.account.id(), team_rule::homes(tx.vault.db()?, room).await?);
-    let busy = changes::busy_accounts(tx.vault.db()?, &room.room, tx.now).await?;
+    let (own, mut homes) = (tx.owner.account.id(), team_rule::homes(tx.vault.db()?, room).await?);
+    let returned = memberships::violated(tx.vault.db()?, &room.chat, &room.room).await?;
+    let mut busy = changes::busy_accounts(tx.vault.db()?, &room.room, tx.now).await?;
+    // Somebody whom a move has brought back would otherwise count as added by hand.
+    for row in returned {
+        homes.remove(&row.membership.account);
+        busy.insert(row.membership.account);
+    }
     let (mut ties, mut left, mut leavers) = (BTreeMap::new(), ByTeam::new(), Vec::new());
     for (account, known) in teams::members(tx.vault.db()?, &room.chat).await? {
         let mut judged = lists.judge(&rule, &account, homes.get(&account), &known);
@@ -144,9 +151,10 @@ pub(crate) async fn reconcile(
     for account in &leavers {
         let keeps_role =
             context.role(account) > Role::Member && !has_surely_left(tx, room, account, lists).await?;
-        if !busy.contains(account) && !keeps_role && removals::may_remove(&context, &own, account) {
-            removals::announce_removal(tx, room, *account).await?;
-            changes::insert_automatic_removal(tx.vault.db()?, &room.room, account, tx.now).await?;
+        if !busy.contains(account) && !keeps_role && may_remove(&context, &own, account) {
+            let removal =
+                changes::insert_automatic_removal(tx.vault.db()?, &room.room, account, tx.now).await?;
+            membership::apply::decide_without_commit(tx, room, removal).await?;
         }
     }
     if context.role(&own) < context.policy.add {

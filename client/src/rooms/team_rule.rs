@@ -7,7 +7,7 @@ use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
 use posthouse_spec::directory::{FollowedTeam, TeamRule};
 use posthouse_spec::limits::MAX_LEAVES;
-use posthouse_spec::room::{Role, RoomContext};
+use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
 use posthouse_spec::{AccountId, Domain};
 
 use super::client_tx::ClientTx;
@@ -22,7 +22,7 @@ use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
-use crate::vault::rooms::{changes, contexts, members, room, teams};
+use crate::vault::rooms::{changes, contexts, members, memberships, room, teams};
 
 /// Time after joining in which a device takes the rule from others than owners, milliseconds: a day.
 const NEW_MS: u64 = 24 * 60 * 60 * 1_000;
@@ -43,6 +43,9 @@ pub(crate) async fn take(
     };
     let (role, before) = (context.role(&by), teams::rule(tx.vault.db()?, &room.chat).await?);
     let own = tx.owner.account.id();
+    if role < context.policy.add && context.role(&own) == Role::Owner && before.is_none() {
+        remind_owner(tx, room, by, said).await?;
+    }
     // An owner may be back in the team, and nobody would repeat their decision.
     if role < context.policy.add && by != own
         || role < Role::Owner && teams::member(tx.vault.db()?, &room.chat, &by, Tie::Left).await?.is_some()
@@ -72,6 +75,33 @@ pub(crate) async fn take(
         report(tx, room, &rule, joined, Tie::Confirmed).await?;
     }
     Ok(())
+}
+
+/// Shows the rule that a plain member passes on to an owner who has lost all devices. Acting on it would let that member choose who is
+/// added.
+async fn remind_owner(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: AccountId,
+    said: &TeamRule,
+) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    let managers = members::list(db, &room.current)
+        .await?
+        .into_iter()
+        .filter(|member| member.row.role >= Role::Admin)
+        .count();
+    let is_alone = managers == 1 && tx.owner.account.now().devices().len() == 1;
+    if !is_alone || said.teams.is_empty() || system_messages::is_told_of_teams(db, &room.chat).await? {
+        return Ok(());
+    }
+    let mut teams = Vec::new();
+    for team in said.teams.iter() {
+        teams.push(name(tx, team).await?);
+    }
+    room_events::put_notice(tx, &room.current, ChatNotice::TeamsUnconfirmed { account, teams })
+        .await
+        .map(drop)
 }
 
 /// Stores who has come with the followed teams, by the word of a member. Returns the members for whom that is news.
@@ -214,6 +244,21 @@ pub(super) async fn after_own_change(tx: &mut ClientTx<'_>, change: &ChangeRow) 
     Ok(())
 }
 
+/// Returns the accounts of some memberships that must not come back with a team.
+pub(super) async fn excluded_among(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    memberships: &[Membership],
+) -> Result<Option<List<AccountId, MAX_LEAVES>>, VaultError> {
+    let ties = teams::members(tx.vault.db()?, &room.chat).await?;
+    let out = memberships
+        .iter()
+        .filter(|stated| stated.state != MembershipState::Added)
+        .map(|stated| stated.account);
+    let excluded = out.filter(|account| ties.get(account).is_some_and(|member| member.tie == Tie::Excluded));
+    Ok(List::new(excluded.collect()).ok().filter(|excluded| !excluded.is_empty()))
+}
+
 /// Processes an admin's word that people must not come back with a team.
 pub(super) async fn take_excluded(
     tx: &mut ClientTx<'_>,
@@ -226,7 +271,7 @@ pub(super) async fn take_excluded(
         .is_some_and(|context| context.role(by) >= Role::Admin)
     {
         for account in accounts {
-            if members::find(tx.vault.db()?, &room.room, account).await?.is_none() {
+            if !memberships::belongs(tx.vault.db()?, room, account).await? {
                 exclude(tx, room, account).await?;
             }
         }
@@ -269,13 +314,13 @@ pub(super) async fn went(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: &AccountId,
-    by: &AccountId,
+    how: MembershipState,
 ) -> Result<(), ClientError> {
     let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
     if teams::member(tx.vault.db()?, &room.chat, account, Tie::Excluded).await?.is_some() {
         return Ok(());
     }
-    if !rule.teams.is_empty() && by == account {
+    if !rule.teams.is_empty() && how == MembershipState::Left {
         return exclude(tx, room, account).await;
     }
     // This device's list may be older than their arrival.

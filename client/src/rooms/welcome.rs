@@ -18,7 +18,7 @@ use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests, revocations};
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{joins, members, room, successors};
+use crate::vault::rooms::{joins, members, memberships, room, successors};
 
 /// Maximum number of members that the hint of an invitation names.
 const MAX_HINTED: usize = 8;
@@ -44,6 +44,12 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
             return Ok(());
         }
     };
+    if let Some(former) = here.as_ref().filter(|room| !room.is_current())
+        && memberships::is_out(tx.vault.db()?, &former.chat, &claim.claimant).await?
+    {
+        // Somebody who was removed has stayed behind in a former room.
+        return Ok(());
+    }
     let own = tx.owner.account.now();
     let (_, standing) = contacts::alias_and_standing(tx.vault.db()?, &claim.claimant).await?;
     let room = Observer::from_group_info(&welcome.group_info);
@@ -54,8 +60,7 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     }
     // An invalid group info is detected when the room is joined.
     let kind = room.as_ref().map_or(RoomKind::Direct, |room| room.context().kind);
-    let asked = kind != RoomKind::Direct
-        && joins::asked_for(tx.vault.db()?, &claim.claimant, &welcome.room).await?.is_some();
+    let asked = kind != RoomKind::Direct && joins::asked_for(tx.vault.db()?, welcome).await?.is_some();
     let back = claim.claimant == own.id()
         || match &room {
             Ok(room) => was_member(tx.vault.db()?, room, welcome, &own).await?,

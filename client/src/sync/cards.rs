@@ -8,30 +8,34 @@ use posthouse_spec::card::{Card, JoinAsk};
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, CardRequest, CardResponse};
 use posthouse_spec::limits::RETENTION_MS;
-use posthouse_spec::{AccountId, Domain};
+use posthouse_spec::{AccountId, Domain, Millis};
 use reqwest::Method;
 
 use super::emitter::Emitter;
 use super::outcome::Outcome;
 use crate::context::Context;
-use crate::directory;
 use crate::error::ClientError;
 use crate::identity::verification;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
 use crate::model::room_change::ChangeState;
+use crate::model::room_summary::RoomState;
 use crate::rooms::admission;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::own_commit::failed;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::joins::JoinRow;
-use crate::vault::rooms::{applicants, cards, changes, invite_links, joins};
+use crate::vault::rooms::{applicants, cards, changes, invite_links, joins, room, roster_checks};
+use crate::{clock, directory};
 
 /// Number of people who are looked up concurrently.
 const AT_ONCE: usize = 8;
 /// Delay before the maker of a link is asked again, milliseconds: a day. Relays may have lost the
 /// card.
 const RETRY_MS: u64 = 24 * 60 * 60 * 1000;
+
+/// Time that a device leaves to the maker of a link, and to each older device, for an answer, milliseconds.
+const TURN_MS: u64 = 5_000;
 
 /// Processes everything that is possible now.
 ///
@@ -48,7 +52,14 @@ pub(super) async fn process(context: &Context, emitter: &Emitter) -> Result<Outc
     };
     let asks = following.into_iter().map(|join| follow(context, emitter, join));
     collect_errors(&mut outcome, stream::iter(asks).buffer_unordered(AT_ONCE).collect().await)?;
-    let checks = unchecked.into_iter().map(|applicant| check(context, emitter, applicant));
+    let mut due = Vec::new();
+    for applicant in unchecked {
+        match turn(context, &applicant).await? {
+            Some(turn) if turn <= clock::now() => due.push(applicant),
+            turn => outcome.due = outcome.due.into_iter().chain(turn).min(),
+        }
+    }
+    let checks = due.into_iter().map(|applicant| check(context, emitter, applicant));
     collect_errors(&mut outcome, stream::iter(checks).buffer_unordered(AT_ONCE).collect().await)?;
     settle_admitted(context, emitter).await?;
     collect_errors(&mut outcome, send(context).await?)?;
@@ -124,6 +135,25 @@ async fn ask(context: &Context, join: &JoinRow) -> Result<(), ClientError> {
     recognised?;
     // The join itself is the queue for this card, so its state shows whether the relay has it.
     post(context, maker.account.id(), maker.account.home().clone(), sealed).await
+}
+
+/// Returns the time at which this device decides on an applicant, or `None` while it may not know what its other devices have done.
+async fn turn(context: &Context, applicant: &ApplicantRow) -> Result<Option<Millis>, ClientError> {
+    let mut reader = context.vault.read().await?;
+    let db = reader.db()?;
+    if !context.signals.is_caught_up() || roster_checks::has_been_away(db, clock::now()).await? {
+        return Ok(None);
+    }
+    if invite_links::by_id(db, applicant.link).await?.is_none_or(|link| !link.is_adopted) {
+        return Ok(Some(Millis(0)));
+    }
+    let knows_room =
+        room::by_id(db, &applicant.room).await?.is_some_and(|room| room.state != RoomState::Broken);
+    // Two devices that decide at once could let more people in than the link allows.
+    let own = context.owner.device.device_id();
+    let place =
+        context.owner.account.now().devices().iter().take_while(|keys| keys.device != own).count() as u64;
+    Ok(knows_room.then(|| context.signals.local_time(applicant.received).after((place + 1) * TURN_MS)))
 }
 
 /// Verifies the identity of an applicant, and decides on the application.

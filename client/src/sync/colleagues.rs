@@ -17,7 +17,7 @@ use crate::{clock, directory};
 /// Time after which a name is asked for again, milliseconds.
 const NAME_LIFETIME_MS: u64 = 6 * 60 * 60 * 1_000;
 
-/// Fetches the names of known colleagues, and updates the groups that this device has listed.
+/// Fetches the names of known colleagues, and updates the groups that this account has listed.
 pub(super) async fn update(context: &Context) -> Result<(), ClientError> {
     if context.signals.colleagues.lock().is_none() {
         return Ok(());
@@ -39,7 +39,8 @@ pub(super) async fn update(context: &Context) -> Result<(), ClientError> {
         }
         tx.commit().await?;
     }
-    directory::update_listings(context).await
+    // The mailbox may say that another device has taken a group out of the directory.
+    if context.signals.is_caught_up() { directory::update_listings(context).await } else { Ok(()) }
 }
 
 /// Checks whether an invitation needs no answer, because the directory lists its sender. People of a partner need none for groups,

@@ -23,6 +23,8 @@ use crate::vault::rooms::room;
 
 /// Timeout for the other device, which checks more often than that.
 const PEER_TIMEOUT: Duration = Duration::from_secs(60);
+/// Time for which the sender of the history may be offline before other devices are asked.
+const GIVER_TIMEOUT: Duration = Duration::from_secs(120);
 /// Time without a room adding this device after which the last part is fetched anyway. The hubs of the remaining rooms are
 /// probably down, and must not hold up the history of the others.
 const ROOMS_TIMEOUT: Duration = Duration::from_secs(20);
@@ -46,7 +48,7 @@ pub(super) async fn exchange(context: &Context, emitter: &Emitter) -> Result<(),
 async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError> {
     // Each failed session counts against the relay's limit for linkings.
     let (mut backoff, mut after_errors) = (Backoff::other_device(), Backoff::work());
-    let mut rooms = RoomWait::default();
+    let (mut rooms, mut away) = (RoomWait::default(), None);
     loop {
         // Both under one lock: an offer turns the request into a transfer, and in between two locks neither would be seen.
         let mut reader = context.vault.read().await?;
@@ -65,12 +67,31 @@ async fn receive(context: &Context, emitter: &Emitter) -> Result<(), ClientError
             continue;
         };
         if !context.owner.account.now().is_active(&taken.giver) {
-            if abandon(context, emitter, &taken).await? {
-                return std::future::pending().await;
-            }
+            abandon(context, emitter, &taken).await?;
             continue;
         }
-        match receive_from(context, emitter, &taken, &mut rooms).await {
+        let received = async {
+            if !online_devices(context).await?.contains(&taken.giver) {
+                // That device adds this one to the rooms, so only the time counts in which it is online.
+                rooms = RoomWait::default();
+                if can_change_sender(context)
+                    && *away.get_or_insert_with(Instant::now) + GIVER_TIMEOUT <= Instant::now()
+                {
+                    ask_others(context, emitter, &taken, sought).await?;
+                }
+                return Ok(false);
+            }
+            away = None;
+            if sought.is_some() {
+                // No other offer may replace the transfer while it runs.
+                let mut tx = context.vault.begin().await?;
+                history_transfers::stop_seeking(tx.db()?).await?;
+                tx.commit().await?;
+                return Ok(true);
+            }
+            receive_from(context, emitter, &taken, &mut rooms).await
+        };
+        match received.await {
             Ok(true) => {
                 backoff.reset();
                 after_errors.reset();
@@ -132,26 +153,44 @@ async fn find_source(
     Ok(SourceSearch::Asked)
 }
 
-/// Ends a transfer whose sender has left the account. If nothing was received yet, another device
-/// will be asked. Returns true if the transfer ends incomplete.
-async fn abandon(context: &Context, emitter: &Emitter, taken: &IncomingHistory) -> Result<bool, ClientError> {
+/// Asks the other devices while the sender of the history is offline. The transfer stays until one of them offers its own.
+async fn ask_others(
+    context: &Context,
+    emitter: &Emitter,
+    taken: &IncomingHistory,
+    sought: Option<HistoryRequest>,
+) -> Result<(), ClientError> {
+    if let Some(sought) = sought {
+        return find_source(context, emitter, &sought).await.map(drop);
+    }
     let mut tx = context.vault.begin().await?;
-    let first = taken.wanted.first;
-    let over = history_transfers::has_any_before(tx.db()?, first).await?;
+    history_transfers::seek_before(tx.db()?, taken.wanted.first).await?;
+    Ok(tx.commit().await?)
+}
+
+/// Checks whether the history of any device fits in front of this one's messages. A linked device has left space only for its sender's.
+fn can_change_sender(context: &Context) -> bool {
+    context.owner.account.now().was_recovered(&context.owner.device.device_id())
+}
+
+/// Ends a transfer whose sender has left the account, and asks another device if that is possible.
+async fn abandon(context: &Context, emitter: &Emitter, taken: &IncomingHistory) -> Result<(), ClientError> {
+    let (mut tx, first) = (context.vault.begin().await?, taken.wanted.first);
+    let has_begun = history_transfers::has_any_before(tx.db()?, first).await?;
     history_transfers::end(tx.db()?).await?;
-    if !over {
+    if !has_begun || can_change_sender(context) && context.owner.account.now().devices().len() > 1 {
         history_transfers::seek_before(tx.db()?, first).await?;
     }
     tx.commit().await?;
-    if over {
+    if has_begun {
         tell_incomplete(emitter).await;
     }
-    Ok(over)
+    Ok(())
 }
 
 async fn tell_incomplete(emitter: &Emitter) {
     let detail = "the device that sent your history has left the account, so the rest is missing. \
-                  A backup may contain it";
+                  Another device or a backup may have it";
     let notice =
         Notice { code: "history-incomplete".to_owned(), detail: detail.to_owned(), alias: None, room: None };
     emitter.emit(Event::Notice(notice)).await;
@@ -174,18 +213,13 @@ impl RoomWait {
 }
 
 /// Receives chunks from the other device. Returns false if it must be tried later: the other device
-/// is offline, or rooms are still adding this device.
+/// does not answer, or rooms are still adding this device.
 async fn receive_from(
     context: &Context,
     emitter: &Emitter,
     taken: &IncomingHistory,
     rooms: &mut RoomWait,
 ) -> Result<bool, ClientError> {
-    if !online_devices(context).await?.contains(&taken.giver) {
-        // That device adds this one to the rooms, so only the time counts in which it is online.
-        *rooms = RoomWait::default();
-        return Ok(false);
-    }
     if is_last(&taken.wanted) {
         let mut reader = context.vault.read().await?;
         let joined = history_transfers::joined_rooms(reader.db()?).await?;

@@ -14,11 +14,12 @@ use tokio::sync::Mutex;
 use super::emitter::Emitter;
 use super::outcome::Outcome;
 use super::teams::TeamWatch;
-use super::{account_chains, cards, pending, people, reentry, rejoin, room_changes, rosters};
+use super::{account_chains, cards, former_homes, pending, people, reentry, rejoin, room_changes, rosters};
 use crate::clock;
 use crate::context::Context;
 use crate::error::ClientError;
 use crate::identity::first_contact;
+use crate::vault::account::former_homes::untold;
 use crate::vault::messages::deferred;
 use crate::vault::people::requests;
 use crate::vault::rooms::{room, roster_checks};
@@ -47,6 +48,8 @@ pub(super) enum Key {
     Change(RoomId),
     /// Fetch the chain of an account from a relay.
     Chain(AccountId, Domain),
+    /// Tell a relay that the account has left of its last move.
+    FormerHome(Domain),
     /// Repeat the commits of direct rooms whose answers were lost.
     Resume,
     /// Send cards, and follow invite links.
@@ -102,7 +105,12 @@ pub(super) async fn due<'a>(
         (roster_checks::suspects(reader.db()?).await?, rosters::is_due(reader.db()?, now).await?);
     let invitations = [requests::open(reader.db()?).await?, requests::to_successors(reader.db()?).await?];
     let waiting = deferred::waiting_rooms(reader.db()?).await?;
+    let untold = untold(reader.db()?).await?;
     drop(reader);
+    for home in untold.into_iter().filter(|home| home.due <= now) {
+        let key = Key::FormerHome(home.domain.clone());
+        jobs.push(Job::plain(key, None, former_homes::tell(context, home, manifest_timeout)));
+    }
     for suspect in suspects.into_iter().filter(|suspect| suspect.due <= now) {
         jobs.push(Job::plain(Key::Examine(suspect.room), None, rosters::examine(context, emitter, suspect)));
     }

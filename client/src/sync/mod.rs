@@ -19,6 +19,7 @@ mod device_room;
 mod emitter;
 mod expiry;
 mod file_probe;
+mod former_homes;
 mod history;
 mod imports;
 mod jobs;

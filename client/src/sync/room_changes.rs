@@ -13,8 +13,8 @@ use crate::rooms::change;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::owners;
 use crate::vault::db::deadlines;
-use crate::vault::rooms::changes;
 use crate::vault::rooms::successors;
+use crate::vault::rooms::{changes, memberships};
 
 /// Minimum wait until the next change. Prevents a busy loop after a change of the clock.
 const MIN_WAIT: Duration = Duration::from_millis(10);
@@ -24,6 +24,9 @@ pub(super) async fn due(context: &Context) -> Result<Vec<RoomId>, ClientError> {
     let mut tx = context.vault.begin().await?;
     let now = clock::now();
     deadlines::clamp(tx.db()?, now).await?;
+    if context.signals.is_caught_up() {
+        memberships::clamp(tx.db()?, context.signals.correct_time(now)).await?;
+    }
     let rooms = changes::rooms(tx.db()?, now).await?;
     tx.commit().await?;
     Ok(rooms)

@@ -10,7 +10,6 @@ use posthouse_spec::card::Card;
 use posthouse_spec::cbor::List;
 use posthouse_spec::client::Refusal;
 use posthouse_spec::client::http::{Base64, CompareRequest, CompareResponse, RoomList, RosterAccount};
-use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::room::LeaveClaim;
 use posthouse_spec::room::Role;
 use posthouse_spec::{Epoch, Millis, PublicKey, RoomId};
@@ -35,7 +34,7 @@ use crate::vault::people::requests;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks::SuspectRoom;
-use crate::vault::rooms::{contexts, members, reentries, rejoins, room, roster_checks};
+use crate::vault::rooms::{contexts, invite_links, members, reentries, rejoins, room, roster_checks};
 
 /// Interval between two comparisons for which there is no other reason, milliseconds: a day.
 const INTERVAL_MS: u64 = 24 * 60 * 60 * 1_000;
@@ -95,10 +94,10 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
         }
     }
     missing::ask_all_again(db, now).await?;
-    if roster_checks::set_done(db, now)
-        .await?
-        .is_some_and(|last| now > last.after(RETENTION_MS - INTERVAL_MS))
-    {
+    let has_been_away = roster_checks::has_been_away(db, now).await?;
+    roster_checks::set_done(db, now).await?;
+    if has_been_away {
+        invite_links::set_doubted(db, None, context.owner.account.now().devices().len() > 1).await?;
         // Mail may have expired, in any chat.
         let chats = room::open_chats(db).await?.into_iter().map(|room| room.room);
         for room in chats.chain(room::device_room(db).await?) {

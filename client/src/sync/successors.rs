@@ -80,7 +80,7 @@ pub(super) async fn admit(
             }
         }
         Verdict::Lost => offers::refuse(&mut tx, &request.room).await?,
-        Verdict::Later => {}
+        Verdict::Later => requests::clear_offered(tx.vault.db()?, &request.room).await?,
         Verdict::Unrelated | Verdict::Return(_) => {
             if let Verdict::Return(succession) = &verdict {
                 successors::put(tx.vault.db()?, &request.room, succession, None).await?;

@@ -27,8 +27,8 @@ use crate::identity::{first_contact, verification};
 use crate::model::event::{Event, Notice};
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{account_changes, lost_messages};
-use crate::vault::account::own_move;
 use crate::vault::account::own_move::MoveStage;
+use crate::vault::account::{former_homes, own_move};
 use crate::vault::delivery::{missing, sent_counts};
 use crate::vault::people::account_news;
 use crate::vault::rooms::{reentries, roster_checks};
@@ -231,6 +231,7 @@ impl Worker<'_> {
         let mut reader = context.vault.read().await?;
         let mut times = vec![roster_checks::due(reader.db()?).await?];
         times.extend(roster_checks::suspects(reader.db()?).await?.iter().map(|suspect| suspect.due));
+        times.extend(former_homes::untold(reader.db()?).await?.iter().map(|home| home.due));
         times.extend(reentries::all(reader.db()?).await?.iter().map(|entry| entry.due));
         drop(reader);
         let next =

@@ -43,6 +43,7 @@ fn row(id: u64, about: u8, change: RoomChange) -> ChangeRow {
         alone: false,
         created: Millis(0),
         attempts: 0,
+        not_before: None,
         due: Millis(0),
     }
 }

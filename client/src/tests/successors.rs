@@ -235,3 +235,17 @@ async fn who_is_invited_by_another_member_learns_from_the_founder_whom_to_await(
     hub.settle(&[&alice, &dave]).await;
     assert_eq!(dave.client.members(&room).await.expect("members").len(), 3);
 }
+
+#[tokio::test]
+async fn a_change_is_dated_by_the_clock_offset_that_is_measured_after_it() {
+    let hub = Hub::new(World::new()).await;
+    let ([alice, bob, _carol, dave], room) = Box::pin(four(&hub)).await;
+    // By the time of the relay, Bob asks half an hour after the removal.
+    change(&bob, &room, RoomChange::Add { alias: dave.alias().clone() }).await;
+    change(&alice, &room, RoomChange::Remove { member: member(&dave) }).await;
+    hub.settle(&[&alice]).await;
+    bob.context().signals.set_clock_offset(Some(-30 * 60 * 1_000));
+    bob.gets(&hub.take(&bob)).await;
+    hub.settle(&[&bob]).await;
+    assert_eq!(hub.accounts(&room).len(), 4);
+}

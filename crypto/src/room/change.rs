@@ -4,8 +4,9 @@
 use bytes::Bytes;
 use openmls::prelude::{LeafNode, Proposal, PublicGroup, QueuedProposal, Sender, StagedCommit};
 use posthouse_spec::account::LeafClaim;
+use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::policy::{Change, Committer, Member, evaluate};
-use posthouse_spec::room::{RejoinClaim, RoomContext};
+use posthouse_spec::room::{CommitData, RejoinClaim, RoomContext};
 use posthouse_spec::{Epoch, PublicKey, Signed};
 
 use super::credential::{check_leaf, member, members};
@@ -47,6 +48,8 @@ impl EpochState<'_> {
             let room = suite::room_id(self.group.group_id())?;
             let removed: Vec<u32> = change.removes.iter().map(|gone| gone.leaf).collect();
             change.left.extend(departed(room, self.roster, aad, &removed)?);
+            change.memberships =
+                CommitData::from_cbor(aad).ok().and_then(|data| Some(data.memberships?.into_vec()));
         }
         let suite = suite::suite(self.group.ciphersuite())?;
         evaluate(suite, self.context, &members(self.roster), &change).map_err(RoomError::Policy)?;
@@ -152,6 +155,7 @@ fn empty_change(committer: Committer) -> Change {
         updated: Vec::new(),
         context: None,
         foreign: false,
+        memberships: None,
     }
 }
 

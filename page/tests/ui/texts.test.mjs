@@ -83,6 +83,7 @@ test('an event names its people, and the user as "you"', () => {
   assert.equal(text({news: 'role', by: 'alice', account: 'bob', role: 'admin'}), 'BOB is now an admin');
   assert.equal(text({news: 'role', by: 'bob', account: 'alice', role: 'admin'}), 'You are now an admin');
   assert.equal(text({news: 'removed', by: 'cb5ebda3', accounts: ['06972433']}), 'Somebody removed Unknown person');
+  assert.equal(text({news: 'removed', by: null, accounts: ['06972433']}), 'No longer in the group: Unknown person');
   assert.equal(
     text({news: 'timer', by: 'bob', seconds: 86_400}),
     'BOB set messages to disappear 1 day after they were read',

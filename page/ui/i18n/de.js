@@ -341,6 +341,7 @@ export default {
   'event.deleted': 'Das Konto von {who} wurde gelöscht',
   'event.described': '{by} hat die Beschreibung geändert',
   'event.described.you': 'Sie haben die Beschreibung geändert',
+  'event.gone': 'Nicht mehr in der Gruppe: {who}',
   'event.left': {one: '{who} hat die Gruppe verlassen', other: '{who} haben die Gruppe verlassen'},
   'event.left.you': 'Sie haben die Gruppe verlassen',
   'event.member': '{who} ist jetzt einfaches Mitglied',
@@ -438,15 +439,14 @@ export default {
   'hub.follow': 'Folgen',
   'hub.invited': 'Noch nicht da',
   'hub.move': 'Gruppe zu meinem Relay umziehen',
-  'hub.move.about':
-    'Die Gruppe läuft bei {hub} weiter, mit Mitgliedern, Rollen und Verlauf. Ihre Einladungslinks enden.',
+  'hub.move.about': 'Die Gruppe läuft bei {hub} weiter, mit Mitgliedern, Rollen, Verlauf und Einladungslinks.',
   'hub.move.member': 'Wer kein Admin ist, kann das nur tun, solange der Hub nicht antwortet.',
   'hub.readmit': 'Wer umzieht, muss von einem Admin wieder eingelassen werden',
   'hub.returned':
     'Früher entfernt, aber seit dem Umzug der Gruppe wieder da: {who}. Ihre Nachrichten warten, damit sie nicht mitgelesen werden. Bitten Sie einen Admin um das erneute Entfernen.',
   'hub.takeover': 'Diese Gruppe übernehmen',
   'hub.takeover.about':
-    'Ihre Eigentümer sind fort. Sie werden alleiniger Eigentümer, und die bisherigen verlieren die Rolle für immer. Die Gruppe läuft bei {hub} weiter, und ihre Einladungslinks enden.',
+    'Ihre Eigentümer sind fort. Sie werden alleiniger Eigentümer, und die bisherigen verlieren die Rolle für immer. Die Gruppe läuft bei {hub} weiter.',
   'import': 'Chats importieren',
   'import.about': 'Bringen Sie Ihre Chats aus einem anderen Programm mit. Nur Sie sehen sie, auf allen Ihren Geräten.',
   'import.above': 'Geht weiter in: {name}',
@@ -568,7 +568,7 @@ export default {
   'list.sent': {one: 'An eine Person gesendet', other: 'An {n} Personen gesendet'},
   'listing': 'Ins Verzeichnis eintragen',
   'listing.about':
-    'Ihr Relay erfährt Namen und Beschreibung und erhält einen Einladungslink. Alle in der Organisation und sein Betreiber können dann beitreten und mitlesen, sofern Sie nicht über jede Person entscheiden. Dieses Gerät lässt sie ein, wenn es online ist.',
+    'Ihr Relay erfährt Namen und Beschreibung und erhält einen Einladungslink. Alle in der Organisation und sein Betreiber können dann beitreten und mitlesen, sofern Sie nicht über jede Person entscheiden. Sie werden eingelassen, sobald eines Ihrer Geräte online ist.',
   'listing.approve': 'Ich entscheide über jede Person',
   'listing.listed': 'Diese Gruppe steht im Verzeichnis.',
   'listing.now': 'Eintragen',
@@ -669,6 +669,8 @@ export default {
   'notice.teams': '{who} hat diese Gruppe an {teams} gebunden',
   'notice.teams.none': '{who} hat diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',
   'notice.teams.none.you': 'Sie haben diese Gruppe von ihren Teams gelöst. Die Mitglieder bleiben.',
+  'notice.teams.unconfirmed':
+    'Laut {who} ist diese Gruppe an {teams} gebunden. Wenn das stimmt, wählen Sie die Teams erneut, damit Personen mit ihnen kommen und gehen.',
   'notice.teams.you': 'Sie haben diese Gruppe an {teams} gebunden',
   'notice.unavailable': {
     one: '1 Nachricht von {who} kam nicht an und ist nicht mehr verfügbar',

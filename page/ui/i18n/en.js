@@ -326,6 +326,7 @@ export default {
   'event.deleted': 'The account of {who} was deleted',
   'event.described': '{by} changed the description',
   'event.described.you': 'You changed the description',
+  'event.gone': 'No longer in the group: {who}',
   'event.left': {one: '{who} left', other: '{who} left'},
   'event.left.you': 'You left',
   'event.member': '{who} is now an ordinary member',
@@ -419,14 +420,14 @@ export default {
   'hub.follow': 'Follow',
   'hub.invited': 'Not here yet',
   'hub.move': 'Move group to my relay',
-  'hub.move.about': 'The group continues at {hub}, with its members, roles and history. Its invite links end.',
+  'hub.move.about': 'The group continues at {hub}, with its members, roles, history and invite links.',
   'hub.move.member': 'Without being an admin, you can do this only while the hub does not answer.',
   'hub.readmit': 'Members who move need an admin to come back',
   'hub.returned':
     'Removed earlier, but back since the group moved: {who}. Your messages wait, so that they cannot read them. Ask an admin to remove them again.',
   'hub.takeover': 'Take over this group',
   'hub.takeover.about':
-    'Its owners are gone. You become the only owner, and they lose the role for good. The group continues at {hub}, and its invite links end.',
+    'Its owners are gone. You become the only owner, and they lose the role for good. The group continues at {hub}.',
   'import': 'Import chats',
   'import.about': 'Bring your chats from another program. Only you see them, on all your devices.',
   'import.above': 'Continues in: {name}',
@@ -542,7 +543,7 @@ export default {
   'list.sent': {one: 'Sent to one person', other: 'Sent to {n} people'},
   'listing': 'List in the directory',
   'listing.about':
-    'Your relay learns the name and the description, and gets an invite link. All colleagues and its operator can then join and read along, unless you decide on each person. This device lets them in while it is online.',
+    'Your relay learns the name and the description, and gets an invite link. All colleagues and its operator can then join and read along, unless you decide on each person. They are let in while one of your devices is online.',
   'listing.approve': 'I decide on each person',
   'listing.listed': 'Colleagues find this group in the directory.',
   'listing.now': 'List the group',
@@ -641,6 +642,8 @@ export default {
   'notice.teams': '{who} let this group follow the people of {teams}',
   'notice.teams.none': '{who} decided that this group follows no team. Its members stay.',
   'notice.teams.none.you': 'You decided that this group follows no team. Its members stay.',
+  'notice.teams.unconfirmed':
+    '{who} says that this group follows {teams}. If that is right, choose its teams again, so that people join and leave with them.',
   'notice.teams.you': 'You let this group follow the people of {teams}',
   'notice.unavailable': {
     one: '1 message from {who} did not arrive, and is no longer available',

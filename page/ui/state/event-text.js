@@ -33,6 +33,8 @@ export function eventText({news, notice, names = {}, text}, {ownAccount}) {
   const actor = 'by' in news ? news.by : null;
   const by = actor && names[actor] ? name(actor) : t('event.somebody');
   const you = youIf(actor);
+  // A device that has missed the commit cannot tell a removal from a leave.
+  if (news.news === 'removed' && !actor) return t('event.gone', {who: list(news.accounts)});
   switch (news.news) {
     case 'added':
     case 'removed':
@@ -100,6 +102,8 @@ export function noticeText(notice, shown, ownAccount) {
     case 'teams':
       if (notice.teams.length === 0) return t(`notice.teams.none${you}`, {who});
       return t(`notice.teams${you}`, {who, teams: new Intl.ListFormat(locale()).format(notice.teams)});
+    case 'teams-unconfirmed':
+      return t('notice.teams.unconfirmed', {who, teams: new Intl.ListFormat(locale()).format(notice.teams)});
     case 'joined-with-team':
     case 'left-team':
       if (notice.others === 0) return t(`notice.${notice.notice}${you}`, {who, team: notice.team});

@@ -40,6 +40,8 @@ record! {
         -7 => head: Option<Head>,
         /// `true` if the text is only for clients that do not know successor rooms.
         -8 => fallback: Option<bool>,
+        /// With a changed room info: whether the name is what has changed.
+        -9 => renames: Option<bool>,
     }
 }
 

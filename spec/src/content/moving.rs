@@ -1,10 +1,9 @@
 //! What clients tell each other so that messages and chains do not depend on one relay (spec/moving.md).
 
-use crate::Millis;
 use crate::account::Chain;
 use crate::cbor::{List, Octets};
 use crate::limits::{MAX_ANCESTORS, MAX_BODY, MAX_UNREAD};
-use crate::{AccountId, ChainSeq, DeviceId, Epoch, MessageId, RoomId, record};
+use crate::{AccountId, ChainSeq, DeviceId, Domain, Epoch, MessageId, RoomId, record};
 
 record! {
     /// Position of a text, edit, reaction or deletion among those of its device in its room.
@@ -31,12 +30,12 @@ record! {
 }
 
 record! {
-    /// The decision to add somebody again who had been removed.
-    pub struct AddedAgain {
-        /// The member.
+    /// The relay of a banned account, at which members can look up its alias.
+    pub struct BannedHome {
+        /// The account.
         1 => account: AccountId,
-        /// Time of the decision. Earlier removals have ended.
-        2 => time: Millis,
+        /// Its relay.
+        2 => home: Domain,
     }
 }
 

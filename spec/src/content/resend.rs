@@ -4,15 +4,16 @@
 //! it again. So the request goes to the whole room. The answer is encrypted a second time, to the
 //! key of the device that asked.
 
-use super::{AddedAgain, ChainNews, Gap, MimiContent, Newest, Readmission};
+use super::{BannedHome, ChainNews, Gap, MimiContent, Newest, Readmission};
 use crate::CommitHash;
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
 use crate::directory::TeamRule;
 use crate::ids::Epoch;
 use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
 use crate::labels::AGAIN_SEAL;
-use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_UNREAD};
+use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_MEMBERSHIPS, MAX_UNREAD};
 use crate::record;
+use crate::room::Membership;
 
 /// Media type of an [`Unread`].
 pub const UNREAD: &str = "application/vnd.posthouse.unread+cbor";
@@ -44,16 +45,18 @@ record! {
         -7 => removed: Option<AccountId>,
         /// The teams that the group follows.
         -8 => teams: Option<TeamRule>,
-        /// The epoch of the previous room up to which `awaited` is complete.
+        /// The last epoch of the previous room that the founder of a successor shares with its relay.
         -9 => based_on: Option<Epoch>,
-        /// Members who were added again after a removal.
-        -10 => added_again: Option<List<AddedAgain, MAX_UNREAD>>,
+        /// The sender's newest decisions about who is in the group.
+        -10 => memberships: Option<List<Membership, MAX_MEMBERSHIPS>>,
         /// People whom the group's teams must not bring back, because a person has removed them or they have left.
         -11 => excluded: Option<List<AccountId, MAX_LEAVES>>,
-        /// With `awaited`: the sender's last commits of the previous room, if its relay has lost some of them.
+        /// With `based_on`: the sender's last commits of the previous room, if its relay has lost some of them.
         -12 => commits: Option<List<CommitHash, MAX_UNREAD>>,
         /// Whether the sender asks all devices for a marker.
         -13 => wants_markers: Option<bool>,
+        /// The relays of accounts that are banned from the room.
+        -14 => banned: Option<List<BannedHome, MAX_UNREAD>>,
     }
 }
 

@@ -4,7 +4,7 @@ use posthouse_spec::account::EventBody;
 use posthouse_spec::card::{JoinAnswer, JoinOutcome};
 use posthouse_spec::client::{Refusal, socket};
 use posthouse_spec::content::{
-    AddedAgain, Again, ChainNews, Count, Extras, Gap, Head, Newest, OwnRecords, Pin, Profile, Readmission,
+    Again, BannedHome, ChainNews, Count, Extras, Gap, Head, Newest, OwnRecords, Pin, Profile, Readmission,
     Resent, RoomInfo, Timer, Unread,
 };
 use posthouse_spec::directory::{
@@ -12,7 +12,9 @@ use posthouse_spec::directory::{
     ListedPerson, ListedTeam, TeamList, TeamRequest, TeamRule,
 };
 use posthouse_spec::peer::{deliver, hello, keys, room as peer_room};
-use posthouse_spec::room::{Departures, Role, RoomContext, RoomKind, Suite};
+use posthouse_spec::room::{
+    CommitData, Departures, Membership, MembershipState, Role, RoomContext, RoomKind, Suite,
+};
 use posthouse_spec::{Cbor, MessageId, Payload, TeamDigest, TeamId};
 
 use crate::frames::*;
@@ -162,6 +164,7 @@ fn rooms(set: &mut VectorSet) {
     set.one("suite", "a code with a two-byte head", &Suite::PostQuantum);
     set.one("room-kind", "a code", &RoomKind::Own);
     set.one("role", "a code", &Role::Owner);
+    set.one("membership-state", "a code", &MembershipState::Left);
     set.one("policy-rule", "a code", &posthouse_spec::policy::PolicyRule::SuiteLimit);
     set.one("room-policy", "the permissions in a room", &group_context().policy);
     set.one("relay-ref", "a relay by name and lineage", &relay_ref());
@@ -462,10 +465,15 @@ fn moving(set: &mut VectorSet) {
     set.put("unread/moving", "unread", "with each statement between clients", all.to_cbor());
     let awaited = Unread { awaited: Some(list(vec![bob()])), based_on: Some(epoch), ..Unread::default() };
     set.put("unread/awaited", "unread", "with the members who are awaited in a successor", awaited.to_cbor());
-    let added = AddedAgain { account: bob(), time: NOW };
-    set.one("added-again", "a member who was added after a removal", &added);
+    let added = Membership { account: bob(), state: MembershipState::Added, time: NOW };
+    set.one("membership", "the decision to add somebody", &added);
+    let data = CommitData { claims: list(Vec::new()), memberships: Some(list(vec![added.clone()])) };
+    set.one("commit-data", "of a commit that brings a member into a successor", &data);
+    let banned = BannedHome { account: alice(), home: "a.example".parse().expect("a domain") };
+    set.one("banned-home", "the relay of a banned account", &banned);
     let decisions = Unread {
-        added_again: Some(list(vec![added])),
+        memberships: Some(list(vec![added])),
+        banned: Some(list(vec![banned])),
         excluded: Some(list(vec![alice()])),
         ..Unread::default()
     };

@@ -70,8 +70,9 @@ fn a_short_suspension_changes_no_role() {
         }
         world.all_hear_each_other("olga adam bob", &group).await;
         world.all_see("olga adam bob", &group, "olga:owner adam:admin bob:member").await;
-        let moves = world["adam"].client.room_moves(&group).await.expect("the group");
-        assert!(!moves.takes_over, "her message has shown that she is back");
+        // Her message makes the others ask her relay whether she is back.
+        let is_back = async || !world["adam"].client.room_moves(&group).await.expect("the group").takes_over;
+        world.until("adam knows that the group has an owner", is_back).await;
     });
 }
 
@@ -255,5 +256,21 @@ fn a_message_that_a_readmitted_leaver_lacks_neither_fails_nor_counts_as_theirs()
         let sent = world["alice"].find(&chat, "salaries").await.expect("her own message");
         assert_eq!((sent.state, world["alice"].receivers(&sent).await), (MessageState::Accepted, Vec::new()));
         assert!(sent.reason.is_some_and(|reason| reason.contains("eve@")));
+    });
+}
+
+#[test]
+fn an_owner_who_has_lost_all_devices_is_told_of_the_teams() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a bob@a").await;
+        let group = team_group(world, "olga bob").await;
+        world.offline("olga").await;
+        world.recover("phone", "olga", OldDevices::Revoke).await;
+        world.joins("phone", &group).await;
+        let is_told =
+            async || world["phone"].count_lines(&Conversation::Room(group), "follows Sales").await == 1;
+        world.until("she is told", is_told).await;
+        assert_eq!(world["phone"].client.room_teams(&group).await.expect("the group").teams, []);
     });
 }

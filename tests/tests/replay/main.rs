@@ -7,8 +7,10 @@
 
 mod absences;
 mod bed;
+mod invite_links;
 mod leavers;
 mod lives;
+mod memberships;
 mod moves;
 mod outages;
 mod restores;

@@ -354,3 +354,29 @@ fn a_newcomer_to_a_moved_group_neither_lacks_earlier_messages_nor_sees_their_pin
         );
     });
 }
+
+#[test]
+fn a_relay_that_has_missed_two_moves_leads_a_device_and_a_stranger_to_the_account() {
+    story(async |world| {
+        world.add_people("alice@a bob@c").await;
+        world.add_relay("b", false).await;
+        world.recover("laptop", "alice", OldDevices::Keep).await;
+        world.offline("laptop").await;
+        let first_address = world.with("alice").await;
+        for (dead, next) in [("a", "b"), ("b", "c")] {
+            world.relay(dead).kill().await;
+            world.move_account("alice", next).await.expect("the account moves");
+        }
+        world.relay("a").start().await;
+        world.wait(120).await;
+        world.online("laptop").await;
+        world
+            .until("the laptop has followed", async || {
+                world["laptop"].alias().await == world["alice"].alias().await
+            })
+            .await;
+        world.say("bob", &first_address, "tulips").await;
+        world.accept_all("alice").await;
+        world.gets("alice", &world.with("bob").await, "tulips").await;
+    });
+}

@@ -60,7 +60,7 @@ fn groups(audit: &Audit) -> Vec<String> {
     }
     let listed = audit.groups.iter().filter(|group| group.listed).map(|group| &group.name);
     parts.extend(list("groups", listed).map(|names| {
-        format!("Your relay has the name, the description and an invite link of what this device has listed in the directory.\n{names}")
+        format!("Your relay has the name, the description and an invite link of what you have listed in the directory.\n{names}")
     }));
     parts
 }

@@ -4,6 +4,7 @@ pub(crate) mod backup_key;
 pub(crate) mod broadcast_lists;
 pub(crate) mod device_names;
 pub(crate) mod enrolments;
+pub(crate) mod former_homes;
 pub(crate) mod history_transfers;
 pub(crate) mod import_parts;
 pub(crate) mod local_values;

@@ -78,6 +78,7 @@ pub(crate) async fn finish(db: &mut SqliteConnection, alias: &Alias) -> Result<(
         "UPDATE messages SET number = NULL WHERE number IS NOT NULL",
         "UPDATE slot_state SET seen = 0",
         "UPDATE invite_links SET revoked = 1",
+        "DELETE FROM records WHERE name GLOB 'invite/*'",
         "UPDATE large_pictures SET due = 0 WHERE due IS NOT NULL",
         "UPDATE records SET told = 0",
         "DELETE FROM changes WHERE change ->> 'want' = 'devices' AND NOT carried",

@@ -50,6 +50,9 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (33, "imports", include_str!("../../../migrations/0033_imports.sql")),
     (34, "past epochs", include_str!("../../../migrations/0034_past_epochs.sql")),
     (35, "comparing", include_str!("../../../migrations/0035_comparing.sql")),
+    (36, "memberships", include_str!("../../../migrations/0036_memberships.sql")),
+    (37, "shared links", include_str!("../../../migrations/0037_shared_links.sql")),
+    (38, "former homes", include_str!("../../../migrations/0038_former_homes.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.
@@ -151,5 +154,30 @@ impl From<Error> for VaultError {
 impl From<Error> for ClientError {
     fn from(error: Error) -> Self {
         Self::Vault(error.into())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_removals_of_version_0_3_0_become_memberships_with_the_times_of_their_lines() {
+        let db = Connection::open_in_memory().unwrap();
+        for (version, _, statements) in MIGRATIONS {
+            db.execute_batch(statements).unwrap();
+            if *version == 33 {
+                let stored = r#"
+                    INSERT INTO removals VALUES (x'01', x'e1', x'a1', x'02'), (x'01', x'e2', x'e2', NULL);
+                    INSERT INTO awaited_members VALUES (x'01', x'e2', NULL, x'01'), (x'01', x'b1', 'b.example', x'01');
+                    INSERT INTO messages (room, outgoing, sent, state, kind, news)
+                        VALUES (x'01', 0, 77, 'received', 'room', '{"news":"removed","by":"a1","accounts":["e1"]}');"#;
+                db.execute_batch(stored).unwrap();
+            }
+        }
+        let text = |query| db.query_row(query, [], |row| row.get::<_, String>(0)).unwrap();
+        let all = "SELECT group_concat(concat_ws(' ', hex(account), state, time, back NOT NULL, may_return)) FROM memberships";
+        assert_eq!(text(all), "E1 2 77 1 0,E2 3 0 0 1");
+        assert_eq!(text("SELECT group_concat(hex(account)) FROM awaited_members"), "B1");
     }
 }

@@ -149,8 +149,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "heard_counts",
     "missing",
     "awaited_members",
-    "removals",
-    "added_again",
+    "memberships",
     "movers",
     "account_news",
     "warnings",
@@ -167,6 +166,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "colleagues",
     "team_lists",
     "own_move",
+    "former_homes",
     "unshared_imports",
     "import_parts",
     "cleared_imports",
@@ -304,14 +304,26 @@ impl Table {
                 cells.push(cell);
             }
         }
-        let marks = vec!["?"; cells.len()].join(", ");
+        let mut marks: Vec<_> = (1..=cells.len()).map(|number| format!("?{number}")).collect();
         let number = |name| columns.iter().position(|column| column == name).map(|at| at + 1);
+        if let ("messages", OnConflict::Stays, [Some(local), Some(sent)]) =
+            (self.name, clash, ["local", "sent"].map(number))
+        {
+            marks[local - 1] = free_local_id(local, sent);
+        }
+        let marks = marks.join(", ");
         // A message that was sent again is stored in the room through which it came. So the unique index does not find it.
-        // Within one room, the index decides, and a trigger replaces an imported copy.
-        let rows = match (self.name, clash, ["id", "account", "room"].map(number)) {
-            ("messages", OnConflict::Stays, [Some(id), Some(account), Some(room)]) => format!(
+        // Within one room, the index decides, and a trigger replaces an imported copy. The line of an event has no id.
+        let rows = match (self.name, clash, ["id", "account", "room", "sent", "text"].map(number)) {
+            (
+                "messages",
+                OnConflict::Stays,
+                [Some(id), Some(account), Some(room), Some(sent), Some(text)],
+            ) => format!(
                 "SELECT {marks} WHERE NOT EXISTS (SELECT 1 FROM messages
-                    WHERE id = ?{id} AND +account = ?{account} AND +room IS NOT ?{room})"
+                    WHERE id = ?{id} AND +account = ?{account} AND +room IS NOT ?{room})
+                    AND (?{id} IS NOT NULL OR NOT EXISTS (SELECT 1 FROM messages
+                        WHERE room = ?{room} AND sent = ?{sent} AND kind = 'room' AND text = ?{text}))"
             ),
             _ => format!("VALUES ({marks})"),
         };
@@ -329,6 +341,17 @@ impl Table {
         query.execute(db).await?;
         Ok(())
     }
+}
+
+/// Returns the expression for the local id of a transferred message, from the numbers of two parameters. It is the sender's id, unless
+/// an earlier sender with other ids has left a part of the history. An older message then goes before that part, and a newer one after it.
+fn free_local_id(local: usize, sent: usize) -> String {
+    format!(
+        "coalesce((SELECT CASE
+             WHEN part = 0 AND oldest.local BETWEEN 2 AND ?{local} AND ?{sent} <= oldest.sent THEN oldest.local - 1
+             WHEN ?{local} IN (SELECT local FROM messages) THEN (SELECT max(local) + 1 FROM messages WHERE local < first) END
+         FROM history_taken, (SELECT local, sent FROM messages ORDER BY local LIMIT 1) oldest), ?{local})"
+    )
 }
 
 fn numbered_rows(rows: &[SqliteRow], columns: &[String]) -> Result<Vec<NumberedRow>, VaultError> {
@@ -449,6 +472,8 @@ pub(crate) async fn settle(db: &mut SqliteConnection, now: posthouse_spec::Milli
     )
     .execute(&mut *db)
     .await?;
+    // An invite link may have been revoked since the backup. Other devices send those that are still valid.
+    sql::query("DELETE FROM records WHERE name GLOB 'invite/*'").execute(&mut *db).await?;
     sql::query("UPDATE owner SET restored = ?").bind(super::columns::int(now.0)).execute(db).await?;
     Ok(())
 }

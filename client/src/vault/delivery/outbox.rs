@@ -128,7 +128,8 @@ pub(crate) async fn sealable(
                  (SELECT d.room FROM rooms d WHERE d.peer = c.account AND d.state = 'active' AND d.reason IS NULL
                  ORDER BY (SELECT h.local FROM last_heard h WHERE h.room = d.room) DESC, d.room LIMIT 1)) END
          WHERE (r.state = 'active' OR (r.state = 'left' AND m.kind = 'control')) AND (r.stale IS NULL OR r.epoch > r.stale)
-             AND r.room NOT IN (SELECT back FROM removals WHERE back IS NOT NULL) AND r.room NOT IN (SELECT room FROM suspect_rooms)
+             AND (i.despite_removals OR r.room NOT IN (SELECT back FROM memberships WHERE back IS NOT NULL))
+             AND r.room NOT IN (SELECT room FROM suspect_rooms)
              AND r.room NOT IN (SELECT room FROM foreign_devices) AND i.local NOT IN (SELECT local FROM uploads)
              AND (r.peer IS NULL OR r.peer NOT IN (SELECT account FROM doubted))
              AND (r.kind IN (1, 4) OR ? AND NOT EXISTS (SELECT 1 FROM requests q
@@ -465,4 +466,13 @@ pub(crate) async fn waiting(db: &mut SqliteConnection) -> Result<Vec<Waiting>, V
             })
         })
         .collect()
+}
+
+/// Lets a queued message be sent even while a removed person is in its room.
+pub(crate) async fn send_despite_removals(db: &mut SqliteConnection, local: u64) -> Result<(), VaultError> {
+    sql::query("UPDATE intents SET despite_removals = 1 WHERE local = ?")
+        .bind(int(local))
+        .execute(db)
+        .await?;
+    Ok(())
 }

@@ -353,7 +353,7 @@ pub(crate) async fn confirmations(
          AND h.account = n.account AND h.elsewhere = 0 AND h.delivered >= ?3)
          AND NOT EXISTS (SELECT 1 FROM undelivered u WHERE u.local = ?3 AND u.account = n.account) AS confirmed
          FROM rooms r, (SELECT account FROM members WHERE room = (SELECT coalesce(current, room) FROM rooms WHERE room = ?1)
-         UNION SELECT account FROM awaited_members WHERE chat = ?1 AND home IS NOT NULL
+         UNION SELECT account FROM awaited_members WHERE chat = ?1
          UNION SELECT peer FROM rooms WHERE room = ?1 AND peer IS NOT NULL) n
          WHERE r.room = ?1 AND n.account <> ?2 AND ?3 > coalesce((SELECT since FROM arrivals WHERE room = ?1 AND account = n.account), 0)",
     );

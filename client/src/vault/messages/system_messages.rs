@@ -201,3 +201,29 @@ pub(crate) async fn is_told_ownerless(db: &mut SqliteConnection, chat: &RoomId) 
     );
     Ok(query.bind(chat.as_bytes().as_slice()).fetch_one(db).await?)
 }
+
+/// Checks whether a chat has a line about something that a member did at a time.
+pub(crate) async fn has_event(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    by: &AccountId,
+    time: Millis,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND sent = ? AND +account = ? AND kind = 'room')",
+    );
+    Ok(query
+        .bind(chat.as_bytes().as_slice())
+        .bind(int(time.0))
+        .bind(by.as_bytes().as_slice())
+        .fetch_one(db)
+        .await?)
+}
+
+/// Checks whether a chat has a line that reminds its owner of its teams.
+pub(crate) async fn is_told_of_teams(db: &mut SqliteConnection, chat: &RoomId) -> Result<bool, VaultError> {
+    let query = sql::query_scalar(
+        "SELECT EXISTS (SELECT 1 FROM messages WHERE room = ? AND kind = 'room' AND details ->> '$.notice.notice' = 'teams-unconfirmed')",
+    );
+    Ok(query.bind(chat.as_bytes().as_slice()).fetch_one(db).await?)
+}

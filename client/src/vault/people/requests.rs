@@ -305,6 +305,13 @@ pub(crate) async fn set_offered(
     Ok(done.execute(db).await?.rows_affected() > 0)
 }
 
+/// Stops asking the user about an invitation to a successor.
+pub(crate) async fn clear_offered(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
+    let query = sql::query("UPDATE requests SET offered = NULL WHERE room = ? AND offered IS NOT NULL");
+    query.bind(room.as_bytes().as_slice()).execute(db).await?;
+    Ok(())
+}
+
 /// Returns the invitations to successors in a room's group that wait for the user's answer, each with its hub.
 pub(crate) async fn offers(
     db: &mut SqliteConnection,

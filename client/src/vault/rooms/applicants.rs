@@ -1,4 +1,4 @@
-//! Table of accounts that asked to join a room through an invite link of this device.
+//! Table of accounts that asked to join a room through an invite link of this account.
 
 use posthouse_spec::{AccountId, Alias, DeviceId, Millis, RoomId, SealKey};
 use strum::{EnumString, IntoStaticStr};
@@ -122,4 +122,15 @@ pub(crate) async fn count(db: &mut SqliteConnection, room: &RoomId) -> Result<u6
         .fetch_one(db)
         .await?;
     Ok(count.unsigned_abs())
+}
+
+/// Moves the applications for a room to the one that replaces it.
+pub(crate) async fn move_all(
+    db: &mut SqliteConnection,
+    from: &RoomId,
+    to: &RoomId,
+) -> Result<(), VaultError> {
+    let query = sql::query("UPDATE OR REPLACE applicants SET room = ? WHERE room = ?");
+    query.bind(to.as_bytes().as_slice()).bind(from.as_bytes().as_slice()).execute(db).await?;
+    Ok(())
 }

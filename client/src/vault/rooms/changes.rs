@@ -7,7 +7,7 @@ use posthouse_spec::{AccountId, Millis, RoomId};
 
 use crate::error::VaultError;
 use crate::model::room_change::{ChangeState, ChangeStatus, RoomChange, Who};
-use crate::vault::db::columns::{enum_by_name, id, int, json_column, number, optional_id};
+use crate::vault::db::columns::{enum_by_name, id, int, json_column, number, optional_id, optional_number};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
 /// Maximum number of finished changes that are listed for each room.
@@ -33,6 +33,8 @@ pub(crate) struct ChangeRow {
     pub(crate) alone: bool,
     /// Time at which it was requested.
     pub(crate) created: Millis,
+    /// For a person's decision: the earliest time at which it counts as made.
+    pub(crate) not_before: Option<Millis>,
     /// Number of failed attempts.
     pub(crate) attempts: u64,
     /// Earliest time of the next attempt.
@@ -73,6 +75,7 @@ fn read(row: &SqliteRow) -> Result<ChangeRow, VaultError> {
         reason: row.try_get("reason")?,
         alone: number(row, "alone")? == 1,
         created: Millis(number(row, "created")?),
+        not_before: optional_number(row, "not_before")?.map(Millis),
         attempts: number(row, "attempts")?,
         due: Millis(number(row, "due")?),
     })
@@ -126,6 +129,28 @@ pub(crate) async fn in_state(
         .fetch_all(db)
         .await?;
     rows.iter().map(read).collect()
+}
+
+/// Marks a change as a person's decision. Whatever the clock says, it is later than all decisions that this device knows or has queued.
+pub(crate) async fn set_decided(db: &mut SqliteConnection, change: u64) -> Result<(), VaultError> {
+    let statement = "WITH queued AS (SELECT * FROM changes WHERE id < ?1 AND not_before IS NOT NULL AND state IN ('waiting', 'deciding'))
+        UPDATE changes AS c SET created = max(created, coalesce((SELECT max(created) + 1 FROM queued WHERE room = c.room), 0)),
+            not_before = 1 + max(coalesce((SELECT max(not_before) FROM queued WHERE room = c.room), 0),
+                coalesce((SELECT max(time) FROM memberships WHERE chat = (SELECT conversation FROM rooms WHERE room = c.room)), 0))
+        WHERE id = ?1";
+    sql::query(statement).bind(int(change)).execute(db).await?;
+    Ok(())
+}
+
+/// Dates a change back to the request for which the client has made it, so that later decisions outweigh it.
+pub(crate) async fn set_requested(
+    db: &mut SqliteConnection,
+    change: u64,
+    time: Millis,
+) -> Result<(), VaultError> {
+    let query = sql::query("UPDATE changes SET created = ?, not_before = 0 WHERE id = ?");
+    query.bind(int(time.0)).bind(int(change)).execute(db).await?;
+    Ok(())
 }
 
 /// Stores the account that a change is about.
@@ -255,7 +280,7 @@ pub(crate) async fn next_due(
     .bind(int(behind.0))
     .fetch_one(db)
     .await?;
-    Ok(crate::vault::db::columns::optional_number(&row, "due")?.map(Millis))
+    Ok(optional_number(&row, "due")?.map(Millis))
 }
 
 /// Checks whether a change is in progress, and not waiting for something unreachable.
@@ -386,9 +411,20 @@ pub(crate) async fn done_since(
 }
 
 /// Lets a finished change be made again in another room. It keeps its place among the user's other changes.
-pub(crate) async fn repeat(db: &mut SqliteConnection, change: u64, room: &RoomId) -> Result<(), VaultError> {
-    sql::query("UPDATE changes SET room = ?, state = 'waiting', reason = NULL, due = 0, attempts = 0, epoch = NULL WHERE id = ?")
-.bind(room.as_bytes().as_slice()).bind(int(change)).execute(db).await?;
+pub(crate) async fn repeat(
+    db: &mut SqliteConnection,
+    id: u64,
+    change: &RoomChange,
+    room: &RoomId,
+) -> Result<(), VaultError> {
+    let statement = "UPDATE changes SET room = ?, change = ?, state = 'waiting', reason = NULL, due = 0,
+        attempts = 0, epoch = NULL WHERE id = ?";
+    sql::query(statement)
+        .bind(room.as_bytes().as_slice())
+        .bind(json_column(&Some(change))?)
+        .bind(int(id))
+        .execute(db)
+        .await?;
     Ok(())
 }
 

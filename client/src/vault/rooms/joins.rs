@@ -2,8 +2,9 @@
 
 use posthouse_crypto::{SealSecret, link_tag};
 use posthouse_spec::card::JoinOutcome;
+use posthouse_spec::client::delivery::WelcomeDelivery;
 use posthouse_spec::invite_link::{InviteLink, LinkTag};
-use posthouse_spec::{AccountId, Alias, Millis, RoomId, SealKey};
+use posthouse_spec::{Alias, Millis, RoomId, SealKey};
 use zeroize::Zeroizing;
 
 use crate::error::VaultError;
@@ -111,16 +112,19 @@ pub(crate) async fn open(db: &mut SqliteConnection) -> Result<Vec<JoinRow>, Vaul
     rows.iter().map(read).collect()
 }
 
-/// Returns the open link through which this account asked `inviter` for an invitation to `room`.
+/// Returns the open link through which this account has asked for an invitation. The link may name an earlier room of the group.
 pub(crate) async fn asked_for(
     db: &mut SqliteConnection,
-    inviter: &AccountId,
-    room: &RoomId,
+    welcome: &WelcomeDelivery,
 ) -> Result<Option<JoinRow>, VaultError> {
-    sql::query("SELECT * FROM joins WHERE tag = ? AND state IN ('asking', 'waiting', 'admitted') ORDER BY asked DESC LIMIT 1")
-        .bind(link_tag(inviter, room).as_slice())
-        .fetch_optional(db)
+    let Ok(claim) = welcome.claim.peek() else { return Ok(None) };
+    let earlier = claim
+        .continues
+        .filter(|continues| continues.room == welcome.room)
+        .and_then(|continues| continues.ancestors);
+    let rooms = [earlier.as_deref().unwrap_or_default(), &[welcome.room]].concat();
+    Ok(open(db)
         .await?
-        .map(|row| read(&row))
-        .transpose()
+        .into_iter()
+        .rfind(|join| rooms.iter().any(|room| link_tag(&claim.claimant, room) == join.tag)))
 }

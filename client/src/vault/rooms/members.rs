@@ -86,7 +86,7 @@ pub(crate) async fn select(
              (SELECT name FROM colleagues WHERE account = m.account) AS listed_name,
              (SELECT nullif(name, '') FROM profiles WHERE account = m.account) AS chosen_name
          FROM (SELECT * FROM members WHERE room = ?1
-             UNION ALL SELECT ?1, account, ?3, home, 0 FROM awaited_members WHERE chat = ?2 AND home IS NOT NULL) m
+             UNION ALL SELECT ?1, account, ?3, home, 0 FROM awaited_members WHERE chat = ?2) m
          LEFT JOIN contacts c ON c.account = m.account
          LEFT JOIN wanted_chains w ON w.account = m.account AND w.home = m.home
          LEFT JOIN leavings l ON l.room = m.room AND l.account = m.account
@@ -153,7 +153,7 @@ pub(crate) async fn chats_with(
     let rows = sql::query(
         "SELECT room, max(created) FROM rooms WHERE kind <> 4 AND current IS NULL AND state IN ('active', 'broken')
              AND (room IN (SELECT room FROM members WHERE account = ?1)
-                 OR chat IN (SELECT chat FROM awaited_members WHERE account = ?1 AND home IS NOT NULL))
+                 OR chat IN (SELECT chat FROM awaited_members WHERE account = ?1))
          GROUP BY conversation").bind(account.as_bytes().as_slice());
     rows.fetch_all(db).await?.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
 }
@@ -266,6 +266,8 @@ pub(crate) struct Leaving {
     pub(crate) claim: Signed<LeaveClaim>,
     /// Earliest time at which this device commits the removal.
     pub(crate) due: Millis,
+    /// Time at which the member made the claim.
+    pub(crate) time: Millis,
 }
 
 fn read_leaving(row: &SqliteRow) -> Result<Leaving, VaultError> {
@@ -273,6 +275,7 @@ fn read_leaving(row: &SqliteRow) -> Result<Leaving, VaultError> {
         account: id(row, "account", AccountId::from_slice)?,
         claim: cbor(row, "claim")?,
         due: Millis(number(row, "due")?),
+        time: Millis(number(row, "time")?),
     })
 }
 
@@ -283,13 +286,14 @@ pub(crate) async fn put_leaving(
     leaving: &Leaving,
 ) -> Result<(), VaultError> {
     sql::query(
-        "INSERT INTO leavings (room, account, claim, due) VALUES (?, ?, ?, ?)
+        "INSERT INTO leavings (room, account, claim, due, time) VALUES (?, ?, ?, ?, ?)
          ON CONFLICT (room, account) DO UPDATE SET claim = excluded.claim",
     )
     .bind(room.as_bytes().as_slice())
     .bind(leaving.account.as_bytes().as_slice())
     .bind(leaving.claim.to_cbor())
     .bind(int(leaving.due.0))
+    .bind(int(leaving.time.0))
     .execute(db)
     .await?;
     Ok(())

@@ -1,8 +1,7 @@
 //! Tables of rooms: members, epochs, wanted changes and invite links.
 
-pub(crate) mod absent_members;
-pub(crate) mod added_again;
 pub(crate) mod applicants;
+pub(crate) mod awaited_members;
 pub(crate) mod cards;
 pub(crate) mod changes;
 pub(crate) mod chat_log;
@@ -17,6 +16,7 @@ pub(crate) mod joins;
 pub(crate) mod key_package_claims;
 pub(crate) mod leaf_renewals;
 pub(crate) mod members;
+pub(crate) mod memberships;
 pub(crate) mod movers;
 pub(crate) mod own_commits;
 pub(crate) mod own_key_packages;

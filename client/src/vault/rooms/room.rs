@@ -190,6 +190,13 @@ pub(crate) async fn are_one_conversation(
     Ok(sql::query_scalar("SELECT EXISTS (SELECT 1 FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ? AND b.room = ?)").bind(a.as_bytes().as_slice()).bind(b.as_bytes().as_slice()).fetch_one(db).await?)
 }
 
+/// Returns all rooms of the group that a room belongs to.
+pub(crate) async fn of_group(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<RoomId>, VaultError> {
+    let query = sql::query("SELECT b.room FROM rooms a JOIN rooms b USING (conversation) WHERE a.room = ?");
+    let rows = query.bind(room.as_bytes().as_slice()).fetch_all(db).await?;
+    rows.iter().map(|row| id(row, "room", RoomId::from_slice)).collect()
+}
+
 /// Returns the active current rooms with a member at a relay.
 pub(crate) async fn with_relay(
     db: &mut SqliteConnection,

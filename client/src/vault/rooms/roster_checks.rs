@@ -1,8 +1,11 @@
 //! Tables for the comparison of this device's rooms with the relay's rosters.
 
+use posthouse_spec::limits::RETENTION_MS;
 use posthouse_spec::{CommitHash, Epoch, Millis, RoomId};
 
+use super::room::RoomRow;
 use crate::error::VaultError;
+use crate::model::room_summary::RoomState;
 use crate::vault::db::columns::{id, int, number, optional_number};
 use crate::vault::db::sql::{self, SqliteConnection, SqliteRow};
 
@@ -206,9 +209,20 @@ pub(crate) async fn hasten(db: &mut SqliteConnection, due: Millis) -> Result<(),
     Ok(())
 }
 
-/// Stores the time of a comparison. Returns that of the previous one.
-pub(crate) async fn set_done(db: &mut SqliteConnection, now: Millis) -> Result<Option<Millis>, VaultError> {
-    let row = sql::query("SELECT max(done) AS done FROM roster_check").fetch_one(&mut *db).await?;
+/// Records that all rooms were compared.
+pub(crate) async fn set_done(db: &mut SqliteConnection, now: Millis) -> Result<(), VaultError> {
     sql::query("UPDATE roster_check SET done = ?").bind(int(now.0)).execute(db).await?;
-    Ok(optional_number(&row, "done")?.map(Millis))
+    Ok(())
+}
+
+/// Checks whether the last comparison is so long ago that mail may have expired since.
+pub(crate) async fn has_been_away(db: &mut SqliteConnection, now: Millis) -> Result<bool, VaultError> {
+    const MARGIN_MS: u64 = 24 * 60 * 60 * 1_000;
+    let query = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM roster_check WHERE done < ?)");
+    Ok(query.bind(int(now.0.saturating_sub(RETENTION_MS - MARGIN_MS))).fetch_one(db).await?)
+}
+
+/// Checks whether this device can send in a room: it is active, and no commits seem to be lost.
+pub(crate) async fn is_intact(db: &mut SqliteConnection, room: &RoomRow) -> Result<bool, VaultError> {
+    Ok(room.state == RoomState::Active && find_suspect(db, &room.room).await?.is_none())
 }

@@ -13,7 +13,7 @@ use openmls::prelude::{
 use openmls_traits::OpenMlsProvider as _;
 use posthouse_spec::cbor::Octets;
 use posthouse_spec::policy::Change;
-use posthouse_spec::room::{LeaveClaim, RoomContext};
+use posthouse_spec::room::{LeaveClaim, Membership, RoomContext};
 use posthouse_spec::{CommitHash, Epoch, Signed};
 
 use super::leaf::to_bytes;
@@ -65,6 +65,8 @@ pub struct CommitContents {
     /// before are then useless in later epochs. Otherwise the key is replaced only if MLS requires
     /// it, which keeps the commit small (RFC 9420, section 12.4).
     pub renew: bool,
+    /// The decisions that the commit carries out by adding or removing accounts.
+    pub memberships: Option<Vec<Membership>>,
 }
 
 /// The changes as types of the MLS library.
@@ -144,7 +146,7 @@ impl Room {
             adds,
             removes: removes.into_iter().map(LeafNodeIndex::new).collect(),
             context: contents.context.as_ref().map(config::extensions).transpose()?,
-            departures: departures(words)?,
+            departures: departures(words, contents.memberships.clone())?,
             renew: contents.renew,
         })
     }

@@ -1,7 +1,7 @@
 //! Leaving a room, and removing accounts that leave.
 
 use posthouse_spec::cbor::{Cbor as _, List};
-use posthouse_spec::room::{Departures, LeaveClaim};
+use posthouse_spec::room::{CommitData, LeaveClaim, Membership};
 use posthouse_spec::{Domain, Signed};
 
 use super::room::Room;
@@ -45,10 +45,14 @@ impl Room {
     }
 }
 
-/// Returns the authenticated data for a commit with these leave claims.
-pub(super) fn departures(words: Vec<Signed<LeaveClaim>>) -> Result<Vec<u8>, RoomError> {
-    if words.is_empty() {
+/// Returns the authenticated data for a commit with these leave claims and memberships.
+pub(super) fn departures(
+    claims: Vec<Signed<LeaveClaim>>,
+    memberships: Option<Vec<Membership>>,
+) -> Result<Vec<u8>, RoomError> {
+    if claims.is_empty() && memberships.is_none() {
         return Ok(Vec::new());
     }
-    Ok(Departures { claims: List::new(words).map_err(RoomError::Departures)? }.to_cbor())
+    let memberships = memberships.map(List::new).transpose().map_err(RoomError::Departures)?;
+    Ok(CommitData { claims: List::new(claims).map_err(RoomError::Departures)?, memberships }.to_cbor())
 }

@@ -2,7 +2,7 @@
 //! the past epochs whose messages it can still decrypt.
 
 use posthouse_spec::cbor::{Cbor, List, Octets};
-use posthouse_spec::limits::{MAX_DEPARTURES, MAX_EVENT};
+use posthouse_spec::limits::{MAX_BODY, MAX_DEPARTURES, MAX_EVENT};
 use posthouse_spec::{CommitHash, Epoch, RoomId, record};
 
 use super::Keys;
@@ -15,7 +15,7 @@ use crate::room::RoomError;
 pub(super) const MAX_PAST_EPOCHS: usize = 32;
 
 /// Maximum length of a commit's authenticated data, bytes.
-const MAX_DEPARTURES_LEN: usize = MAX_DEPARTURES * MAX_EVENT;
+const MAX_DEPARTURES_LEN: usize = MAX_DEPARTURES * MAX_EVENT + MAX_BODY;
 
 record! {
     /// This device's state of one room.
@@ -29,7 +29,7 @@ record! {
         3 => over: List<Epoch, MAX_PAST_EPOCHS>,
         /// `true` if the pending commit is a rejoin of this device.
         4 => rejoining: bool,
-        /// Authenticated data of the pending commit, if it contains leave claims.
+        /// Authenticated data of the pending commit, if it has any.
         5 => departures: Option<Octets<MAX_DEPARTURES_LEN>>,
         /// `true` if a commit removed this device. The device stays in the last epoch, in order to
         /// decrypt messages that still arrive.

@@ -93,6 +93,7 @@ impl Room {
             updated: Vec::new(),
             context: None,
             foreign: false,
+            memberships: None,
         })
     }
 }

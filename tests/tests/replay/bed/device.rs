@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use posthouse_client::{
     Client, Conversation, DeliveryState, Event, Message, Page, Profile, RoomState, Unlock, Until,
 };
 use posthouse_spec::room::{Role, RoomKind};
 use posthouse_spec::{AccountId, Alias, RoomId};
-use tokio::sync::mpsc;
+use tokio::sync::{Notify, mpsc};
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
@@ -17,13 +18,15 @@ pub(crate) struct Device {
     pub(crate) account: AccountId,
     pub(crate) words: String,
     pub(super) name: String,
+    /// Notified when it has sent a part of its messages to another device.
+    pub(crate) sends_history: Arc<Notify>,
     sync: Option<JoinHandle<()>>,
 }
 
 impl Device {
     pub(super) async fn new(name: &str, client: Client, words: String) -> Self {
         let account = client.whoami().await.expect("an account").account;
-        Self { client, account, words, name: name.to_owned(), sync: None }
+        Self { client, account, words, name: name.to_owned(), sends_history: Arc::default(), sync: None }
     }
 
     /// Returns the profile and the key of the device with this name.
@@ -47,13 +50,19 @@ impl Device {
         if self.sync.as_ref().is_some_and(|sync| !sync.is_finished()) {
             return;
         }
-        let (client, name) = (self.client.clone(), self.name.clone());
+        let (client, name, history) = (self.client.clone(), self.name.clone(), self.sends_history.clone());
         self.sync = Some(tokio::spawn(async move {
             let (sender, mut events) = mpsc::channel(64);
             let show = async {
                 while let Some(event) = events.recv().await {
-                    if let Event::Notice(notice) = event {
-                        println!("    {name} is told: {}: {}", notice.code, notice.detail);
+                    match event {
+                        Event::Notice(notice) => {
+                            println!("    {name} is told: {}: {}", notice.code, notice.detail)
+                        }
+                        Event::History(progress) if !progress.incoming && progress.percent > 0 => {
+                            history.notify_waiters()
+                        }
+                        _ => {}
                     }
                 }
             };
@@ -107,6 +116,16 @@ impl Device {
     pub(crate) async fn losses(&self, chat: &Conversation) -> Vec<String> {
         let lines = self.history(chat).await.into_iter().filter_map(|line| line.text);
         lines.filter(|line| line.contains("no longer available")).collect()
+    }
+
+    /// Counts the lines of a chat that contain a text.
+    pub(crate) async fn count_lines(&self, chat: &Conversation, text: &str) -> usize {
+        self.history(chat)
+            .await
+            .into_iter()
+            .filter_map(|line| line.text)
+            .filter(|line| line.contains(text))
+            .count()
     }
 
     /// Returns the people whose receipts confirm a message that this device sent.

@@ -173,12 +173,17 @@ impl World {
 
     /// Adds a device to the account of another one, with the recovery phrase.
     pub(crate) async fn recover(&mut self, name: &str, of: &str, old: OldDevices) {
+        self.begin_recovery(name, of, old).await;
+        self.wait(15).await;
+    }
+
+    /// Does the same, and returns before the device has its rooms and its history.
+    pub(crate) async fn begin_recovery(&mut self, name: &str, of: &str, old: OldDevices) {
         let (me, words) = (self[of].client.whoami().await.expect("an account"), self[of].words.clone());
         let how = Recovery { alias: &me.alias, relay_url: Some(&me.relay_url), words: &words, name, old };
         let (profile, unlock) = Device::vault(name);
         let client = Client::recover(&profile, unlock, how).await.expect("the account is recovered").client;
         self.add_device(name, client, words).await;
-        self.wait(15).await;
     }
 
     pub(crate) async fn back_up(&self, name: &str) {
@@ -223,7 +228,15 @@ impl World {
         self.devices.get_mut(name).expect("a device").disconnect().await;
     }
 
+    /// Connects the device that an earlier run has left.
+    pub(crate) async fn reopen(&mut self, name: &str) {
+        let words = std::fs::read_to_string(format!("{name}.words")).expect("an earlier run");
+        let (profile, unlock) = Device::vault(name);
+        self.add_device(name, Client::open(&profile, unlock).await.expect("the vault opens"), words).await;
+    }
+
     async fn add_device(&mut self, name: &str, client: Client, words: String) {
+        std::fs::write(format!("{name}.words"), &words).expect("the folder is writable");
         let mut device = Device::new(name, client, words).await;
         self.log(format_args!("{name} is {}", device.account));
         device.connect();

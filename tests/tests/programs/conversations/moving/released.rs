@@ -148,3 +148,27 @@ async fn released_programs_lose_an_invitation_that_the_upgrade_brings_back() -> 
     let _online = upgraded(&network, olga.alias())?.go_online().await?;
     garden.expect_all(&upgraded(&network, mia.alias())?, &["tulips"]).await
 }
+
+#[tokio::test]
+#[ignore = "needs the programs of a release in the folder POSTHOUSE_RELEASED: `.ci/run --long` builds them"]
+async fn released_programs_add_a_removed_person_to_a_group_that_has_moved() -> Result<()> {
+    let Cast { network, alice, bob, .. } = &Cast::start(&[]).await?;
+    let olga = &with_released_client(network, "olga@b.localhost").await?;
+    for other in [alice, bob] {
+        olga.befriend(other).await?;
+    }
+    let garden = group(olga, "Garden", &[alice, bob]).await?;
+    change_room(olga, &["promote", "Garden", alice.alias(), "--owner"]).await?;
+    change_room(olga, &["remove", "Garden", bob.alias()]).await?;
+    garden.await_gone(alice, bob.alias()).await?;
+    alice.ok(&["room", "move", "Garden"]).await?;
+    await_hub(&garden, olga, A).await?;
+    change_room(olga, &["add", "Garden", bob.alias()]).await?;
+    garden
+        .until(alice, "Bob as a member", |shown| {
+            member(shown, bob.alias())["devices"] == 1
+                && shown["moves"]["returned"].as_array().is_some_and(Vec::is_empty)
+        })
+        .await?;
+    Ok(())
+}

@@ -1,0 +1,312 @@
+//! Stores decisions about members, and brings the group's rooms in line with them.
+
+use posthouse_spec::cbor::List;
+use posthouse_spec::content::Unread;
+use posthouse_spec::room::{Membership, MembershipState, Role};
+use posthouse_spec::{AccountId, Millis, RoomId};
+
+use super::rules;
+use crate::error::{ClientError, VaultError};
+use crate::model::moving::ChatNotice;
+use crate::model::room::RoomEvent;
+use crate::model::room_change::{ChangeState, RoomChange, Who};
+use crate::model::room_summary::RoomState;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{closed, owners, room_events, team_rule};
+use crate::vault::delivery::sent_counts::{self, Marker};
+use crate::vault::messages::order::EventTime;
+use crate::vault::people::requests;
+use crate::vault::rooms::changes::{Automatic, ChangeRow};
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::teams::{self, Tie};
+use crate::vault::rooms::{
+    awaited_members, changes, contexts, members, memberships, movers, room, roster_checks, successors,
+};
+
+/// Time before a removal is repeated, milliseconds. Meanwhile others can tell of a later addition.
+const REMOVE_AFTER_MS: u64 = 5_000;
+/// Time before an awaited member is invited, milliseconds. Meanwhile the founder can do it, or tell of a later removal.
+const INVITE_AFTER_MS: std::ops::Range<u64> = 20_000..40_000;
+
+/// Stores a decision of which this device learns in `room`, unless it knows a later one. Returns whether it did.
+pub(crate) async fn learn(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    membership: &Membership,
+    source: Option<&AccountId>,
+) -> Result<bool, ClientError> {
+    let (db, account) = (tx.vault.db()?, &membership.account);
+    let known = memberships::of(db, &room.chat, account).await?;
+    if *account == tx.owner.account.id() || !rules::replaces(membership, &known.membership) {
+        return Ok(false);
+    }
+    memberships::put(db, &room.chat, membership, source).await?;
+    if membership.state != MembershipState::Added {
+        // The removal of somebody whom this device has never known must not keep a team from adding them.
+        if awaited_members::find(db, &room.chat, account).await?.is_some()
+            || members::find(db, &room.current, account).await?.is_some()
+        {
+            end_rights(tx, room, membership).await?;
+        }
+        tell_former_rooms(tx, room, membership, source).await?;
+    } else if known.is_out() {
+        changes::withdraw(db, &room.current, account, Automatic::Removal).await?;
+        sent_counts::add_audience(db, &room.current).await?;
+    }
+    Ok(true)
+}
+
+/// Ends what this device does for a member who is out.
+pub(super) async fn end_rights(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    membership: &Membership,
+) -> Result<(), ClientError> {
+    let account = &membership.account;
+    team_rule::went(tx, room, account, membership.state).await?;
+    if let Some(chain) = tx.account_of(account).await? {
+        sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &chain).await?;
+    }
+    let db = tx.vault.db()?;
+    movers::remove(db, &room.current, account).await?;
+    if awaited_members::remove(db, &room.chat, account).await? {
+        memberships::set_may_return(db, &room.chat, Some(account), true).await?;
+    }
+    if changes::withdraw(db, &room.current, account, Automatic::Invitation).await? {
+        // The others still await them.
+        sent_counts::want_marker(db, &room.current, Marker::IfCounted).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Returns the decision that a change of this device carries out, if it adds or removes an account.
+pub(crate) async fn of_change(
+    tx: &mut ClientTx<'_>,
+    change: &ChangeRow,
+) -> Result<Option<Membership>, VaultError> {
+    let (db, Some(account)) = (tx.vault.db()?, change.account) else { return Ok(None) };
+    let known = memberships::of(db, &change.chat, &account).await?;
+    let (state, is_repeated) = match change.change {
+        RoomChange::Add { .. } => (MembershipState::Added, false),
+        RoomChange::Devices { .. } if change.carried => {
+            let is_for_team = teams::member(db, &change.chat, &account, Tie::Wanted).await?.is_some();
+            (MembershipState::Added, !is_for_team)
+        }
+        RoomChange::Remove { .. } | RoomChange::Ban { .. } => {
+            (MembershipState::Removed, change.automatic && known.is_out())
+        }
+        _ => return Ok(None),
+    };
+    Ok(Some(match change.not_before {
+        _ if is_repeated => Membership {
+            state: if change.carried { state } else { known.membership.state },
+            ..known.membership
+        },
+        // A ban holds against later additions.
+        Some(least) if !matches!(change.change, RoomChange::Ban { .. }) => {
+            Membership { account, state, time: least.max(tx.relay_time(change.created)) }
+        }
+        _ => rules::after(&concluded(tx, &change.chat, &account, state).await?, state, tx.time()),
+    }))
+}
+
+/// Returns the earliest decision that can have ended a membership which this device has seen.
+pub(super) async fn concluded(
+    tx: &mut ClientTx<'_>,
+    chat: &RoomId,
+    account: &AccountId,
+    state: MembershipState,
+) -> Result<Membership, VaultError> {
+    let entered = memberships::of(tx.vault.db()?, chat, &tx.owner.account.id()).await?.membership.time;
+    let known = memberships::of(tx.vault.db()?, chat, account).await?.membership.time;
+    Ok(Membership { account: *account, state, time: known.max(entered) })
+}
+
+/// Records the hub's time at which this device has entered a room of a group.
+pub(crate) async fn entered(tx: &mut ClientTx<'_>, chat: &RoomId, time: Millis) -> Result<(), VaultError> {
+    let own = Membership { account: tx.owner.account.id(), state: MembershipState::Added, time };
+    memberships::put(tx.vault.db()?, chat, &own, None).await
+}
+
+/// Records that a member has left, although no commit of the current room shows it.
+pub(crate) async fn left(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+    time: Millis,
+) -> Result<(), ClientError> {
+    let membership = Membership { account: *account, state: MembershipState::Left, time };
+    learn(tx, room, &membership, Some(account)).await.map(drop)
+}
+
+/// Carries out a change of this device that no commit can show: the removal of an awaited member, or the addition of a removed person
+/// who is back. Returns `false` if this account lacks the right.
+pub(crate) async fn decide_without_commit(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    change: u64,
+) -> Result<bool, ClientError> {
+    let Some(change) = changes::by_id(tx.vault.db()?, change).await?.filter(|change| !change.carried) else {
+        return Ok(true);
+    };
+    let Some(mut membership) = of_change(tx, &change).await? else { return Ok(true) };
+    let is_done = change.state == ChangeState::Done;
+    if let Some(least) = change.not_before.filter(|_| !is_done && !tx.is_live()) {
+        // Only a connection shows whether the clock is right. The decision is stated again when the change is done.
+        membership.time = least;
+    }
+    let (db, own, Membership { account, state, .. }) =
+        (tx.vault.db()?, tx.owner.account.id(), membership.clone());
+    let applies = if state == MembershipState::Added {
+        memberships::is_out(db, &room.chat, &account).await?
+            && members::find(db, &room.current, &account).await?.is_some()
+    } else {
+        awaited_members::find(db, &room.chat, &account).await?.is_some()
+    };
+    let context = contexts::newest(db, &room.current).await?;
+    let has_right = context.is_some_and(|context| rules::may_remove(&context, &own, &account));
+    if applies && state != MembershipState::Added && !has_right {
+        return Ok(false);
+    }
+    let is_restated = is_done && state != MembershipState::Added && room.chat != room.current;
+    if !(applies || is_restated && has_right) || !learn(tx, room, &membership, Some(&own)).await? {
+        return Ok(true);
+    }
+    if applies {
+        show(tx, room, &membership, Some(own)).await?;
+    }
+    // In a room that is still being founded, the statement waits. A client of 0.3.0 that is added again meanwhile would act on it.
+    let removed = (state == MembershipState::Removed && room.state != RoomState::Founding).then_some(account);
+    let memberships = List::new(vec![membership]).ok();
+    tx.tell_of_members(&room.current, &Unread { memberships, removed, ..Unread::default() }).await?;
+    enforce(tx, room).await.map(|()| true)
+}
+
+/// Handles this account's removal from a former room. If no other member has entered the current one, none will, so it is closed too.
+pub(crate) async fn close_unfollowed(
+    tx: &mut ClientTx<'_>,
+    former: &RoomRow,
+    by: AccountId,
+) -> Result<(), ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let current = room::by_id(db, &former.current).await?;
+    let Some(mut current) =
+        current.filter(|current| !former.is_current() && current.is_in_use() && current.first_epoch.0 == 0)
+    else {
+        return Ok(());
+    };
+    let has_right = owners::decided_context(db, &current.room)
+        .await?
+        .is_some_and(|context| by != own && rules::may_remove(&context, &by, &own));
+    let is_alone = tx.vault.room(&current.room).is_ok_and(|(state, _)| {
+        state.members().iter().all(|leaf| leaf.member.account == own || !state.has_acted(leaf.member.leaf))
+    });
+    if has_right && is_alone {
+        closed::close_removed(tx, &mut current, by, EventTime::Decided(None)).await?;
+    }
+    Ok(())
+}
+
+/// Adds the line for a decision that no commit has shown.
+pub(super) async fn show(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    membership: &Membership,
+    by: Option<AccountId>,
+) -> Result<(), ClientError> {
+    let accounts = vec![membership.account];
+    let event = match membership.state {
+        MembershipState::Added => RoomEvent::Added { by, accounts },
+        MembershipState::Removed => RoomEvent::Removed { by, accounts },
+        MembershipState::Left => RoomEvent::Left { accounts },
+    };
+    room_events::put(tx, &room.current, by, &event, EventTime::Decided(None)).await
+}
+
+/// Stops sending while removed people are in the current room, and removes them again if this account may.
+pub(crate) async fn enforce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let (db, current, now) = (tx.vault.db()?, &room.current, tx.now);
+    let violated = memberships::violated(db, &room.chat, current).await?;
+    tx.work |= memberships::update_back(db, room).await?;
+    for row in violated {
+        let (db, account) = (tx.vault.db()?, row.membership.account);
+        let Some(context) = contexts::newest(db, current).await? else { break };
+        let is_news = !row.is_back && row.membership.state == MembershipState::Removed;
+        if is_news {
+            sent_counts::want_marker(db, current, Marker::IfCounted).await?;
+        }
+        if rules::may_remove(&context, &tx.owner.account.id(), &account) {
+            if !changes::is_open(db, current, &RoomChange::Remove { member: Who::Account(account) }).await? {
+                let change = changes::insert_automatic_removal(db, current, &account, now).await?;
+                changes::delay(
+                    db,
+                    change,
+                    now.after(REMOVE_AFTER_MS),
+                    "somebody may have added them on purpose",
+                )
+                .await?;
+                tx.work = true;
+            }
+        } else if is_news && room.is_current() && !is_about_to_follow(tx, current).await? {
+            room_events::put_notice(tx, current, ChatNotice::RemovedIsBack { account }).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Checks whether an invitation to a successor of a room waits to be judged.
+async fn is_about_to_follow(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool, VaultError> {
+    let invitations = requests::to_successors(tx.vault.db()?).await?;
+    Ok(invitations.iter().any(|request| request.continues == Some(*room))
+        && requests::offers(tx.vault.db()?, room).await?.is_empty())
+}
+
+/// Invites an awaited member after a while, if this account is an admin or has added them. The founder may not know them, or may never
+/// be back.
+pub(crate) async fn invite_later(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    let (db, own, now) = (tx.vault.db()?, tx.owner.account.id(), tx.now);
+    let Some(context) = contexts::newest(db, &room.current).await? else { return Ok(()) };
+    let role = context.role(&own);
+    // Only an owner can add somebody who has a role.
+    let may_add = role == Role::Owner || role >= context.policy.add && context.role(account) == Role::Member;
+    if may_add && (role >= Role::Admin || memberships::of(db, &room.chat, account).await?.source == Some(own))
+    {
+        let change = changes::insert_carried(db, &room.current, account, now).await?;
+        let due = now.after(rand::random_range(INVITE_AFTER_MS));
+        changes::delay(db, change, due, "the member who has moved the group goes first").await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Tells the other rooms of a group of a removal, because the person and others may still write there. The remover does this, and so
+/// does the founder of a rival that has lost, which the remover may never have joined.
+async fn tell_former_rooms(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    membership: &Membership,
+    source: Option<&AccountId>,
+) -> Result<(), ClientError> {
+    if membership.state != MembershipState::Removed || room.chat == room.current {
+        return Ok(());
+    }
+    let ancestors = successors::ancestors(tx.vault.db()?, &room.current).await?;
+    for former in successors::former_rooms(tx.vault.db()?, &room.chat).await? {
+        let db = tx.vault.db()?;
+        if let Some(former) = room::by_id(db, &former).await?
+            && (source == Some(&tx.owner.account.id())
+                || former.first_epoch.0 == 0 && !ancestors.contains(&former.room))
+            && members::find(db, &former.room, &membership.account).await?.is_some()
+            && roster_checks::is_intact(db, &former).await?
+        {
+            let removed = Unread { removed: Some(membership.account), ..Unread::default() };
+            tx.tell_as_of(&former.room, &removed, membership.time).await?;
+        }
+    }
+    Ok(())
+}

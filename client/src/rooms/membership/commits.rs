@@ -1,0 +1,177 @@
+//! The decisions in commits. A commit that adds or removes an account names the decision that it carries out, which may be an old one.
+
+use posthouse_spec::policy::{Change, Member};
+use posthouse_spec::room::{Membership, MembershipState, Role};
+use posthouse_spec::{AccountId, Millis};
+
+use super::{apply, rules};
+use crate::error::ClientError;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{missed_changes, owners, team_rule};
+use crate::vault::rooms::awaited_members::AwaitedMember;
+use crate::vault::rooms::changes::Automatic;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{awaited_members, changes, members, memberships};
+
+/// A member's commit in a room of a group.
+pub(crate) struct Commit<'a> {
+    pub(crate) by: AccountId,
+    pub(crate) change: &'a Change,
+    /// The hub's time.
+    pub(crate) time: Millis,
+}
+
+/// Learns the decisions of a commit, by which the accounts `came` have entered a room and those in `gone` have lost their last leaf.
+pub(crate) async fn take(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    commit: &Commit<'_>,
+    came: &[AccountId],
+    gone: &[AccountId],
+) -> Result<(), ClientError> {
+    let mut new = Vec::new();
+    for leaf in came.iter().filter_map(|account| leaf_of(&commit.change.adds, account)).collect::<Vec<_>>() {
+        let is_news = learn(tx, room, commit, &leaf.account, MembershipState::Added).await?;
+        if room.is_current() {
+            new.extend((!arrive(tx, room, &leaf.account).await?).then_some(leaf.account));
+        } else if is_news {
+            expect(tx, room, leaf).await?;
+        }
+    }
+    for leaf in gone.iter().filter_map(|account| leaf_of(&commit.change.removes, account)).collect::<Vec<_>>()
+    {
+        let has_left = commit.change.left.contains(&leaf.leaf);
+        let state = if has_left { MembershipState::Left } else { MembershipState::Removed };
+        learn(tx, room, commit, &leaf.account, state).await?;
+        let known = memberships::of(tx.vault.db()?, &room.chat, &leaf.account).await?;
+        if room.is_current() && known.is_out() {
+            apply::end_rights(tx, room, &known.membership).await?;
+        } else if room.is_current() {
+            // The committer has missed a later addition.
+            expect(tx, room, leaf).await?;
+        }
+    }
+    if let Some(context) = commit.change.context.as_ref().filter(|_| room.is_current()) {
+        for account in awaited_members::all(tx.vault.db()?, &room.chat).await? {
+            if context.is_banned(&account) {
+                let known = memberships::of(tx.vault.db()?, &room.chat, &account).await?.membership;
+                let removal = rules::after(&known, MembershipState::Removed, commit.time);
+                apply::learn(tx, room, &removal, Some(&commit.by)).await?;
+            }
+        }
+    }
+    team_rule::came(tx, room, &new).await?;
+    apply::enforce(tx, room).await
+}
+
+fn leaf_of<'a>(leaves: &'a [Member], account: &AccountId) -> Option<&'a Member> {
+    leaves.iter().find(|leaf| leaf.account == *account)
+}
+
+/// Learns the decision behind what a commit does to an account, if it counts. Returns whether it is news.
+async fn learn(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    commit: &Commit<'_>,
+    account: &AccountId,
+    effect: MembershipState,
+) -> Result<bool, ClientError> {
+    let is_founder = room.chat != room.room && missed_changes::is_founder(tx, room, &commit.by)?;
+    let (db, by, adds) = (tx.vault.db()?, &commit.by, effect == MembershipState::Added);
+    let known = memberships::of(db, &room.chat, account).await?;
+    let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(false) };
+    let new = |state| rules::after(&known.membership, state, commit.time);
+    if effect == MembershipState::Left {
+        // In a former room, the leave claim has said so already.
+        let claimed =
+            members::leaving(db, &room.room).await?.into_iter().find(|leaving| leaving.account == *account);
+        let left = rules::after(
+            &known.membership,
+            effect,
+            claimed.map_or(commit.time, |leaving| leaving.time.min(commit.time)),
+        );
+        return Ok(room.is_current() && apply::learn(tx, room, &left, Some(account)).await?);
+    }
+    if memberships::of(db, &room.chat, by).await?.is_back {
+        // A removed person decides nothing, and a stranger whom they bring along goes with them.
+        let is_stranger =
+            adds && room.is_current() && awaited_members::find(db, &room.chat, account).await?.is_none();
+        let removal = new(MembershipState::Removed);
+        return Ok(is_stranger && apply::learn(tx, room, &removal, None).await?);
+    }
+    let fits =
+        |stated: &&Membership| stated.account == *account && (stated.state == MembershipState::Added) == adds;
+    let membership = match commit.change.memberships.iter().flatten().find(fits) {
+        // An acting owner could otherwise leave a removal behind in a successor that seems complete.
+        _ if adds
+            && known.is_out()
+            && known.source == Some(*by)
+            && owners::is_acting_member(db, &room.room, by).await? =>
+        {
+            new(effect)
+        }
+        Some(stated) => rules::believed(stated, &known.membership, commit.time),
+        // A founder of version 0.3.0 may only be bringing them into its successor.
+        None if adds
+            && is_founder
+            && (known.may_return
+                || awaited_members::find(db, &room.chat, account).await?.is_some()
+                || !room.is_current()) =>
+        {
+            return Ok(false);
+        }
+        None if room.chat == room.current => new(effect),
+        None => Membership { account: *account, state: effect, time: commit.time },
+    };
+    // In the current room, its policy has checked the right.
+    let counts = room.is_current()
+        || rules::may_decide(&context, by, &membership) && memberships::belongs(db, room, by).await?;
+    Ok(counts && apply::learn(tx, room, &membership, Some(by)).await?)
+}
+
+/// Handles an account that has entered the current room. Returns whether it was in the group before.
+async fn arrive(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> Result<bool, ClientError> {
+    let db = tx.vault.db()?;
+    changes::withdraw(db, &room.room, account, Automatic::Invitation).await?;
+    let is_out = memberships::is_out(db, &room.chat, account).await?;
+    if is_out {
+        memberships::set_may_return(db, &room.chat, Some(account), false).await?;
+    }
+    Ok(awaited_members::remove(db, &room.chat, account).await? || is_out)
+}
+
+/// Awaits the account of a leaf of `room`, unless it is in the current room or awaited already.
+async fn expect(tx: &mut ClientTx<'_>, room: &RoomRow, leaf: &Member) -> Result<(), ClientError> {
+    if memberships::belongs(tx.vault.db()?, room, &leaf.account).await? {
+        return Ok(());
+    }
+    let member = AwaitedMember { account: leaf.account, home: leaf.home.clone(), room: room.room };
+    awaited_members::put(tx.vault.db()?, &room.chat, &member).await?;
+    apply::invite_later(tx, room, &leaf.account).await
+}
+
+/// Concludes what commits of the current room have decided that this device has missed. The conclusions have no later time than
+/// what the device knew, so the real decisions replace them. Returns those of `came` who are new to the group.
+pub(crate) async fn conclude(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    came: &[AccountId],
+    gone: &[(AccountId, Role)],
+) -> Result<Vec<AccountId>, ClientError> {
+    for (account, role) in gone {
+        // Nobody can remove an owner. For all others, a removal is the safe assumption.
+        let state = if *role == Role::Owner { MembershipState::Left } else { MembershipState::Removed };
+        let membership = apply::concluded(tx, &room.chat, account, state).await?;
+        apply::learn(tx, room, &membership, None).await?;
+        apply::end_rights(tx, room, &membership).await?;
+    }
+    let mut new = Vec::new();
+    for account in came {
+        let known = memberships::of(tx.vault.db()?, &room.chat, account).await?;
+        if known.is_out() && !known.may_return {
+            memberships::forget(tx.vault.db()?, &room.chat, Some(account)).await?;
+        }
+        new.extend((!arrive(tx, room, account).await?).then_some(*account));
+    }
+    Ok(new)
+}

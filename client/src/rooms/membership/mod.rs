@@ -1,0 +1,9 @@
+//! Who is in a group, across all its rooms (spec/moving.md, "Who is in it afterwards").
+//!
+//! A device keeps the last decision about each account. It learns of decisions from `commits` and from the `statements` of other
+//! members, and `apply` brings the current room in line with them. `rules` says which decision counts.
+
+pub(crate) mod apply;
+pub(crate) mod commits;
+pub(crate) mod rules;
+pub(crate) mod statements;

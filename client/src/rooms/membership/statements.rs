@@ -1,0 +1,178 @@
+//! What members tell each other about the decisions that commits of the current room may not have shown them.
+
+use posthouse_spec::cbor::List;
+use posthouse_spec::content::Unread;
+use posthouse_spec::limits::MAX_MEMBERSHIPS;
+use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
+use posthouse_spec::{AccountId, Millis};
+
+use super::{apply, rules};
+use crate::error::ClientError;
+use crate::rooms::client_tx::ClientTx;
+use crate::rooms::{closed, missed_changes, owners, team_rule};
+use crate::vault::messages::order::EventTime;
+use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::{awaited_members, contexts, members, memberships};
+
+/// Age up to which admins pass decisions on without being asked, milliseconds: 60 days. Newer members learn from them who was in the
+/// group.
+const RECENT_MS: u64 = 60 * 24 * 60 * 60 * 1_000;
+
+/// Tells the current room where it differs from what this device knows. After a move, the founder and admins add the recent decisions.
+pub(crate) async fn announce(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let (own, now) = (tx.owner.account.id(), tx.time());
+    let db = tx.vault.db()?;
+    let awaited = awaited_members::all(db, &room.chat).await?;
+    let mut stated: Vec<_> = memberships::violated(db, &room.chat, &room.room)
+        .await?
+        .into_iter()
+        .map(|row| row.membership)
+        .collect();
+    for account in &awaited {
+        stated.push(memberships::of(db, &room.chat, account).await?.membership);
+    }
+    let has_moved = room.chat != room.room;
+    if has_moved
+        && contexts::newest(db, &room.room).await?.is_some_and(|context| context.role(&own) >= Role::Admin)
+    {
+        let all = memberships::all(db, &room.chat).await?.into_iter().map(|row| row.membership);
+        let is_recent = |known: &Membership| {
+            known.account != own && now < known.time.after(RECENT_MS) && !stated.contains(known)
+        };
+        stated.extend(all.filter(is_recent).take(MAX_MEMBERSHIPS).collect::<Vec<_>>());
+    }
+    tell(tx, room, &stated).await?;
+    if has_moved && room.first_epoch.0 == 0 {
+        let basis = Unread { awaited: List::new(awaited).ok(), ..missed_changes::basis(tx, room).await? };
+        tx.tell(&room.room, &basis).await?;
+    }
+    Ok(())
+}
+
+async fn tell(tx: &mut ClientTx<'_>, room: &RoomRow, stated: &[Membership]) -> Result<(), ClientError> {
+    for stated in stated.chunks(MAX_MEMBERSHIPS) {
+        let excluded = team_rule::excluded_among(tx, room, stated).await?;
+        let unread = Unread { memberships: List::new(stated.to_vec()).ok(), excluded, ..Unread::default() };
+        tx.tell_of_members(&room.room, &unread).await?;
+    }
+    Ok(())
+}
+
+/// Processes what an active device of the member `by` has said about members, at `time`.
+pub(crate) async fn take(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    (by, time): (AccountId, Millis),
+    said: &Unread,
+) -> Result<(), ClientError> {
+    if !memberships::belongs(tx.vault.db()?, room, &by).await? {
+        return Ok(());
+    }
+    let own = tx.owner.account.id();
+    let stated = match (&said.memberships, said.removed, &said.awaited) {
+        (Some(stated), ..) => stated.to_vec(),
+        (None, Some(account), _) if account == own => {
+            let context = contexts::newest(tx.vault.db()?, &room.room).await?.filter(|_| room.is_current());
+            if by != own && context.is_some_and(|context| rules::may_remove(&context, &by, &own)) {
+                closed::close_removed(tx, &mut room.clone(), by, EventTime::Decided(None)).await?;
+            }
+            return Ok(());
+        }
+        (None, Some(account), _) => vec![Membership { account, state: MembershipState::Removed, time }],
+        (None, None, Some(listed)) if said.based_on.is_none() => {
+            return take_list(tx, room, &by, listed).await;
+        }
+        _ => return Ok(()),
+    };
+    let Some(rights) = Rights::of(tx, room).await? else { return Ok(()) };
+    let mut later = Vec::new();
+    for stated in stated.iter().filter(|stated| stated.account != own) {
+        let (db, account) = (tx.vault.db()?, &stated.account);
+        let known = memberships::of(db, &room.chat, account).await?;
+        let is_present = members::find(db, &room.current, account).await?.is_some();
+        let (context, differs) =
+            (rights.over(is_present), known.is_out() == (stated.state == MembershipState::Added));
+        if rules::replaces(&known.membership, stated) {
+            let answers = context.role(&own) >= Role::Admin || known.source == Some(own);
+            if differs && answers && rules::may_decide(context, &own, &known.membership) {
+                later.push(known.membership);
+            }
+        } else if rules::may_decide(context, &by, stated) {
+            // If they are in the current room and the statement is not, the commit there has the line.
+            let has_line =
+                if is_present { room.is_current() } else { memberships::belongs(db, room, account).await? };
+            let membership = rules::believed(stated, &known.membership, time);
+            if apply::learn(tx, room, &membership, Some(&by)).await? && differs && has_line {
+                let is_author = said.memberships.is_none() || said.removed == Some(*account);
+                apply::show(tx, room, &membership, is_author.then_some(by)).await?;
+            }
+        }
+    }
+    if room.is_current() {
+        tell(tx, room, &later).await?;
+    }
+    apply::enforce(tx, room).await
+}
+
+/// The roles by which statements are judged.
+struct Rights {
+    over_present: RoomContext,
+    /// Until another owner is in the room, an acting owner decides about the members who have not arrived.
+    over_absent: RoomContext,
+}
+
+impl Rights {
+    async fn of(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Option<Self>, ClientError> {
+        let db = tx.vault.db()?;
+        let (Some(decided), Some(actual)) =
+            (owners::decided_context(db, &room.current).await?, contexts::newest(db, &room.current).await?)
+        else {
+            return Ok(None);
+        };
+        let mut has_owner = false;
+        for owner in decided.owners.iter() {
+            has_owner |= members::find(db, &room.current, owner).await?.is_some();
+        }
+        Ok(Some(Self {
+            over_absent: if has_owner { decided.clone() } else { actual },
+            over_present: decided,
+        }))
+    }
+
+    fn over(&self, is_present: bool) -> &RoomContext {
+        if is_present { &self.over_present } else { &self.over_absent }
+    }
+}
+
+/// Processes the `awaited` list of a founder of version 0.3.0, who states no decisions. A member whom it lacks counts as removed.
+async fn take_list(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    listed: &[AccountId],
+) -> Result<(), ClientError> {
+    let own = tx.owner.account.id();
+    let Some(context) = owners::decided_context(tx.vault.db()?, &room.room).await? else { return Ok(()) };
+    if !room.is_current() || !missed_changes::is_founder(tx, room, by)? {
+        return Ok(());
+    }
+    for account in awaited_members::all(tx.vault.db()?, &room.chat).await? {
+        if !listed.contains(&account) && rules::may_remove(&context, by, &account) {
+            let removal = apply::concluded(tx, &room.chat, &account, MembershipState::Removed).await?;
+            apply::learn(tx, room, &removal, Some(by)).await?;
+            apply::show(tx, room, &removal, Some(*by)).await?;
+        }
+    }
+    memberships::set_may_return(tx.vault.db()?, &room.chat, None, false).await?;
+    for account in listed {
+        let known = memberships::of(tx.vault.db()?, &room.chat, account).await?;
+        if known.is_out() {
+            memberships::set_may_return(tx.vault.db()?, &room.chat, Some(account), true).await?;
+            if rules::may_remove(&context, &own, account) {
+                let removed = Unread { removed: Some(*account), ..Unread::default() };
+                tx.tell_as_of(&room.room, &removed, known.membership.time).await?;
+            }
+        }
+    }
+    Ok(())
+}

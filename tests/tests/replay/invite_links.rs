@@ -1,0 +1,133 @@
+//! Invite links and listed groups, which depend neither on one device nor on one room.
+
+use posthouse_client::{DirectoryKind, LinkTerms, OldDevices, RoomState};
+use posthouse_spec::RoomId;
+
+use crate::bed::{World, story};
+
+/// Returns a group of Olga, who also has a phone, and a link that her first device has made.
+async fn link(world: &mut World, approve: bool, uses: Option<u64>) -> (RoomId, String) {
+    world.add_people("olga@a bob@a eve@a").await;
+    let group = world.group("olga", "").await;
+    world.recover("phone", "olga", OldDevices::Keep).await;
+    let link = world["olga"].client.create_link(&group, LinkTerms { approve, uses, days: None }).await;
+    world.wait(5).await;
+    (group, link.expect("she may add people").link)
+}
+
+/// Follows a link, and checks whether it leads into the group without a further question.
+async fn gets_in(world: &World, name: &str, link: &str, group: &RoomId) -> bool {
+    world[name].client.join(link).await.expect("a link");
+    world.wait(30).await;
+    world[name].state(group).await == Some(RoomState::Active)
+}
+
+async fn applicants(world: &World, name: &str, group: &RoomId) -> usize {
+    world[name].client.applicants(group).await.expect("the group").len()
+}
+
+#[test]
+fn each_device_shows_an_applicant_until_one_of_them_decides() {
+    story(async |world| {
+        let (group, link) = link(world, true, None).await;
+        assert!(!gets_in(world, "bob", &link, &group).await);
+        assert_eq!(
+            [applicants(world, "olga", &group).await, applicants(world, "phone", &group).await],
+            [1, 1]
+        );
+        world.move_group("olga", &group).await;
+        world.wait(15).await;
+        world["phone"].client.admit(&group, &world["bob"].alias().await).await.expect("he has asked");
+        world.all_see("olga bob", &group, "olga:owner bob:member").await;
+        world.until("nobody waits", async || applicants(world, "olga", &group).await == 0).await;
+    });
+}
+
+#[test]
+fn another_device_answers_a_link_and_its_maker_does_not_answer_again() {
+    story(async |world| {
+        let (group, link) = link(world, false, Some(1)).await;
+        world.offline("olga").await;
+        assert!(gets_in(world, "bob", &link, &group).await);
+        world.change("phone", &group, "remove", "bob").await;
+        world.offline("phone").await;
+        world.online("olga").await;
+        assert!(!gets_in(world, "eve", &link, &group).await, "the link is used up");
+        world.all_see("olga", &group, "olga:owner").await;
+    });
+}
+
+#[test]
+fn a_revoked_link_lets_nobody_in_through_a_device_that_was_away() {
+    story(async |world| {
+        let (group, link) = link(world, false, None).await;
+        world.offline("olga").await;
+        world["phone"].client.revoke_link(&group, &link).await.expect("the phone knows the link");
+        world.wait(5).await;
+        world.offline("phone").await;
+        world.pass_days(32).await;
+        world.online("olga").await;
+        assert!(!gets_in(world, "eve", &link, &group).await);
+        world.online("phone").await;
+        let has_ended = async || world["olga"].client.links(&group).await.expect("the group").is_empty();
+        world.until("the link has ended on both devices", has_ended).await;
+    });
+}
+
+#[test]
+fn a_listed_group_and_its_link_outlast_a_move_and_a_restore() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a bob@a").await;
+        let group = world.group("olga", "").await;
+        world["olga"].client.list_room(&group, false).await.expect("she owns it");
+        let listed = async |world: &World| {
+            let page = world["bob"].client.directory(DirectoryKind::Groups, "", None, None).await;
+            page.expect("a directory").groups.into_iter().map(|group| group.link).collect::<Vec<_>>()
+        };
+        let before = listed(world).await;
+        world.relay("a").back_up().await;
+        world.move_group("olga", &group).await;
+        assert_eq!(listed(world).await, before);
+        world.relay("a").restore().await;
+        world.wait(120).await;
+        assert_eq!(listed(world).await, before);
+        assert!(gets_in(world, "bob", &before[0], &group).await);
+    });
+}
+
+#[test]
+fn a_link_that_a_revoked_device_knew_needs_approval() {
+    story(async |world| {
+        let (group, known) = link(world, false, None).await;
+        world.offline("phone").await;
+        let (client, phone) =
+            (&world["olga"].client, world["phone"].client.whoami().await.expect("an account").device);
+        client.revoke_device(&phone.to_string(), Some(&world["olga"].words)).await.expect("her device");
+        assert!(!gets_in(world, "eve", &known, &group).await);
+        assert_eq!(applicants(world, "olga", &group).await, 1);
+        let new = client.create_link(&group, LinkTerms { approve: false, uses: None, days: None }).await;
+        assert!(gets_in(world, "bob", &new.expect("she may add people").link, &group).await);
+    });
+}
+
+#[test]
+fn a_request_that_has_waited_does_not_undo_a_later_removal() {
+    story(async |world| {
+        world.add_people("olga@a adam@a dan@a").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        let link = world["olga"]
+            .client
+            .create_link(&group, LinkTerms { approve: false, uses: None, days: None })
+            .await;
+        world.offline("olga").await;
+        assert!(!gets_in(world, "dan", &link.expect("she may add people").link, &group).await);
+        for change in ["add", "remove"] {
+            world.change("adam", &group, change, "dan").await;
+        }
+        world.online("olga").await;
+        world.wait(30).await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+    });
+}

@@ -1,0 +1,189 @@
+//! Who is in a group after its members have seen different decisions.
+
+use posthouse_client::{Conversation, RoomState};
+
+use crate::bed::{World, story};
+
+#[test]
+fn a_repeated_removal_does_not_outweigh_a_later_addition() {
+    story(async |world| {
+        world.add_people("olga@a adam@b dave@c").await;
+        let group = world.group("olga", "adam dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.change("adam", &group, "remove", "dave").await;
+        world.relay("b").kill().await;
+        world.move_group("olga", &group).await;
+        world.change("olga", &group, "add", "dave").await;
+        world.joins("dave", &group).await;
+        // Olga's statements for Adam expire, and she is away when he finds Dave in the successor.
+        world.offline("adam").await;
+        world.relay("b").start().await;
+        world.wait(120).await;
+        world.offline("olga").await;
+        world.pass_days(32).await;
+        world.online("adam").await;
+        world.wait(120).await;
+        world.online("olga").await;
+        world.wait(120).await;
+        world.joins("dave", &group).await;
+        world.all_see("olga adam dave", &group, "olga:owner adam:admin dave:member").await;
+        world.all_hear_each_other("olga adam dave", &group).await;
+    });
+}
+
+#[test]
+fn a_member_who_was_away_learns_who_has_left_and_who_was_removed() {
+    story(async |world| {
+        world.add_people("olga@a bob@a dave@a eve@a").await;
+        let group = world.group("olga", "bob dave eve").await;
+        world.offline("bob").await;
+        world.move_group("olga", &group).await;
+        world["dave"].client.leave(&group).await.expect("he is a member");
+        world.change("olga", &group, "remove", "eve").await;
+        world.pass_days(100).await;
+        world.online("bob").await;
+        world.all_see("bob", &group, "olga:owner bob:member").await;
+        for line in ["dave@a.localhost left", "no longer in the group: eve@a.localhost"] {
+            assert_eq!(world["bob"].count_lines(&Conversation::Room(group), line).await, 1, "{line}");
+        }
+    });
+}
+
+#[test]
+fn the_successor_of_somebody_who_was_removed_bothers_nobody() {
+    story(async |world| {
+        world.add_people("olga@a bob@a mal@b").await;
+        let group = world.group("olga", "bob mal").await;
+        world.cut("a", "b");
+        world.move_group("mal", &group).await;
+        world.change("olga", &group, "remove", "mal").await;
+        world.restore_links();
+        world.wait(120).await;
+        for name in ["olga", "bob"] {
+            assert_eq!(world[name].client.requests().await.expect("the requests"), []);
+            assert_eq!(world[name].client.room_moves(&group).await.expect("the group").offers, []);
+        }
+        assert_eq!(world["mal"].state(&group).await, Some(RoomState::Removed));
+    });
+}
+
+#[test]
+fn a_takeover_that_loses_keeps_no_removal_after_a_second_move() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a mal@a dave@a").await;
+        let group = world.group("olga", "mal dave").await;
+        world.offline("olga").await;
+        world.offline("dave").await;
+        world.operate("a", "accounts suspend olga").await;
+        for _ in 0..2 {
+            world.move_group("mal", &group).await;
+            world.wait(10).await;
+        }
+        world.change("mal", &group, "remove", "dave").await;
+        world.operate("a", "accounts restore olga").await;
+        world.move_group("olga", &group).await;
+        world.online("olga").await;
+        world.online("dave").await;
+        world.wait(30).await;
+        world["mal"].client.follow_room(&group, Some(&world["olga"].account)).await.expect("her offer");
+        world.all_see("olga mal dave", &group, "olga:owner mal:member dave:member").await;
+        world.all_hear_each_other("olga mal dave", &group).await;
+    });
+}
+
+#[test]
+fn a_newcomer_sees_who_is_banned_although_their_relay_has_no_member() {
+    story(async |world| {
+        world.add_people("olga@a bob@a eve@b").await;
+        let group = world.group("olga", "eve").await;
+        world.change("olga", &group, "ban", "eve").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.joins("bob", &group).await;
+        let knows_her = async || {
+            let rules = world["bob"].client.room_rules(&group).await.expect("the group").expect("its rules");
+            rules.banned[0].alias == Some(world["eve"].alias().await)
+        };
+        world.until("bob knows her address", knows_her).await;
+    });
+}
+
+#[test]
+fn a_leave_and_changes_that_have_waited_outweigh_no_later_decision() {
+    story(async |world| {
+        world.add_people("olga@a adam@b ben@b eve@b mal@b").await;
+        let group = world.group("olga", "adam ben eve").await;
+        for admin in ["adam", "ben"] {
+            world.change("olga", &group, "admin", admin).await;
+        }
+        world.relay("a").kill().await;
+        world.change("ben", &group, "add", "mal").await;
+        world.offline("ben").await;
+        world["eve"].client.leave(&group).await.expect("she is a member");
+        world.wait(2).await;
+        world.move_group("adam", &group).await;
+        for name in ["eve", "mal"] {
+            world.change("adam", &group, "add", name).await;
+            world.joins(name, &group).await;
+        }
+        world.change("adam", &group, "remove", "mal").await;
+        world.online("ben").await;
+        world.wait(120).await;
+        world.all_see("adam ben", &group, "olga:owner adam:owner ben:admin eve:member").await;
+        assert_eq!(world["adam"].count_lines(&Conversation::Room(group), "eve@b.localhost left").await, 1);
+        let changes = world["ben"].client.changes(&group).await.expect("the group");
+        assert!(
+            changes
+                .iter()
+                .filter_map(|change| change.reason.as_ref())
+                .any(|why| why.contains("since you asked")),
+            "{changes:?}"
+        );
+    });
+}
+
+/// Bob is removed while he moves the group by himself, and is added again.
+async fn a_removed_founder_returns(world: &mut World, has_moved_since: bool) {
+    world.add_people("olga@a bob@b").await;
+    let group = world.group("olga", "bob").await;
+    world.change("olga", &group, "admin", "bob").await;
+    world.offline("bob").await;
+    world.move_group("bob", &group).await;
+    world.change("olga", &group, "remove", "bob").await;
+    world.online("bob").await;
+    if has_moved_since {
+        world.move_group("olga", &group).await;
+    }
+    world.change("olga", &group, "add", "bob").await;
+    world.joins("bob", &group).await;
+    world.all_see("olga bob", &group, "olga:owner bob:member").await;
+    world.all_hear_each_other("olga bob", &group).await;
+    assert_eq!(world["bob"].client.rooms().await.expect("the rooms").len(), 1);
+}
+
+#[test]
+fn a_removed_founder_returns_to_the_first_room() {
+    story(async |world| a_removed_founder_returns(world, false).await);
+}
+
+#[test]
+fn a_removed_founder_returns_to_another_successor() {
+    story(async |world| a_removed_founder_returns(world, true).await);
+}
+
+#[test]
+fn a_leave_that_arrives_late_does_not_outweigh_a_later_addition() {
+    story(async |world| {
+        world.add_people("olga@a eve@a adam@b").await;
+        let group = world.group("olga", "adam eve").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.relay("b").kill().await;
+        world["eve"].client.leave(&group).await.expect("she is a member");
+        world.wait(5).await;
+        world.change("olga", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.relay("b").start().await;
+        world.wait(90).await;
+        world.all_see("olga adam eve", &group, "olga:owner adam:admin eve:member").await;
+    });
+}
