@@ -3,8 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
+use super::relay::copy_folder;
 use super::world::World;
 
 /// Environment variable with the seed. Only the process on the machine has it.
@@ -19,6 +20,7 @@ pub(crate) struct Run {
     pub(crate) passed: bool,
     /// The trace, and the message of a panic.
     pub(crate) output: String,
+    folder: tempfile::TempDir,
 }
 
 impl Run {
@@ -31,7 +33,7 @@ impl Run {
 /// Runs a fixed sequence of events. `POSTHOUSE_REPLAY_SEED` chooses other keys and another order of the threads.
 pub(crate) fn story(events: impl AsyncFnOnce(&mut World)) {
     if !is_inside(events) {
-        let run = run(&test_name(), variable("POSTHOUSE_REPLAY_SEED").unwrap_or(0));
+        let run = run(&test_name(), variable("POSTHOUSE_REPLAY_SEED").unwrap_or(0), None);
         println!("{}", run.output);
         assert!(run.passed, "the story has failed");
     }
@@ -40,6 +42,7 @@ pub(crate) fn story(events: impl AsyncFnOnce(&mut World)) {
 /// Runs the events if this process is on the machine. Returns `false` otherwise.
 pub(crate) fn is_inside(events: impl AsyncFnOnce(&mut World)) -> bool {
     let Some(seed) = variable(SEED) else { return false };
+    calibrate();
     if let Ok(filter) = std::env::var(LOG) {
         tracing_subscriber::fmt().with_env_filter(filter).with_ansi(false).with_thread_names(true).init();
     }
@@ -57,9 +60,20 @@ pub(crate) fn is_inside(events: impl AsyncFnOnce(&mut World)) -> bool {
     }))
 }
 
-/// Runs a test of this program on the machine.
-pub(crate) fn run(test: &str, seed: u64) -> Run {
+/// The clock of the relay's metrics compares itself once with the processor's real counter, for as long as it takes to agree. This
+/// makes that take exactly one virtual second.
+fn calibrate() {
+    let began = Instant::now();
+    quanta::Clock::new();
+    std::thread::sleep(Duration::from_secs(1) - began.elapsed());
+}
+
+/// Runs a test of this program on the machine. It begins with the files that an `earlier` run has left, if there is one.
+pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>) -> Run {
     let folder = posthouse_tests::temporary_folder("posthouse-").expect("a folder");
+    if let Some(earlier) = earlier {
+        copy_folder(earlier.folder.path(), folder.path());
+    }
     let output = folder.path().join("output");
     let file = std::fs::File::create(&output).expect("a file");
     let mut command = Command::new(std::env::current_exe().expect("this program"));
@@ -69,6 +83,9 @@ pub(crate) fn run(test: &str, seed: u64) -> Run {
         .env("LD_PRELOAD", library())
         .env(SEED, seed.to_string())
         .env("POSTHOUSE_OVERRIDES", "overrides.toml");
+    // Each start of a client or relay would otherwise read all root certificates of the system.
+    std::fs::write(folder.path().join("root.pem"), root_certificate()).expect("the folder is writable");
+    command.env("SSL_CERT_FILE", "root.pem");
     command.current_dir(folder.path()).stdin(Stdio::null());
     command.stdout(file.try_clone().expect("a file")).stderr(file);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
@@ -81,7 +98,15 @@ pub(crate) fn run(test: &str, seed: u64) -> Run {
     if !passed {
         output.push_str(&format!("seed {seed} ended with {ended:?}\n"));
     }
-    Run { passed: passed && output.trim_end().ends_with("passed"), output }
+    Run { passed: passed && output.trim_end().ends_with("passed"), output, folder }
+}
+
+/// Returns a certificate that always has the same length, so that the addresses of later allocations do not vary.
+fn root_certificate() -> String {
+    let key = rcgen::KeyPair::generate_for(&rcgen::PKCS_ED25519).expect("a key");
+    let mut root = rcgen::CertificateParams::default();
+    root.serial_number = Some(1.into());
+    root.self_signed(&key).expect("a certificate").pem()
 }
 
 pub(crate) fn test_name() -> String {

@@ -23,7 +23,6 @@ pub(crate) struct Relay {
     has_directory: bool,
     /// Number of data folders that it has had. A killed relay never unlocks its folder, so the next start uses a copy.
     folders: u32,
-    backups: u32,
     /// Present while it runs. Each item stops its thread until the sender of the item is dropped.
     running: Option<mpsc::Sender<std::sync::mpsc::Receiver<()>>>,
     frozen: Option<std::sync::mpsc::Sender<()>>,
@@ -33,8 +32,7 @@ impl Relay {
     pub(super) fn new(name: &str, number: u8, has_directory: bool) -> Self {
         let domain = format!("{name}.localhost").parse().expect("a domain");
         let address = Ipv4Addr::new(127, 0, 1, number);
-        let relay =
-            Self { domain, address, has_directory, folders: 0, backups: 0, running: None, frozen: None };
+        let relay = Self { domain, address, has_directory, folders: 0, running: None, frozen: None };
         relay.configure();
         relay
     }
@@ -104,8 +102,9 @@ impl Relay {
 
     /// Makes a backup, which replaces the previous one.
     pub(crate) async fn back_up(&mut self) {
-        self.backups += 1;
-        self.operate(&format!("backup create {}.backup{}", self.domain, self.backups)).await;
+        let backup = format!("{}.backup", self.domain);
+        let _ = std::fs::remove_dir_all(&backup).or_else(|_| std::fs::remove_file(&backup));
+        self.operate(&format!("backup create {backup}")).await;
     }
 
     /// Loses the relay's disk, and starts it from the backup.
@@ -115,7 +114,7 @@ impl Relay {
         tokio::time::sleep(std::time::Duration::from_secs(3)).await;
         self.folders += 1;
         self.configure();
-        self.operate(&format!("backup restore {}.backup{}", self.domain, self.backups)).await;
+        self.operate(&format!("backup restore {}.backup", self.domain)).await;
         self.start().await;
     }
 
@@ -155,8 +154,8 @@ impl Relay {
 }
 
 /// No other thread runs meanwhile, so the copy is what a kill would leave.
-fn copy_folder(from: &Path, to: &Path) {
-    std::fs::create_dir(to).expect("a new folder");
+pub(super) fn copy_folder(from: &Path, to: &Path) {
+    std::fs::create_dir_all(to).expect("a new folder");
     std::fs::set_permissions(to, from.metadata().expect("a folder").permissions()).expect("our folder");
     for entry in from.read_dir().expect("a folder").flatten() {
         let (path, copy) = (entry.path(), to.join(entry.file_name()));

@@ -22,7 +22,8 @@ const WITH_BACKUP: [&str; 2] = ["olga", "dave"];
 /// What a life has beside the events that all have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
-    Plain,
+    /// Members are removed and added more often, and the group moves more often.
+    Restless,
     /// Bob has a second device, which stays off until the end.
     UnusedDevice,
     /// The group follows a team. Finn joins and leaves the team, and may be deleted.
@@ -40,35 +41,35 @@ pub(super) struct Life {
     at: usize,
 }
 
+impl Kind {
+    fn of(seed: u64) -> Self {
+        match seed % 4 {
+            0 => Self::Restless,
+            1 => Self::UnusedDevice,
+            2 => Self::Team,
+            _ => Self::MovingAccounts,
+        }
+    }
+}
+
 impl Life {
     /// Creates the group. Olga owns it, and Adam is an admin.
-    pub(super) async fn begin(world: &mut World) -> Self {
-        let kind = match world.seed % 4 {
-            0 => Kind::Plain,
-            1 => Kind::UnusedDevice,
-            2 => Kind::Team,
-            _ => Kind::MovingAccounts,
-        };
+    pub(super) async fn prepare(world: &mut World) {
         world.add_relay("a", true).await;
         world.add_people("olga@a adam@b bob@b cara@a dave@c").await;
-        let mut record = Record::new(
-            world.group("olga", "adam bob cara dave").await,
-            &["olga", "adam", "bob", "cara", "dave"],
-        );
-        world.change("olga", &record.group, "admin", "adam").await;
-        match kind {
-            Kind::Plain => {}
+        let group = world.group("olga", "adam bob cara dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        match Kind::of(world.seed) {
+            Kind::Restless => {}
             Kind::UnusedDevice => {
                 world.recover("laptop", "bob", OldDevices::Keep).await;
                 world.offline("laptop").await;
             }
             Kind::Team => {
                 world.add_people("finn@a").await;
-                record.people.push("finn");
-                record.decisions.push(("finn", Decision::Remove));
                 world.operate("a", "teams create Sales").await;
                 world.operate("a", "teams add Sales olga cara").await;
-                world.follow_teams("olga", &record.group).await;
+                world.follow_teams("olga", &group).await;
             }
             Kind::MovingAccounts => {
                 for name in WITH_BACKUP {
@@ -79,6 +80,35 @@ impl Life {
         for relay in RELAYS {
             world.relay(relay).back_up().await;
         }
+    }
+
+    /// Starts the relays and devices that [`Self::prepare`] has left.
+    pub(super) async fn begin(world: &mut World) -> Self {
+        // The clock has started again, and must pass the time of the preparation.
+        world.wait(120).await;
+        for relay in RELAYS {
+            world.add_relay(relay, relay == "a").await;
+        }
+        let people = ["olga", "adam", "bob", "cara", "dave"];
+        for name in people {
+            world.reopen(name).await;
+        }
+        let (kind, group) =
+            (Kind::of(world.seed), world["olga"].client.rooms().await.expect("the rooms")[0].room);
+        let mut record = Record::new(group, &people);
+        match kind {
+            Kind::UnusedDevice => {
+                world.reopen("laptop").await;
+                world.offline("laptop").await;
+            }
+            Kind::Team => {
+                world.reopen("finn").await;
+                record.people.push("finn");
+                record.decisions.push(("finn", Decision::Remove));
+            }
+            Kind::Restless | Kind::MovingAccounts => {}
+        }
+        world.wait(2).await;
         Self { record, kind, suspended: BTreeSet::new(), rng: StdRng::seed_from_u64(world.seed), at: 0 }
     }
 
@@ -146,6 +176,10 @@ impl Life {
             100.. if world.relays["a"].answers() && self.kind == Kind::Team => self.change_team(world).await,
             105.. if world.relays[relay].answers() && self.kind == Kind::MovingAccounts => {
                 self.move_account(world, who, relay).await
+            }
+            100..110 if self.kind == Kind::Restless => self.decide(world).await,
+            110.. if self.kind == Kind::Restless && !self.suspended.contains("olga") => {
+                self.move_group(world, who).await
             }
             _ => self.write(world, who).await,
         }

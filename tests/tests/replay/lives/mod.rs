@@ -1,23 +1,42 @@
 //! Random lives of a group and two direct chats: a seed chooses the `events`, and the `invariants` must hold after them.
 //!
 //! `POSTHOUSE_REPLAY_SEED=17` replays one seed and prints its trace. `POSTHOUSE_REPLAY_SEEDS` and `POSTHOUSE_REPLAY_FROM` choose a range.
+//! The trace of a seed that fails stays in `target/tmp/life-SEED.log`.
 
 mod events;
 mod invariants;
 mod record;
 
+use std::path::Path;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use parking_lot::Mutex;
 
 use self::events::Life;
 use crate::bed::World;
-use crate::bed::machine::{is_inside, run, test_name, variable};
+use crate::bed::machine::{self, Run, is_inside, test_name, variable};
 
 /// Number of seeds in an ordinary run.
 const SEEDS: u64 = 4;
 
+/// Number of different beginnings: each kind of life twice, and one of them with the post-quantum suite.
+const BEGINNINGS: usize = 8;
+/// The seed of the first preparation. No life may have it, because it would draw the same keys again.
+const PREPARATION: u64 = 1 << 31;
+
+/// Runs a life. Many share one preparation, which takes a third of the time of a life.
+fn run(test: &str, seed: u64, beginnings: &[OnceLock<Run>; BEGINNINGS]) -> Run {
+    let number = seed % BEGINNINGS as u64;
+    let prepared = beginnings[number as usize].get_or_init(|| machine::run(test, PREPARATION + number, None));
+    assert!(prepared.passed, "{}", prepared.output);
+    machine::run(test, seed, Some(prepared))
+}
+
 async fn live(world: &mut World) {
+    if world.seed >= PREPARATION {
+        return Life::prepare(world).await;
+    }
     let mut life = Life::begin(world).await;
     life.run(world).await;
     invariants::check(world, &life.record).await;
@@ -56,13 +75,15 @@ fn for_each_seed(default: u64, check: impl Fn(u64) -> Option<String> + Sync) {
 #[test]
 fn the_invariants_hold() {
     if !is_inside(live) {
-        let test = test_name();
+        let (test, beginnings) = (test_name(), Default::default());
         for_each_seed(SEEDS, |seed| {
-            let run = run(&test, seed);
+            let run = run(&test, seed, &beginnings);
             if variable("POSTHOUSE_REPLAY_SEED").is_some() {
                 println!("{}", run.output);
             }
             (!run.passed).then(|| {
+                let trace = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("life-{seed}.log"));
+                std::fs::write(trace, &run.output).expect("the folder is writable");
                 run.output
                     .rsplit("FAILED: ")
                     .next()
@@ -81,15 +102,15 @@ fn a_seed_replays_exactly() {
     if is_inside(live) {
         return;
     }
-    if !crate::bed::machine::has_fixed_addresses() {
+    if !machine::has_fixed_addresses() {
         return posthouse_tests::tools::not_permitted(
             "a process without random addresses",
             "Allow the system call `personality`.",
         );
     }
-    let test = test_name();
+    let (test, first, second) = (test_name(), Default::default(), Default::default());
     for_each_seed(1, |seed| {
-        let (one, other) = (run(&test, seed), run(&test, seed));
+        let (one, other) = (run(&test, seed, &first), run(&test, seed, &second));
         let (one, other) = (one.trace(), other.trace());
         assert!(one.len() > 20, "{one:?}");
         (one != other).then(|| {
