@@ -2920,7 +2920,7 @@ export interface AuditedGroup {
   name: string;
   /** The relays whose teams it follows. They name its members. */
   named_by: Domain[];
-  /** Whether this account has given its name, its description and an invite link to the own relay. */
+  /** Whether this account has given its name, its description and an invite link to its own relay. */
   listed: boolean;
 }
 

@@ -29,7 +29,7 @@ pub struct AuditedGroup {
     pub name: String,
     /// The relays whose teams it follows. They name its members.
     pub named_by: Vec<Domain>,
-    /// Whether this account has given its name, its description and an invite link to the own relay.
+    /// Whether this account has given its name, its description and an invite link to its own relay.
     pub listed: bool,
 }
 
