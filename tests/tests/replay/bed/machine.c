@@ -116,17 +116,19 @@ static void wake_pollers(void) {
 }
 
 static struct thread *choose(void) {
-    for (;;) {
+    /* A poll is a system call, so it is mostly left out while other threads are ready. */
+    for (bool polls = next_random() % 4 == 0;; polls = true) {
         struct thread *ready[MAX_THREADS];
         int count = 0;
         int64_t earliest = NEVER;
-        wake_pollers();
+        if (polls) wake_pollers();
         for (struct thread *thread = threads; thread < threads + thread_count; thread++) {
             if (!thread->is_used || thread->has_ended) continue;
             if (!thread->is_waiting || thread->deadline <= now) ready[count++] = thread;
             else if (thread->deadline < earliest) earliest = thread->deadline;
         }
         if (count > 0) return ready[next_random() % count];
+        if (!polls) continue;
         if (earliest == NEVER) fail("all threads wait for ever");
         now = earliest;
     }
@@ -330,7 +332,8 @@ __attribute__((constructor)) static void start(int count, char **arguments) {
     /* Where the system refuses fixed addresses, a seed runs all the same, but may not replay. */
     int persona = personality(0xffffffff);
     if (!(persona & ADDR_NO_RANDOMIZE) && personality(persona | ADDR_NO_RANDOMIZE) >= 0) execv(arguments[0], arguments);
-    /* Threads take turns fastest on one core. */
+    /* Threads take turns fastest on one core, and if the next one does not interrupt the one that wakes it. */
+    sched_setscheduler(0, SCHED_BATCH, &(struct sched_param){0});
     cpu_set_t core;
     CPU_ZERO(&core);
     CPU_SET(sched_getcpu(), &core);

@@ -12,6 +12,9 @@ use super::world::World;
 const SEED: &str = "POSTHOUSE_MACHINE_SEED";
 /// Environment variable with a filter for the logs of relays and clients.
 const LOG: &str = "POSTHOUSE_LOG";
+/// Settings of the C library's allocator: one heap of huge pages that never shrinks, and large caches. They save a fifth of the time.
+const ALLOCATOR: &str = "glibc.malloc.arena_max=1:glibc.malloc.hugetlb=1:glibc.malloc.top_pad=0x4000000:\
+    glibc.malloc.trim_threshold=0x40000000:glibc.malloc.mmap_threshold=0x2000000:glibc.malloc.tcache_count=4096:glibc.malloc.mxfast=0";
 /// Real time after which a run counts as stuck.
 const TIMEOUT: Duration = Duration::from_secs(600);
 
@@ -81,6 +84,7 @@ pub(crate) fn run(test: &str, seed: u64, earlier: Option<&Run>) -> Run {
     command.env_clear().envs(std::env::var(LOG).map(|filter| (LOG, filter)));
     command
         .env("LD_PRELOAD", library())
+        .env("GLIBC_TUNABLES", ALLOCATOR)
         .env(SEED, seed.to_string())
         .env("POSTHOUSE_OVERRIDES", "overrides.toml");
     // Each start of a client or relay would otherwise read all root certificates of the system.
