@@ -158,6 +158,25 @@ await play(async (cast) => {
     if (!snapshot.includes(role) || !snapshot.includes(name)) throw new Error(`${part} is missing in\n${snapshot}`);
   }
 
+  console.log('a button keeps the focus when its entry is drawn again');
+  const focused = await page.evaluate(async () => {
+    const {reconcile} = (await import('/bundle.js')).load('/lib/reconcile.js');
+    const list = document.body.appendChild(document.createElement('div'));
+    const render = () => {
+      const entry = Object.assign(document.createElement('div'), {tabIndex: 0});
+      entry.append(Object.assign(document.createElement('button'), {ariaLabel: 'Play'}));
+      return entry;
+    };
+    const draw = (state) => reconcile(list, [state], {key: () => 'message', signature: String, render});
+    draw('sent');
+    list.querySelector('button').focus();
+    draw('read');
+    const label = document.activeElement.ariaLabel;
+    list.remove();
+    return label;
+  });
+  if (focused !== 'Play') throw new Error(`the focus has moved to ${focused}`);
+
   console.log('contrast');
   checkProblems(alice, bob);
   await ask('stop a.localhost');
