@@ -59,6 +59,15 @@ pub enum PeerError {
 }
 
 impl PeerError {
+    /// Describes the error without the addresses that were dialled, which help only the operator.
+    #[must_use]
+    pub fn for_user(&self) -> String {
+        match self {
+            Self::Unreachable { domain, .. } => format!("the relay {domain} cannot be reached now"),
+            other => other.to_string(),
+        }
+    }
+
     /// Returns the domain of the relay that the error concerns.
     #[must_use]
     pub fn domain(&self) -> &Domain {

@@ -154,7 +154,7 @@ impl From<PeerError> for ApiError {
             | PeerError::Refused { .. }
             | PeerError::AtCapacity { .. } => Refusal::RelayUnreachable,
         };
-        Self::new(reason, error.to_string())
+        Self::new(reason, error.for_user())
     }
 }
 

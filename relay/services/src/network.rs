@@ -286,7 +286,7 @@ impl ManifestLookup for Network {
 impl HubLink for Network {
     async fn room(&self, hub: &Domain, request: RoomRequest) -> Result<RoomResponse, LinkError> {
         let link = self.wait_for_federation(hub).await.map_err(|error| LinkError(error.to_string()))?;
-        link.room(hub, request).await.map_err(|error| LinkError(error.to_string()))
+        link.room(hub, request).await.map_err(|error| LinkError(error.for_user()))
     }
 
     async fn chain(&self, home: &Domain, account: AccountId) -> Result<Option<account::Chain>, LinkError> {
@@ -296,7 +296,7 @@ impl HubLink for Network {
             Ok(KeysResponse::Refused(no)) => Err(LinkError(format!("{}: {}", no.reason, no.detail))),
             Ok(KeysResponse::Rejected(no)) => Err(LinkError(format!("{}: {}", no.rule, no.detail))),
             Ok(_) => Err(LinkError("it sent an unexpected answer".into())),
-            Err(error) => Err(LinkError(error.to_string())),
+            Err(error) => Err(LinkError(error.for_user())),
         }
     }
 

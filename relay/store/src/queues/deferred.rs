@@ -50,7 +50,8 @@ impl Store {
 
     /// Answers `lost` to messages that have waited since `before` for an unknown room whose hub is
     /// this relay or their origin. No third relay can be late with its Welcome, so a restore has
-    /// probably lost the room. The messages stay, in case it becomes known after all.
+    /// probably lost the room. The messages stay, in case it becomes known after all. A room
+    /// that this relay had left counts as unknown.
     ///
     /// # Errors
     /// The database cannot be read or written.
@@ -58,7 +59,7 @@ impl Store {
         loop {
             let rows = Query::new(
                 "SELECT id FROM aside a WHERE reported = 0 AND received < ? AND (hub = origin OR hub = ?) \
-                 AND NOT EXISTS (SELECT 1 FROM rooms r WHERE r.room = a.room) ORDER BY received, id LIMIT ?",
+                 AND NOT EXISTS (SELECT 1 FROM rooms r WHERE r.room = a.room AND r.active = 1) ORDER BY received, id LIMIT ?",
             )
             .bind(sql(before.0))
             .bind(self.domain().as_str())
