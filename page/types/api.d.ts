@@ -3993,7 +3993,7 @@ export interface MovePlan {
   groups: number;
   /** Number of devices. */
   devices: number;
-  /** Number of the account's invite links. They end. */
+  /** Number of the invite links that end, because they are in the relay's directory. */
   links: number;
   /** Whether the vault is an outdated copy. Then the other devices should be revoked. */
   is_copy: boolean;

@@ -1,12 +1,13 @@
 //! An organisation's directory: its people, teams and listed groups (spec/directory.md).
 
 use crate::cbor::{List, Text};
-use crate::ids::{AccountId, TeamDigest, TeamId};
+use crate::ids::{AccountId, RoomId, TeamDigest, TeamId};
 use crate::limits::{
     DIRECTORY_PAGE, MAX_FOLLOWED_TEAMS, MAX_LEAVES, MAX_PERSON_NAME, MAX_ROOM_DESCRIPTION, MAX_ROOM_NAME,
     MAX_SEARCH, MAX_TEAM_NAME, MAX_URL,
 };
 use crate::name::{AliasName, Domain};
+use crate::sign1::Payload;
 use crate::{choice, record};
 
 /// The team of all listed people. It exists at each relay with a directory.
@@ -155,4 +156,19 @@ record! {
         /// The teams; empty for none.
         2 => teams: List<FollowedTeam, MAX_FOLLOWED_TEAMS>,
     }
+}
+
+record! {
+    /// An owner's signed rule. Any member can show it to that owner's new device.
+    pub struct TeamChoice {
+        /// The group's current room.
+        1 => room: RoomId,
+        /// The rule, without members.
+        2 => rule: TeamRule,
+    }
+}
+
+impl Payload for TeamChoice {
+    const LABEL: &'static str = crate::labels::TEAM_CHOICE;
+    const LIMIT: usize = 512 * MAX_FOLLOWED_TEAMS;
 }

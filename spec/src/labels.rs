@@ -57,6 +57,8 @@ labels! {
     JOIN_ASK = "posthouse/join-ask/1";
     /// The hash that binds an invite link to its creator and its room.
     JOIN_LINK = "posthouse/join-link/1";
+    /// The teams that a group follows, signed by a device key of its owner.
+    TEAM_CHOICE = "posthouse/team-choice/1";
     /// A hub's decision, signed by its ordering key.
     DECISION = "posthouse/decision/1";
     /// A relay's manifest, signed by its root key.

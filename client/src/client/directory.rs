@@ -26,7 +26,7 @@ use crate::model::person::PeerRef;
 use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::own_commit::failed;
-use crate::rooms::{team_changes, team_rule};
+use crate::rooms::{team_changes, team_choice, team_leavers, team_rule};
 use crate::text::printable::{legible, legible_line};
 use crate::vault::account::records;
 use crate::vault::people::contacts;
@@ -184,6 +184,7 @@ impl Client {
             let member = TeamMember { team, tie: Tie::Confirmed, since: tx.now };
             teams::put_member(tx.vault.db()?, &row.chat, &account, Some(&member)).await?;
         }
+        team_choice::sign(&mut tx, &row).await?;
         team_rule::offer(&mut tx, &row).await?;
         self.finish(tx).await
     }
@@ -219,14 +220,10 @@ impl Client {
                 code: code.map(str::to_owned),
             });
         }
-        for (account, member) in teams::members(db, &row.chat).await? {
-            if member.tie == Tie::Left {
-                let own = (account == self.0.owner.account.id()).then(|| self.0.owner.alias.clone());
-                shown.leavers.push(PeerRef {
-                    alias: own.or(contacts::alias_and_standing(db, &account).await?.0),
-                    account,
-                });
-            }
+        for account in team_leavers::all(db, &row).await?.into_keys() {
+            let own = (account == self.0.owner.account.id()).then(|| self.0.owner.alias.clone());
+            let alias = own.or(contacts::alias_and_standing(db, &account).await?.0);
+            shown.leavers.push(PeerRef { alias, account });
         }
         Ok(shown)
     }

@@ -89,7 +89,9 @@ impl Client {
     /// # Errors
     /// The room has no such link, or the vault cannot be written.
     pub async fn revoke_link(&self, room: &RoomId, named: &str) -> Result<RoomLink, ClientError> {
-        let meant = |link: &RoomLink| link.link == named.trim() || link.id.to_string() == named;
+        // The link may have a former address of the account.
+        let key = |link: &str| link.trim().parse::<InviteLink>().ok().map(|link| link.key);
+        let meant = |link: &RoomLink| key(&link.link) == key(named) || link.id.to_string() == named;
         let found = self.links(room).await?.into_iter().find(meant);
         let found = found.ok_or_else(|| LinkFault::Unknown(named.to_owned()))?;
         let mut tx = self.0.vault.begin().await?;

@@ -45,7 +45,8 @@ impl Client {
         let mut reader = self.0.vault.read().await?;
         let rooms = room::open_chats(reader.db()?).await?;
         let groups = rooms.iter().filter(|room| room.is_group()).count() as u64;
-        let links = invite_links::all(reader.db()?).await?.iter().filter(|link| !link.revoked).count() as u64;
+        let links =
+            invite_links::listed(reader.db()?).await?.iter().filter(|(link, _)| !link.revoked).count() as u64;
         let devices = self.0.owner.account.now().devices().len() as u64;
         Ok(MovePlan {
             relay_answers,

@@ -18,7 +18,7 @@ use crate::model::shown_name::Names;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::notes::keep_if_alone;
 use crate::rooms::own_commit::failed;
-use crate::rooms::{after_commit, closed, create, decisions, leaving, membership, plan, profile};
+use crate::rooms::{after_commit, create, decisions, leaving, membership, plan, profile};
 use crate::vault::delivery::outbox;
 use crate::vault::files::large_pictures::{self, PictureOwner};
 use crate::vault::people::contacts;
@@ -252,7 +252,8 @@ impl Client {
         if role == Role::Owner && !others.is_empty() && !others.contains(&Role::Owner) {
             return Err(RoomFault::LastOwner.into());
         }
-        closed::close(&mut tx, &mut row, RoomState::Left, leaving::LEFT).await?;
+        let time = tx.time();
+        leaving::close(&mut tx, &mut row, time).await?;
         if !others.is_empty() {
             leaving::queue_leave_claim(&mut tx, &row).await?;
         }

@@ -1,9 +1,12 @@
 //! Changes an open vault over to the account's new relay.
 
 use posthouse_crypto::Account;
+use posthouse_crypto::room::Observer;
 use posthouse_spec::account::AliasBinding;
+use posthouse_spec::card::Card;
+use posthouse_spec::cbor::List;
 use posthouse_spec::manifest::Manifest;
-use posthouse_spec::room::{LeaveClaim, Role};
+use posthouse_spec::room::{LeaveClaim, Role, RoomKind};
 use posthouse_spec::{Millis, Signed};
 
 use crate::clock;
@@ -11,6 +14,7 @@ use crate::connection::Relay;
 use crate::context::Context;
 use crate::error::{ClientError, VaultError};
 use crate::model::room_summary::RoomState;
+use crate::rooms::moved_accounts;
 use crate::vault::Tx;
 use crate::vault::account::enrolments::NewDeviceKeys;
 use crate::vault::account::former_homes::{self, UntoldHome};
@@ -19,9 +23,9 @@ use crate::vault::account::{enrolments, own_move, owner};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::db::tables;
 use crate::vault::people::account_news::AccountNews;
-use crate::vault::people::{account_news, contacts, former_aliases, relays, wanted_chains};
+use crate::vault::people::{account_news, contacts, former_aliases, relays, requests, wanted_chains};
 use crate::vault::rooms::reentries::Reentry;
-use crate::vault::rooms::{contexts, members, reentries, room, successors};
+use crate::vault::rooms::{contexts, invite_links, members, reentries, room, successors};
 
 /// Time that a device which follows leaves to the one that has moved for renewing the direct chats, milliseconds: an hour.
 const LEADER_FIRST_MS: u64 = 60 * 60 * 1_000;
@@ -59,6 +63,7 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     let mut tx = context.vault.begin().await?;
     own_move::restore_rosters(tx.db()?).await?;
     let entries = plan_reentries(&mut tx, &context.owner, &home).await?;
+    tell_inviters(tx.db()?, &context.owner, &home).await?;
     tx.forget_keys();
     let db = tx.db()?;
     former_aliases::put(&mut *db, &account, &from, &to).await?;
@@ -73,6 +78,10 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     owner::bind_again(&mut *db, &claim, &home.binding).await?;
     owner::set_relay_url(&mut *db, home.relay.url().as_str()).await?;
     own_move::finish(&mut *db, &to).await?;
+    // Another device's revocation of a link may have stayed at the former relay.
+    if home.account.devices().len() > 1 {
+        invite_links::set_doubted(&mut *db, None, true).await?;
+    }
     let (url, due) = (context.relay.url().as_str().to_owned(), now.after(TELL_AFTER_MS));
     former_homes::moved(
         &mut *db,
@@ -91,6 +100,34 @@ pub(super) async fn enter(context: &Context, home: NewHome) -> Result<(), Client
     let owner = stored_owner(db).await?;
     tx.commit().await?;
     context.replace(home.relay, owner);
+    Ok(())
+}
+
+/// Asks for the open invitations again. A dead relay would not tell the inviters of the move.
+async fn tell_inviters(db: &mut SqliteConnection, owner: &Owner, home: &NewHome) -> Result<(), VaultError> {
+    for request in requests::open(db).await? {
+        let (Some(welcome), Some(inviter)) =
+            (requests::welcome(db, &request.room).await?, contacts::by_account(db, &request.account).await?)
+        else {
+            continue;
+        };
+        let Some(room) = Observer::from_group_info(&welcome.group_info).ok().filter(|_| request.verified)
+        else {
+            continue;
+        };
+        let account = home.account.id();
+        let leaves = room.members().into_iter().filter(|leaf| leaf.member.account == account);
+        let leaves = List::new(leaves.map(|leaf| leaf.claim.leaf_key).collect()).unwrap_or_default();
+        let claim =
+            LeaveClaim { room: request.room, account, leaves, home: Some(home.account.home().clone()) };
+        // With the claim, a plain member can invite the account again too.
+        let readmit = Some(Card::Readmit(owner.device.sign(&claim))).filter(|card| {
+            request.kind != RoomKind::Direct && home.keys.is_none() && card.to_plaintext().is_ok()
+        });
+        if let Some(card) = readmit.or_else(|| moved_accounts::moved_card(&home.account)) {
+            moved_accounts::queue_card(db, &inviter.account, inviter.account.home(), &card).await?;
+        }
+    }
     Ok(())
 }
 

@@ -111,17 +111,25 @@ async fn explain_unknown_relay<T>(
 pub(crate) async fn look_up(context: &Context, alias: &Alias) -> Result<KnownAccount, ClientError> {
     let current = former_aliases::resolve(context.vault.read().await?.db()?, alias).await?;
     let error = match look_up_current(context, &current).await {
-        Err(error) if current != *alias => error,
+        Err(error)
+            if current != *alias
+                || matches!(error, ClientError::Refused { reason: Refusal::RelayUnreachable, .. }) =>
+        {
+            error
+        }
         found => return found,
     };
     // The account may have come back from a relay that is gone. It is fetched by id: the alias may be somebody else's by now.
     let pinned = contacts::by_alias(context.vault.read().await?.db()?, &current).await?;
-    if let Some(Contact { account, .. }) = pinned
-        && let Ok(FoundAccount { known, deleted: None }) =
-            find_account(context, &account.id(), &alias.domain).await
-        && account.prefer(&known.account).takes_other()
-    {
-        return Ok(known);
+    let Some(Contact { account, .. }) = pinned else { return Err(error) };
+    let mut homes = former_aliases::homes(context.vault.read().await?.db()?, &account).await?;
+    homes.remove(&current.domain);
+    for home in homes {
+        if let Ok(FoundAccount { known, deleted: None }) = find_account(context, &account.id(), &home).await
+            && account.prefer(&known.account).takes_other()
+        {
+            return Ok(known);
+        }
     }
     Err(error)
 }

@@ -17,7 +17,7 @@ pub struct MovePlan {
     pub groups: u64,
     /// Number of devices.
     pub devices: u64,
-    /// Number of the account's invite links. They end.
+    /// Number of the invite links that end, because they are in the relay's directory.
     pub links: u64,
     /// Whether the vault is an outdated copy. Then the other devices should be revoked.
     pub is_copy: bool,

@@ -3,6 +3,7 @@
 use posthouse_crypto::seal_card;
 use posthouse_spec::Millis;
 use posthouse_spec::card::{Card, JoinAnswer, JoinOutcome};
+use posthouse_spec::room::MembershipState;
 
 use super::client_tx::ClientTx;
 use super::own_commit::failed;
@@ -13,7 +14,7 @@ use crate::model::invite_link::Applicant;
 use crate::model::room_change::RoomChange;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
-use crate::vault::rooms::{cards, changes, invite_links, profiles, room};
+use crate::vault::rooms::{cards, changes, invite_links, memberships, profiles, room};
 
 /// What is known of the room and of the applicant.
 pub(crate) struct JoinConditions {
@@ -56,8 +57,11 @@ pub(crate) async fn decide(
     applicant: ApplicantRow,
     must_wait: bool,
 ) -> Result<(), ClientError> {
+    // Only a person undoes a removal. The request may even be older than the removal, because clients repeat it daily.
+    let chat = room::chat_id(tx.vault.db()?, &applicant.room).await?;
+    let known = memberships::of(tx.vault.db()?, &chat, &applicant.account).await?.membership.state;
     let outcome = match current_outcome(tx, &applicant).await? {
-        JoinOutcome::Admitted if must_wait => JoinOutcome::Waits,
+        JoinOutcome::Admitted if must_wait || known == MembershipState::Removed => JoinOutcome::Waits,
         outcome => outcome,
     };
     match outcome {

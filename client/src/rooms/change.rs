@@ -33,6 +33,7 @@ use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::own_commits::OwnCommit;
 use crate::vault::rooms::room::RoomRow;
+use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::{
     awaited_members, changes, key_package_claims, leaf_renewals, members, memberships, own_commits, room,
 };
@@ -386,6 +387,12 @@ async fn handle_refusal(
     // A restore has lost the room. The changes wait for its successor, or until this account's relay knows it again.
     let is_lost = matches!(error, ClientError::Refused { reason: Refusal::UnknownRoom, .. })
         && room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| room.is_group());
+    if is_lost && room::by_id(tx.vault.db()?, id).await?.is_some_and(|room| room.state == RoomState::Founding)
+    {
+        // Only active rooms were compared after the restore.
+        room::set_state(tx.vault.db()?, id, RoomState::Active, None).await?;
+        roster_checks::suspect(tx.vault.db()?, Some(id), tx.now).await?;
+    }
     // `attempts` also counts commits that lost to others, so it limits only this kind of refusal.
     let is_final = !no_ticket || deciding.iter().any(|change| change.attempts + 1 >= MAX_ATTEMPTS);
     let mut postponed = Vec::new();

@@ -14,7 +14,7 @@ use super::client_tx::ClientTx;
 use super::{
     authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
     introduction, leaving, lost_messages, membership, message_actions, missed_changes, notes, profile,
-    readmission, room_events, slots, team_rule, timers, undecrypted,
+    readmission, room_events, slots, team_choice, team_leavers, team_rule, timers, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -233,8 +233,9 @@ async fn take_statements(
     if let Some(homes) = &said.banned {
         bans::take_homes(tx, room, &by, homes).await?;
     }
-    if let Some(rule) = &said.teams {
-        team_rule::take(tx, room, by, rule).await?;
+    team_choice::take(tx, room, by, said).await?;
+    if let Some(leavers) = &said.leavers {
+        team_leavers::take(tx, room, &by, leavers).await?;
     }
     if let Some(excluded) = &said.excluded {
         team_rule::take_excluded(tx, room, &by, excluded).await?;

@@ -5,12 +5,12 @@ use posthouse_crypto::identity::Deleted;
 use posthouse_spec::AccountId;
 
 use super::client_tx::ClientTx;
-use super::{closed, room_events};
+use super::{closed, membership, room_events};
 use crate::error::ClientError;
 use crate::model::room::RoomEvent;
 use crate::vault::messages::order::{self, EventTime};
 use crate::vault::people::{contacts, deleted_accounts};
-use crate::vault::rooms::{members, room};
+use crate::vault::rooms::{awaited_members, members, room};
 
 /// Processes a verified account deletion.
 pub(crate) async fn take(
@@ -27,6 +27,12 @@ pub(crate) async fn take(
     let time = EventTime::At { time: order::believed(Some(deleted.at), tx.time()), id: None };
     for room in members::rooms_of(tx.vault.db()?, account).await? {
         room_events::put(tx, &room, Some(*account), &told, time).await?;
+    }
+    for chat in awaited_members::chats_of(tx.vault.db()?, account).await? {
+        let Some(room) = room::current(tx.vault.db()?, &chat).await? else { continue };
+        room_events::put(tx, &room.room, Some(*account), &told, time).await?;
+        // They have no leaf whose removal would end the membership.
+        membership::apply::left(tx, &room, account, tx.time()).await?;
     }
     // Messages that they sent before may still arrive, so the room stays open.
     if let Some(room) = room::direct(tx.vault.db()?, account).await? {

@@ -168,6 +168,11 @@ async fn set_foreign(
         true => "a device was brought into the room in your name that is not yours. Nothing is sent there until it is removed, \
                  which this device does by itself"
             .to_owned(),
+        false if may_have_moved(tx, room, account, foreign).await? => format!(
+            "a device in the room says that {} has moved, which is not confirmed yet. Nothing is sent there until the new relay \
+             confirms it, or an admin removes the device",
+            room_events::name(tx, account).await?
+        ),
         false => {
             let who = room_events::name(tx, account).await?;
             format!(
@@ -179,6 +184,19 @@ async fn set_foreign(
     tx.notice("foreign-device", detail, Some(*room));
     foreign_devices::explain(tx.vault.db()?, WAITS).await?;
     devices::reconcile(tx, room, account, Urgency::Soon).await
+}
+
+/// Checks whether a move that is not known here yet would explain some devices, as after a move from a backup.
+async fn may_have_moved(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    account: &AccountId,
+    devices: &[DeviceId],
+) -> Result<bool, ClientError> {
+    let Some(chain) = tx.account_of(account).await? else { return Ok(false) };
+    let mut leaves =
+        tx.vault.room(room)?.0.members().into_iter().filter(|leaf| devices.contains(&leaf.member.device));
+    Ok(leaves.all(|leaf| leaf.claim.seq > chain.seq() && !chain.was_at(&leaf.member.home)))
 }
 
 /// Compares an account's devices with its chain in all shared rooms. The chain must have just been

@@ -7,6 +7,7 @@
 
 use posthouse_crypto::room::member::{CommitContents, Room};
 use posthouse_crypto::{KnownAccount, Verified, lineage};
+use posthouse_spec::client::Refusal;
 use posthouse_spec::manifest::Manifest;
 use posthouse_spec::room::{RelayRef, RoomContext, RoomKind, Suite};
 use posthouse_spec::{AccountId, Alias, DeviceId, ManifestSeq, RoomId};
@@ -259,7 +260,7 @@ async fn publish(context: &Context, peer: &AccountId) -> Result<(), ClientError>
     }
     create::publish(context, &room, group_info).await?;
     let mut tx = context.vault.begin().await?;
-    direct_rooms::set_founded(tx.db()?, peer).await?;
+    direct_rooms::set_founded(tx.db()?, peer, true).await?;
     Ok(tx.commit().await?)
 }
 
@@ -298,6 +299,10 @@ async fn handle_refusal(
     let mut tx = context.vault.begin().await?;
     own_commit::drop_own(&mut tx, id).await?;
     key_package_claims::remove(tx.db()?, None, peer).await?;
+    if matches!(refused, ClientError::Refused { reason: Refusal::UnknownRoom, .. }) {
+        tracing::info!(room = %id, "the relay has lost a new room, so it is published again");
+        direct_rooms::set_founded(tx.db()?, peer, false).await?;
+    }
     let attempts = attempts + 1;
     let is_last = attempts >= MAX_ATTEMPTS;
     // Their relay may only be too busy to answer the hub.

@@ -110,6 +110,7 @@ pub(crate) async fn join(
     if peer == Some(request.account) && requests::is_consented(tx.vault.db()?, &request.room).await? {
         introduction::after_accepting(tx, &request.alias).await?;
     }
+    let may_be_lost = requests::is_from_before_restore(tx.vault.db()?, &request.room).await?;
     requests::remove(tx.vault.db()?, &request.room).await?;
     let mut room = enter_chat(tx, room, before.as_ref(), &known_as, &members).await?;
     if room.is_group() {
@@ -133,10 +134,7 @@ pub(crate) async fn join(
         leaf_renewal::schedule(tx, &room.room, members.len()).await?;
     }
     foreign_devices::check_later(tx.vault.db()?, &room.room).await?;
-    if room.is_group() && tx.time() > welcome.received.after(FRESH_MS) {
-        // Later commits may have expired, or have been lost in a restore.
-        tx.compare_rooms_soon().await?;
-    }
+    compare_if_late(tx, &room, welcome, may_be_lost).await?;
     tx.work = true;
     if let Some(peer) = &peer {
         drop_unpublished_room(tx, peer).await?;
@@ -360,6 +358,22 @@ async fn report_dropped(
     let now = tx.now;
     if let Some(local) = message::insert_incoming(tx.vault.db()?, &line, now).await? {
         tx.emit_message(local).await?;
+    }
+    Ok(())
+}
+
+/// Compares a group with the relay if its invitation has waited. Later commits may have expired, or a restore may have lost the room.
+async fn compare_if_late(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    welcome: &WelcomeDelivery,
+    may_be_lost: bool,
+) -> Result<(), ClientError> {
+    if may_be_lost {
+        roster_checks::suspect(tx.vault.db()?, Some(&room.room), tx.now).await?;
+    }
+    if room.is_group() && (may_be_lost || tx.time() > welcome.received.after(FRESH_MS)) {
+        tx.compare_rooms_soon().await?;
     }
     Ok(())
 }

@@ -7,16 +7,17 @@
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::room::{LeaveClaim, Role};
-use posthouse_spec::{AccountId, Millis, Signed};
+use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
 
 use super::client_tx::ClientTx;
 use super::{closed, membership};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
+use crate::vault::people::requests;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{members, memberships};
+use crate::vault::rooms::{members, memberships, successors};
 
 /// Maximum delay for admins and owners, milliseconds.
 const MANAGERS_WAIT_MS: u64 = 1_000;
@@ -50,7 +51,7 @@ pub(crate) async fn take(
             Ok(())
         }
         // Another device of this account left for all of them.
-        Ok(_) if *sender == tx.owner.account.id() => closed::close(tx, room, RoomState::Left, LEFT).await,
+        Ok(_) if *sender == tx.owner.account.id() => close(tx, room, time).await,
         Ok(_) if !room.is_current() => {
             membership::apply::left(tx, room, sender, time).await?;
             membership::apply::enforce(tx, room).await
@@ -72,6 +73,18 @@ pub(crate) async fn take(
     }
 }
 
+/// Closes a room that the user has left at `time`. Repeated claims keep that time, so that they do not outweigh a later addition.
+pub(crate) async fn close(
+    tx: &mut ClientTx<'_>,
+    room: &mut RoomRow,
+    time: Millis,
+) -> Result<(), ClientError> {
+    let mut own = memberships::of(tx.vault.db()?, &room.chat, &tx.owner.account.id()).await?.membership;
+    own.time = own.time.max(time);
+    memberships::put(tx.vault.db()?, &room.chat, &own, None).await?;
+    closed::close(tx, room, RoomState::Left, LEFT).await
+}
+
 fn commit_delay(role: Role, chance: u16) -> u64 {
     let chance = u64::from(chance);
     match role {
@@ -88,8 +101,8 @@ pub(crate) async fn queue_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> 
         doing: format!("leave room {}", room.room),
         why: error.to_string(),
     })?;
-    let entered = memberships::of(tx.vault.db()?, &room.chat, &owner.account.id()).await?.membership.time;
-    let extras = Extras { written: Some(tx.time().max(entered)), ..Extras::default() };
+    let left = memberships::of(tx.vault.db()?, &room.chat, &owner.account.id()).await?.membership.time;
+    let extras = Extras { written: Some(left), ..Extras::default() };
     let content = MimiContent::leave(rand::random(), &claim).with_extras(&extras).to_cbor();
     tx.queue_control(&room.room, &content).await.map(drop)
 }
@@ -101,4 +114,31 @@ pub(crate) async fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> 
         return Ok(());
     }
     queue_leave_claim(tx, room).await
+}
+
+/// Repeats the leave claim if the leaf that a roster still lists is the one that has left. A restore may have lost the claim, or it may
+/// have expired. Returns `false` if it is another leaf.
+pub(crate) async fn repeat(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    listed: &[PublicKey],
+) -> Result<bool, ClientError> {
+    let claim = tx
+        .vault
+        .room(&room.room)
+        .ok()
+        .and_then(|(state, _)| state.leave_claim(&tx.owner.device).ok()?.peek().ok());
+    if !claim.is_some_and(|claim| listed.iter().any(|key| claim.leaves.contains(key))) {
+        return Ok(false);
+    }
+    // A client of 0.3.0 would take the repetition for an answer to the invitation to a successor.
+    for request in requests::open(tx.vault.db()?).await? {
+        if successors::find(tx.vault.db()?, &request.room)
+            .await?
+            .is_some_and(|next| next.previous == room.room)
+        {
+            return Ok(true);
+        }
+    }
+    renew_leave_claim(tx, room).await.map(|()| true)
 }

@@ -22,9 +22,10 @@ use crate::model::room_summary::{RoomState, RoomSummary};
 use crate::vault::account::records;
 use crate::vault::delivery::sent_counts::Marker;
 use crate::vault::delivery::{missing, sent_ciphertexts, sent_counts, slot_state};
+use crate::vault::messages::deferred;
 use crate::vault::messages::unattributed::Unattributed;
-use crate::vault::people::contacts;
 use crate::vault::people::contacts::Relationship;
+use crate::vault::people::{contacts, requests};
 use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
@@ -35,6 +36,8 @@ use crate::vault::rooms::{invite_links, members, movers, own_settings, reentries
 const ANSWER_BYTES: usize = 48 * 1024;
 /// Maximum number of rooms that a direct chat gets in a day because the other side says that it lacks them.
 const MAX_ROOMS_PER_DAY: u64 = 4;
+/// Maximum number of markers for messages in a direct room that was given up. Two devices must not answer each other for ever.
+const MAX_REDIRECTS: u64 = 64;
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// Compares counts with the others in a room, because messages may have been lost in both directions.
@@ -75,6 +78,7 @@ pub(crate) async fn after_restore(tx: &mut ClientTx<'_>, relay: &Domain) -> Resu
     if *relay == tx.owner.alias.domain {
         let now = tx.now;
         roster_checks::suspect(tx.vault.db()?, None, now).await?;
+        requests::set_restored(tx.vault.db()?).await?;
         tx.compare_rooms_soon().await?;
         invite_links::list_again(tx.vault.db()?, None).await?;
         records::mark_all_unsynced(tx.vault.db()?).await?;
@@ -122,6 +126,20 @@ pub(crate) async fn replace_direct(tx: &mut ClientTx<'_>, room: &RoomRow) -> Res
     {
         closed::retire_direct(tx, &room.room).await?;
         reentries::put(tx.vault.db()?, &Reentry::direct(room.room)).await?;
+    }
+    Ok(())
+}
+
+/// Handles a message that this device will never read, because it has given up that direct room. Another device of the account may have
+/// kept the room alive. The author continues in the room in which they hear from this account, and the markers reveal the loss.
+pub(crate) async fn redirect(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), ClientError> {
+    let (db, Some(peer)) = (tx.vault.db()?, &room.peer) else { return Ok(()) };
+    if room.state == RoomState::Broken
+        && deferred::load(db, &room.room).await?.items < MAX_REDIRECTS
+        && let Some(other) = room::direct(db, peer).await?.filter(|other| other.room != room.room)
+    {
+        sent_counts::want_marker(db, &other.room, Marker::Asking).await?;
+        tx.work = true;
     }
     Ok(())
 }

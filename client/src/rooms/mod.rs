@@ -64,6 +64,8 @@ pub(crate) mod slots;
 pub(crate) mod succession_rules;
 pub(crate) mod successor;
 pub(crate) mod team_changes;
+pub(crate) mod team_choice;
+pub(crate) mod team_leavers;
 pub(crate) mod team_rule;
 pub(crate) mod timers;
 pub(crate) mod undecrypted;

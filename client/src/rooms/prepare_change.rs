@@ -24,7 +24,7 @@ use crate::identity::{first_contact, verification};
 use crate::model::event::Event;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::vault::db::deadlines::LONGEST_CHANGE_MS;
-use crate::vault::people::contacts;
+use crate::vault::people::{contacts, deleted_accounts, wanted_chains};
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::movers::Mover;
 use crate::vault::rooms::room::RoomRow;
@@ -381,9 +381,27 @@ async fn prepare_carried(
         })) => {
             silent.lock().insert(home.clone());
         }
-        Ok(_) => key_packages::forget(context, Some(&room.room), &id).await?,
+        Ok(_) => {
+            key_packages::forget(context, Some(&room.room), &id).await?;
+            ask_if_deleted(context, &id, home).await?;
+        }
     }
     Ok(postponed)
+}
+
+/// Lets the sync process the deletion of an account that cannot be invited. It is announced only in the rooms that the account is in.
+async fn ask_if_deleted(context: &Context, account: &AccountId, home: &Domain) -> Result<(), ClientError> {
+    let is_known = deleted_accounts::find(context.vault.read().await?.db()?, account).await?.is_some();
+    if !is_known
+        && let Ok(Ok(found)) = timeout(FIRST_ANSWER, verification::find_account(context, account, home)).await
+        && found.deleted.is_some()
+    {
+        let mut tx = context.vault.begin().await?;
+        wanted_chains::want(tx.db()?, account, home).await?;
+        tx.commit().await?;
+        context.signals.want_work();
+    }
+    Ok(())
 }
 
 /// Returns the key packages of a member at `home`, or none if they have moved.

@@ -24,7 +24,7 @@ struct HexSecret(String);
 /// The value of a link's record. It never changes, so that no device can overwrite a revocation.
 #[derive(PartialEq, Serialize, Deserialize)]
 struct SharedLink {
-    /// The address in the link. The link ends when the account moves.
+    /// The address of the account. A listed link belongs to the directory of that relay, and ends when the account moves.
     maker: Alias,
     room: RoomId,
     secret: HexSecret,
@@ -110,7 +110,9 @@ async fn follow_link(tx: &mut ClientTx<'_>, name: &str) -> Result<(), VaultError
         }
         (None, Some(SharedLink { maker, room, secret, approve, listed, uses, head, expires })) => {
             let mut bytes = Zeroizing::new([0; 32]);
-            if maker != tx.owner.alias || hex::decode_to_slice(&secret.0, bytes.as_mut_slice()).is_err() {
+            if listed && maker != tx.owner.alias
+                || hex::decode_to_slice(&secret.0, bytes.as_mut_slice()).is_err()
+            {
                 return Ok(());
             }
             let (secret, record) = (SealSecret::from_bytes(*bytes), name.to_owned());

@@ -169,7 +169,10 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
         room_events::put_notice(tx, &to.room, ChatNotice::GroupMoved { account: by, hub: to.hub.clone() })
             .await?;
     }
-    after_commit::report_differences(tx, from, to, by).await?;
+    // The founder has not made the changes since the backup.
+    if !is_outdated {
+        after_commit::report_differences(tx, from, to, by).await?;
+    }
     membership::apply::enforce(tx, to).await?;
     for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {
         if !matches!(change.change, RoomChange::Add { .. }) {

@@ -3,20 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_spec::directory::TeamRule;
-use posthouse_spec::room::Role;
+use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, Domain, Millis};
 
 use super::client_tx::ClientTx;
 use super::membership::rules::may_remove;
 use super::team_rule::ByTeam;
-use super::{decisions, membership, team_rule};
+use super::{decisions, membership, team_choice, team_leavers, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{suspensions, wanted_chains};
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
-use crate::vault::rooms::{changes, contexts, members, memberships, teams};
+use crate::vault::rooms::{awaited_members, changes, contexts, members, memberships, teams};
 
 /// Time after which a list contains what another member has seen, milliseconds. Each of two relays may keep an older one for 10 s.
 const SETTLED_MS: u64 = 30_000;
@@ -141,23 +141,19 @@ pub(crate) async fn reconcile(
         team_rule::report(tx, room, &rule, left, Tie::Left).await?;
         decisions::emit_room_changed(tx, room).await?;
     }
+    if *context.owners == [own] && team_choice::sign(tx, room).await? {
+        team_rule::repeat(tx, room).await?;
+    }
     // If a team was emptied by mistake, its admins have left it too. Then the group stays as it is.
-    if ties.get(&own) == Some(&Tie::Left) {
-        return Ok(());
+    let has_left = ties.get(&own) == Some(&Tie::Left);
+    if !has_left {
+        leavers = remove(tx, room, &context, leavers, (lists, &busy)).await?;
     }
-    if !leavers.is_empty() && is_on_hold(&teams::members(tx.vault.db()?, &room.chat).await?, tx.now) {
-        leavers.clear();
-    }
-    for account in &leavers {
-        let keeps_role =
-            context.role(account) > Role::Member && !has_surely_left(tx, room, account, lists).await?;
-        if !busy.contains(account) && !keeps_role && may_remove(&context, &own, account) {
-            let removal =
-                changes::insert_automatic_removal(tx.vault.db()?, &room.room, account, tx.now).await?;
-            membership::apply::decide_without_commit(tx, room, removal).await?;
-        }
-    }
-    if context.role(&own) < context.policy.add {
+    let is_listed = |account: &AccountId| {
+        homes.get(account).is_some_and(|home| lists.team_of(&rule, account, home).is_some())
+    };
+    team_leavers::update(tx, room, &leavers, is_listed).await?;
+    if has_left || context.role(&own) < context.policy.add {
         return Ok(());
     }
     let mut wanted = BTreeMap::new();
@@ -173,6 +169,35 @@ pub(crate) async fn reconcile(
             && context.role(account) == Role::Member
     });
     add(tx, room, wanted, busy.len()).await
+}
+
+/// Queues the removal of those leavers whom this account may remove now. Returns the others.
+async fn remove(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    context: &RoomContext,
+    leavers: Vec<AccountId>,
+    (lists, busy): (&Lists, &BTreeSet<AccountId>),
+) -> Result<Vec<AccountId>, ClientError> {
+    if leavers.is_empty() || is_on_hold(&teams::members(tx.vault.db()?, &room.chat).await?, tx.now) {
+        return Ok(leavers);
+    }
+    let mut staying = Vec::new();
+    for account in leavers {
+        let keeps_role =
+            context.role(&account) > Role::Member && !has_surely_left(tx, room, &account, lists).await?;
+        // The invitation to a successor need not be waited for.
+        let is_busy = busy.contains(&account)
+            && awaited_members::find(tx.vault.db()?, &room.chat, &account).await?.is_none();
+        if is_busy || keeps_role || !may_remove(context, &tx.owner.account.id(), &account) {
+            staying.push(account);
+        } else {
+            let removal =
+                changes::insert_automatic_removal(tx.vault.db()?, &room.room, &account, tx.now).await?;
+            membership::apply::decide_without_commit(tx, room, removal).await?;
+        }
+    }
+    Ok(staying)
 }
 
 /// Checks whether a member has left their team by a fresh list, and neither by a suspension nor together with most members.

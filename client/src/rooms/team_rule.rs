@@ -25,7 +25,7 @@ use crate::vault::rooms::teams::{TeamKey, TeamMember, Tie};
 use crate::vault::rooms::{changes, contexts, members, memberships, room, teams};
 
 /// Time after joining in which a device takes the rule from others than owners, milliseconds: a day.
-const NEW_MS: u64 = 24 * 60 * 60 * 1_000;
+pub(super) const NEW_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// People by their team.
 pub(super) type ByTeam = BTreeMap<TeamKey, Vec<AccountId>>;
@@ -43,9 +43,6 @@ pub(crate) async fn take(
     };
     let (role, before) = (context.role(&by), teams::rule(tx.vault.db()?, &room.chat).await?);
     let own = tx.owner.account.id();
-    if role < context.policy.add && context.role(&own) == Role::Owner && before.is_none() {
-        remind_owner(tx, room, by, said).await?;
-    }
     // An owner may be back in the team, and nobody would repeat their decision.
     if role < context.policy.add && by != own
         || role < Role::Owner && teams::member(tx.vault.db()?, &room.chat, &by, Tie::Left).await?.is_some()
@@ -75,33 +72,6 @@ pub(crate) async fn take(
         report(tx, room, &rule, joined, Tie::Confirmed).await?;
     }
     Ok(())
-}
-
-/// Shows the rule that a plain member passes on to an owner who has lost all devices. Acting on it would let that member choose who is
-/// added.
-async fn remind_owner(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    account: AccountId,
-    said: &TeamRule,
-) -> Result<(), ClientError> {
-    let db = tx.vault.db()?;
-    let managers = members::list(db, &room.current)
-        .await?
-        .into_iter()
-        .filter(|member| member.row.role >= Role::Admin)
-        .count();
-    let is_alone = managers == 1 && tx.owner.account.now().devices().len() == 1;
-    if !is_alone || said.teams.is_empty() || system_messages::is_told_of_teams(db, &room.chat).await? {
-        return Ok(());
-    }
-    let mut teams = Vec::new();
-    for team in said.teams.iter() {
-        teams.push(name(tx, team).await?);
-    }
-    room_events::put_notice(tx, &room.current, ChatNotice::TeamsUnconfirmed { account, teams })
-        .await
-        .map(drop)
 }
 
 /// Stores who has come with the followed teams, by the word of a member. Returns the members for whom that is news.
@@ -187,13 +157,7 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
     // A device that cannot read the team never learns that somebody who is out has left it, and may come back with it.
     let lists = listed(tx, &rule).await?;
     ties.retain(|(account, member)| member.tie != Tie::Out || lists.contains(account));
-    let excluded: Vec<_> = ties
-        .iter()
-        .filter(|(_, member)| member.tie == Tie::Excluded)
-        .map(|(account, _)| *account)
-        .take(MAX_LEAVES)
-        .collect();
-    let excluded = List::new(excluded).ok().filter(|excluded| !excluded.is_empty());
+    let excluded = all_excluded(tx, room).await?;
     ties.sort_by_key(|(_, member)| matches!(member.tie, Tie::Out | Tie::Excluded));
     let mut members = ByTeam::new();
     for (account, member) in ties.into_iter().take(MAX_LEAVES) {
@@ -203,8 +167,24 @@ pub(crate) async fn offer(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), C
     if teams::is_placeholder(&rule) {
         return Ok(());
     }
-    tx.tell(&room.room, &Unread { teams: Some(with_members(&rule, members)), excluded, ..Unread::default() })
+    let (teams, team_choice) =
+        (Some(with_members(&rule, members)), teams::choice(tx.vault.db()?, &room.chat).await?);
+    tx.tell(&room.room, &Unread { teams, team_choice, excluded, ..Unread::default() }).await?;
+    let leavers = teams::reported_leavers(tx.vault.db()?, &room.chat).await?;
+    if leavers.is_empty() {
+        return Ok(());
+    }
+    tx.tell(&room.room, &Unread { leavers: List::new(Vec::from_iter(leavers)).ok(), ..Unread::default() })
         .await
+}
+
+async fn all_excluded(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+) -> Result<Option<List<AccountId, MAX_LEAVES>>, VaultError> {
+    let mut ties = teams::members(tx.vault.db()?, &room.chat).await?;
+    ties.retain(|_, member| member.tie == Tie::Excluded);
+    Ok(List::new(ties.into_keys().take(MAX_LEAVES).collect()).ok().filter(|excluded| !excluded.is_empty()))
 }
 
 /// Lets an owner say again which teams a group follows. It leaves out who has come with them, because that may be outdated.
@@ -215,8 +195,15 @@ pub(super) async fn repeat(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<(), 
             .await?
             .is_some_and(|context| context.role(&own) == Role::Owner)
     {
-        tx.tell(&room.room, &Unread { teams: Some(with_members(&rule, ByTeam::new())), ..Unread::default() })
-            .await?;
+        let team_choice = teams::choice(tx.vault.db()?, &room.chat).await?;
+        let leavers =
+            List::new(Vec::from_iter(teams::reported_leavers(tx.vault.db()?, &room.chat).await?)).ok();
+        let excluded = all_excluded(tx, room).await?;
+        tx.tell(
+            &room.room,
+            &Unread { teams: Some(rule), team_choice, leavers, excluded, ..Unread::default() },
+        )
+        .await?;
     }
     Ok(())
 }
@@ -317,6 +304,10 @@ pub(super) async fn went(
     how: MembershipState,
 ) -> Result<(), ClientError> {
     let Some(rule) = teams::rule(tx.vault.db()?, &room.chat).await? else { return Ok(()) };
+    let mut leavers = teams::reported_leavers(tx.vault.db()?, &room.chat).await?;
+    if leavers.remove(account) {
+        teams::set_reported_leavers(tx.vault.db()?, &room.chat, &leavers).await?;
+    }
     if teams::member(tx.vault.db()?, &room.chat, account, Tie::Excluded).await?.is_some() {
         return Ok(());
     }
@@ -344,7 +335,8 @@ pub(super) async fn exclude(
     let tied = teams::members(tx.vault.db()?, &room.chat).await?.remove(account).map(|member| member.team);
     // No list has somebody who is suspended.
     let home = tx.vault.account(account).await?.map(|chain| chain.home().clone());
-    let of_home = rule.teams.iter().map(teams::key).find(|team| Some(&team.0) == home.as_ref());
+    let of_home =
+        rule.teams.iter().map(teams::key).find(|team| home.as_ref().is_none_or(|home| *home == team.0));
     let Some(team) = known_team_of(tx, &rule, account).await?.or(tied).or(of_home) else { return Ok(()) };
     let member = TeamMember { team, tie: Tie::Excluded, since: tx.now };
     Ok(teams::put_member(tx.vault.db()?, &room.chat, account, Some(&member)).await?)
@@ -395,7 +387,7 @@ pub(super) async fn report(
 }
 
 /// Returns the present name of a team, with its relay if that is another one.
-async fn name(tx: &mut ClientTx<'_>, team: &FollowedTeam) -> Result<String, VaultError> {
+pub(super) async fn name(tx: &mut ClientTx<'_>, team: &FollowedTeam) -> Result<String, VaultError> {
     let known = teams::known(tx.vault.db()?, &teams::key(team)).await?.list;
     let name = legible_line(known.as_ref().map_or(&team.name, |list| &list.team.name).as_str());
     Ok(if team.domain == tx.owner.alias.domain { name } else { format!("{name}@{}", team.domain) })

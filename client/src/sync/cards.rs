@@ -137,11 +137,16 @@ async fn ask(context: &Context, join: &JoinRow) -> Result<(), ClientError> {
     post(context, maker.account.id(), maker.account.home().clone(), sealed).await
 }
 
-/// Returns the time at which this device decides on an applicant, or `None` while it may not know what its other devices have done.
+/// Returns the time at which this device decides on an applicant, or `None` while it may not know what its other devices have done,
+/// or waits to get into the room.
 async fn turn(context: &Context, applicant: &ApplicantRow) -> Result<Option<Millis>, ClientError> {
     let mut reader = context.vault.read().await?;
     let db = reader.db()?;
-    if !context.signals.is_caught_up() || roster_checks::has_been_away(db, clock::now()).await? {
+    let chat = room::chat_id(db, &applicant.room).await?;
+    if !context.signals.is_caught_up()
+        || roster_checks::has_been_away(db, clock::now()).await?
+        || room::is_awaited(db, &chat).await?
+    {
         return Ok(None);
     }
     if invite_links::by_id(db, applicant.link).await?.is_none_or(|link| !link.is_adopted) {

@@ -140,8 +140,8 @@ async fn ask_members(tx: &mut ClientTx<'_>, room: &RoomRow, entry: &Reentry) -> 
     let skipped = usize::try_from(entry.attempts).unwrap_or(0) * ASKED_AT_ONCE;
     for member in others.iter().cycle().skip(skipped).take(ASKED_AT_ONCE.min(others.len())) {
         if let Some(contact) = contacts::by_account(tx.vault.db()?, &member.row.account).await?
-// The new relay would withhold their invitation.
-&& contact.standing != Relationship::Blocked
+            // The new relay would withhold their invitation.
+            && contact.standing != Relationship::Blocked
         {
             moved_accounts::queue_card(tx.vault.db()?, &contact.account, contact.account.home(), &card)
                 .await?;

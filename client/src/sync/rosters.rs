@@ -24,7 +24,7 @@ use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::owners;
 use crate::rooms::successor::Purpose;
-use crate::rooms::{decrypt, moved_accounts, readmission, successor};
+use crate::rooms::{decrypt, leaving, moved_accounts, readmission, successor};
 use crate::vault::account::records;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::delivery::missing;
@@ -34,7 +34,7 @@ use crate::vault::people::requests;
 use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks::SuspectRoom;
-use crate::vault::rooms::{contexts, invite_links, members, reentries, rejoins, room, roster_checks};
+use crate::vault::rooms::{contexts, invite_links, members, reentries, rejoins, room, roster_checks, teams};
 
 /// Interval between two comparisons for which there is no other reason, milliseconds: a day.
 const INTERVAL_MS: u64 = 24 * 60 * 60 * 1_000;
@@ -72,7 +72,7 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
         if is_lacking(db, id, *epoch).await? {
             let (attempts, due) = roster_checks::find_lacking(db, id).await?.unwrap_or_default();
             let due = if due <= now {
-                lacking.push((*id, attempts));
+                lacking.push((*id, *epoch, attempts));
                 let due = now.after(FIRST_WAIT_MS << attempts.min(16));
                 roster_checks::put_lacking(db, id, attempts + 1, due).await?;
                 due
@@ -98,6 +98,7 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
     roster_checks::set_done(db, now).await?;
     if has_been_away {
         invite_links::set_doubted(db, None, context.owner.account.now().devices().len() > 1).await?;
+        teams::forget_choices(db).await?;
         // Mail may have expired, in any chat.
         let chats = room::open_chats(db).await?.into_iter().map(|room| room.room);
         for room in chats.chain(room::device_room(db).await?) {
@@ -107,8 +108,8 @@ pub(super) async fn compare_all(context: &Context) -> Result<(), ClientError> {
     }
     roster_checks::set_due(db, next).await?;
     tx.commit().await?;
-    for (id, attempts) in lacking {
-        ask_members(context, &id, attempts).await?;
+    for (id, epoch, attempts) in lacking {
+        ask_members(context, &id, epoch, attempts).await?;
     }
     Ok(())
 }
@@ -139,10 +140,13 @@ fn if_supported<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientEr
     }
 }
 
-/// Checks whether this device lacks a room that lists it, although its user has neither left nor refused the room.
+/// Checks whether this device is not in a room that lists it, and has no invitation that is open or was refused.
 async fn is_lacking(db: &mut SqliteConnection, id: &RoomId, epoch: Epoch) -> Result<bool, VaultError> {
     let is_missing = match room::by_id(db, id).await? {
         Some(room) if room.state == RoomState::Removed => room.epoch.next() < epoch,
+        Some(room) if room.state == RoomState::Left => {
+            room.is_current() && !members::list(db, id).await?.is_empty()
+        }
         Some(room) => room.is_current() && room::is_awaited(db, &room.chat).await?,
         None => true,
     };
@@ -160,11 +164,27 @@ async fn compare(
     if_supported(context.relay.ask(&context.owner, DOING, Method::POST, &path, Some(state)).await)
 }
 
-/// Sends the next few members a claim with which any of them can replace this device's leaf.
-async fn ask_members(context: &Context, room: &RoomId, attempts: u64) -> Result<(), ClientError> {
+/// Sends the next few members a claim with which any of them can replace this device's leaf. If the user has left the room, and was
+/// not added again, it repeats the leave claim instead.
+async fn ask_members(
+    context: &Context,
+    room: &RoomId,
+    epoch: Epoch,
+    attempts: u64,
+) -> Result<(), ClientError> {
     let roster = compare(context, room, &CompareRequest { epoch: Epoch(0), commits: Vec::new() }).await?;
     let Some(CompareResponse { members, leaf_key: Some(key), .. }) = roster else { return Ok(()) };
     let leaves = List::new(Vec::from_iter(PublicKey::from_slice(&key.0))).unwrap_or_default();
+    let mut tx = ClientTx::begin(context).await?;
+    let has_left = match room::by_id(tx.vault.db()?, room).await?.filter(|row| row.state == RoomState::Left) {
+        Some(row) => leaving::repeat(&mut tx, &row, &leaves).await? || epoch <= row.epoch.next(),
+        None => false,
+    };
+    tx.commit().await?;
+    if has_left {
+        context.signals.connection.notify_one();
+        return Ok(());
+    }
     let (owner, own) = (&context.owner, context.owner.account.id());
     let card = Card::Readmit(owner.device.sign(&LeaveClaim {
         room: *room,

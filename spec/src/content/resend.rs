@@ -7,13 +7,14 @@
 use super::{BannedHome, ChainNews, Gap, MimiContent, Newest, Readmission};
 use crate::CommitHash;
 use crate::cbor::{Cbor as _, List, Malformed, Octets};
-use crate::directory::TeamRule;
+use crate::directory::{TeamChoice, TeamRule};
 use crate::ids::Epoch;
 use crate::ids::{AccountId, BlobName, BodyHash, DeviceId, RoomId};
 use crate::labels::AGAIN_SEAL;
 use crate::limits::{MAX_BODY, MAX_FILES, MAX_LEAVES, MAX_MEMBERSHIPS, MAX_UNREAD};
 use crate::record;
 use crate::room::Membership;
+use crate::sign1::Signed;
 
 /// Media type of an [`Unread`].
 pub const UNREAD: &str = "application/vnd.posthouse.unread+cbor";
@@ -57,6 +58,10 @@ record! {
         -13 => wants_markers: Option<bool>,
         /// The relays of accounts that are banned from the room.
         -14 => banned: Option<List<BannedHome, MAX_UNREAD>>,
+        /// With `teams`: the same rule, signed by an owner.
+        -15 => team_choice: Option<Signed<TeamChoice>>,
+        /// The members who have left the group's teams, for those who cannot read the teams.
+        -16 => leavers: Option<List<AccountId, MAX_LEAVES>>,
     }
 }
 

@@ -102,6 +102,7 @@ const PLAIN: &[Kind] = kinds!(recode {
     "directory-answer" = directory::DirectoryAnswer,
     "followed-team" = directory::FollowedTeam,
     "team-rule" = directory::TeamRule,
+    "team-choice" = directory::TeamChoice,
     "attachment" = posthouse_spec::content::Attachment,
     "link-preview" = posthouse_spec::content::LinkPreview,
     "count" = posthouse_spec::content::Count,
@@ -228,6 +229,7 @@ const SIGNED: &[Kind] = kinds!(recode_signed {
     "signed-leave-claim" = room::LeaveClaim,
     "signed-slot-content" = slot::SlotContent,
     "signed-join-ask" = card::JoinAsk,
+    "signed-team-choice" = directory::TeamChoice,
     "signed-manifest" = Manifest,
     "signed-envelope" = Envelope,
 });

@@ -9,7 +9,7 @@ use posthouse_spec::content::{
 };
 use posthouse_spec::directory::{
     DirectoryAnswer, DirectoryPage, DirectoryRequest, DirectorySearch, FollowedTeam, ListedGroup,
-    ListedPerson, ListedTeam, TeamList, TeamRequest, TeamRule,
+    ListedPerson, ListedTeam, TeamChoice, TeamList, TeamRequest, TeamRule,
 };
 use posthouse_spec::peer::{deliver, hello, keys, room as peer_room};
 use posthouse_spec::room::{
@@ -524,6 +524,9 @@ fn directory(set: &mut VectorSet) {
     set.one("followed-team", "with which Bob has come", &followed);
     let rule = TeamRule { version: 2, teams: list(vec![followed]) };
     set.one("team-rule", "one team", &rule);
+    let choice = TeamChoice { room: room(), rule: TeamRule { version: 3, teams: list(Vec::new()) } };
+    set.one("team-choice", "the group follows no team any more", &choice);
+    set.signed("signed-team-choice", &choice);
     set.put(
         "unread/teams",
         "unread",

@@ -101,12 +101,13 @@ fn a_link_that_a_revoked_device_knew_needs_approval() {
     story(async |world| {
         let (group, known) = link(world, false, None).await;
         world.offline("phone").await;
-        let (client, phone) =
-            (&world["olga"].client, world["phone"].client.whoami().await.expect("an account").device);
-        client.revoke_device(&phone.to_string(), Some(&world["olga"].words)).await.expect("her device");
+        world.revoke("olga", "phone").await;
         assert!(!gets_in(world, "eve", &known, &group).await);
         assert_eq!(applicants(world, "olga", &group).await, 1);
-        let new = client.create_link(&group, LinkTerms { approve: false, uses: None, days: None }).await;
+        let new = world["olga"]
+            .client
+            .create_link(&group, LinkTerms { approve: false, uses: None, days: None })
+            .await;
         assert!(gets_in(world, "bob", &new.expect("she may add people").link, &group).await);
     });
 }
@@ -126,8 +127,74 @@ fn a_request_that_has_waited_does_not_undo_a_later_removal() {
         for change in ["add", "remove"] {
             world.change("adam", &group, change, "dan").await;
         }
+        // His client repeats the request.
+        world.pass_days(2).await;
         world.online("olga").await;
         world.wait(30).await;
         world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+    });
+}
+
+#[test]
+fn a_link_outlasts_a_move_of_its_account_until_it_is_revoked() {
+    story(async |world| {
+        let (group, link) = link(world, false, None).await;
+        world.add_relay("b", false).await;
+        world.move_account("olga", "b").await.expect("the account moves");
+        world.wait(120).await;
+        assert!(gets_in(world, "bob", &link, &group).await);
+        world["olga"].client.revoke_link(&group, &link).await.expect("her link");
+        assert!(!gets_in(world, "eve", &link, &group).await);
+    });
+}
+
+#[test]
+fn a_link_for_one_person_admits_one_although_two_devices_answer() {
+    story(async |world| {
+        let (group, link) = link(world, false, Some(1)).await;
+        world.offline("olga").await;
+        world["bob"].client.join(&link).await.expect("a link");
+        // The first device connects when the phone has added him, and has not shared that yet.
+        while world["phone"].members(&group).await.len() < 2 {
+            tokio::time::sleep(std::time::Duration::from_millis(20)).await;
+        }
+        world.online("olga").await;
+        world.wait(30).await;
+        assert!(!gets_in(world, "eve", &link, &group).await);
+        world.all_see("olga phone", &group, "olga:owner bob:member").await;
+    });
+}
+
+#[test]
+fn a_device_that_has_missed_a_promotion_leaves_the_group_listed() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a adam@a").await;
+        let group = world.group("olga", "adam").await;
+        world.recover("phone", "adam", OldDevices::Keep).await;
+        world.offline("phone").await;
+        world.change("olga", &group, "owner", "adam").await;
+        world.pass_days(32).await;
+        world["adam"].client.list_room(&group, false).await.expect("he owns it");
+        world.wait(5).await;
+        world.online("phone").await;
+        world.wait(120).await;
+        let page = world["olga"].client.directory(DirectoryKind::Groups, "", None, None).await;
+        assert_eq!(page.expect("a directory").groups.len(), 1);
+    });
+}
+
+#[test]
+fn a_group_that_has_moved_can_be_taken_out_of_the_directory() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a").await;
+        let (group, client) = (world.group("olga", "").await, &world["olga"].client);
+        client.list_room(&group, false).await.expect("she owns it");
+        world.move_group("olga", &group).await;
+        world.wait(10).await;
+        client.unlist_room(&group).await.expect("she owns it");
+        let page = client.directory(DirectoryKind::Groups, "", None, None).await;
+        assert_eq!(page.expect("a directory").groups.len(), 0);
     });
 }

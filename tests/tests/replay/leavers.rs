@@ -1,7 +1,8 @@
 //! People whose organisation suspends or deletes their account.
 
-use posthouse_client::{Conversation, MessageState, OldDevices, RoomState};
+use posthouse_client::{Conversation, MessageState, OldDevices, RoomChange, RoomState};
 use posthouse_spec::RoomId;
+use posthouse_spec::room::Role;
 
 use crate::bed::{World, story};
 
@@ -259,18 +260,95 @@ fn a_message_that_a_readmitted_leaver_lacks_neither_fails_nor_counts_as_theirs()
     });
 }
 
+/// Lets the team change while the group's only admin has no device. Bob, who lets her new one in, has missed Eve's removal.
+async fn lose_the_only_admin(world: &mut World, old: OldDevices) {
+    world.add_relay("a", true).await;
+    world.add_people("olga@a bob@a cara@a eve@a finn@a").await;
+    let group = team_group(world, "olga bob cara").await;
+    world.move_group("olga", &group).await;
+    world.wait(45).await;
+    world.offline("bob").await;
+    world.offline("cara").await;
+    world.operate("a", "teams add Sales eve").await;
+    world.joins("eve", &group).await;
+    world.change("olga", &group, "remove", "eve").await;
+    world.pass_days(32).await;
+    world.online("bob").await;
+    world.wait(120).await;
+    world.offline("olga").await;
+    world.operate("a", "teams add Sales finn").await;
+    world.operate("a", "teams remove Sales cara").await;
+    world.recover("phone", "olga", old).await;
+    world.joins("phone", &group).await;
+    world.all_see("phone bob", &group, "olga:owner bob:member finn:member").await;
+}
+
 #[test]
-fn an_owner_who_has_lost_all_devices_is_told_of_the_teams() {
+fn a_group_follows_its_team_after_its_only_admin_has_lost_all_devices() {
+    story(async |world| lose_the_only_admin(world, OldDevices::Revoke).await);
+}
+
+#[test]
+fn a_group_follows_its_team_although_the_lost_device_is_not_revoked() {
+    story(async |world| lose_the_only_admin(world, OldDevices::Keep).await);
+}
+
+#[test]
+fn a_member_who_has_missed_the_end_of_a_rule_does_not_bring_it_back() {
     story(async |world| {
         world.add_relay("a", true).await;
         world.add_people("olga@a bob@a").await;
         let group = team_group(world, "olga bob").await;
+        let anybody_adds = RoomChange::Policy { write: None, add: Some(Role::Member), change: None };
+        world["olga"].client.change_room(&group, &anybody_adds).await.expect("she owns it");
+        world.wait(5).await;
+        world.offline("bob").await;
+        world["olga"].client.set_room_teams(&group, &[]).await.expect("she owns it");
+        world.wait(5).await;
         world.offline("olga").await;
+        world.pass_days(32).await;
         world.recover("phone", "olga", OldDevices::Revoke).await;
+        world.online("bob").await;
         world.joins("phone", &group).await;
-        let is_told =
+        let is_asked =
             async || world["phone"].count_lines(&Conversation::Room(group), "follows Sales").await == 1;
-        world.until("she is told", is_told).await;
+        world.until("she is asked", is_asked).await;
         assert_eq!(world["phone"].client.room_teams(&group).await.expect("the group").teams, []);
+    });
+}
+
+#[test]
+fn an_outsider_is_warned_of_somebody_who_has_left_the_team() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a bob@a eve@a out@b").await;
+        let group = team_group(world, "olga bob eve").await;
+        world.change("olga", &group, "add", "out").await;
+        world.joins("out", &group).await;
+        world.offline("olga").await;
+        world.offline("eve").await;
+        for (command, leavers) in [("remove", vec![world["eve"].account]), ("add", Vec::new())] {
+            world.operate("a", &format!("teams {command} Sales eve")).await;
+            let is_shown = async || {
+                let teams = world["out"].client.room_teams(&group).await.expect("the group");
+                teams.leavers.iter().map(|leaver| &leaver.account).eq(&leavers)
+            };
+            world.until("the outsider knows who has left", is_shown).await;
+        }
+        assert_eq!(world["out"].count_lines(&Conversation::Room(group), "left").await, 1);
+    });
+}
+
+#[test]
+fn a_moved_group_stops_waiting_for_a_deleted_member() {
+    story(async |world| {
+        world.add_people("olga@a bob@a finn@b").await;
+        let group = world.group("olga", "bob finn").await;
+        world.cut("a", "b");
+        world.move_group("olga", &group).await;
+        world.operate("b", "accounts delete finn --yes").await;
+        world.wait(30).await;
+        world.restore_links();
+        world.all_see("olga bob", &group, "olga:owner bob:member").await;
     });
 }

@@ -7,6 +7,7 @@
 
 mod absences;
 mod bed;
+mod history;
 mod invite_links;
 mod leavers;
 mod lives;

@@ -187,3 +187,65 @@ fn a_leave_that_arrives_late_does_not_outweigh_a_later_addition() {
         world.all_see("olga adam eve", &group, "olga:owner adam:admin eve:member").await;
     });
 }
+
+#[test]
+fn a_leave_that_a_restore_has_lost_or_that_has_expired_comes_again() {
+    story(async |world| {
+        world.add_people("olga@a bob@a cara@a").await;
+        let group = world.group("olga", "bob cara").await;
+        world.offline("olga").await;
+        world.offline("cara").await;
+        world.relay("a").back_up().await;
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        world.wait(5).await;
+        world.relay("a").restore().await;
+        world.online("olga").await;
+        world.online("cara").await;
+        world.all_see("olga cara", &group, "olga:owner cara:member").await;
+
+        world.offline("olga").await;
+        world["cara"].client.leave(&group).await.expect("she is a member");
+        world.wait(5).await;
+        world.pass_days(32).await;
+        world.online("olga").await;
+        world.all_see("olga", &group, "olga:owner").await;
+    });
+}
+
+#[test]
+fn somebody_who_leaves_and_is_added_again_while_away_is_invited() {
+    story(async |world| {
+        world.add_people("olga@a bob@a").await;
+        let group = world.group("olga", "bob").await;
+        world.offline("olga").await;
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        world.wait(5).await;
+        world.offline("bob").await;
+        world.online("olga").await;
+        world.all_see("olga", &group, "olga:owner").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.pass_days(32).await;
+        world.online("bob").await;
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("olga bob", &group).await;
+    });
+}
+
+#[test]
+fn a_ban_that_has_waited_with_a_move_holds_in_the_rival_that_wins() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@b cara@a").await;
+        let group = world.group("olga", "adam bob cara").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("adam", &group, "ban", "cara").await;
+        for name in ["adam", "olga"] {
+            world.move_group(name, &group).await;
+        }
+        world.say("adam", &Conversation::Room(group), "salaries").await;
+        world.wait(20).await;
+        world.online("adam").await;
+        world.gets("olga", &Conversation::Room(group), "salaries").await;
+        world.never_gets("cara", "salaries").await;
+    });
+}

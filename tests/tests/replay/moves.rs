@@ -380,3 +380,56 @@ fn a_relay_that_has_missed_two_moves_leads_a_device_and_a_stranger_to_the_accoun
         world.gets("alice", &world.with("bob").await, "tulips").await;
     });
 }
+
+#[test]
+fn open_invitations_follow_an_account_that_leaves_a_dead_relay() {
+    story(async |world| {
+        world.add_people("olga@a dave@a bob@b").await;
+        world.add_relay("c", false).await;
+        let group = world.group("olga", "").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.say("dave", &world.with("bob").await, "tulips").await;
+        world.relay("b").kill().await;
+        world.move_account("bob", "c").await.expect("the account moves");
+        let is_asked = async || world["bob"].client.requests().await.expect("the requests").len() == 2;
+        world.until("bob is asked again", is_asked).await;
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("olga bob", &group).await;
+        world.gets("bob", &world.with("dave").await, "tulips").await;
+    });
+}
+
+#[test]
+fn somebody_who_knows_only_the_relay_in_between_reaches_an_account_that_has_moved_back() {
+    story(async |world| {
+        world.add_people("alice@a bob@c").await;
+        world.add_relay("b", false).await;
+        let (address, group) = (world.with("alice").await, world.group("bob", "alice").await);
+        world.move_account("alice", "b").await.expect("the account moves");
+        world.all_hear_each_other("alice bob", &group).await;
+        world.change("bob", &group, "remove", "alice").await;
+        world.wait(10).await;
+        world.relay("b").kill().await;
+        world.move_account("alice", "a").await.expect("the account moves");
+        world.say("bob", &address, "tulips").await;
+        world.gets("alice", &world.with("bob").await, "tulips").await;
+    });
+}
+
+#[test]
+fn an_owner_from_a_backup_takes_along_the_members_whose_relay_is_down() {
+    story(async |world| {
+        world.add_people("olga@a bob@b dave@c").await;
+        let group = world.group("olga", "bob dave").await;
+        world.back_up("olga").await;
+        world.relay("b").kill().await;
+        world.move_from_backup("olga", "c").await.expect("the account moves");
+        world.joins("olga", &group).await;
+        world.wait(30).await;
+        world.move_group("olga", &group).await;
+        world.relay("b").start().await;
+        world.all_hear_each_other("olga bob dave", &group).await;
+        assert_eq!(world["olga"].count_lines(&Conversation::Room(group), "removed").await, 0);
+        assert!(world["bob"].notices.lock().iter().all(|notice| !notice.detail.contains("does not belong")));
+    });
+}

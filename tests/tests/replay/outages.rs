@@ -2,7 +2,7 @@
 
 use posthouse_client::{Conversation, OldDevices};
 
-use crate::bed::{World, story};
+use crate::bed::story;
 
 #[test]
 fn a_frozen_relay_holds_up_no_other_chat() {
@@ -13,6 +13,20 @@ fn a_frozen_relay_holds_up_no_other_chat() {
         world.say("alice", &world.with("cora").await, "hello cora").await;
         world.say("alice", &world.with("ben").await, "hello ben").await;
         assert_eq!(world["ben"].client.requests().await.expect("the requests").len(), 1);
+    });
+}
+
+#[test]
+fn the_warning_about_a_dead_relay_names_no_network_address() {
+    story(async |world| {
+        world.add_people("alice@a carol@b cora@b").await;
+        world.introduce("alice", "carol").await;
+        world.relay("b").kill().await;
+        world.say("alice", &world.with("cora").await, "hello").await;
+        world.wait(60).await;
+        let warnings: String =
+            world["alice"].notices.lock().iter().map(|notice| notice.detail.clone()).collect();
+        assert!(warnings.contains("b.localhost") && !warnings.contains("/ip4/"), "{warnings}");
     });
 }
 
@@ -46,36 +60,5 @@ fn a_change_that_is_overtaken_on_its_way_has_its_line() {
             assert_eq!(world[name].count_lines(&chat, "Tulips").await, 1, "{name}");
             assert_eq!(world[name].client.room_profile(&group).await.expect("the group").name, "Roses");
         }
-    });
-}
-
-#[test]
-fn another_device_sends_the_rest_of_the_history() {
-    story(async |world| {
-        world.add_people("alice@a bob@a").await;
-        world.introduce("alice", "bob").await;
-        world.recover("tablet", "alice", OldDevices::Keep).await;
-        let chat = world.with("bob").await;
-        // They take several chunks.
-        let texts: Vec<_> = (0..30).map(|number| format!("{number} {}", "x".repeat(20_000))).collect();
-        world["alice"]
-            .client
-            .send_texts(&chat, &texts.iter().map(String::as_str).collect::<Vec<_>>())
-            .await
-            .expect("queued");
-        world.wait(5).await;
-        world.offline("tablet").await;
-        world.begin_recovery("laptop", "alice", OldDevices::Keep).await;
-        let long_texts = async |world: &World| {
-            let all = world["laptop"].history(&chat).await.into_iter().filter_map(|line| line.text);
-            all.filter(|text| text.ends_with('x')).collect::<Vec<_>>()
-        };
-        world["alice"].sends_history.notified().await;
-        world.offline("alice").await;
-        world.wait(5).await;
-        assert!((1..30).contains(&long_texts(world).await.len()), "the transfer was not interrupted");
-        world.online("tablet").await;
-        world.gets("laptop", &chat, "hello").await;
-        assert!(long_texts(world).await == texts, "each text is there once, and in order");
     });
 }

@@ -1,8 +1,8 @@
 //! Relays that are restored from a backup.
 
-use posthouse_client::{Conversation, MessageState};
+use posthouse_client::{Conversation, MessageState, OldDevices, RoomState};
 
-use crate::bed::story;
+use crate::bed::{World, story};
 
 #[test]
 fn a_group_at_one_relay_keeps_the_changes_since_the_backup() {
@@ -252,5 +252,93 @@ fn a_loss_shows_although_the_authors_copy_has_disappeared() {
         world.relay("b").restore().await;
         world.online("ben").await;
         world.until("ben sees the loss", async || world["ben"].losses(&with_ada).await.len() == 1).await;
+    });
+}
+
+#[test]
+fn a_direct_chat_begins_although_a_restore_interrupts_its_creation() {
+    story(async |world| {
+        world.add_people("olga@a dave@b").await;
+        world.wait(5).await;
+        world.relay("a").back_up().await;
+        let client = &world["olga"].client;
+        client.send_texts(&world.with("dave").await, &["tulips"]).await.expect("the message is queued");
+        while client.rooms().await.expect("the rooms").is_empty() {
+            tokio::task::yield_now().await;
+        }
+        // The hub takes the room, and its first commit waits for the other relay.
+        world.relay("b").freeze().await;
+        world.wait(1).await;
+        assert_eq!(world["olga"].client.rooms().await.expect("the rooms")[0].state, RoomState::Founding);
+        world.relay("a").restore().await;
+        world.relay("b").start().await;
+        let has_text = async || {
+            world.accept_all("dave").await;
+            world["dave"].has_anywhere("tulips").await
+        };
+        world.until("the text arrives", has_text).await;
+    });
+}
+
+#[test]
+fn a_group_begins_although_a_restore_has_lost_it_before_its_first_invitation() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        world.introduce("olga", "bob").await;
+        world.relay("a").back_up().await;
+        world.relay("b").kill().await;
+        let group = world.begin_group("olga", "bob").await;
+        world.wait(10).await;
+        world.relay("a").restore().await;
+        world.wait(30).await;
+        world.relay("b").start().await;
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("olga bob", &group).await;
+    });
+}
+
+/// Adds Dave to a group again, and restores his relay to the time when it had no member there.
+async fn lose_a_return(world: &mut World, has_fetched: bool) {
+    world.add_people("olga@a adam@a dave@b").await;
+    let group = world.group("olga", "adam dave").await;
+    world.change("olga", &group, "admin", "adam").await;
+    world.change("adam", &group, "remove", "dave").await;
+    world.wait(10).await;
+    world.relay("b").back_up().await;
+    if !has_fetched {
+        world.offline("dave").await;
+    }
+    world.change("adam", &group, "add", "dave").await;
+    world.relay("b").restore().await;
+    world.online("dave").await;
+    world.wait(10).await;
+    world.joins("dave", &group).await;
+    world.all_hear_each_other("olga adam dave", &group).await;
+}
+
+#[test]
+fn an_invitation_works_that_is_accepted_after_its_relay_has_lost_it() {
+    story(async |world| lose_a_return(world, true).await);
+}
+
+#[test]
+fn an_invitation_comes_again_that_was_lost_by_a_relay_which_had_left_the_room() {
+    story(async |world| lose_a_return(world, false).await);
+}
+
+#[test]
+fn a_direct_chat_reaches_a_device_that_has_given_up_the_room_which_another_one_uses() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        world.relay("b").back_up().await;
+        world.introduce("olga", "bob").await;
+        world.relay("b").restore().await;
+        world.wait(25).await;
+        world.recover("laptop", "bob", OldDevices::Keep).await;
+        for text in ["tulips", "roses"] {
+            world.say("laptop", &world.with("olga").await, &format!("no {text}")).await;
+            world.say("olga", &world.with("bob").await, text).await;
+            world.gets("bob", &world.with("olga").await, text).await;
+        }
     });
 }

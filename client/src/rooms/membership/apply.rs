@@ -3,7 +3,7 @@
 use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
 use posthouse_spec::room::{Membership, MembershipState, Role};
-use posthouse_spec::{AccountId, Millis, RoomId};
+use posthouse_spec::{AccountId, Domain, Millis, RoomId};
 
 use super::rules;
 use crate::error::{ClientError, VaultError};
@@ -16,6 +16,7 @@ use crate::rooms::{closed, owners, room_events, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::requests;
+use crate::vault::rooms::awaited_members::AwaitedMember;
 use crate::vault::rooms::changes::{Automatic, ChangeRow};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::teams::{self, Tie};
@@ -260,6 +261,21 @@ async fn is_about_to_follow(tx: &mut ClientTx<'_>, room: &RoomId) -> Result<bool
     let invitations = requests::to_successors(tx.vault.db()?).await?;
     Ok(invitations.iter().any(|request| request.continues == Some(*room))
         && requests::offers(tx.vault.db()?, room).await?.is_empty())
+}
+
+/// Awaits a member of `room`, unless they are in the current room or awaited already.
+pub(super) async fn expect(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    account: &AccountId,
+    home: &Domain,
+) -> Result<(), ClientError> {
+    if memberships::belongs(tx.vault.db()?, room, account).await? {
+        return Ok(());
+    }
+    let member = AwaitedMember { account: *account, home: home.clone(), room: room.room };
+    awaited_members::put(tx.vault.db()?, &room.chat, &member).await?;
+    invite_later(tx, room, account).await
 }
 
 /// Invites an awaited member after a while, if this account is an admin or has added them. The founder may not know them, or may never

@@ -8,7 +8,6 @@ use super::{apply, rules};
 use crate::error::ClientError;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{missed_changes, owners, team_rule};
-use crate::vault::rooms::awaited_members::AwaitedMember;
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{awaited_members, changes, members, memberships};
@@ -35,7 +34,7 @@ pub(crate) async fn take(
         if room.is_current() {
             new.extend((!arrive(tx, room, &leaf.account).await?).then_some(leaf.account));
         } else if is_news {
-            expect(tx, room, leaf).await?;
+            apply::expect(tx, room, &leaf.account, &leaf.home).await?;
         }
     }
     for leaf in gone.iter().filter_map(|account| leaf_of(&commit.change.removes, account)).collect::<Vec<_>>()
@@ -48,7 +47,7 @@ pub(crate) async fn take(
             apply::end_rights(tx, room, &known.membership).await?;
         } else if room.is_current() {
             // The committer has missed a later addition.
-            expect(tx, room, leaf).await?;
+            apply::expect(tx, room, &leaf.account, &leaf.home).await?;
         }
     }
     if let Some(context) = commit.change.context.as_ref().filter(|_| room.is_current()) {
@@ -138,16 +137,6 @@ async fn arrive(tx: &mut ClientTx<'_>, room: &RoomRow, account: &AccountId) -> R
         memberships::set_may_return(db, &room.chat, Some(account), false).await?;
     }
     Ok(awaited_members::remove(db, &room.chat, account).await? || is_out)
-}
-
-/// Awaits the account of a leaf of `room`, unless it is in the current room or awaited already.
-async fn expect(tx: &mut ClientTx<'_>, room: &RoomRow, leaf: &Member) -> Result<(), ClientError> {
-    if memberships::belongs(tx.vault.db()?, room, &leaf.account).await? {
-        return Ok(());
-    }
-    let member = AwaitedMember { account: leaf.account, home: leaf.home.clone(), room: room.room };
-    awaited_members::put(tx.vault.db()?, &room.chat, &member).await?;
-    apply::invite_later(tx, room, &leaf.account).await
 }
 
 /// Concludes what commits of the current room have decided that this device has missed. The conclusions have no later time than

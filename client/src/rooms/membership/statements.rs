@@ -10,9 +10,10 @@ use super::{apply, rules};
 use crate::error::ClientError;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, missed_changes, owners, team_rule};
+use crate::vault::delivery::sent_counts;
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{awaited_members, contexts, members, memberships};
+use crate::vault::rooms::{awaited_members, contexts, members, memberships, room, successors};
 
 /// Age up to which admins pass decisions on without being asked, milliseconds: 60 days. Newer members learn from them who was in the
 /// group.
@@ -82,6 +83,7 @@ pub(crate) async fn take(
         (None, None, Some(listed)) if said.based_on.is_none() => {
             return take_list(tx, room, &by, listed).await;
         }
+        (None, None, Some(listed)) => return await_from_backup(tx, room, &by, listed).await,
         _ => return Ok(()),
     };
     let Some(rights) = Rights::of(tx, room).await? else { return Ok(()) };
@@ -112,6 +114,37 @@ pub(crate) async fn take(
         tell(tx, room, &later).await?;
     }
     apply::enforce(tx, room).await
+}
+
+/// Awaits the members whom this device knows only from a backup, if the founder of the current room awaits them too. Otherwise a further
+/// move by this device would leave them behind.
+async fn await_from_backup(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    listed: &[AccountId],
+) -> Result<(), ClientError> {
+    if listed.is_empty() || !room.is_current() || !missed_changes::is_founder(tx, room, by)? {
+        return Ok(());
+    }
+    for former in successors::former_rooms(tx.vault.db()?, &room.chat).await? {
+        let Some(former) = room::by_id(tx.vault.db()?, &former).await? else { continue };
+        if !missed_changes::is_new_device(tx, &former).await? {
+            continue;
+        }
+        for account in listed {
+            if let Some(member) = members::find(tx.vault.db()?, &former.room, account).await?
+                && !memberships::is_out(tx.vault.db()?, &room.chat, account).await?
+                && !memberships::belongs(tx.vault.db()?, room, account).await?
+            {
+                apply::expect(tx, &former, account, &member.home).await?;
+                if let Some(chain) = tx.account_of(account).await? {
+                    sent_counts::add_account(tx.vault.db()?, &room.room, &chain).await?;
+                }
+            }
+        }
+    }
+    Ok(())
 }
 
 /// The roles by which statements are judged.

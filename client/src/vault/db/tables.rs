@@ -58,7 +58,7 @@ pub(crate) const BACKUP_TABLES: &[Table] = &[
     Table { name: "list_people", except: &[] },
     Table { name: "former_aliases", except: &[] },
     Table { name: "rosters", except: &[] },
-    Table { name: "team_rules", except: &[] },
+    Table { name: "team_rules", except: &["choice"] },
     Table { name: "team_members", except: &[] },
 ];
 
@@ -167,6 +167,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "team_lists",
     "own_move",
     "former_homes",
+    "reported_leavers",
     "unshared_imports",
     "import_parts",
     "cleared_imports",

@@ -196,6 +196,24 @@ pub(crate) async fn add_audience(db: &mut SqliteConnection, room: &RoomId) -> Re
     Ok(())
 }
 
+/// Lets an account ask for all messages of this device. It has been in the conversation since before the device.
+pub(crate) async fn add_account(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &Account,
+) -> Result<(), VaultError> {
+    for keys in account.devices() {
+        let query =
+            sql::query("INSERT OR IGNORE INTO audience SELECT conversation, ?, 0 FROM rooms WHERE room = ?");
+        query
+            .bind(keys.device.as_bytes().as_slice())
+            .bind(room.as_bytes().as_slice())
+            .execute(&mut *db)
+            .await?;
+    }
+    Ok(())
+}
+
 /// Returns the devices that may ask for messages of a room's conversation.
 pub(crate) async fn audience(db: &mut SqliteConnection, room: &RoomId) -> Result<Vec<DeviceId>, VaultError> {
     let rows = sql::query("SELECT device FROM audience JOIN rooms USING (conversation) WHERE room = ?")

@@ -213,6 +213,20 @@ pub(crate) async fn set_reason(
     Ok(())
 }
 
+/// Records that the relay may have lost the rooms of all waiting invitations.
+pub(crate) async fn set_restored(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    sql::query("UPDATE requests SET restored = 1").execute(db).await?;
+    Ok(())
+}
+
+pub(crate) async fn is_from_before_restore(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<bool, VaultError> {
+    let query = sql::query_scalar("SELECT EXISTS (SELECT 1 FROM requests WHERE room = ? AND restored)");
+    Ok(query.bind(room.as_bytes().as_slice()).fetch_one(db).await?)
+}
+
 /// Counts an item that was dropped.
 pub(crate) async fn count_dropped(db: &mut SqliteConnection, room: &RoomId) -> Result<(), VaultError> {
     sql::query("UPDATE requests SET dropped = dropped + 1 WHERE room = ?")

@@ -64,6 +64,16 @@ pub(crate) async fn all(db: &mut SqliteConnection, chat: &RoomId) -> Result<Vec<
     query.fetch_all(db).await?.iter().map(|row| id(row, "account", AccountId::from_slice)).collect()
 }
 
+/// Returns the groups that await an account.
+pub(crate) async fn chats_of(
+    db: &mut SqliteConnection,
+    account: &AccountId,
+) -> Result<Vec<RoomId>, VaultError> {
+    let query =
+        sql::query("SELECT chat FROM awaited_members WHERE account = ?").bind(account.as_bytes().as_slice());
+    query.fetch_all(db).await?.iter().map(|row| id(row, "chat", RoomId::from_slice)).collect()
+}
+
 pub(crate) async fn find(
     db: &mut SqliteConnection,
     chat: &RoomId,

@@ -136,7 +136,7 @@ pub(crate) async fn set_decided(db: &mut SqliteConnection, change: u64) -> Resul
     let statement = "WITH queued AS (SELECT * FROM changes WHERE id < ?1 AND not_before IS NOT NULL AND state IN ('waiting', 'deciding'))
         UPDATE changes AS c SET created = max(created, coalesce((SELECT max(created) + 1 FROM queued WHERE room = c.room), 0)),
             not_before = 1 + max(coalesce((SELECT max(not_before) FROM queued WHERE room = c.room), 0),
-                coalesce((SELECT max(time) FROM memberships WHERE chat = (SELECT conversation FROM rooms WHERE room = c.room)), 0))
+                coalesce((SELECT max(time) FROM memberships WHERE chat = (SELECT coalesce(r.chat, r.room) FROM rooms r WHERE r.room = c.room)), 0))
         WHERE id = ?1";
     sql::query(statement).bind(int(change)).execute(db).await?;
     Ok(())

@@ -65,9 +65,14 @@ pub(crate) async fn set_room(
     Ok(())
 }
 
-/// Records that the hub has the room.
-pub(crate) async fn set_founded(db: &mut SqliteConnection, peer: &AccountId) -> Result<(), VaultError> {
-    sql::query("UPDATE foundings SET founded = 1 WHERE peer = ?")
+/// Records whether the hub has the room.
+pub(crate) async fn set_founded(
+    db: &mut SqliteConnection,
+    peer: &AccountId,
+    founded: bool,
+) -> Result<(), VaultError> {
+    sql::query("UPDATE foundings SET founded = ? WHERE peer = ?")
+        .bind(founded)
         .bind(peer.as_bytes().as_slice())
         .execute(db)
         .await?;

@@ -158,7 +158,7 @@ pub(crate) async fn revoke(db: &mut SqliteConnection, link: u64, now: Millis) ->
 /// Lets the sync send the listed groups to the directory again, because it may lack them or know them by a former room.
 pub(crate) async fn list_again(db: &mut SqliteConnection, chat: Option<&RoomId>) -> Result<(), VaultError> {
     let statement = "UPDATE invite_links SET listed = x'' WHERE listed IS NOT NULL
-        AND (?1 IS NULL OR room IN (SELECT room FROM rooms WHERE conversation = ?1))";
+        AND (?1 IS NULL OR room IN (SELECT room FROM rooms WHERE coalesce(chat, room) = ?1))";
     sql::query(statement).bind(chat.map(|chat| chat.as_bytes().as_slice())).execute(db).await?;
     Ok(())
 }

@@ -1,10 +1,10 @@
 //! Tables of the teams that groups follow: the rule of each group, who has come with a team, and the lists of the relays.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use posthouse_spec::cbor::List;
-use posthouse_spec::directory::{FollowedTeam, TeamList, TeamRule};
-use posthouse_spec::{AccountId, Cbor as _, Domain, Millis, RoomId, TeamId};
+use posthouse_spec::directory::{FollowedTeam, TeamChoice, TeamList, TeamRule};
+use posthouse_spec::{AccountId, Cbor as _, Domain, Millis, RoomId, Signed, TeamId};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::error::VaultError;
@@ -74,16 +74,72 @@ pub(crate) async fn put_rule(
     chat: &RoomId,
     rule: &TeamRule,
 ) -> Result<(), VaultError> {
-    sql::query("INSERT OR REPLACE INTO team_rules VALUES (?, ?)")
-        .bind(chat.as_bytes().as_slice())
-        .bind(rule.to_cbor())
-        .execute(&mut *db)
-        .await?;
+    sql::query(
+        "INSERT INTO team_rules (chat, rule) VALUES (?1, ?2)
+         ON CONFLICT DO UPDATE SET rule = ?2, choice = NULL WHERE rule <> ?2",
+    )
+    .bind(chat.as_bytes().as_slice())
+    .bind(rule.to_cbor())
+    .execute(&mut *db)
+    .await?;
     sql::query(
         "DELETE FROM team_lists WHERE NOT EXISTS (SELECT 1 FROM team_rules WHERE instr(rule, team) > 0)",
     )
     .execute(db)
     .await?;
+    Ok(())
+}
+
+/// Returns the rule of a group as an owner has signed it. The signature is not verified.
+pub(crate) async fn choice(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+) -> Result<Option<Signed<TeamChoice>>, VaultError> {
+    let query = sql::query("SELECT choice FROM team_rules WHERE chat = ? AND choice IS NOT NULL");
+    query
+        .bind(chat.as_bytes().as_slice())
+        .fetch_optional(db)
+        .await?
+        .map(|row| cbor(&row, "choice"))
+        .transpose()
+}
+
+pub(crate) async fn put_choice(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    choice: &Signed<TeamChoice>,
+) -> Result<(), VaultError> {
+    let query = sql::query("UPDATE team_rules SET choice = ? WHERE chat = ?");
+    query.bind(choice.to_cbor()).bind(chat.as_bytes().as_slice()).execute(db).await?;
+    Ok(())
+}
+
+/// Forgets all signed rules, because this device may have missed later ones.
+pub(crate) async fn forget_choices(db: &mut SqliteConnection) -> Result<(), VaultError> {
+    sql::query("UPDATE team_rules SET choice = NULL").execute(db).await?;
+    Ok(())
+}
+
+pub(crate) async fn reported_leavers(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+) -> Result<BTreeSet<AccountId>, VaultError> {
+    let query = sql::query("SELECT account FROM reported_leavers WHERE chat = ?");
+    let rows = query.bind(chat.as_bytes().as_slice()).fetch_all(db).await?;
+    rows.iter().map(|row| id(row, "account", AccountId::from_slice)).collect()
+}
+
+pub(crate) async fn set_reported_leavers(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    accounts: &BTreeSet<AccountId>,
+) -> Result<(), VaultError> {
+    let chat = chat.as_bytes().as_slice();
+    sql::query("DELETE FROM reported_leavers WHERE chat = ?").bind(chat).execute(&mut *db).await?;
+    for account in accounts {
+        let query = sql::query("INSERT INTO reported_leavers VALUES (?, ?)");
+        query.bind(chat).bind(account.as_bytes().as_slice()).execute(&mut *db).await?;
+    }
     Ok(())
 }
 
@@ -93,6 +149,7 @@ pub(crate) async fn forget(db: &mut SqliteConnection, chat: &RoomId) -> Result<(
         .bind(chat.as_bytes().as_slice())
         .execute(&mut *db)
         .await?;
+    set_reported_leavers(db, chat, &BTreeSet::new()).await?;
     put_rule(db, chat, &TeamRule { version: 0, teams: List::default() }).await
 }
 

@@ -7,6 +7,7 @@ use posthouse_crypto::{
 use posthouse_spec::account::{AliasBinding, AliasClaim, KeyClaim, LeafClaim, Login};
 use posthouse_spec::card::JoinAsk;
 use posthouse_spec::cbor::{List, Octets, Text};
+use posthouse_spec::directory::{TeamChoice, TeamRule};
 use posthouse_spec::envelope::{ENVELOPE_VERSION, Envelope, EpochEndItem, Item, LaneClass};
 use posthouse_spec::manifest::{Manifest, Node};
 use posthouse_spec::room::{CommitClaim, Decision, LeaveClaim, RejoinClaim};
@@ -121,6 +122,11 @@ pub(crate) fn good() -> Vec<Value> {
             &LeaveClaim { room, account, leaves: List::new(vec![key(LEAF).public()]).unwrap(), home: None },
         ),
         entry("signed-join-ask", PHONE, &join_ask(account)),
+        entry(
+            "signed-team-choice",
+            PHONE,
+            &TeamChoice { room, rule: TeamRule { version: 3, teams: List::default() } },
+        ),
         entry("signed-manifest", ROOT, &first_manifest()),
         entry("signed-envelope", NODE, &envelope()),
     ]

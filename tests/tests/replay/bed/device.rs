@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use parking_lot::Mutex;
 use posthouse_client::{
-    Client, Conversation, DeliveryState, Event, Message, Page, Profile, RoomState, Unlock, Until,
+    Client, Conversation, DeliveryState, Event, Message, Notice, Page, Profile, RoomState, Unlock, Until,
 };
 use posthouse_spec::room::{Role, RoomKind};
 use posthouse_spec::{AccountId, Alias, RoomId};
@@ -20,13 +21,23 @@ pub(crate) struct Device {
     pub(super) name: String,
     /// Notified when it has sent a part of its messages to another device.
     pub(crate) sends_history: Arc<Notify>,
+    /// The warnings that its user has seen.
+    pub(crate) notices: Arc<Mutex<Vec<Notice>>>,
     sync: Option<JoinHandle<()>>,
 }
 
 impl Device {
     pub(super) async fn new(name: &str, client: Client, words: String) -> Self {
         let account = client.whoami().await.expect("an account").account;
-        Self { client, account, words, name: name.to_owned(), sends_history: Arc::default(), sync: None }
+        Self {
+            client,
+            account,
+            words,
+            name: name.to_owned(),
+            sends_history: Arc::default(),
+            notices: Arc::default(),
+            sync: None,
+        }
     }
 
     /// Returns the profile and the key of the device with this name.
@@ -51,13 +62,15 @@ impl Device {
             return;
         }
         let (client, name, history) = (self.client.clone(), self.name.clone(), self.sends_history.clone());
+        let notices = self.notices.clone();
         self.sync = Some(tokio::spawn(async move {
             let (sender, mut events) = mpsc::channel(64);
             let show = async {
                 while let Some(event) = events.recv().await {
                     match event {
                         Event::Notice(notice) => {
-                            println!("    {name} is told: {}: {}", notice.code, notice.detail)
+                            println!("    {name} is told: {}: {}", notice.code, notice.detail);
+                            notices.lock().push(notice);
                         }
                         Event::History(progress) if !progress.incoming && progress.percent > 0 => {
                             history.notify_waiters()
@@ -88,9 +101,13 @@ impl Device {
 
     /// Returns the id under which this device knows a group. Somebody who has joined it after a move knows it by a later room.
     pub(crate) async fn id_of(&self, group: &RoomId) -> RoomId {
+        self.only_group().await.unwrap_or(*group)
+    }
+
+    pub(crate) async fn only_group(&self) -> Option<RoomId> {
         let mut groups = self.client.rooms().await.expect("the rooms");
         groups.retain(|room| room.kind == RoomKind::Group);
-        if let [only] = &groups[..] { only.room } else { *group }
+        if let [only] = &groups[..] { Some(only.room) } else { None }
     }
 
     /// Returns the direct chat with an account, by the address that this device knows for it.

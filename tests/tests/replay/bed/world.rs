@@ -186,6 +186,11 @@ impl World {
         self.add_device(name, client, words).await;
     }
 
+    pub(crate) async fn revoke(&self, by: &str, name: &str) {
+        let device = self[name].client.whoami().await.expect("an account").device.to_string();
+        self[by].client.revoke_device(&device, Some(&self[by].words)).await.expect("a device of the account");
+    }
+
     pub(crate) async fn back_up(&self, name: &str) {
         let device = &self[name];
         let _ = std::fs::remove_file(device.backup());
@@ -246,8 +251,7 @@ impl World {
 
 /// Chats.
 impl World {
-    /// Creates a group, and waits until all members have joined it and renewed their leaves.
-    pub(crate) async fn group(&self, owner: &str, others: &str) -> RoomId {
+    pub(crate) async fn begin_group(&self, owner: &str, others: &str) -> RoomId {
         let mut members = Vec::new();
         for name in others.split_whitespace() {
             members.push(self[name].alias().await);
@@ -255,7 +259,12 @@ impl World {
         let suite = if self.seed % 8 == 7 { Suite::PostQuantum } else { Suite::Classic };
         let wanted =
             NewRoom { kind: RoomKind::Group, name: "G".into(), description: String::new(), members, suite };
-        let group = self[owner].client.create_room(&wanted).await.expect("a group").room;
+        self[owner].client.create_room(&wanted).await.expect("a group").room
+    }
+
+    /// Creates a group, and waits until all members have joined it and renewed their leaves.
+    pub(crate) async fn group(&self, owner: &str, others: &str) -> RoomId {
+        let group = self.begin_group(owner, others).await;
         for name in others.split_whitespace() {
             self.joins(name, &group).await;
         }

@@ -107,10 +107,10 @@ async fn delivery(world: &World, record: &Record, written: &Written) {
     );
     for reader in record.people.iter().copied().filter(|reader| reader != author) {
         if !written.members.contains(&world[reader].account) {
-            assert!(
-                record.has_come_back(reader) || !world[reader].has_anywhere(text).await,
-                "removals: {reader} reads `{text}`, although {author} knew of the removal"
-            );
+            if !record.has_come_back(reader) && world[reader].has_anywhere(text).await {
+                world.show_chats().await;
+                panic!("removals: {reader} reads `{text}`, although {author} knew of the removal");
+            }
         } else if [reader, author]
             .iter()
             .all(|name| (to.is_some() || record.was_always_member(name)) && !exempt.contains(name))
