@@ -170,7 +170,7 @@ impl Client {
             return Err(LinkFault::Member(room).into());
         }
         let before = joins::find(tx.vault.db()?, &link.key).await?;
-        if let Some(before) = before.filter(|before| !before.state.is_over()) {
+        if let Some(before) = before.filter(|before| !before.state.is_over() && before.maker == link.maker) {
             self.finish(tx).await?;
             return Ok(before.shown());
         }

@@ -14,6 +14,7 @@ use crate::model::invite_link::Applicant;
 use crate::model::room_change::RoomChange;
 use crate::vault::rooms::applicants::{ApplicantRow, ApplicantState};
 use crate::vault::rooms::invite_links::LinkRow;
+use crate::vault::rooms::teams::{self, Tie};
 use crate::vault::rooms::{cards, changes, invite_links, memberships, profiles, room};
 
 /// What is known of the room and of the applicant.
@@ -60,8 +61,11 @@ pub(crate) async fn decide(
     // Only a person undoes a removal. The request may even be older than the removal, because clients repeat it daily.
     let chat = room::chat_id(tx.vault.db()?, &applicant.room).await?;
     let known = memberships::of(tx.vault.db()?, &chat, &applicant.account).await?.membership.state;
+    let is_excluded =
+        teams::member(tx.vault.db()?, &chat, &applicant.account, Tie::Excluded).await?.is_some();
+    let was_removed = known == MembershipState::Removed || is_excluded && known != MembershipState::Left;
     let outcome = match current_outcome(tx, &applicant).await? {
-        JoinOutcome::Admitted if must_wait || known == MembershipState::Removed => JoinOutcome::Waits,
+        JoinOutcome::Admitted if must_wait || was_removed => JoinOutcome::Waits,
         outcome => outcome,
     };
     match outcome {

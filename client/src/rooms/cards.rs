@@ -8,7 +8,7 @@ use posthouse_spec::client::delivery::CardDelivery;
 use posthouse_spec::{PublicKey, Signed};
 
 use super::client_tx::ClientTx;
-use super::moved_accounts;
+use super::{leaving, moved_accounts};
 use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::invite_link::JoinState;
@@ -25,7 +25,10 @@ const MAX_APPLICANTS: u64 = 10_000;
 pub(crate) async fn take(tx: &mut ClientTx<'_>, card: &CardDelivery) -> Result<(), ClientError> {
     match open_card(&tx.owner.seal, &card.sealed) {
         Ok(Card::Moved(moved)) => return moved_accounts::take_moved(tx, &moved).await,
-        Ok(Card::Readmit(claim)) => return moved_accounts::take_readmit(tx, claim).await,
+        Ok(Card::Readmit(claim)) => {
+            leaving::take_card(tx, &claim).await?;
+            return moved_accounts::take_readmit(tx, claim).await;
+        }
         _ => {}
     }
     for link in invite_links::all(tx.vault.db()?).await? {

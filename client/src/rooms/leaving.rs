@@ -4,20 +4,21 @@
 //! Each of these clients waits for a random time, those of admins and owners a shorter one. If
 //! another client was faster, there is nothing left to do.
 
+use posthouse_spec::card::Card;
 use posthouse_spec::cbor::Cbor as _;
 use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::room::{LeaveClaim, Role};
-use posthouse_spec::{AccountId, Millis, PublicKey, Signed};
+use posthouse_spec::{AccountId, Millis, PublicKey, RoomId, Signed};
 
 use super::client_tx::ClientTx;
-use super::{closed, membership};
+use super::{closed, membership, moved_accounts};
 use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
 use crate::vault::people::requests;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{members, memberships, successors};
+use crate::vault::rooms::{members, memberships, room, successors};
 
 /// Maximum delay for admins and owners, milliseconds.
 const MANAGERS_WAIT_MS: u64 = 1_000;
@@ -114,6 +115,41 @@ pub(crate) async fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> 
         return Ok(());
     }
     queue_leave_claim(tx, room).await
+}
+
+/// Answers the invitation to a successor of a room that the user has left, if no commit has confirmed that. The founder may have missed it.
+pub(crate) async fn tell_founder(
+    tx: &mut ClientTx<'_>,
+    room: &RoomId,
+    founder: &AccountId,
+) -> Result<(), ClientError> {
+    if room::by_id(tx.vault.db()?, room).await?.is_some_and(|room| room.state == RoomState::Left)
+        && let Some(claim) =
+            tx.vault.room(room).ok().and_then(|(state, _)| state.leave_claim(&tx.owner.device).ok())
+        && let Some(founder) = tx.account_of(founder).await?
+    {
+        moved_accounts::queue_card(tx.vault.db()?, &founder, founder.home(), &Card::Readmit(claim)).await?;
+        tx.work = true;
+    }
+    Ok(())
+}
+
+/// Processes such an answer. The leave counts from the time of the move, so that a later addition outweighs it.
+pub(super) async fn take_card(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>) -> Result<(), ClientError> {
+    if let Ok(LeaveClaim { room, account, home: None, .. }) = signed.peek()
+        && tx
+            .vault
+            .room(&room)
+            .is_ok_and(|(state, _)| state.check_leave(signed).is_ok_and(|leaves| !leaves.is_empty()))
+        && let Some(current) =
+            room::current(tx.vault.db()?, &room).await?.filter(|current| current.first_epoch.0 == 0)
+        && successors::find(tx.vault.db()?, &current.room).await?.is_some_and(|next| next.previous == room)
+    {
+        let moved = room::created(tx.vault.db()?, &current.room).await?;
+        membership::apply::left(tx, &current, &account, tx.relay_time(moved)).await?;
+        membership::apply::enforce(tx, &current).await?;
+    }
+    Ok(())
 }
 
 /// Repeats the leave claim if the leaf that a roster still lists is the one that has left. A restore may have lost the claim, or it may

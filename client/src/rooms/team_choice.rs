@@ -118,17 +118,14 @@ fn own_rule(tx: &ClientTx<'_>, room: &RoomRow, signed: &Signed<TeamChoice>) -> O
     (is_own && choice.room == room.current).then(|| choice.rule.clone())
 }
 
-/// Asks the user, once, to choose the teams that a member names, unless another device of the account may know them.
+/// Asks the user, once, to choose the teams that a member names.
 async fn show_unsigned(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     account: AccountId,
     rule: &TeamRule,
 ) -> Result<(), ClientError> {
-    if rule.teams.is_empty()
-        || tx.owner.account.now().devices().len() > 1
-        || system_messages::is_told_of_teams(tx.vault.db()?, &room.chat).await?
-    {
+    if rule.teams.is_empty() || system_messages::is_told_of_teams(tx.vault.db()?, &room.chat).await? {
         return Ok(());
     }
     let mut teams = Vec::new();

@@ -57,7 +57,7 @@ pub(super) async fn update(
     tx.tell(&room.room, &Unread { leavers: List::new(Vec::from_iter(now)).ok(), ..Unread::default() }).await
 }
 
-/// Processes a report. It counts from an admin, and from a member who has come with a team.
+/// Processes a report. It counts from an admin, and from a member at a team's relay.
 pub(super) async fn take(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -70,7 +70,7 @@ pub(super) async fn take(
     else {
         return Ok(());
     };
-    if author.role < Role::Admin && !teams::members(db, &room.chat).await?.contains_key(by) {
+    if author.role < Role::Admin && rule.teams.iter().all(|team| team.domain != author.home) {
         return Ok(());
     }
     let (before, homes) = (all(db, room).await?, team_rule::homes(db, room).await?);

@@ -125,7 +125,7 @@ async fn changed(
     owner: Option<AccountId>,
 ) -> Result<(), ClientError> {
     for (account, member) in teams::members(tx.vault.db()?, &room.chat).await? {
-        if !rule.teams.iter().any(|team| teams::key(team) == member.team) {
+        if member.tie != Tie::Excluded && !rule.teams.iter().any(|team| teams::key(team) == member.team) {
             if member.tie == Tie::Wanted {
                 changes::withdraw(tx.vault.db()?, &room.current, &account, Automatic::Invitation).await?;
             }

@@ -16,7 +16,7 @@ use crate::model::moving::ChatNotice;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::offers;
 use crate::rooms::offers::Verdict;
-use crate::rooms::{readmission, room_events};
+use crate::rooms::{leaving, readmission, room_events};
 use crate::vault::people::contacts::Relationship;
 use crate::vault::people::requests::{Answer, RequestRow};
 use crate::vault::people::{contacts, requests};
@@ -84,6 +84,8 @@ pub(super) async fn admit(
         Verdict::Unrelated | Verdict::Return(_) => {
             if let Verdict::Return(succession) = &verdict {
                 successors::put(tx.vault.db()?, &request.room, succession, None).await?;
+                leaving::tell_founder(&mut tx, &succession.previous, &request.account).await?;
+                context.signals.want_work();
             }
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.
             let is_blocked = contacts::alias_and_standing(tx.vault.db()?, &request.account).await?.1

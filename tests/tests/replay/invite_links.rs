@@ -198,3 +198,18 @@ fn a_group_that_has_moved_can_be_taken_out_of_the_directory() {
         assert_eq!(page.expect("a directory").groups.len(), 0);
     });
 }
+
+#[test]
+fn a_link_with_the_new_address_works_after_the_former_one_has_failed() {
+    story(async |world| {
+        world.add_people("olga@a bob@b").await;
+        let (group, terms) =
+            (world.group("olga", "").await, LinkTerms { approve: false, uses: None, days: None });
+        let former = world["olga"].client.create_link(&group, terms).await.expect("she may add people");
+        world.move_account("olga", "b").await.expect("the account moves");
+        world.relay("a").kill().await;
+        assert!(!gets_in(world, "bob", &former.link, &group).await);
+        let links = world["olga"].client.links(&group).await.expect("the group");
+        assert!(gets_in(world, "bob", &links[0].link, &group).await);
+    });
+}

@@ -1,6 +1,6 @@
 //! People whose organisation suspends or deletes their account.
 
-use posthouse_client::{Conversation, MessageState, OldDevices, RoomChange, RoomState};
+use posthouse_client::{Conversation, LinkTerms, MessageState, OldDevices, RoomChange, RoomState};
 use posthouse_spec::RoomId;
 use posthouse_spec::room::Role;
 
@@ -281,6 +281,16 @@ async fn lose_the_only_admin(world: &mut World, old: OldDevices) {
     world.recover("phone", "olga", old).await;
     world.joins("phone", &group).await;
     world.all_see("phone bob", &group, "olga:owner bob:member finn:member").await;
+    let link = world["phone"]
+        .client
+        .create_link(
+            &world["phone"].id_of(&group).await,
+            LinkTerms { approve: false, uses: None, days: None },
+        )
+        .await;
+    world["eve"].client.join(&link.expect("she may add people").link).await.expect("a link");
+    world.wait(30).await;
+    assert_eq!(world["eve"].state(&group).await, Some(RoomState::Removed));
 }
 
 #[test]
@@ -307,7 +317,7 @@ fn a_member_who_has_missed_the_end_of_a_rule_does_not_bring_it_back() {
         world.wait(5).await;
         world.offline("olga").await;
         world.pass_days(32).await;
-        world.recover("phone", "olga", OldDevices::Revoke).await;
+        world.recover("phone", "olga", OldDevices::Keep).await;
         world.online("bob").await;
         world.joins("phone", &group).await;
         let is_asked =
@@ -322,7 +332,8 @@ fn an_outsider_is_warned_of_somebody_who_has_left_the_team() {
     story(async |world| {
         world.add_relay("a", true).await;
         world.add_people("olga@a bob@a eve@a out@b").await;
-        let group = team_group(world, "olga bob eve").await;
+        let group = team_group(world, "olga eve").await;
+        world.change("olga", &group, "add", "bob").await;
         world.change("olga", &group, "add", "out").await;
         world.joins("out", &group).await;
         world.offline("olga").await;
@@ -350,5 +361,19 @@ fn a_moved_group_stops_waiting_for_a_deleted_member() {
         world.wait(30).await;
         world.restore_links();
         world.all_see("olga bob", &group, "olga:owner bob:member").await;
+    });
+}
+
+#[test]
+fn choosing_the_teams_again_does_not_undo_a_removal_by_hand() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a eve@a").await;
+        let group = team_group(world, "olga eve").await;
+        world.change("olga", &group, "remove", "eve").await;
+        world["olga"].client.set_room_teams(&group, &[]).await.expect("she owns it");
+        world.follow_teams("olga", &group).await;
+        world.wait(60).await;
+        world.all_see("olga", &group, "olga:owner").await;
     });
 }

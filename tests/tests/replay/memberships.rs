@@ -249,3 +249,21 @@ fn a_ban_that_has_waited_with_a_move_holds_in_the_rival_that_wins() {
         world.never_gets("cara", "salaries").await;
     });
 }
+
+#[test]
+fn a_leave_holds_that_a_restore_has_lost_together_with_a_commit() {
+    story(async |world| {
+        world.add_people("olga@a adam@a dan@a").await;
+        let group = world.group("olga", "adam dan").await;
+        world.relay("a").back_up().await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("olga").await;
+        world.offline("adam").await;
+        world["dan"].client.leave(&group).await.expect("he is a member");
+        world.wait(5).await;
+        world.relay("a").restore().await;
+        world.online("olga").await;
+        world.online("adam").await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+    });
+}
