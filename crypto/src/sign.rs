@@ -113,18 +113,37 @@ pub fn verify_any<T: Payload>(
 /// The key or the signature is invalid.
 pub fn verify_raw(key: &PublicKey, message: &[u8], signature: &Signature) -> Result<(), VerifyError> {
     let point = VerifyingKey::from_bytes(key.as_bytes()).map_err(|_| VerifyError::BadKey(*key))?;
-    // The library accepts two encodings for some points, and keeps the bytes that it was given.
-    let is_canonical = point.to_edwards().compress().as_bytes() == key.as_bytes();
-    if !is_canonical || point.is_weak() {
+    if !is_reduced(key.as_bytes()) || point.is_weak() {
         return Err(VerifyError::BadKey(*key));
     }
     let signature = ed25519_dalek::Signature::from_bytes(signature.as_bytes());
     point.verify_strict(message, &signature).map_err(|_| VerifyError::BadSignature)
 }
 
+/// Checks whether the y coordinate of a point is below the prime 2^255 - 19, which the library does not require. The only other
+/// non-canonical encodings have a sign for x = 0, and those points have small order.
+fn is_reduced([low, middle @ .., high]: &[u8; 32]) -> bool {
+    *low < 0xed || *middle != [0xff; 30] || high | 0x80 != 0xff
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_key_is_usable_exactly_if_it_has_large_order_and_encodes_to_the_same_bytes() {
+        for (middle, high) in [(0, 0), (0, 0x80), (0xff, 0x7f), (0xff, 0xff), (0xff, 0x7e), (0xfe, 0x7f)] {
+            for low in 0..=u8::MAX {
+                let mut bytes = [middle; 32];
+                (bytes[0], bytes[31]) = (low, high);
+                let is_usable = VerifyingKey::from_bytes(&bytes)
+                    .is_ok_and(|point| !point.is_weak() && point.to_edwards().compress().0 == bytes);
+                let key = PublicKey::new(bytes);
+                let wanted = if is_usable { VerifyError::BadSignature } else { VerifyError::BadKey(key) };
+                assert_eq!(verify_raw(&key, b"", &Signature::new([0; 64])), Err(wanted));
+            }
+        }
+    }
 
     #[test]
     fn a_key_in_a_second_form_is_refused() {

@@ -76,18 +76,23 @@ pub(super) fn check_leaf(leaf: &LeafNode) -> Result<Verified<LeafClaim>, LeafCla
     {
         return Err(LeafClaimFault::Lifetime);
     }
-    let credential = leaf.credential();
-    if credential.credential_type() != suite::CREDENTIAL {
-        return Err(LeafClaimFault::CredentialType(credential.credential_type().into()));
-    }
-    let content = Bytes::copy_from_slice(credential.serialized_content());
-    let signed = Signed::<LeafClaim>::from_bytes(content).map_err(LeafClaimFault::Malformed)?;
+    let signed = signed_claim(leaf)?;
     let claimed = signed.peek().map_err(LeafClaimFault::Malformed)?;
     let claim = verify(&signed, &PublicKey::from(claimed.device)).map_err(LeafClaimFault::Signature)?;
     if claim.leaf_key.as_bytes() != leaf.signature_key().as_slice() {
         return Err(LeafClaimFault::LeafKey);
     }
     Ok(claim)
+}
+
+/// Returns the claim of a leaf, without verifying it.
+pub(super) fn signed_claim(leaf: &LeafNode) -> Result<Signed<LeafClaim>, LeafClaimFault> {
+    let credential = leaf.credential();
+    if credential.credential_type() != suite::CREDENTIAL {
+        return Err(LeafClaimFault::CredentialType(credential.credential_type().into()));
+    }
+    Signed::from_bytes(Bytes::copy_from_slice(credential.serialized_content()))
+        .map_err(LeafClaimFault::Malformed)
 }
 
 fn is_endless(lifetime: &Lifetime) -> bool {

@@ -16,7 +16,7 @@ use rand_core::CryptoRng;
 use super::storage::Kind;
 use super::{Keys, config};
 use crate::hash::key_package_hash;
-use crate::room::credential::check_leaf;
+use crate::room::credential::signed_claim;
 use crate::room::{RoomError, suite};
 use crate::secret::SigningKey;
 
@@ -87,8 +87,11 @@ pub fn key_package(
 /// # Errors
 /// The stored keys are damaged.
 pub fn forget_key_packages(keys: &mut Keys, since: Millis) -> Result<usize, RoomError> {
-    let lapsed =
-        |package: &KeyPackage| check_leaf(package.leaf_node()).is_ok_and(|claim| claim.not_after < since);
+    // This device has signed the claims, so they need no verification.
+    let lapsed = |package: &KeyPackage| {
+        let claim = signed_claim(package.leaf_node()).ok().and_then(|signed| signed.peek().ok());
+        claim.is_some_and(|claim| claim.not_after < since)
+    };
     keys.store().forget_key_packages(lapsed).map_err(|error| RoomError::BadState(error.to_string()))
 }
 
