@@ -48,8 +48,8 @@ impl Store {
         rows.iter().map(|row| row.fixed(0, RoomId::from_slice)).collect()
     }
 
-    /// Answers `lost` to messages that have waited since `before` for an unknown room whose hub is
-    /// this relay or their origin. No third relay can be late with its Welcome, so a restore has
+    /// Answers `lost` to messages that have waited since `before` for an unknown room, if its hub is
+    /// this relay or has sent one of them. Then the Welcome cannot be late, so a restore has
     /// probably lost the room. The messages stay, in case it becomes known after all. A room
     /// that this relay had left counts as unknown.
     ///
@@ -58,11 +58,13 @@ impl Store {
     pub async fn report_lost_rooms(&self, now: Millis, before: Millis) -> Result<(), StoreError> {
         loop {
             let rows = Query::new(
-                "SELECT id FROM aside a WHERE reported = 0 AND received < ? AND (hub = origin OR hub = ?) \
+                "SELECT id FROM aside a WHERE reported = 0 AND received < ? \
+                 AND (hub = ? OR (room, hub) IN (SELECT room, origin FROM aside WHERE hub = origin AND received < ?)) \
                  AND NOT EXISTS (SELECT 1 FROM rooms r WHERE r.room = a.room AND r.active = 1) ORDER BY received, id LIMIT ?",
             )
             .bind(sql(before.0))
             .bind(self.domain().as_str())
+            .bind(sql(before.0))
             .bind(RELEASE_CHUNK)
             .fetch_all(self.readers())
             .await
