@@ -62,7 +62,8 @@ pub(crate) async fn decide(
     let chat = room::chat_id(tx.vault.db()?, &applicant.room).await?;
     let known = memberships::of(tx.vault.db()?, &chat, &applicant.account).await?.membership.state;
     let is_excluded =
-        teams::member(tx.vault.db()?, &chat, &applicant.account, Tie::Excluded).await?.is_some();
+        teams::member(tx.vault.db()?, &chat, &applicant.account, Tie::Excluded).await?.is_some()
+            || shared_links::was_removed(tx.vault.db()?, &applicant).await?;
     let was_removed = known == MembershipState::Removed || is_excluded && known != MembershipState::Left;
     let outcome = match current_outcome(tx, &applicant).await? {
         JoinOutcome::Admitted if must_wait || was_removed => JoinOutcome::Waits,

@@ -17,8 +17,8 @@ use super::devices::Urgency;
 use super::membership::commits::Commit;
 use super::owners;
 use super::{
-    bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership, profile,
-    readmission, roles, room_events, slots, team_rule,
+    bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership,
+    missed_changes, profile, readmission, roles, room_events, slots, team_rule,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -250,6 +250,7 @@ async fn follow_members(
         Committer::Member(by)
             if room.is_current() || devices::is_active(tx, &by.account, &by.device).await? =>
         {
+            missed_changes::catch_up(tx, room, &by.account, (&before.context, &after.context)).await?;
             membership::commits::take(tx, room, &Commit { by: by.account, change, time }, &came, &gone).await
         }
         Committer::External(by) if room.is_current() && by.device == tx.owner.device.device_id() => {

@@ -254,6 +254,10 @@ async fn wanted_changes(
 ) -> Result<(Vec<ChangeRow>, BTreeMap<u64, Membership>), ClientError> {
     let (mut wanted, mut decisions) = (Vec::new(), BTreeMap::new());
     for change in changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await? {
+        if change.automatic && matches!(change.change, RoomChange::Ban { .. }) && !tx.is_live() {
+            // The mailbox may have the end of this ban.
+            continue;
+        }
         if let Some(decision) = membership::apply::of_change(tx, &change).await? {
             let known = memberships::of(tx.vault.db()?, &change.chat, &decision.account).await?;
             if membership::rules::contradicts(&known.membership, &decision) {

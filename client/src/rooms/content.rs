@@ -14,7 +14,7 @@ use super::client_tx::ClientTx;
 use super::{
     authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
     introduction, leaving, lost_messages, membership, message_actions, missed_changes, notes, profile,
-    readmission, room_events, slots, team_choice, team_leavers, team_rule, timers, undecrypted,
+    readmission, room_events, slots, team_choice, team_leavers, timers, undecrypted,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -238,7 +238,7 @@ async fn take_statements(
         team_leavers::take(tx, room, &by, leavers).await?;
     }
     if let Some(excluded) = &said.excluded {
-        team_rule::take_excluded(tx, room, &by, excluded).await?;
+        membership::statements::take_excluded(tx, room, &by, excluded).await?;
     }
     Ok(())
 }

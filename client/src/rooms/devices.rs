@@ -138,6 +138,8 @@ pub(crate) struct DeviceComparison {
     pub(crate) is_represented: bool,
     /// Whether a device is in the room that is not active, or that names another relay.
     pub(crate) has_revoked: bool,
+    /// Whether a leaf names a later position of the chain, and a relay is being asked for it.
+    pub(crate) awaits_chain: bool,
     /// Whether its leaves are from before a move.
     has_moved: bool,
     /// Whether one of its leaves belongs to an active device, which can sign a claim.
@@ -193,6 +195,8 @@ async fn compare_with(
     let mut leaves = tx.vault.room(room)?.0.members();
     leaves.retain(|leaf| leaf.member.account == account);
     let has_moved = !chain.is_deleted && leaves.iter().any(|leaf| chain.has_left(leaf));
+    let awaits_chain =
+        !chain.asked.is_empty() && leaves.iter().any(|leaf| leaf.claim.seq > chain.account.seq());
     let there: Vec<Member> = leaves.into_iter().map(|leaf| leaf.member).collect();
     let has = |leaf: &Member| chain.has(leaf, &foreign);
     // A foreign leaf must not draw the account's real devices into a room.
@@ -222,6 +226,7 @@ async fn compare_with(
         has_active_leaf: there.iter().any(|leaf| chain.active.contains(&leaf.device)),
         is_represented: !has_moved && there.iter().any(has),
         has_revoked: !there.iter().all(has),
+        awaits_chain,
         has_moved,
         replacement,
         account: chain.account,

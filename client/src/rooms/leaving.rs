@@ -4,10 +4,12 @@
 //! Each of these clients waits for a random time, those of admins and owners a shorter one. If
 //! another client was faster, there is nothing left to do.
 
+use posthouse_crypto::room::Observer;
 use posthouse_spec::card::Card;
-use posthouse_spec::cbor::Cbor as _;
+use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Extras, MimiContent};
-use posthouse_spec::room::{LeaveClaim, Role};
+use posthouse_spec::limits::MAX_DEVICES;
+use posthouse_spec::room::{LeaveClaim, MembershipState, Role};
 use posthouse_spec::{AccountId, Millis, PublicKey, RoomId, Signed};
 
 use super::client_tx::ClientTx;
@@ -16,6 +18,7 @@ use crate::error::ClientError;
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::outbox;
 use crate::vault::people::requests;
+use crate::vault::people::requests::RequestRow;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{members, memberships, room, successors};
@@ -117,37 +120,58 @@ pub(crate) async fn renew_leave_claim(tx: &mut ClientTx<'_>, room: &RoomRow) -> 
     queue_leave_claim(tx, room).await
 }
 
-/// Answers the invitation to a successor of a room that the user has left, if no commit has confirmed that. The founder may have missed it.
-pub(crate) async fn tell_founder(
+/// Answers the invitation to a successor of a room that the user has left, with a leave claim for the new leaves. The inviter may have
+/// missed the leave, and may lack the right to remove anybody.
+pub(crate) async fn answer_invitation(
     tx: &mut ClientTx<'_>,
-    room: &RoomId,
-    founder: &AccountId,
+    previous: &RoomId,
+    request: &RequestRow,
 ) -> Result<(), ClientError> {
-    if room::by_id(tx.vault.db()?, room).await?.is_some_and(|room| room.state == RoomState::Left)
-        && let Some(claim) =
-            tx.vault.room(room).ok().and_then(|(state, _)| state.leave_claim(&tx.owner.device).ok())
-        && let Some(founder) = tx.account_of(founder).await?
+    if room::by_id(tx.vault.db()?, previous).await?.is_some_and(|room| room.state == RoomState::Left)
+        && let Some(welcome) = requests::welcome(tx.vault.db()?, &request.room).await?
+        && let Ok(room) = Observer::from_group_info(&welcome.group_info)
+        && let Some(inviter) = tx.account_of(&request.account).await?
     {
-        moved_accounts::queue_card(tx.vault.db()?, &founder, founder.home(), &Card::Readmit(claim)).await?;
+        let account = tx.owner.account.id();
+        let own = room.members().into_iter().filter(|leaf| leaf.member.account == account);
+        let mut leaves: Vec<_> = own.map(|leaf| leaf.claim.leaf_key).collect();
+        // A leaf that has left shows the inviter which membership has ended.
+        leaves.extend(unconfirmed_leaves(tx, previous).first().filter(|_| leaves.len() < MAX_DEVICES));
+        let leaves = List::new(leaves).unwrap_or_default();
+        let claim = tx.owner.device.sign(&LeaveClaim { room: request.room, account, leaves, home: None });
+        moved_accounts::queue_card(tx.vault.db()?, &inviter, inviter.home(), &Card::Readmit(claim)).await?;
         tx.work = true;
     }
     Ok(())
 }
 
-/// Processes such an answer. The leave counts from the time of the move, so that a later addition outweighs it.
+/// Processes such an answer like any leave claim, unless somebody has added or removed the person since the leave.
 pub(super) async fn take_card(tx: &mut ClientTx<'_>, signed: &Signed<LeaveClaim>) -> Result<(), ClientError> {
-    if let Ok(LeaveClaim { room, account, home: None, .. }) = signed.peek()
-        && tx
-            .vault
-            .room(&room)
-            .is_ok_and(|(state, _)| state.check_leave(signed).is_ok_and(|leaves| !leaves.is_empty()))
-        && let Some(current) =
-            room::current(tx.vault.db()?, &room).await?.filter(|current| current.first_epoch.0 == 0)
-        && successors::find(tx.vault.db()?, &current.room).await?.is_some_and(|next| next.previous == room)
-    {
-        let moved = room::created(tx.vault.db()?, &current.room).await?;
-        membership::apply::left(tx, &current, &account, tx.relay_time(moved)).await?;
-        membership::apply::enforce(tx, &current).await?;
+    let Ok(LeaveClaim { room, account, leaves, home: None }) = signed.peek() else { return Ok(()) };
+    let db = tx.vault.db()?;
+    let (Some(mut room), Some(succession)) =
+        (room::by_id(db, &room).await?, successors::find(db, &room).await?)
+    else {
+        return Ok(());
+    };
+    let (known, moved) =
+        (memberships::of(db, &room.chat, &account).await?, room::created(db, &room.room).await?);
+    let moved = tx.relay_time(moved);
+    // Of several devices, the one that answers may not know that another one has joined again.
+    let has_left = tx.vault.room(&succession.previous).is_ok_and(|(state, _)| {
+        state.members().iter().any(|leaf| {
+            leaf.member.account == account
+                && (leaves.contains(&leaf.claim.leaf_key)
+                    || leaves.len() == 1 && state.has_acted(leaf.member.leaf))
+        })
+    });
+    let counts = match known.membership.state {
+        // Only the founder's device knows the time of the move.
+        MembershipState::Added => has_left && room.first_epoch.0 == 0 && known.membership.time < moved,
+        state => state == MembershipState::Left,
+    };
+    if counts && tx.vault.room(&room.room).is_ok_and(|(state, _)| state.check_leave(signed).is_ok()) {
+        take(tx, &mut room, &account, signed.clone(), moved).await?;
     }
     Ok(())
 }
@@ -159,12 +183,7 @@ pub(crate) async fn repeat(
     room: &RoomRow,
     listed: &[PublicKey],
 ) -> Result<bool, ClientError> {
-    let claim = tx
-        .vault
-        .room(&room.room)
-        .ok()
-        .and_then(|(state, _)| state.leave_claim(&tx.owner.device).ok()?.peek().ok());
-    if !claim.is_some_and(|claim| listed.iter().any(|key| claim.leaves.contains(key))) {
+    if !unconfirmed_leaves(tx, &room.room).iter().any(|key| listed.contains(key)) {
         return Ok(false);
     }
     // A client of 0.3.0 would take the repetition for an answer to the invitation to a successor.
@@ -177,4 +196,11 @@ pub(crate) async fn repeat(
         }
     }
     renew_leave_claim(tx, room).await.map(|()| true)
+}
+
+/// Returns the keys of this account's leaves in a room that it has left, until a commit has removed them.
+fn unconfirmed_leaves(tx: &mut ClientTx<'_>, room: &RoomId) -> Vec<PublicKey> {
+    let claim =
+        tx.vault.room(room).ok().and_then(|(state, _)| state.leave_claim(&tx.owner.device).ok()?.peek().ok());
+    claim.map_or_else(Vec::new, |claim| claim.leaves.into_vec())
 }

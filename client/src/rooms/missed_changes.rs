@@ -1,15 +1,19 @@
-//! Repeats the user's changes of roles, bans and rules that the founder of a successor did not know.
+//! Repeats the changes of roles, bans and rules that the founder of a successor did not know.
 
 use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
+use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, Epoch, RoomId};
 
 use super::client_tx::ClientTx;
 use super::succession_rules::{self, GroupState};
 use crate::error::ClientError;
+use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
+use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, members, room, roster_checks, successors};
+use crate::vault::rooms::successors::Succession;
+use crate::vault::rooms::{changes, contexts, members, memberships, room, roster_checks, successors};
 
 /// Returns the roles, rules and members of a group, also those who are awaited.
 pub(super) async fn group_state(
@@ -113,5 +117,66 @@ async fn repeat_changes(
             tx.work = true;
         }
     }
+    Ok(())
+}
+
+/// Repeats a commit of the previous room in this device's successor, while nobody else is invited to it. A user can move a group
+/// before the device has read its mailbox, and the author of the commit may never be back to repeat it.
+pub(super) async fn catch_up(
+    tx: &mut ClientTx<'_>,
+    previous: &RoomRow,
+    by: &AccountId,
+    (old, new): (&RoomContext, &RoomContext),
+) -> Result<(), ClientError> {
+    let (db, current, own) = (tx.vault.db()?, &previous.current, tx.owner.account.id());
+    if previous.is_current() || old == new {
+        return Ok(());
+    }
+    // Who takes a group over does not want the former owners back.
+    let continues = |next: &Succession| {
+        (next.previous, next.founder) == (previous.room, own) && (next.is_acting || next.role == Role::Owner)
+    };
+    let Some(succession) = successors::find(db, current).await?.filter(continues) else { return Ok(()) };
+    let queued = changes::of_room(db, current).await?;
+    // The author may lose their rights by a change that the user has asked for.
+    let is_author_affected =
+        queued.iter().any(|row| row.account == Some(*by) && !row.carried && !row.automatic);
+    if is_author_affected
+        || members::list(db, current).await?.len() > 1
+        || queued.iter().any(|row| row.carried && row.state != ChangeState::Waiting)
+        || !memberships::belongs(db, previous, by).await?
+    {
+        return Ok(());
+    }
+    for (change, account) in succession_rules::changes_between(old, new) {
+        let mut is_overruled = account == Some(own);
+        for row in &queued {
+            if row.account == account && succession_rules::compete(&row.change, &change) {
+                is_overruled |= !row.automatic && row.state != ChangeState::Refused;
+                if row.automatic && row.state == ChangeState::Waiting {
+                    changes::remove(db, row.id).await?;
+                }
+            }
+        }
+        if !is_overruled {
+            changes::insert_automatic(db, current, &change, account.as_ref(), tx.now).await?;
+        }
+    }
+    let role = new.role(&own);
+    if role != old.role(&own) {
+        successors::put(
+            db,
+            current,
+            &Succession { role, is_acting: role < Role::Owner, ..succession },
+            Some(tx.now),
+        )
+        .await?;
+    }
+    // The invitations go last, so that nobody sees the outdated roles.
+    for account in queued.iter().filter(|row| row.carried).filter_map(|row| row.account).collect::<Vec<_>>() {
+        changes::withdraw(db, current, &account, Automatic::Invitation).await?;
+        changes::insert_carried(db, current, &account, tx.now).await?;
+    }
+    tx.work = true;
     Ok(())
 }

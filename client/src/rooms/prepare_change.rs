@@ -460,6 +460,11 @@ async fn prepare_devices(
     let mut tx = ClientTx::begin(context).await?;
     let found = devices::compare(&mut tx, &room.room, &account).await?;
     tx.commit().await?;
+    let may_return = clock::now().0.saturating_sub(change.created.0) < RETURN_MS;
+    if may_return && found.as_ref().is_some_and(|found| found.awaits_chain && !found.is_represented) {
+        // By the outdated chain, the member's only device would be removed, and the member with it.
+        return Ok(Prepared::Postponed("waiting for their relay to confirm their new device".to_owned()));
+    }
     let Some(found) = found.filter(|found| !found.missing.is_empty()) else {
         return Ok(Prepared::Ready);
     };
@@ -474,7 +479,6 @@ async fn prepare_devices(
         }
         Err(error) => return Err(error),
     };
-    let may_return = clock::now().0.saturating_sub(change.created.0) < RETURN_MS;
     if fit.is_empty() && !found.is_represented && may_return {
         // Without its revoked device the account would be out of the room, and its new device would not be
         // announced to the members any more.

@@ -91,6 +91,38 @@ pub(super) async fn put_applicant(
     records::set(db, &name, json_column(&Some(shared))?, time).await
 }
 
+fn removal_record(link: &LinkRow, account: &AccountId) -> String {
+    format!("{}/{account}/removed", link.record)
+}
+
+/// Notes a removal with each link of the group, because a later device gets the links and has not seen the removal.
+pub(super) async fn note_removal(
+    tx: &mut ClientTx<'_>,
+    chat: &RoomId,
+    account: &AccountId,
+) -> Result<(), VaultError> {
+    let db = tx.vault.db()?;
+    for link in invite_links::all(db).await? {
+        if !link.revoked
+            && link.expires.is_none_or(|expires| tx.now < expires)
+            && room::chat_id(db, &link.room).await? == *chat
+        {
+            records::set(db, &removal_record(&link, account), Some("true".to_owned()), tx.now).await?;
+            tx.work = true;
+        }
+    }
+    Ok(())
+}
+
+/// Checks whether an applicant was removed from the group while their link was valid.
+pub(super) async fn was_removed(
+    db: &mut SqliteConnection,
+    applicant: &ApplicantRow,
+) -> Result<bool, VaultError> {
+    let Some(link) = invite_links::by_id(db, applicant.link).await? else { return Ok(false) };
+    Ok(value(db, &removal_record(&link, &applicant.account)).await? == Some(true))
+}
+
 /// Applies a record of another device. Returns the applicant if it tells of a new one who waits.
 pub(super) async fn follow(tx: &mut ClientTx<'_>, name: &str) -> Result<Option<ApplicantRow>, VaultError> {
     match name.rsplit_once('/').and_then(|(link, account)| Some((link, account.parse().ok()?))) {

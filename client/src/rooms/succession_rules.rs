@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use posthouse_spec::AccountId;
 use posthouse_spec::cbor::List;
-use posthouse_spec::room::{Role, RoomContext};
+use posthouse_spec::room::{Role, RoomContext, RoomPolicy};
 
 use crate::model::room_change::{RoomChange, Who};
 
@@ -82,6 +82,44 @@ pub(crate) fn repetition(
         (RoomChange::Remove { .. } | RoomChange::Devices { .. }, _) | (_, None) => false,
     };
     is_in_force.then(|| change.clone())
+}
+
+/// Returns the changes of roles, bans and rules that lead from one context to another, each with the account that it is about.
+pub(crate) fn changes_between(old: &RoomContext, new: &RoomContext) -> Vec<(RoomChange, Option<AccountId>)> {
+    let named = [old, new].into_iter().flat_map(|context| {
+        context
+            .owners
+            .iter()
+            .chain(context.admins.iter())
+            .chain(context.banned.as_deref().unwrap_or_default())
+    });
+    let mut changes = Vec::new();
+    for account in named.collect::<BTreeSet<_>>() {
+        let (member, role) = (Who::Account(*account), new.role(account));
+        let change = match (old.is_banned(account), new.is_banned(account)) {
+            (false, true) => RoomChange::Ban { member },
+            (true, false) => RoomChange::Unban { member },
+            _ if old.role(account) != role => RoomChange::Role { member, role },
+            _ => continue,
+        };
+        changes.push((change, Some(*account)));
+    }
+    if old.policy != new.policy {
+        let RoomPolicy { write, add, change } = new.policy;
+        changes.push((RoomChange::Policy { write: Some(write), add: Some(add), change: Some(change) }, None));
+    }
+    changes
+}
+
+/// Checks whether two changes about one account, or about the rules, decide the same thing.
+pub(crate) fn compete(one: &RoomChange, other: &RoomChange) -> bool {
+    use RoomChange::{Ban, Policy, Role, Transfer, Unban};
+    matches!(
+        (one, other),
+        (Ban { .. } | Unban { .. }, Ban { .. } | Unban { .. })
+            | (Role { .. } | Transfer { .. }, Role { .. } | Transfer { .. })
+            | (Policy { .. }, Policy { .. })
+    )
 }
 
 /// Returns the roles of a room in which an acting owner has `role` again. The last owner stays one.

@@ -55,7 +55,8 @@ pub(super) async fn take(
             None => {}
         }
     }
-    team_rule::take(tx, room, by, rule).await?;
+    let current = without_returned(tx, room, rule, said.excluded.as_deref().unwrap_or_default()).await?;
+    team_rule::take(tx, room, by, &current).await?;
     let (db, role) = (tx.vault.db()?, context.role(&by));
     let (Some(known), Some(signed)) = (teams::rule(db, &room.chat).await?, &said.team_choice) else {
         return Ok(());
@@ -72,6 +73,25 @@ pub(super) async fn take(
         teams::put_choice(db, &room.chat, signed).await?;
     }
     Ok(())
+}
+
+/// Leaves out the members whom the sender of a rule still takes for excluded. A person may have added them since, and they must
+/// not count as having come with the team.
+async fn without_returned(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    rule: &TeamRule,
+    excluded: &[AccountId],
+) -> Result<TeamRule, ClientError> {
+    let homes = team_rule::homes(tx.vault.db()?, room).await?;
+    let returned: Vec<_> = excluded.iter().filter(|account| homes.contains_key(account)).collect();
+    let others = |members: &[AccountId]| {
+        members.iter().filter(|account| !returned.contains(account)).copied().collect()
+    };
+    Ok(team_rule::with_members(
+        rule,
+        rule.teams.iter().map(|team| (teams::key(team), others(&team.members))).collect(),
+    ))
 }
 
 async fn has_admin(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<bool, ClientError> {

@@ -8,7 +8,7 @@ use posthouse_spec::content::Unread;
 use posthouse_spec::directory::{FollowedTeam, TeamRule};
 use posthouse_spec::limits::MAX_LEAVES;
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
-use posthouse_spec::{AccountId, Domain};
+use posthouse_spec::{AccountId, Domain, RoomId};
 
 use super::client_tx::ClientTx;
 use super::room_events;
@@ -246,6 +246,16 @@ pub(super) async fn excluded_among(
     Ok(List::new(excluded.collect()).ok().filter(|excluded| !excluded.is_empty()))
 }
 
+/// Checks whether a member has come with a team, and was not added by a person since.
+pub(super) async fn is_tied(
+    db: &mut SqliteConnection,
+    chat: &RoomId,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    Ok(teams::member(db, chat, account, Tie::Confirmed).await?.is_some()
+        || teams::member(db, chat, account, Tie::Vouched).await?.is_some())
+}
+
 /// Processes an admin's word that people must not come back with a team.
 pub(super) async fn take_excluded(
     tx: &mut ClientTx<'_>,
@@ -266,7 +276,7 @@ pub(super) async fn take_excluded(
     Ok(())
 }
 
-fn with_members(rule: &TeamRule, mut members: ByTeam) -> TeamRule {
+pub(super) fn with_members(rule: &TeamRule, mut members: ByTeam) -> TeamRule {
     let team = |team: &FollowedTeam| FollowedTeam {
         members: List::new(members.remove(&teams::key(team)).unwrap_or_default()).unwrap_or_default(),
         ..team.clone()

@@ -30,9 +30,10 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
     // state of the room is unusable.
     let here = room::by_id(tx.vault.db()?, &welcome.room).await?;
     let before = requests::by_room(tx.vault.db()?, &welcome.room).await?;
-    // An invalid invitation does not block later ones.
-    let is_void = before.as_ref().is_some_and(|before| before.answer == Answer::Blocked)
-        && requests::welcome(tx.vault.db()?, &welcome.room).await?.is_none();
+    let is_void = match &before {
+        Some(before) => is_replaced(tx.vault.db()?, before, welcome).await?,
+        None => false,
+    };
     if here.as_ref().is_some_and(|room| room.is_in_use()) || before.is_some() && !is_void {
         return Ok(());
     }
@@ -121,6 +122,28 @@ pub(crate) async fn take(tx: &mut ClientTx<'_>, welcome: &WelcomeDelivery) -> Re
         tx.work = true;
     }
     Ok(())
+}
+
+/// Checks whether a new invitation takes the place of a stored one: that was invalid, or the relay may have lost the successor that
+/// it is for. Then the commits by which this device would follow never arrive.
+async fn is_replaced(
+    db: &mut SqliteConnection,
+    stored: &RequestRow,
+    new: &WelcomeDelivery,
+) -> Result<bool, VaultError> {
+    let is_blocked = stored.answer == Answer::Blocked;
+    let Some(old) = requests::welcome(db, &stored.room).await? else { return Ok(is_blocked) };
+    if is_blocked || stored.continues.is_none() || !requests::is_from_before_restore(db, &stored.room).await?
+    {
+        return Ok(false);
+    }
+    let (Ok(old), Ok(new)) =
+        (Observer::from_group_info(&old.group_info), Observer::from_group_info(&new.group_info))
+    else {
+        return Ok(false);
+    };
+    Ok(new.epoch() > old.epoch()
+        && new.context().ordering.leader.domain == old.context().ordering.leader.domain)
 }
 
 /// Checks whether an invitation can be to a room that this device knows.

@@ -84,7 +84,7 @@ pub(super) async fn admit(
         Verdict::Unrelated | Verdict::Return(_) => {
             if let Verdict::Return(succession) = &verdict {
                 successors::put(tx.vault.db()?, &request.room, succession, None).await?;
-                leaving::tell_founder(&mut tx, &succession.previous, &request.account).await?;
+                leaving::answer_invitation(&mut tx, &succession.previous, request).await?;
                 context.signals.want_work();
             }
             // Not even a contact's room is joined without a question: it looks like a group that the user knows, or has left.

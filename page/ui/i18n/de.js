@@ -612,7 +612,10 @@ export default {
     'Ihr Konto ist nicht dorthin umgezogen, oder dieses Gerät wurde entfernt. Prüfen Sie die Adresse auf Ihrem anderen Gerät.',
   'move.follow.short': 'Sie sind auf einem anderen Gerät umgezogen.',
   'move.invite': 'Einladung, falls Sie eine haben',
-  'move.links': {one: '1 Einladungslink endet.', other: '{n} Einladungslinks enden.'},
+  'move.links': {
+    one: '1 Gruppe steht danach nicht mehr im Verzeichnis.',
+    other: '{n} Gruppen stehen danach nicht mehr im Verzeichnis.',
+  },
   'move.now': 'Umziehen',
   'move.plan': 'Ihre Chats ({chats}), Gruppen ({groups}) und Geräte ({devices}) ziehen mit um.',
   'move.revoke.restored':

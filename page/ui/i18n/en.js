@@ -584,7 +584,10 @@ export default {
     'Your account has not moved there, or this device was removed. Check the address on your other device.',
   'move.follow.short': 'You have moved on another device.',
   'move.invite': 'Invitation, if you have one',
-  'move.links': {one: '1 invite link ends.', other: '{n} invite links end.'},
+  'move.links': {
+    one: '1 group will no longer be listed in the directory.',
+    other: '{n} groups will no longer be listed in the directory.',
+  },
   'move.now': 'Move',
   'move.plan': 'Your chats ({chats}), groups ({groups}) and devices ({devices}) go along.',
   'move.revoke.restored':

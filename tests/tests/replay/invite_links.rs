@@ -213,3 +213,18 @@ fn a_link_with_the_new_address_works_after_the_former_one_has_failed() {
         assert!(gets_in(world, "bob", &links[0].link, &group).await);
     });
 }
+
+#[test]
+fn a_device_that_is_newer_than_a_removal_asks_before_it_lets_the_person_back_in() {
+    story(async |world| {
+        let (group, link) = link(world, false, None).await;
+        assert!(gets_in(world, "eve", &link, &group).await);
+        world.change("olga", &group, "remove", "eve").await;
+        world.recover("tablet", "olga", OldDevices::Keep).await;
+        world.offline("olga").await;
+        world.offline("phone").await;
+        assert!(!gets_in(world, "eve", &link, &group).await);
+        assert_eq!(applicants(world, "tablet", &group).await, 1);
+        assert!(gets_in(world, "bob", &link, &group).await);
+    });
+}

@@ -1,6 +1,7 @@
 //! Who is in a group after its members have seen different decisions.
 
-use posthouse_client::{Conversation, RoomState};
+use posthouse_client::{Conversation, OldDevices, RoomState};
+use posthouse_spec::RoomId;
 
 use crate::bed::{World, story};
 
@@ -250,20 +251,242 @@ fn a_ban_that_has_waited_with_a_move_holds_in_the_rival_that_wins() {
     });
 }
 
+/// A restore loses Dan's leave together with a commit. `healer` is the first to be back, and moves the group.
+async fn a_lost_leave_holds(world: &mut World, healer: &str) {
+    world.add_people("olga@a adam@a bob@a dan@a").await;
+    let group = world.group("olga", "adam bob dan").await;
+    world.relay("a").back_up().await;
+    world.change("olga", &group, "admin", "adam").await;
+    for name in ["olga", "adam", "bob"] {
+        world.offline(name).await;
+    }
+    world["dan"].client.leave(&group).await.expect("he is a member");
+    world.wait(5).await;
+    world.offline("dan").await;
+    world.relay("a").restore().await;
+    for name in [healer, "dan", "olga", "adam", "bob"] {
+        world.online(name).await;
+        world.wait(30).await;
+    }
+    world.all_see("olga adam bob", &group, "olga:owner adam:admin bob:member").await;
+    world.all_hear_each_other("olga adam bob", &group).await;
+}
+
 #[test]
-fn a_leave_holds_that_a_restore_has_lost_together_with_a_commit() {
+fn a_lost_leave_holds_if_the_owner_heals_the_group() {
+    story(async |world| a_lost_leave_holds(world, "olga").await);
+}
+
+#[test]
+fn a_lost_leave_holds_if_a_plain_member_heals_the_group() {
+    story(async |world| a_lost_leave_holds(world, "bob").await);
+}
+
+#[test]
+fn somebody_who_has_left_and_was_invited_again_keeps_the_invitation_in_a_move() {
     story(async |world| {
-        world.add_people("olga@a adam@a dan@a").await;
-        let group = world.group("olga", "adam dan").await;
-        world.relay("a").back_up().await;
-        world.change("olga", &group, "admin", "adam").await;
-        world.offline("olga").await;
-        world.offline("adam").await;
-        world["dan"].client.leave(&group).await.expect("he is a member");
-        world.wait(5).await;
-        world.relay("a").restore().await;
-        world.online("olga").await;
+        world.add_people("olga@a bob@a").await;
+        let group = world.group("olga", "bob").await;
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        world.all_see("olga", &group, "olga:owner").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.move_group("olga", &group).await;
+        world.wait(30).await;
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("olga bob", &group).await;
+    });
+}
+
+/// Creates a group of Olga that follows a team with Bob and Cara. Adam is an admin at another relay.
+async fn group_with_team(world: &mut World) -> RoomId {
+    world.add_relay("a", true).await;
+    world.add_people("olga@a bob@a cara@a adam@b").await;
+    let group = world.group("olga", "adam bob cara").await;
+    world.change("olga", &group, "admin", "adam").await;
+    world.operate("a", "teams create Sales").await;
+    world.operate("a", "teams add Sales olga bob cara").await;
+    world.follow_teams("olga", &group).await;
+    group
+}
+
+/// Adam removes Cara while he is offline. Meanwhile her team takes her out of the group, and the device of `adder` brings her back.
+async fn a_team_undoes_no_removal(world: &mut World, moves: bool, adder: &str) {
+    let group = group_with_team(world).await;
+    world.offline("adam").await;
+    world.change("adam", &group, "remove", "cara").await;
+    if moves {
+        world.cut("a", "b");
+        world.move_group("adam", &group).await;
         world.online("adam").await;
-        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+    }
+    world.operate("a", "accounts suspend cara").await;
+    world.all_see("olga", &group, "olga:owner adam:admin bob:member").await;
+    world.wait(130).await;
+    let other = if adder == "olga" { "bob" } else { "olga" };
+    world.offline(other).await;
+    world.operate("a", "accounts restore cara").await;
+    world.all_see(adder, &group, "olga:owner adam:admin bob:member cara:member").await;
+    world.online(other).await;
+    world.restore_links();
+    world.online("adam").await;
+    world.wait(180).await;
+    world.all_see("olga adam bob", &group, "olga:owner adam:admin bob:member").await;
+    let texts = world.all_hear_each_other("olga adam", &group).await;
+    world.never_gets("cara", &texts[0]).await;
+}
+
+#[test]
+fn a_team_does_not_overtake_a_removal_that_waits() {
+    story(async |world| a_team_undoes_no_removal(world, false, "olga").await);
+}
+
+#[test]
+fn a_team_does_not_undo_a_removal_in_a_successor() {
+    story(async |world| a_team_undoes_no_removal(world, true, "olga").await);
+}
+
+#[test]
+fn an_owner_takes_back_what_a_plain_member_has_added_for_a_team() {
+    story(async |world| a_team_undoes_no_removal(world, true, "bob").await);
+}
+
+#[test]
+fn a_person_undoes_a_removal_although_the_founder_of_a_successor_has_missed_that() {
+    story(async |world| {
+        let group = group_with_team(world).await;
+        world.change("adam", &group, "remove", "cara").await;
+        world.wait(10).await;
+        world.cut("a", "b");
+        world.move_group("adam", &group).await;
+        world.change("olga", &group, "add", "cara").await;
+        world.joins("cara", &group).await;
+        world.restore_links();
+        world.wait(180).await;
+        world.all_hear_each_other("olga adam bob cara", &group).await;
+    });
+}
+
+#[test]
+fn a_founder_does_not_repeat_a_ban_that_ends_later_in_a_long_mailbox() {
+    story(async |world| {
+        world.add_people("olga@a adam@b eve@a").await;
+        let group = world.group("olga", "adam eve").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "ban", "eve").await;
+        world["olga"].client.send_texts(&Conversation::Room(group), &["tea"; 300]).await.expect("a member");
+        world.wait(60).await;
+        world.change("olga", &group, "unban", "eve").await;
+        world.change("olga", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.offline("olga").await;
+        world.move_group("adam", &group).await;
+        world.online("adam").await;
+        world.wait(60).await;
+        world.all_hear_each_other("adam eve", &group).await;
+    });
+}
+
+#[test]
+fn a_member_stays_while_their_new_device_is_not_confirmed() {
+    story(async |world| {
+        world.add_people("olga@a adam@b dave@c").await;
+        let group = world.group("olga", "adam dave").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.add_relay("d", false).await;
+        world.back_up("dave").await;
+        world.cut("b", "c");
+        world.cut("b", "d");
+        world.move_from_backup("dave", "d").await.expect("the account moves");
+        world.wait(120).await;
+        world.restore_links();
+        world.all_hear_each_other("olga adam dave", &group).await;
+    });
+}
+
+#[test]
+fn a_move_while_offline_keeps_the_roles_and_bans_of_an_owner_who_never_returns() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@a eve@a").await;
+        let group = world.group("olga", "adam bob eve").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "admin", "bob").await;
+        world.change("olga", &group, "ban", "eve").await;
+        world.offline("olga").await;
+        world.move_group("adam", &group).await;
+        world.online("adam").await;
+        world.wait(60).await;
+        world.all_see("adam bob", &group, "olga:owner adam:admin bob:admin").await;
+        let rules = world["bob"].client.room_rules(&group).await.expect("the group").expect("its rules");
+        assert_eq!(rules.banned.len(), 1);
+        world.all_hear_each_other("adam bob", &group).await;
+    });
+}
+
+#[test]
+fn a_move_while_offline_takes_the_result_of_all_missed_changes() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@a eve@a mal@a").await;
+        let group = world.group("olga", "adam bob eve mal").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "transfer", "bob").await;
+        world.change("bob", &group, "transfer", "olga").await;
+        for (what, whom) in
+            [("ban", "eve"), ("unban", "eve"), ("add", "eve"), ("ban", "mal"), ("member", "adam")]
+        {
+            world.change("olga", &group, what, whom).await;
+        }
+        world.joins("eve", &group).await;
+        world.offline("olga").await;
+        world.change("adam", &group, "remove", "mal").await;
+        world.move_group("adam", &group).await;
+        world.online("adam").await;
+        world.wait(60).await;
+        world.all_see("adam bob eve", &group, "olga:owner adam:member bob:admin eve:member").await;
+        let rules = world["adam"].client.room_rules(&group).await.expect("the group").expect("its rules");
+        assert_eq!(rules.banned.len(), 1);
+        world.online("olga").await;
+        world.wait(60).await;
+        world.all_see("olga adam bob eve", &group, "olga:owner adam:member bob:admin eve:member").await;
+        world.all_hear_each_other("olga adam bob eve", &group).await;
+    });
+}
+
+#[test]
+fn a_device_that_has_missed_a_return_does_not_leave_the_successor() {
+    story(async |world| {
+        world.add_people("olga@a bob@a").await;
+        let group = world.group("olga", "bob").await;
+        world.recover("phone", "bob", OldDevices::Keep).await;
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        world.all_see("olga", &group, "olga:owner").await;
+        world.offline("phone").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.joins("bob", &group).await;
+        world.wait(15).await;
+        world.pass_days(32).await;
+        world.move_group("olga", &group).await;
+        world.online("phone").await;
+        world.wait(60).await;
+        world.all_hear_each_other("olga bob", &group).await;
+    });
+}
+
+#[test]
+fn a_founder_does_not_repeat_the_changes_of_an_owner_whom_they_demote() {
+    story(async |world| {
+        world.add_people("olga@a mal@a bob@a").await;
+        let group = world.group("olga", "mal bob").await;
+        world.change("olga", &group, "owner", "mal").await;
+        world.offline("olga").await;
+        world.move_group("olga", &group).await;
+        world.change("olga", &group, "member", "mal").await;
+        world.change("mal", &group, "owner", "bob").await;
+        world.offline("mal").await;
+        world.online("olga").await;
+        world.wait(60).await;
+        world.all_see("olga bob", &group, "olga:owner mal:member bob:member").await;
     });
 }

@@ -342,3 +342,20 @@ fn a_direct_chat_reaches_a_device_that_has_given_up_the_room_which_another_one_u
         }
     });
 }
+
+#[test]
+fn a_new_invitation_replaces_an_offer_whose_room_the_relay_has_lost() {
+    story(async |world| {
+        world.add_people("olga@a bob@b dave@c").await;
+        let group = world.group("olga", "bob dave").await;
+        world.relay("c").back_up().await;
+        world.cut("a", "b");
+        world.move_group("bob", &group).await;
+        world.wait(20).await;
+        assert_eq!(world["dave"].client.room_moves(&group).await.expect("the group").offers.len(), 1);
+        world.relay("c").restore().await;
+        world.restore_links();
+        world.wait(120).await;
+        world.all_hear_each_other("olga bob dave", &group).await;
+    });
+}

@@ -16,7 +16,8 @@ pub(crate) fn question(old: &Alias, new: &Alias, plan: &MovePlan, others: Option
         (!plan.relay_answers).then(|| format!("{} does not answer.", old.domain)),
         Some(format!("{chats}, {groups} and {devices} go along.")),
         revokes.then(|| "All other devices are revoked.".to_owned()),
-        (plan.links > 0).then(|| format!("{} will end.", counted(plan.links, "invite link"))),
+        (plan.links > 0)
+            .then(|| format!("{} will no longer be listed in the directory.", counted(plan.links, "group"))),
     ];
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
     format!("{}\nMove {old} to {new}? [y/N] ", sentences.join(" "))

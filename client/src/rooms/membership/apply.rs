@@ -12,7 +12,7 @@ use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, owners, room_events, team_rule};
+use crate::rooms::{closed, owners, room_events, shared_links, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::requests;
@@ -48,6 +48,9 @@ pub(crate) async fn learn(
             || members::find(db, &room.current, account).await?.is_some()
         {
             end_rights(tx, room, membership).await?;
+        }
+        if membership.state == MembershipState::Removed {
+            shared_links::note_removal(tx, &room.chat, account).await?;
         }
         tell_former_rooms(tx, room, membership, source).await?;
     } else if known.is_out() {
@@ -99,13 +102,17 @@ pub(crate) async fn of_change(
         }
         _ => return Ok(None),
     };
+    // A ban holds against all later additions, and a removal against those of a team.
+    let holds = matches!(change.change, RoomChange::Ban { .. })
+        || state == MembershipState::Removed
+            && known.membership.time >= tx.relay_time(change.created)
+            && team_rule::is_tied(tx.vault.db()?, &change.chat, &account).await?;
     Ok(Some(match change.not_before {
         _ if is_repeated => Membership {
             state: if change.carried { state } else { known.membership.state },
             ..known.membership
         },
-        // A ban holds against later additions.
-        Some(least) if !matches!(change.change, RoomChange::Ban { .. }) => {
+        Some(least) if !holds => {
             Membership { account, state, time: least.max(tx.relay_time(change.created)) }
         }
         _ => rules::after(&concluded(tx, &change.chat, &account, state).await?, state, tx.time()),

@@ -10,7 +10,7 @@ use super::{apply, rules};
 use crate::error::ClientError;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, missed_changes, owners, team_rule};
-use crate::vault::delivery::sent_counts;
+use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{awaited_members, contexts, members, memberships, room, successors};
@@ -114,6 +114,35 @@ pub(crate) async fn take(
         tell(tx, room, &later).await?;
     }
     apply::enforce(tx, room).await
+}
+
+/// Takes back additions for a team, if an admin says that a person had removed those people. The addition may be the later decision,
+/// but only a person undoes a person's removal. The adder knows best why they came, so others act only for an adder who cannot.
+pub(crate) async fn take_excluded(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    accounts: &[AccountId],
+) -> Result<(), ClientError> {
+    let Some(context) = owners::decided_context(tx.vault.db()?, &room.current).await? else { return Ok(()) };
+    let own = tx.owner.account.id();
+    for account in accounts {
+        let db = tx.vault.db()?;
+        let known = memberships::of(db, &room.chat, account).await?;
+        let removal = rules::after(&known.membership, MembershipState::Removed, Millis(0));
+        if !known.is_out()
+            && known.source.is_some_and(|adder| adder == own || context.role(&adder) == Role::Member)
+            && rules::may_remove(&context, &own, account)
+            && rules::may_decide(&context, by, &removal)
+            && memberships::belongs(db, room, by).await?
+            && team_rule::is_tied(db, &room.chat, account).await?
+        {
+            apply::learn(tx, room, &removal, Some(by)).await?;
+            sent_counts::want_marker(tx.vault.db()?, &room.current, Marker::IfCounted).await?;
+            apply::enforce(tx, room).await?;
+        }
+    }
+    team_rule::take_excluded(tx, room, by, accounts).await
 }
 
 /// Awaits the members whom this device knows only from a backup, if the founder of the current room awaits them too. Otherwise a further

@@ -21,7 +21,7 @@ pub(crate) struct ChangeRow {
     pub(crate) chat: RoomId,
     /// Whether it invites a person by account: a member of the previous room to a successor, or one of a team.
     pub(crate) carried: bool,
-    /// Whether it is a removal on which the client has decided, and not its user.
+    /// Whether the client has decided on it, and not its user.
     pub(crate) automatic: bool,
     pub(crate) change: RoomChange,
     /// Account that the change is about, once it is known.
@@ -315,9 +315,19 @@ pub(crate) async fn insert_automatic_removal(
     account: &AccountId,
     now: Millis,
 ) -> Result<u64, VaultError> {
-    let id =
-        insert(&mut *db, room, &RoomChange::Remove { member: Who::Account(*account) }, Some(account), now)
-            .await?;
+    insert_automatic(db, room, &RoomChange::Remove { member: Who::Account(*account) }, Some(account), now)
+        .await
+}
+
+/// Queues a change that the user has not asked for.
+pub(crate) async fn insert_automatic(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    change: &RoomChange,
+    account: Option<&AccountId>,
+    now: Millis,
+) -> Result<u64, VaultError> {
+    let id = insert(&mut *db, room, change, account, now).await?;
     sql::query("UPDATE changes SET automatic = 1 WHERE id = ?").bind(int(id)).execute(db).await?;
     Ok(id)
 }
@@ -338,7 +348,8 @@ pub(crate) async fn withdraw(
     kind: Automatic,
 ) -> Result<bool, VaultError> {
     let done = sql::query(
-        "DELETE FROM changes WHERE room = ? AND account = ? AND iif(?, carried, automatic) AND state = 'waiting'",
+        "DELETE FROM changes WHERE room = ? AND account = ? AND state = 'waiting'
+         AND iif(?, carried, automatic AND change ->> 'want' = 'remove')",
     );
     let done = done
         .bind(room.as_bytes().as_slice())

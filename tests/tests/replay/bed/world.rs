@@ -357,7 +357,7 @@ impl World {
         }
     }
 
-    /// Changes a group: `add`, `remove`, `ban`, or the name of a role.
+    /// Changes a group: `add`, `remove`, `ban`, `unban`, `transfer`, or the name of a role.
     pub(crate) async fn try_change(
         &self,
         by: &str,
@@ -371,6 +371,8 @@ impl World {
             "add" => RoomChange::Add { alias },
             "remove" => RoomChange::Remove { member },
             "ban" => RoomChange::Ban { member },
+            "unban" => RoomChange::Unban { member },
+            "transfer" => RoomChange::Transfer { member },
             role => RoomChange::Role { member, role: role_named(role) },
         };
         Ok(self[by].client.change_room(group, &change).await?.id)

@@ -127,6 +127,21 @@ impl Life {
         for name in world.devices.keys().cloned().collect::<Vec<_>>() {
             world.online(&name).await;
         }
+        self.repeat_overtaken_addition(world).await;
+    }
+
+    /// An addition that has waited is refused if a suspension has taken the person out of the group since. Adam does what the refusal says.
+    async fn repeat_overtaken_addition(&self, world: &World) {
+        let record = &self.record;
+        if record.paused.contains("cara") && record.last_decision("cara") == Some(Decision::Add) {
+            world.wait(60).await;
+            let changes = world["adam"].client.changes(&record.group).await.unwrap_or_default();
+            if changes.iter().any(|change| {
+                change.reason.as_ref().is_some_and(|why| why.contains("has left since you asked"))
+            }) {
+                world.change("adam", &record.group, "add", "cara").await;
+            }
+        }
     }
 
     fn choose<T: Copy>(&mut self, from: &[T]) -> T {
