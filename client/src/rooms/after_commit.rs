@@ -250,8 +250,10 @@ async fn follow_members(
         Committer::Member(by)
             if room.is_current() || devices::is_active(tx, &by.account, &by.device).await? =>
         {
-            missed_changes::catch_up(tx, room, &by.account, (&before.context, &after.context)).await?;
-            membership::commits::take(tx, room, &Commit { by: by.account, change, time }, &came, &gone).await
+            let is_repeated =
+                missed_changes::catch_up(tx, room, &by.account, (&before.context, &after.context)).await?;
+            let commit = Commit { by: by.account, change, time, is_repeated };
+            membership::commits::take(tx, room, &commit, &came, &gone).await
         }
         Committer::External(by) if room.is_current() && by.device == tx.owner.device.device_id() => {
             let gone: Vec<_> = gone.iter().map(|account| (*account, before.context.role(account))).collect();

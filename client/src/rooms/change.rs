@@ -253,11 +253,15 @@ async fn wanted_changes(
     id: &RoomId,
 ) -> Result<(Vec<ChangeRow>, BTreeMap<u64, Membership>), ClientError> {
     let (mut wanted, mut decisions) = (Vec::new(), BTreeMap::new());
+    let chat = room::chat_id(tx.vault.db()?, id).await?;
+    if !tx.is_live()
+        && !awaited_members::all(tx.vault.db()?, &chat).await?.is_empty()
+        && members::list(tx.vault.db()?, id).await?.len() == 1
+    {
+        // The founder's mailbox may have commits of the previous room, which the successor must repeat first.
+        return Ok((wanted, decisions));
+    }
     for change in changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await? {
-        if change.automatic && matches!(change.change, RoomChange::Ban { .. }) && !tx.is_live() {
-            // The mailbox may have the end of this ban.
-            continue;
-        }
         if let Some(decision) = membership::apply::of_change(tx, &change).await? {
             let known = memberships::of(tx.vault.db()?, &change.chat, &decision.account).await?;
             if membership::rules::contradicts(&known.membership, &decision) {

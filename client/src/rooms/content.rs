@@ -234,6 +234,7 @@ async fn take_statements(
         bans::take_homes(tx, room, &by, homes).await?;
     }
     team_choice::take(tx, room, by, said).await?;
+    membership::statements::keep_own_removals(tx, room, by, said).await?;
     if let Some(leavers) = &said.leavers {
         team_leavers::take(tx, room, &by, leavers).await?;
     }

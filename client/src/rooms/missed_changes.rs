@@ -122,21 +122,23 @@ async fn repeat_changes(
 
 /// Repeats a commit of the previous room in this device's successor, while nobody else is invited to it. A user can move a group
 /// before the device has read its mailbox, and the author of the commit may never be back to repeat it.
+///
+/// Returns `false` if the commit is left to its author.
 pub(super) async fn catch_up(
     tx: &mut ClientTx<'_>,
     previous: &RoomRow,
     by: &AccountId,
     (old, new): (&RoomContext, &RoomContext),
-) -> Result<(), ClientError> {
+) -> Result<bool, ClientError> {
     let (db, current, own) = (tx.vault.db()?, &previous.current, tx.owner.account.id());
-    if previous.is_current() || old == new {
-        return Ok(());
+    if previous.is_current() {
+        return Ok(false);
     }
     // Who takes a group over does not want the former owners back.
     let continues = |next: &Succession| {
         (next.previous, next.founder) == (previous.room, own) && (next.is_acting || next.role == Role::Owner)
     };
-    let Some(succession) = successors::find(db, current).await?.filter(continues) else { return Ok(()) };
+    let Some(succession) = successors::find(db, current).await?.filter(continues) else { return Ok(false) };
     let queued = changes::of_room(db, current).await?;
     // The author may lose their rights by a change that the user has asked for.
     let is_author_affected =
@@ -146,7 +148,10 @@ pub(super) async fn catch_up(
         || queued.iter().any(|row| row.carried && row.state != ChangeState::Waiting)
         || !memberships::belongs(db, previous, by).await?
     {
-        return Ok(());
+        return Ok(false);
+    }
+    if old == new {
+        return Ok(true);
     }
     for (change, account) in succession_rules::changes_between(old, new) {
         let mut is_overruled = account == Some(own);
@@ -178,5 +183,5 @@ pub(super) async fn catch_up(
         changes::insert_carried(db, current, &account, tx.now).await?;
     }
     tx.work = true;
-    Ok(())
+    Ok(true)
 }

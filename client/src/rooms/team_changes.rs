@@ -110,7 +110,10 @@ pub(crate) async fn reconcile(
     }
     let (mut ties, mut left, mut leavers) = (BTreeMap::new(), ByTeam::new(), Vec::new());
     for (account, known) in teams::members(tx.vault.db()?, &room.chat).await? {
-        let mut judged = lists.judge(&rule, &account, homes.get(&account), &known);
+        // An exclusion lasts until they arrive, because their addition in a former room may be a team's.
+        let is_disputed = known.tie == Tie::Excluded
+            && awaited_members::find(tx.vault.db()?, &room.chat, &account).await?.is_some();
+        let mut judged = lists.judge(&rule, &account, homes.get(&account).filter(|_| !is_disputed), &known);
         if judged.is_none()
             && known.tie == Tie::Wanted
             && !changes::withdraw(tx.vault.db()?, &room.room, &account, Automatic::Invitation).await?

@@ -1,7 +1,8 @@
 //! Who is in a group after its members have seen different decisions.
 
-use posthouse_client::{Conversation, OldDevices, RoomState};
+use posthouse_client::{Conversation, OldDevices, RoomChange, RoomState};
 use posthouse_spec::RoomId;
+use posthouse_spec::room::Role;
 
 use crate::bed::{World, story};
 
@@ -300,8 +301,11 @@ fn somebody_who_has_left_and_was_invited_again_keeps_the_invitation_in_a_move() 
 /// Creates a group of Olga that follows a team with Bob and Cara. Adam is an admin at another relay.
 async fn group_with_team(world: &mut World) -> RoomId {
     world.add_relay("a", true).await;
+    world.add_relay("b", true).await;
     world.add_people("olga@a bob@a cara@a adam@b").await;
     let group = world.group("olga", "adam bob cara").await;
+    let anybody_adds = RoomChange::Policy { write: None, add: Some(Role::Member), change: None };
+    world["olga"].client.change_room(&group, &anybody_adds).await.expect("she owns it");
     world.change("olga", &group, "admin", "adam").await;
     world.operate("a", "teams create Sales").await;
     world.operate("a", "teams add Sales olga bob cara").await;
@@ -326,10 +330,11 @@ async fn a_team_undoes_no_removal(world: &mut World, moves: bool, adder: &str) {
     world.offline(other).await;
     world.operate("a", "accounts restore cara").await;
     world.all_see(adder, &group, "olga:owner adam:admin bob:member cara:member").await;
-    world.online(other).await;
     world.restore_links();
     world.online("adam").await;
     world.wait(180).await;
+    world.all_see("adam", &group, "olga:owner adam:admin bob:member").await;
+    world.online(other).await;
     world.all_see("olga adam bob", &group, "olga:owner adam:admin bob:member").await;
     let texts = world.all_hear_each_other("olga adam", &group).await;
     world.never_gets("cara", &texts[0]).await;
@@ -346,7 +351,7 @@ fn a_team_does_not_undo_a_removal_in_a_successor() {
 }
 
 #[test]
-fn an_owner_takes_back_what_a_plain_member_has_added_for_a_team() {
+fn an_admin_takes_back_what_a_plain_member_has_added_for_a_team() {
     story(async |world| a_team_undoes_no_removal(world, true, "bob").await);
 }
 
@@ -369,7 +374,7 @@ fn a_person_undoes_a_removal_although_the_founder_of_a_successor_has_missed_that
 #[test]
 fn a_founder_does_not_repeat_a_ban_that_ends_later_in_a_long_mailbox() {
     story(async |world| {
-        world.add_people("olga@a adam@b eve@a").await;
+        world.add_people("olga@a adam@b eve@a fred@b").await;
         let group = world.group("olga", "adam eve").await;
         world.change("olga", &group, "admin", "adam").await;
         world.offline("adam").await;
@@ -381,9 +386,31 @@ fn a_founder_does_not_repeat_a_ban_that_ends_later_in_a_long_mailbox() {
         world.joins("eve", &group).await;
         world.offline("olga").await;
         world.move_group("adam", &group).await;
+        world.change("adam", &group, "add", "fred").await;
+        world.online("adam").await;
+        world.joins("fred", &group).await;
+        world.wait(60).await;
+        world.all_hear_each_other("adam eve fred", &group).await;
+    });
+}
+
+#[test]
+fn a_move_while_offline_keeps_a_removal_by_an_admin_whose_role_is_new() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@a eve@a").await;
+        let group = world.group("olga", "adam bob eve").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "admin", "bob").await;
+        world.change("bob", &group, "remove", "eve").await;
+        world.offline("olga").await;
+        world.offline("bob").await;
+        world.move_group("adam", &group).await;
         world.online("adam").await;
         world.wait(60).await;
-        world.all_hear_each_other("adam eve", &group).await;
+        world.all_see("adam", &group, "olga:owner adam:admin bob:admin").await;
+        world.say("adam", &Conversation::Room(group), "without eve").await;
+        world.never_gets("eve", "without eve").await;
     });
 }
 

@@ -18,6 +18,8 @@ pub(crate) struct Commit<'a> {
     pub(crate) change: &'a Change,
     /// The hub's time.
     pub(crate) time: Millis,
+    /// Whether this device repeats the commit in its successor, which may not have the committer's role yet.
+    pub(crate) is_repeated: bool,
 }
 
 /// Learns the decisions of a commit, by which the accounts `came` have entered a room and those in `gone` have lost their last leaf.
@@ -124,6 +126,7 @@ async fn learn(
     };
     // In the current room, its policy has checked the right.
     let counts = room.is_current()
+        || commit.is_repeated && !adds
         || rules::may_decide(&context, by, &membership) && memberships::belongs(db, room, by).await?;
     Ok(counts && apply::learn(tx, room, &membership, Some(by)).await?)
 }

@@ -4,16 +4,17 @@ use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
 use posthouse_spec::limits::MAX_MEMBERSHIPS;
 use posthouse_spec::room::{Membership, MembershipState, Role, RoomContext};
-use posthouse_spec::{AccountId, Millis};
+use posthouse_spec::{AccountId, Epoch, Millis};
 
 use super::{apply, rules};
 use crate::error::ClientError;
+use crate::model::room_change::RoomChange;
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{closed, missed_changes, owners, team_rule};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{awaited_members, contexts, members, memberships, room, successors};
+use crate::vault::rooms::{awaited_members, changes, contexts, members, memberships, room, successors};
 
 /// Age up to which admins pass decisions on without being asked, milliseconds: 60 days. Newer members learn from them who was in the
 /// group.
@@ -116,33 +117,68 @@ pub(crate) async fn take(
     apply::enforce(tx, room).await
 }
 
-/// Takes back additions for a team, if an admin says that a person had removed those people. The addition may be the later decision,
-/// but only a person undoes a person's removal. The adder knows best why they came, so others act only for an adder who cannot.
+/// Processes an admin's word that a person has removed some people, so that no team may bring them back.
 pub(crate) async fn take_excluded(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
     by: &AccountId,
     accounts: &[AccountId],
 ) -> Result<(), ClientError> {
-    let Some(context) = owners::decided_context(tx.vault.db()?, &room.current).await? else { return Ok(()) };
-    let own = tx.owner.account.id();
     for account in accounts {
-        let db = tx.vault.db()?;
-        let known = memberships::of(db, &room.chat, account).await?;
-        let removal = rules::after(&known.membership, MembershipState::Removed, Millis(0));
-        if !known.is_out()
-            && known.source.is_some_and(|adder| adder == own || context.role(&adder) == Role::Member)
-            && rules::may_remove(&context, &own, account)
-            && rules::may_decide(&context, by, &removal)
-            && memberships::belongs(db, room, by).await?
-            && team_rule::is_tied(db, &room.chat, account).await?
-        {
-            apply::learn(tx, room, &removal, Some(by)).await?;
-            sent_counts::want_marker(tx.vault.db()?, &room.current, Marker::IfCounted).await?;
-            apply::enforce(tx, room).await?;
+        if team_rule::is_tied(tx.vault.db()?, &room.chat, account).await? {
+            take_back(tx, room, by, account).await?;
         }
     }
     team_rule::take_excluded(tx, room, by, accounts).await
+}
+
+/// Defends the user's removals in the current room, when `adder` says in a former room who has come with a team. No other admin may
+/// be online to do it.
+pub(crate) async fn keep_own_removals(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    adder: AccountId,
+    said: &Unread,
+) -> Result<(), ClientError> {
+    let own = tx.owner.account.id();
+    let Some(rule) = said.teams.as_ref().filter(|_| !room.is_current() && adder != own) else {
+        return Ok(());
+    };
+    for row in changes::done_since(tx.vault.db()?, &room.current, Epoch(0)).await? {
+        if let (RoomChange::Remove { .. }, Some(account)) = (row.change, row.account)
+            && rule.teams.iter().any(|team| team.members.contains(&account))
+            && !said.excluded.as_ref().is_some_and(|excluded| excluded.contains(&account))
+            && memberships::of(tx.vault.db()?, &room.chat, &account).await?.source == Some(adder)
+        {
+            take_back(tx, room, &own, &account).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Takes back an addition for a team, on the word of `by`. The addition may be the later decision, but only a person undoes a person's
+/// removal. The adder knows best why the member came, so others act only for an adder who cannot.
+async fn take_back(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    account: &AccountId,
+) -> Result<(), ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let Some(context) = owners::decided_context(db, &room.current).await? else { return Ok(()) };
+    let known = memberships::of(db, &room.chat, account).await?;
+    let removal = rules::after(&known.membership, MembershipState::Removed, Millis(0));
+    if !known.is_out()
+        && known.source.is_some_and(|adder| adder == own || context.role(&adder) == Role::Member)
+        && rules::may_remove(&context, &own, account)
+        && rules::may_decide(&context, by, &removal)
+        && memberships::belongs(db, room, by).await?
+    {
+        apply::learn(tx, room, &removal, Some(by)).await?;
+        sent_counts::want_marker(tx.vault.db()?, &room.current, Marker::IfCounted).await?;
+        apply::enforce(tx, room).await?;
+    }
+    Ok(())
 }
 
 /// Awaits the members whom this device knows only from a backup, if the founder of the current room awaits them too. Otherwise a further
