@@ -28,7 +28,7 @@ use crate::model::room_summary::RoomState;
 use crate::vault::account::records;
 use crate::vault::delivery::{receipts, sent_counts, slot_state};
 use crate::vault::messages::order::EventTime;
-use crate::vault::people::{contacts, profiles, wanted_chains};
+use crate::vault::people::{contacts, profiles, requests, wanted_chains};
 use crate::vault::rooms::members::MemberRow;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{
@@ -219,13 +219,14 @@ async fn follow_members(
     time: EventTime,
 ) -> Result<(), ClientError> {
     let audience = sent_counts::audience(tx.vault.db()?, &room.room).await?;
-    let is_new_home = |added: &Member| {
-        change.removes.iter().any(|gone| gone.account == added.account && gone.home != added.home)
+    let awaited = awaited_members::all(tx.vault.db()?, &room.chat).await?;
+    let is_back = |added: &Member| {
+        audience.contains(&added.device)
+            || awaited.contains(&added.account)
+            || change.removes.iter().any(|gone| gone.account == added.account && gone.home != added.home)
     };
-    if room.is_current()
-        && change.adds.iter().any(|added| audience.contains(&added.device) || is_new_home(added))
-    {
-        // The device has moved, or comes from another room of the conversation.
+    if room.is_current() && change.adds.iter().any(is_back) {
+        // The member has moved, or comes from another room of the conversation, possibly with a new device.
         lost_messages::compare(tx, &room.room).await?;
     }
     record(tx, &room.room).await?;
@@ -236,6 +237,8 @@ async fn follow_members(
         return Ok(());
     }
 
+    // Invitations to successors are judged by the roles and rules.
+    tx.work |= before.context != after.context && !requests::to_successors(tx.vault.db()?).await?.is_empty();
     owners::after_commit(tx, room, &after.context).await?;
     let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
     let gone: Vec<AccountId> = before.accounts.difference(&after.accounts).copied().collect();

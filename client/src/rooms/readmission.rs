@@ -22,7 +22,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{contexts, facts, memberships, movers, reentries, room, successors, teams};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
-/// Time for which an owner waits for the claim of another one who has moved, milliseconds.
+/// Time for which a device waits for the claim of an owner who has moved, milliseconds.
 const CLAIM_WAIT_MS: u64 = 15_000;
 /// Time that an owner has to answer the offer of a successor, milliseconds.
 const ANSWER_WAIT_MS: u64 = 3 * 60 * 1_000;
@@ -142,12 +142,17 @@ pub(super) async fn forgotten_leaves(
 pub(super) async fn plan_successor(
     tx: &mut ClientTx<'_>,
     room: &RoomId,
+    owner: &AccountId,
     lacks_claim: bool,
 ) -> Result<(), ClientError> {
+    let is_successor = successors::find(tx.vault.db()?, room).await?.is_some();
     let (state, _) = tx.vault.room(room)?;
-    let (role, size) = (state.context().role(&tx.owner.account.id()), state.members().len());
-    if lacks_claim || role == Role::Owner && successors::find(tx.vault.db()?, room).await?.is_some() {
-        let due = tx.now.after(founding_delay(role, size) + if lacks_claim { 0 } else { CLAIM_WAIT_MS });
+    let (role, leaves) = (state.context().role(&tx.owner.account.id()), state.members());
+    let has_entered =
+        leaves.iter().any(|leaf| leaf.member.account == *owner && state.has_acted(leaf.member.leaf));
+    if lacks_claim || is_successor && (role == Role::Owner || !has_entered) {
+        let due =
+            tx.now.after(founding_delay(role, leaves.len()) + if lacks_claim { 0 } else { CLAIM_WAIT_MS });
         reentries::put(tx.vault.db()?, &Reentry { room: *room, claim: None, founds: true, attempts: 1, due })
             .await?;
         tx.work = true;

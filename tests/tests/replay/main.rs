@@ -15,3 +15,4 @@ mod memberships;
 mod moves;
 mod outages;
 mod restores;
+mod stragglers;

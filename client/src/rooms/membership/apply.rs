@@ -42,6 +42,8 @@ pub(crate) async fn learn(
         return Ok(false);
     }
     memberships::put(db, &room.chat, membership, source).await?;
+    // Invitations to successors are judged by who is in the group.
+    tx.work |= !requests::to_successors(db).await?.is_empty();
     if membership.state != MembershipState::Added {
         // The removal of somebody whom this device has never known must not keep a team from adding them.
         if awaited_members::find(db, &room.chat, account).await?.is_some()

@@ -106,6 +106,13 @@ impl World {
                     room.epoch,
                     room.reason
                 );
+                if let Ok(moves) = device.client.room_moves(&room.room).await {
+                    let questions = [moves.offers.len(), moves.returned.len(), moves.movers.len()];
+                    println!(
+                        "        now in {:?}; offers, returned, movers: {questions:?}",
+                        moves.current_room
+                    );
+                }
                 for change in device.client.changes(&room.room).await.unwrap_or_default() {
                     println!("        change {}: {:?} {:?}", change.change, change.state, change.reason);
                 }
