@@ -228,3 +228,29 @@ fn a_device_that_is_newer_than_a_removal_asks_before_it_lets_the_person_back_in(
         assert!(gets_in(world, "bob", &link, &group).await);
     });
 }
+
+#[test]
+fn a_leave_that_answers_a_move_does_not_open_a_link_to_a_removed_person() {
+    story(async |world| {
+        let (group, link) = link(world, false, None).await;
+        assert!(gets_in(world, "eve", &link, &group).await);
+        world.offline("olga").await;
+        world.offline("phone").await;
+        world.relay("a").back_up().await;
+        world["eve"].client.leave(&group).await.expect("she is a member");
+        world.wait(5).await;
+        world.offline("eve").await;
+        world.relay("a").restore().await;
+        world.online("olga").await;
+        world.move_group("olga", &group).await;
+        world.wait(30).await;
+        world.offline("olga").await;
+        world.online("eve").await;
+        world.wait(30).await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.online("olga").await;
+        world.all_see("olga", &group, "olga:owner").await;
+        assert!(!gets_in(world, "eve", &link, &group).await);
+        assert_eq!(applicants(world, "olga", &group).await, 1);
+    });
+}

@@ -56,3 +56,29 @@ fn a_member_who_reaches_a_successor_late_and_with_a_new_device_gets_what_was_wri
         }
     });
 }
+
+#[test]
+fn an_admin_who_has_missed_a_leave_and_a_new_invitation_keeps_that_invitation() {
+    story(async |world| {
+        world.add_people("olga@a adam@b bob@c fred@d").await;
+        let group = world.group("olga", "adam bob fred").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.change("olga", &group, "owner", "fred").await;
+        world.cut("a", "b");
+        world.cut("b", "c");
+        world["bob"].client.leave(&group).await.expect("he is a member");
+        world.all_see("olga fred", &group, "olga:owner adam:admin fred:owner").await;
+        world.change("olga", &group, "add", "bob").await;
+        world.wait(10).await;
+        world.relay("a").kill().await;
+        world.relay("c").kill().await;
+        world.move_group("fred", &group).await;
+        world.wait(60).await;
+        world.offline("fred").await;
+        world.restore_links();
+        world.relay("c").start().await;
+        world.wait(600).await;
+        world.joins("bob", &group).await;
+        world.all_hear_each_other("adam bob", &group).await;
+    });
+}
