@@ -100,14 +100,24 @@ pub(crate) async fn has_left(
         // They have not moved, or were readmitted.
         return Ok(false);
     }
-    let is_ours = |relay: &Domain| *relay == room.hub || *relay == tx.owner.alias.domain;
-    let was_suspended = suspensions::relay(tx.vault.db()?, account)
-        .await?
-        .is_some_and(|relay| relay != *at && is_ours(&relay));
+    let was_suspended = match suspensions::relay(tx.vault.db()?, account).await?.filter(|relay| relay != at) {
+        Some(relay) => relay == tx.owner.alias.domain || has_hosted(tx.vault.db()?, room, &relay).await?,
+        None => false,
+    };
     Ok(was_suspended
         || teams::members(tx.vault.db()?, &room.chat).await?.get(account).is_some_and(|member| {
             member.team.0 != *at && matches!(member.tie, Tie::Confirmed | Tie::Vouched | Tie::Left)
         }))
+}
+
+/// Checks whether a relay is the hub of a room, or of a room that it continues. A group stays an organisation's when a partner moves it.
+async fn has_hosted(db: &mut SqliteConnection, room: &RoomRow, relay: &Domain) -> Result<bool, VaultError> {
+    for former in successors::ancestors(db, &room.room).await? {
+        if room::by_id(db, &former).await?.is_some_and(|former| former.hub == *relay) {
+            return Ok(true);
+        }
+    }
+    Ok(room.hub == *relay)
 }
 
 /// Returns to this account's former role in the successors that it has founded. A room needs an owner, so its founder is one until

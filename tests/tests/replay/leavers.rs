@@ -377,3 +377,24 @@ fn choosing_the_teams_again_does_not_undo_a_removal_by_hand() {
         world.all_see("olga", &group, "olga:owner").await;
     });
 }
+
+#[test]
+fn a_suspended_owner_does_not_take_back_a_group_that_a_partner_has_moved() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("c", false).await;
+        world.add_people("olga@a adam@b bob@a").await;
+        let group = world.group("olga", "adam bob").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("olga").await;
+        world.move_group("adam", &group).await;
+        world.wait(30).await;
+        world.operate("a", "accounts suspend olga").await;
+        world.move_account("olga", "c").await.expect("the account is hers");
+        world.wait(300).await;
+        for text in world.all_hear_each_other("adam bob", &group).await {
+            world.never_gets("olga", &text).await;
+        }
+        assert_eq!(world["bob"].client.room(&group).await.expect("the group").hub.as_str(), "b.localhost");
+    });
+}

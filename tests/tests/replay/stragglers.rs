@@ -2,7 +2,7 @@
 
 use posthouse_client::Conversation;
 
-use crate::bed::story;
+use crate::bed::{World, story};
 
 #[test]
 fn an_offer_ends_with_the_removal_of_its_founder() {
@@ -80,5 +80,61 @@ fn an_admin_who_has_missed_a_leave_and_a_new_invitation_keeps_that_invitation() 
         world.wait(600).await;
         world.joins("bob", &group).await;
         world.all_hear_each_other("adam bob", &group).await;
+    });
+}
+
+/// Adam moves the group while he is offline, and has missed the changes by which Eve came in. Their authors stay away.
+async fn a_missed_newcomer_comes_along(world: &mut World, is_banned: bool, missed: [[&str; 3]; 2]) {
+    world.add_people("olga@a adam@b bob@a eve@a").await;
+    let group = world.group("olga", "adam bob").await;
+    world.change("olga", &group, "admin", "adam").await;
+    if is_banned {
+        world.change("olga", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.change("olga", &group, "ban", "eve").await;
+    }
+    world.offline("adam").await;
+    for [by, what, whom] in missed {
+        world.change(by, &group, what, whom).await;
+    }
+    world.joins("eve", &group).await;
+    world.offline("olga").await;
+    world.offline("bob").await;
+    world.move_group("adam", &group).await;
+    world.say("adam", &Conversation::Room(group), "we have moved").await;
+    world.online("adam").await;
+    world.gets("eve", &Conversation::Room(group), "we have moved").await;
+    world.all_hear_each_other("adam eve", &group).await;
+}
+
+#[test]
+fn a_move_while_offline_keeps_a_member_whom_a_new_admin_has_added() {
+    let missed = [["olga", "admin", "bob"], ["bob", "add", "eve"]];
+    story(async |world| a_missed_newcomer_comes_along(world, false, missed).await);
+}
+
+#[test]
+fn a_move_while_offline_keeps_a_member_whose_ban_has_ended() {
+    let missed = [["olga", "unban", "eve"], ["olga", "add", "eve"]];
+    story(async |world| a_missed_newcomer_comes_along(world, true, missed).await);
+}
+
+#[test]
+fn the_ban_of_a_founder_outweighs_an_addition_that_they_have_missed() {
+    story(async |world| {
+        world.add_people("olga@a adam@b eve@a").await;
+        let group = world.group("olga", "adam eve").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.offline("adam").await;
+        world.move_group("adam", &group).await;
+        world.change("adam", &group, "ban", "eve").await;
+        world.change("olga", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.online("adam").await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+        for text in world.all_hear_each_other("olga adam", &group).await {
+            world.never_gets("eve", &text).await;
+        }
     });
 }

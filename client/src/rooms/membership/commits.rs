@@ -6,8 +6,10 @@ use posthouse_spec::{AccountId, Millis};
 
 use super::{apply, rules};
 use crate::error::ClientError;
+use crate::model::room_change::{RoomChange, Who};
 use crate::rooms::client_tx::ClientTx;
 use crate::rooms::{missed_changes, owners, team_rule};
+use crate::vault::delivery::sent_counts;
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::{awaited_members, changes, members, memberships};
@@ -37,6 +39,11 @@ pub(crate) async fn take(
             new.extend((!arrive(tx, room, &leaf.account).await?).then_some(leaf.account));
         } else if is_news {
             apply::expect(tx, room, &leaf.account, &leaf.home).await?;
+            sent_counts::add_device(tx.vault.db()?, &room.room, &leaf.device).await?;
+            if commit.is_repeated {
+                // They are invited with the others, while this account still acts as an owner.
+                changes::hasten_carried(tx.vault.db()?, &leaf.account).await?;
+            }
         }
     }
     for leaf in gone.iter().filter_map(|account| leaf_of(&commit.change.removes, account)).collect::<Vec<_>>()
@@ -54,7 +61,8 @@ pub(crate) async fn take(
     }
     if let Some(context) = commit.change.context.as_ref().filter(|_| room.is_current()) {
         for account in awaited_members::all(tx.vault.db()?, &room.chat).await? {
-            if context.is_banned(&account) {
+            let unban = RoomChange::Unban { member: Who::Account(account) };
+            if context.is_banned(&account) && !changes::is_open(tx.vault.db()?, &room.room, &unban).await? {
                 let known = memberships::of(tx.vault.db()?, &room.chat, &account).await?.membership;
                 let removal = rules::after(&known, MembershipState::Removed, commit.time);
                 apply::learn(tx, room, &removal, Some(&commit.by)).await?;
@@ -126,7 +134,7 @@ async fn learn(
     };
     // In the current room, its policy has checked the right.
     let counts = room.is_current()
-        || commit.is_repeated && !adds
+        || commit.is_repeated
         || rules::may_decide(&context, by, &membership) && memberships::belongs(db, room, by).await?;
     Ok(counts && apply::learn(tx, room, &membership, Some(by)).await?)
 }

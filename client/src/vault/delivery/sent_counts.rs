@@ -196,6 +196,20 @@ pub(crate) async fn add_audience(db: &mut SqliteConnection, room: &RoomId) -> Re
     Ok(())
 }
 
+/// Lets a device ask for the messages from now on, although it is not in the current room yet.
+pub(crate) async fn add_device(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    device: &DeviceId,
+) -> Result<(), VaultError> {
+    let query = sql::query(
+        "INSERT OR IGNORE INTO audience SELECT conversation, ?, (SELECT coalesce(max(seq), 0) FROM sent_counts)
+         FROM rooms WHERE room = ?",
+    );
+    query.bind(device.as_bytes().as_slice()).bind(room.as_bytes().as_slice()).execute(db).await?;
+    Ok(())
+}
+
 /// Lets an account ask for all messages of this device. It has been in the conversation since before the device.
 pub(crate) async fn add_account(
     db: &mut SqliteConnection,
