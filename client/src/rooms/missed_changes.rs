@@ -8,8 +8,9 @@ use posthouse_spec::{AccountId, Epoch, RoomId};
 use super::client_tx::ClientTx;
 use super::succession_rules::{self, GroupState};
 use crate::error::ClientError;
-use crate::model::room_change::ChangeState;
+use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
+use crate::vault::db::sql::SqliteConnection;
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
@@ -184,4 +185,18 @@ pub(super) async fn catch_up(
     }
     tx.work = true;
     Ok(true)
+}
+
+/// Checks whether the user has asked for a change of a successor that may forbid the addition of an account.
+pub(super) async fn may_overrule(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<bool, ClientError> {
+    Ok(changes::of_room(db, room).await?.iter().any(|row| match row.change {
+        _ if row.automatic || row.state == ChangeState::Refused => false,
+        RoomChange::Policy { add, .. } => add.is_some(),
+        RoomChange::Ban { .. } | RoomChange::Remove { .. } => row.account == Some(*account),
+        _ => false,
+    }))
 }

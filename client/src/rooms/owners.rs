@@ -16,7 +16,9 @@ use crate::vault::people::{deleted_accounts, suspensions};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::teams::Tie;
-use crate::vault::rooms::{changes, contexts, members, memberships, room, successors, teams};
+use crate::vault::rooms::{
+    awaited_members, changes, contexts, members, memberships, room, successors, teams,
+};
 
 /// Returns the roles and rules of a room as people have decided them. A founder who only acts as an owner has their former role, so that
 /// the next move does not make them one for good.
@@ -96,12 +98,19 @@ pub(crate) async fn has_left(
     account: &AccountId,
     at: &Domain,
 ) -> Result<bool, VaultError> {
-    if members::find(tx.vault.db()?, &room.room, account).await?.is_some_and(|member| member.home == *at) {
+    let home = members::find(tx.vault.db()?, &room.room, account).await?.map(|member| member.home);
+    if home.as_ref() == Some(at) {
         // They have not moved, or were readmitted.
         return Ok(false);
     }
     let was_suspended = match suspensions::relay(tx.vault.db()?, account).await?.filter(|relay| relay != at) {
-        Some(relay) => relay == tx.owner.alias.domain || has_hosted(tx.vault.db()?, room, &relay).await?,
+        Some(relay) if relay == tx.owner.alias.domain || relay == room.hub => true,
+        Some(relay) => {
+            let awaited = awaited_members::find(tx.vault.db()?, &room.chat, account).await?;
+            // With another home in the group, they were readmitted after the suspension.
+            home.or(awaited.map(|awaited| awaited.home)).as_ref() == Some(&relay)
+                && has_hosted(tx.vault.db()?, room, &relay).await?
+        }
         None => false,
     };
     Ok(was_suspended
@@ -110,14 +119,14 @@ pub(crate) async fn has_left(
         }))
 }
 
-/// Checks whether a relay is the hub of a room, or of a room that it continues. A group stays an organisation's when a partner moves it.
+/// Checks whether a relay is the hub of a room that this one continues. A group stays an organisation's when a partner moves it.
 async fn has_hosted(db: &mut SqliteConnection, room: &RoomRow, relay: &Domain) -> Result<bool, VaultError> {
     for former in successors::ancestors(db, &room.room).await? {
         if room::by_id(db, &former).await?.is_some_and(|former| former.hub == *relay) {
             return Ok(true);
         }
     }
-    Ok(room.hub == *relay)
+    Ok(false)
 }
 
 /// Returns to this account's former role in the successors that it has founded. A room needs an owner, so its founder is one until

@@ -398,3 +398,25 @@ fn a_suspended_owner_does_not_take_back_a_group_that_a_partner_has_moved() {
         assert_eq!(world["bob"].client.room(&group).await.expect("the group").hub.as_str(), "b.localhost");
     });
 }
+
+#[test]
+fn an_owner_who_was_readmitted_after_a_suspension_moves_freely_once_the_group_has_left() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("c", false).await;
+        world.add_relay("d", false).await;
+        world.add_people("olga@a adam@b").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.move_group("adam", &group).await;
+        world.wait(30).await;
+        world.operate("a", "accounts suspend olga").await;
+        world.move_account("olga", "c").await.expect("the account is hers");
+        world.wait(60).await;
+        world.change("adam", &group, "add", "olga").await;
+        world.all_hear_each_other("olga adam", &group).await;
+        world.move_account("olga", "d").await.expect("the account is hers");
+        world.wait(60).await;
+        world.all_hear_each_other("olga adam", &group).await;
+    });
+}

@@ -138,3 +138,46 @@ fn the_ban_of_a_founder_outweighs_an_addition_that_they_have_missed() {
         }
     });
 }
+
+#[test]
+fn somebody_who_came_and_went_unseen_gets_nothing_from_before_their_return() {
+    story(async |world| {
+        world.add_people("olga@a adam@b eve@c").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.offline("adam").await;
+        world.change("olga", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.move_group("adam", &group).await;
+        world.online("adam").await;
+        world.wait(60).await;
+        world.say("adam", &Conversation::Room(group), "without eve").await;
+        world.change("adam", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.all_hear_each_other("olga adam eve", &group).await;
+        world.never_gets("eve", "without eve").await;
+    });
+}
+
+#[test]
+fn a_ban_in_a_successor_that_has_no_other_member_yet_outweighs_a_later_addition() {
+    story(async |world| {
+        world.add_people("olga@a adam@b eve@a").await;
+        let group = world.group("olga", "adam eve").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.cut("a", "b");
+        world.move_group("adam", &group).await;
+        world.change("adam", &group, "ban", "eve").await;
+        world.wait(30).await;
+        world.offline("adam").await;
+        world.change("olga", &group, "add", "eve").await;
+        world.offline("olga").await;
+        world.restore_links();
+        world.wait(120).await;
+        world.online("adam").await;
+        world.wait(60).await;
+        world.all_see("adam", &group, "olga:owner adam:admin").await;
+    });
+}

@@ -52,6 +52,12 @@ pub(crate) async fn take(
         let state = if has_left { MembershipState::Left } else { MembershipState::Removed };
         learn(tx, room, commit, &leaf.account, state).await?;
         let known = memberships::of(tx.vault.db()?, &room.chat, &leaf.account).await?;
+        // The account's chain, which names all its devices, may not have been fetched yet.
+        for removed in
+            commit.change.removes.iter().filter(|other| known.is_out() && other.account == leaf.account)
+        {
+            sent_counts::remove_device(tx.vault.db()?, Some(&room.room), &removed.device).await?;
+        }
         if room.is_current() && known.is_out() {
             apply::end_rights(tx, room, &known.membership).await?;
         } else if room.is_current() {
@@ -134,7 +140,7 @@ async fn learn(
     };
     // In the current room, its policy has checked the right.
     let counts = room.is_current()
-        || commit.is_repeated
+        || commit.is_repeated && !(adds && missed_changes::may_overrule(db, &room.current, account).await?)
         || rules::may_decide(&context, by, &membership) && memberships::belongs(db, room, by).await?;
     Ok(counts && apply::learn(tx, room, &membership, Some(by)).await?)
 }

@@ -247,12 +247,22 @@ pub(crate) async fn remove_audience(
             EventBody::AddDevice(added) => added.device.device,
             _ => continue,
         };
-        sql::query("DELETE FROM audience WHERE device = ? AND conversation IN (SELECT conversation FROM rooms WHERE room = coalesce(?, room))")
-            .bind(device.as_bytes().as_slice())
-            .bind(room.map(|room| room.as_bytes().as_slice()))
-            .execute(&mut *db)
-            .await?;
+        remove_device(db, room, &device).await?;
     }
+    Ok(())
+}
+
+/// Ends that right for one device.
+pub(crate) async fn remove_device(
+    db: &mut SqliteConnection,
+    room: Option<&RoomId>,
+    device: &DeviceId,
+) -> Result<(), VaultError> {
+    sql::query("DELETE FROM audience WHERE device = ? AND conversation IN (SELECT conversation FROM rooms WHERE room = coalesce(?, room))")
+        .bind(device.as_bytes().as_slice())
+        .bind(room.map(|room| room.as_bytes().as_slice()))
+        .execute(db)
+        .await?;
     Ok(())
 }
 
