@@ -36,7 +36,7 @@ use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors;
 use crate::vault::rooms::{
-    awaited_members, direct_rooms, foreign_devices, joins, members, own_commits, reentries, room,
+    awaited_members, direct_rooms, foreign_devices, joins, members, own_commits, room,
 };
 
 /// Age up to which an invitation is taken to be followed by all later commits, milliseconds.
@@ -186,7 +186,7 @@ async fn enter_chat(
     }
     let room = room::by_id(tx.vault.db()?, &id).await?.unwrap_or(room);
     if room.is_current() {
-        reentries::remove(tx.vault.db()?, &id).await?;
+        successor::end_reentries(tx, &room, &room).await?;
         membership::apply::enforce(tx, &room).await?;
         lost_messages::compare(tx, &id).await?;
     } else {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use posthouse_spec::cbor::{Cbor as _, List};
 use posthouse_spec::content::{Extras, MimiContent};
 use posthouse_spec::room::{MembershipState, RelayRef, Role, RoomContext};
-use posthouse_spec::{AccountId, RoomId};
+use posthouse_spec::{AccountId, Epoch, RoomId};
 
 use super::client_tx::ClientTx;
 use super::devices::Urgency;
@@ -21,8 +21,9 @@ use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
 use crate::vault::delivery::{missing, receipts, sent_counts};
 use crate::vault::messages::deferred;
-use crate::vault::people::deleted_accounts;
+use crate::vault::people::{deleted_accounts, requests};
 use crate::vault::rooms::memberships::MembershipRow;
+use crate::vault::rooms::reentries::Reentry;
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
@@ -74,7 +75,11 @@ pub(crate) async fn found(
     let context = RoomContext { owners, admins, ..context };
     let at_hub =
         move |hub: RelayRef| RoomContext { ordering: RoomContext::direct(hub).ordering, ..context.clone() };
-    let id = successors::new_id(if purpose == Purpose::Heal { Role::Member } else { role }, previous.epoch);
+    let rank = if purpose == Purpose::Heal { Role::Member } else { role };
+    let contested = if rank == Role::Owner { contested_room(tx, previous).await? } else { None };
+    let (base, contained) =
+        contested.as_ref().map_or((previous, previous.epoch), |(room, epoch)| (room, *epoch));
+    let id = successors::new_id(rank, base.epoch);
     create::create_local(tx, id, previous.kind, previous.suite, at_hub).await?;
     if roster_checks::is_intact(tx.vault.db()?, previous).await? {
         let text = format!(
@@ -85,13 +90,13 @@ pub(crate) async fn found(
         tx.queue_control(&previous.room, &text.to_cbor()).await?;
     }
     let succession = Succession {
-        previous: previous.room,
+        previous: base.room,
         hub,
         founder: own,
         role,
         abandoned: false,
         skipped: Vec::new(),
-        based_on: Some(missed_changes::known_epoch(tx, previous).await?),
+        based_on: Some(missed_changes::known_epoch(tx, base).await?.min(contained)),
         is_acting: role < Role::Owner && purpose != Purpose::TakeOver,
     };
     successors::put(tx.vault.db()?, &id, &succession, Some(tx.now)).await?;
@@ -100,6 +105,30 @@ pub(crate) async fn found(
         changes::insert_carried(tx.vault.db()?, &id, &account, tx.now).await?;
     }
     devices::reconcile(tx, &id, &own, Urgency::Now).await
+}
+
+/// Returns the former room that an owner has to continue to win against an open offer, and the epoch up to which the current room
+/// contains it. A successor of the current room would lose together with that room.
+async fn contested_room(
+    tx: &mut ClientTx<'_>,
+    current: &RoomRow,
+) -> Result<Option<(RoomRow, Epoch)>, ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let offers = requests::offers(db, &current.room).await?;
+    let way = [vec![current.room], successors::ancestors(db, &current.room).await?].concat();
+    for (followed, former) in way.iter().zip(&way[1..]).rev() {
+        if successors::rank(followed) < Role::Owner
+            && offers.iter().any(|(offer, _)| offer.continues == Some(*former))
+            && owners::decided_context(db, former)
+                .await?
+                .is_some_and(|context| context.role(&own) == Role::Owner)
+            && let Some(former) = room::by_id(db, former).await?
+        {
+            let contained = successors::founder_epoch(followed).unwrap_or(former.epoch);
+            return Ok(Some((former, contained)));
+        }
+    }
+    Ok(None)
 }
 
 /// Determines the current room of a group again, after a successor was joined or its record has changed.
@@ -160,7 +189,7 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     receipts::carry_newest(tx.vault.db()?, &from.room, &to.room).await?;
     applicants::move_all(tx.vault.db()?, &from.room, &to.room).await?;
     invite_links::list_again(tx.vault.db()?, Some(&to.chat)).await?;
-    reentries::remove(tx.vault.db()?, &to.room).await?;
+    end_reentries(tx, from, to).await?;
     let by = succession.filter(|_| !is_withdrawn).map_or(own, |succession| succession.founder);
     if is_inherited {
         room_events::put_notice(tx, &to.room, ChatNotice::Inherited { account: by }).await?;
@@ -189,10 +218,33 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     decisions::emit_room_changed(tx, to).await
 }
 
+/// Ends the attempts to enter a chat. An owner's planned move stays while an offer is open, unless this device has founded the new room.
+pub(super) async fn end_reentries(
+    tx: &mut ClientTx<'_>,
+    from: &RoomRow,
+    to: &RoomRow,
+) -> Result<(), ClientError> {
+    let (db, own) = (tx.vault.db()?, tx.owner.account.id());
+    let stays = to.first_epoch.0 > 0
+        && !requests::offers(db, &to.room).await?.is_empty()
+        && owners::decided_context(db, &to.room)
+            .await?
+            .is_some_and(|context| context.role(&own) == Role::Owner);
+    let planned = if stays { reentries::all(db).await? } else { Vec::new() };
+    reentries::remove(db, &to.room).await?;
+    if let Some(entry) =
+        planned.into_iter().find(|entry| entry.founds && entry.attempts > 0 && entry.room == from.room)
+    {
+        reentries::put(db, &Reentry { room: to.room, ..entry }).await?;
+    }
+    Ok(())
+}
+
 /// Forgets the removals that somebody could make only because they had founded a room, if that room has lost.
 async fn lift_lost_removals(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
     let db = tx.vault.db()?;
     let Some(context) = contexts::newest(db, &to.room).await? else { return Ok(()) };
+    let Some(decided) = owners::decided_context(db, &to.room).await? else { return Ok(()) };
     let winners = [vec![to.room], successors::ancestors(db, &to.room).await?].concat();
     for room in [vec![from.room], successors::ancestors(db, &from.room).await?].concat() {
         let lost = successors::find(db, &room).await?.filter(|_| !winners.contains(&room));
@@ -201,6 +253,7 @@ async fn lift_lost_removals(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow)
             if membership.state == MembershipState::Removed
                 && source == Some(lost.founder)
                 && context.role(&membership.account) >= lost.role
+                && !membership::rules::may_remove(&decided, &lost.founder, &membership.account)
             {
                 memberships::forget(db, &to.chat, Some(&membership.account)).await?;
             }

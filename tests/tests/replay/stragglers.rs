@@ -181,3 +181,43 @@ fn a_ban_in_a_successor_that_has_no_other_member_yet_outweighs_a_later_addition(
         world.all_see("adam", &group, "olga:owner adam:admin").await;
     });
 }
+
+/// Two plain members move the group. Dave's successor would win, but lacks Fred, so the others follow Bob's. The relay `late` reaches
+/// Olga two minutes after the other one.
+async fn an_owner_outbids_an_offer(world: &mut World, late: &str) {
+    world.add_people("olga@a bob@b dave@c fred@d").await;
+    let group = world.group("olga", "bob dave fred").await;
+    world.cut("a", "b");
+    world.change("olga", &group, "admin", "fred").await;
+    world.change("olga", &group, "member", "fred").await;
+    for other in ["a", "b", "d"] {
+        world.cut("c", other);
+    }
+    world.move_group("bob", &group).await;
+    world.move_group("dave", &group).await;
+    world.restore_links();
+    world.cut("c", "d");
+    world.cut("a", late);
+    world.wait(120).await;
+    world.restore_links();
+    world.cut("c", "d");
+    world.wait(120).await;
+    world.restore_links();
+    world.wait(300).await;
+    world.all_hear_each_other("olga bob dave fred", &group).await;
+    let room = world["olga"].client.room_moves(&group).await.expect("the group").current_room;
+    for name in ["olga", "bob", "dave", "fred"] {
+        let moves = world[name].client.room_moves(&group).await.expect("the group");
+        assert_eq!((moves.current_room, moves.offers.len()), (room, 0), "{name}");
+    }
+}
+
+#[test]
+fn an_owner_brings_back_a_member_whose_offer_came_before_a_weaker_successor() {
+    story(async |world| an_owner_outbids_an_offer(world, "b").await);
+}
+
+#[test]
+fn an_owner_brings_back_a_member_whose_offer_came_after_a_weaker_successor() {
+    story(async |world| an_owner_outbids_an_offer(world, "c").await);
+}
