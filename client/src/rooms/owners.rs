@@ -35,6 +35,15 @@ pub(crate) async fn decided_context(
     }))
 }
 
+/// Checks whether an account owns a room, and does not only act as an owner.
+pub(super) async fn is_owner(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    account: &AccountId,
+) -> Result<bool, VaultError> {
+    Ok(decided_context(db, room).await?.is_some_and(|context| context.role(account) == Role::Owner))
+}
+
 /// Checks whether an account is a plain member who acts as an owner of a successor.
 pub(super) async fn is_acting_member(
     db: &mut SqliteConnection,

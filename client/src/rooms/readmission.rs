@@ -166,7 +166,7 @@ pub(crate) async fn plan_counter_move(tx: &mut ClientTx<'_>, chat: &RoomId) -> R
     let (own, due) = (tx.owner.account.id(), tx.now.after(ANSWER_WAIT_MS + founding_delay(Role::Owner, 0)));
     let db = tx.vault.db()?;
     let room = room::current_id(db, chat).await?;
-    if owners::decided_context(db, &room).await?.is_some_and(|context| context.role(&own) == Role::Owner) {
+    if owners::is_owner(db, &room, &own).await? {
         reentries::put(db, &Reentry { room, claim: None, founds: true, attempts: 1, due }).await?;
         tx.work = true;
     }

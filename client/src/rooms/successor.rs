@@ -119,9 +119,7 @@ async fn contested_room(
     for (followed, former) in way.iter().zip(&way[1..]).rev() {
         if successors::rank(followed) < Role::Owner
             && offers.iter().any(|(offer, _)| offer.continues == Some(*former))
-            && owners::decided_context(db, former)
-                .await?
-                .is_some_and(|context| context.role(&own) == Role::Owner)
+            && owners::is_owner(db, former, &own).await?
             && let Some(former) = room::by_id(db, former).await?
         {
             let contained = successors::founder_epoch(followed).unwrap_or(former.epoch);
@@ -227,9 +225,7 @@ pub(super) async fn end_reentries(
     let (db, own) = (tx.vault.db()?, tx.owner.account.id());
     let stays = to.first_epoch.0 > 0
         && !requests::offers(db, &to.room).await?.is_empty()
-        && owners::decided_context(db, &to.room)
-            .await?
-            .is_some_and(|context| context.role(&own) == Role::Owner);
+        && owners::is_owner(db, &to.room, &own).await?;
     let planned = if stays { reentries::all(db).await? } else { Vec::new() };
     reentries::remove(db, &to.room).await?;
     if let Some(entry) =

@@ -73,6 +73,7 @@ pub(super) async fn end_rights(
     if let Some(chain) = tx.account_of(account).await? {
         sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &chain).await?;
     } else if let Some(awaited) = awaited_members::find(tx.vault.db()?, &room.chat, account).await? {
+        // A former room may have no MLS state here, as after a move from a backup. That must not stop the removal.
         let leaves = tx.vault.room(&awaited.room).map(|(state, _)| state.members()).unwrap_or_default();
         for leaf in leaves.iter().filter(|leaf| leaf.member.account == *account) {
             sent_counts::remove_device(tx.vault.db()?, Some(&room.room), &leaf.member.device).await?;
