@@ -17,6 +17,7 @@ pub(crate) mod moving;
 pub(crate) mod person;
 pub(crate) mod presence;
 pub(crate) mod reaction;
+pub(crate) mod right;
 pub(crate) mod room;
 pub(crate) mod room_change;
 pub(crate) mod room_summary;

@@ -17,8 +17,8 @@ use super::devices::Urgency;
 use super::membership::commits::Commit;
 use super::owners;
 use super::{
-    bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership,
-    missed_changes, profile, readmission, roles, room_events, slots, team_rule,
+    bans, closed, device_checks, devices, facts, leaf_renewal, leaving, lost_messages, membership, profile,
+    readmission, roles, room_events, slots, team_rule, witnesses,
 };
 use crate::error::ClientError;
 use crate::model::event::Event;
@@ -239,6 +239,18 @@ async fn follow_members(
 
     // Invitations to successors are judged by the roles and rules.
     tx.work |= before.context != after.context && !requests::to_successors(tx.vault.db()?).await?.is_empty();
+    let member = match &change.committer {
+        // Nobody removes revoked or foreign devices from a former room.
+        Committer::Member(by)
+            if room.is_current() || devices::is_active(tx, &by.account, &by.device).await? =>
+        {
+            Some(by)
+        }
+        _ => None,
+    };
+    if let Some(by) = member {
+        witnesses::take_commit(tx, room, by, (&before.context, &after.context)).await?;
+    }
     owners::after_commit(tx, room, &after.context).await?;
     let came: Vec<AccountId> = after.accounts.difference(&before.accounts).copied().collect();
     let gone: Vec<AccountId> = before.accounts.difference(&after.accounts).copied().collect();
@@ -249,19 +261,15 @@ async fn follow_members(
         EventTime::Decided(None) => tx.time(),
     };
     match &change.committer {
-        // Nobody removes revoked or foreign devices from a former room.
-        Committer::Member(by)
-            if room.is_current() || devices::is_active(tx, &by.account, &by.device).await? =>
-        {
-            let is_repeated =
-                missed_changes::catch_up(tx, room, &by.account, (&before.context, &after.context)).await?;
-            let commit = Commit { by: by.account, change, time, is_repeated };
+        Committer::Member(by) if member.is_some() => {
+            let commit = Commit { by: by.account, change, time };
             membership::commits::take(tx, room, &commit, &came, &gone).await
         }
         Committer::External(by) if room.is_current() && by.device == tx.owner.device.device_id() => {
             let gone: Vec<_> = gone.iter().map(|account| (*account, before.context.role(account))).collect();
             let new = membership::commits::conclude(tx, room, &came, &gone).await?;
             team_rule::came(tx, room, &new).await?;
+            witnesses::give_up(tx, room, |_| true).await?;
             membership::apply::entered(tx, &room.chat, time).await?;
             membership::apply::enforce(tx, room).await
         }
@@ -269,12 +277,14 @@ async fn follow_members(
     }
 }
 
-/// Shows how the members, roles and rules of a successor differ from those of the room that it replaces.
+/// Shows how the members, roles and rules of a successor differ from those of the room that it replaces, in which some members were
+/// still `awaited`.
 pub(super) async fn report_differences(
     tx: &mut ClientTx<'_>,
     from: &RoomRow,
     to: &RoomRow,
     by: AccountId,
+    awaited: &[AccountId],
 ) -> Result<(), ClientError> {
     let mut snapshots = Vec::new();
     for room in [from, to] {
@@ -282,7 +292,11 @@ pub(super) async fn report_differences(
         let members = members::select(tx.vault.db()?, &room.room, Some(&to.chat)).await?;
         snapshots.push(RoomSnapshot {
             context,
-            accounts: members.iter().map(|member| member.row.account).collect(),
+            accounts: members
+                .iter()
+                .map(|member| member.row.account)
+                .chain(awaited.iter().copied())
+                .collect(),
             had_own: false,
         });
     }

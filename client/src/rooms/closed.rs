@@ -16,7 +16,9 @@ use crate::vault::files::uploads;
 use crate::vault::messages::message;
 use crate::vault::messages::order::EventTime;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, members, own_commits, own_key_packages, rejoins, room, teams};
+use crate::vault::rooms::{
+    changes, members, own_commits, own_key_packages, rejoins, room, teams, witnessed_changes,
+};
 
 /// Closes a room. Its history is kept.
 pub(crate) async fn close(
@@ -43,6 +45,7 @@ pub(crate) async fn close(
     if room.is_over() && room.is_current() {
         let own = tx.owner.account.id();
         members::remove(tx.vault.db()?, &id, &own).await?;
+        witnessed_changes::forget(tx.vault.db()?, &room.chat, None).await?;
         teams::forget(tx.vault.db()?, &room.chat).await?;
         // This device would not learn that the picture was replaced.
         large_pictures::stop_keeping(tx.vault.db()?, PictureOwner::Room(room.chat)).await?;

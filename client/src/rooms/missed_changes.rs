@@ -1,20 +1,20 @@
-//! Repeats the changes of roles, bans and rules that the founder of a successor did not know.
+//! Repeats the user's changes of roles, bans and rules that the founder of a successor did not know.
 
 use posthouse_spec::cbor::List;
 use posthouse_spec::content::Unread;
-use posthouse_spec::room::{Role, RoomContext};
+use posthouse_spec::room::RoomContext;
 use posthouse_spec::{AccountId, Epoch, RoomId};
 
 use super::client_tx::ClientTx;
 use super::succession_rules::{self, GroupState};
-use crate::error::ClientError;
-use crate::model::room_change::{ChangeState, RoomChange};
+use super::{owners, witnesses};
+use crate::error::{ClientError, VaultError};
+use crate::model::right::Right;
+use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
-use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::successors::Succession;
-use crate::vault::rooms::{changes, contexts, members, memberships, room, roster_checks, successors};
+use crate::vault::rooms::{changes, contexts, members, room, roster_checks, successors};
 
 /// Returns the roles, rules and members of a group, also those who are awaited.
 pub(super) async fn group_state(
@@ -76,29 +76,50 @@ pub(super) async fn take_basis(
         let commits = said.commits.as_deref().unwrap_or_default();
         let merged = roster_checks::last_shared_epoch(tx.vault.db()?, &previous.room, commits).await?;
         let shared = based_on.min(known_epoch(tx, &previous).await?).max(merged.unwrap_or(Epoch(0)));
-        repeat_changes(tx, &[(previous.room, shared)], &previous, room).await?;
+        repeat(tx, &[(previous.room, shared)], &previous, room).await?;
+        witnesses::repeat(tx, &[(previous.room, shared)], &previous, room).await?;
     }
     Ok(())
 }
 
-/// Repeats the user's changes that the new current room lacks: those in rooms that have lost, and those after the epoch at which a
-/// room was continued.
-pub(super) async fn repeat(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(), ClientError> {
-    let db = tx.vault.db()?;
-    let winners = [vec![to.room], successors::ancestors(db, &to.room).await?].concat();
+/// Returns the first epoch of a room whose commit `current` lacks: that at which the room was continued, or 0 if the room has lost.
+pub(super) async fn missed_since(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    current: &RoomId,
+) -> Result<Option<Epoch>, VaultError> {
+    let winners = [vec![*current], successors::ancestors(db, current).await?].concat();
+    Ok(winners
+        .windows(2)
+        .find(|step| step[1] == *room)
+        .map_or(Some(Epoch(0)), |step| successors::founder_epoch(&step[0])))
+}
+
+/// Returns `from` and its ancestors, oldest first, each with the first epoch whose commit `to` lacks.
+pub(super) async fn missed_epochs(
+    db: &mut SqliteConnection,
+    from: &RoomRow,
+    to: &RoomRow,
+) -> Result<Vec<(RoomId, Epoch)>, VaultError> {
     let mut missed = Vec::new();
     for room in successors::ancestors(db, &from.room).await?.into_iter().rev().chain([from.room]) {
-        let since = match winners.windows(2).find(|step| step[1] == room) {
-            Some(step) => successors::founder_epoch(&step[0]),
-            None => Some(Epoch(0)),
-        };
-        missed.extend(since.map(|since| (room, since)));
+        missed.extend(missed_since(db, &room, &to.room).await?.map(|since| (room, since)));
     }
-    repeat_changes(tx, &missed, from, to).await
+    Ok(missed)
+}
+
+/// Returns the context of a room in an epoch, or else the oldest one that this device has.
+pub(super) async fn base(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    epoch: Epoch,
+) -> Result<Option<RoomContext>, VaultError> {
+    let Some(context) = contexts::nearest(db, room, epoch).await? else { return Ok(None) };
+    owners::as_decided(db, room, context).await.map(Some)
 }
 
 /// Repeats the user's changes of former rooms, each from an epoch on, if they are still in force in the room `from`.
-async fn repeat_changes(
+pub(super) async fn repeat(
     tx: &mut ClientTx<'_>,
     rooms: &[(RoomId, Epoch)],
     from: &RoomRow,
@@ -109,9 +130,11 @@ async fn repeat_changes(
     else {
         return Ok(());
     };
+    let mut bases = Vec::new();
     for (room, since) in rooms {
+        bases.extend(base(tx.vault.db()?, room, *since).await?);
         for row in changes::done_since(tx.vault.db()?, room, *since).await? {
-            match succession_rules::repetition(&row.change, row.account.as_ref(), &before, &now) {
+            match succession_rules::repetition(&row.change, row.account.as_ref(), &bases, &before, &now) {
                 Some(change) => changes::repeat(tx.vault.db()?, row.id, &change, &to.room).await?,
                 None => changes::remove(tx.vault.db()?, row.id).await?,
             }
@@ -121,82 +144,14 @@ async fn repeat_changes(
     Ok(())
 }
 
-/// Repeats a commit of the previous room in this device's successor, while nobody else is invited to it. A user can move a group
-/// before the device has read its mailbox, and the author of the commit may never be back to repeat it.
-///
-/// Returns `false` if the commit is left to its author.
-pub(super) async fn catch_up(
-    tx: &mut ClientTx<'_>,
-    previous: &RoomRow,
-    by: &AccountId,
-    (old, new): (&RoomContext, &RoomContext),
-) -> Result<bool, ClientError> {
-    let (db, current, own) = (tx.vault.db()?, &previous.current, tx.owner.account.id());
-    if previous.is_current() {
-        return Ok(false);
-    }
-    // Who takes a group over does not want the former owners back.
-    let continues = |next: &Succession| {
-        (next.previous, next.founder) == (previous.room, own) && (next.is_acting || next.role == Role::Owner)
-    };
-    let Some(succession) = successors::find(db, current).await?.filter(continues) else { return Ok(false) };
-    let queued = changes::of_room(db, current).await?;
-    // The author may lose their rights by a change that the user has asked for.
-    let is_author_affected =
-        queued.iter().any(|row| row.account == Some(*by) && !row.carried && !row.automatic);
-    if is_author_affected
-        || members::list(db, current).await?.len() > 1
-        || queued.iter().any(|row| row.carried && row.state != ChangeState::Waiting)
-        || !memberships::belongs(db, previous, by).await?
-    {
-        return Ok(false);
-    }
-    if old == new {
-        return Ok(true);
-    }
-    for (change, account) in succession_rules::changes_between(old, new) {
-        let mut is_overruled = account == Some(own);
-        for row in &queued {
-            if row.account == account && succession_rules::compete(&row.change, &change) {
-                is_overruled |= !row.automatic && row.state != ChangeState::Refused;
-                if row.automatic && row.state == ChangeState::Waiting {
-                    changes::remove(db, row.id).await?;
-                }
-            }
-        }
-        if !is_overruled {
-            changes::insert_automatic(db, current, &change, account.as_ref(), tx.now).await?;
+/// Finishes the open repetitions that another device's commit has just made. They would otherwise undo a later change.
+pub(super) async fn settle(tx: &mut ClientTx<'_>, room: &RoomRow, set: &[Right]) -> Result<(), ClientError> {
+    let db = tx.vault.db()?;
+    for row in changes::open_repetitions(db, &room.room).await? {
+        if Right::of(&row.change, row.account).iter().all(|right| set.contains(right)) {
+            changes::set_state(db, row.id, ChangeState::Done, None).await?;
+            changes::set_epoch(db, row.id, Epoch(room.epoch.0.saturating_sub(1))).await?;
         }
     }
-    let role = new.role(&own);
-    if role != old.role(&own) {
-        successors::put(
-            db,
-            current,
-            &Succession { role, is_acting: role < Role::Owner, ..succession },
-            Some(tx.now),
-        )
-        .await?;
-    }
-    // The invitations go last, so that nobody sees the outdated roles.
-    for account in queued.iter().filter(|row| row.carried).filter_map(|row| row.account).collect::<Vec<_>>() {
-        changes::withdraw(db, current, &account, Automatic::Invitation).await?;
-        changes::insert_carried(db, current, &account, tx.now).await?;
-    }
-    tx.work = true;
-    Ok(true)
-}
-
-/// Checks whether the user has asked for a change of a successor that may forbid the addition of an account.
-pub(super) async fn may_overrule(
-    db: &mut SqliteConnection,
-    room: &RoomId,
-    account: &AccountId,
-) -> Result<bool, ClientError> {
-    Ok(changes::of_room(db, room).await?.iter().any(|row| match row.change {
-        _ if row.automatic || row.state == ChangeState::Refused => false,
-        RoomChange::Policy { add, .. } => add.is_some(),
-        RoomChange::Ban { .. } | RoomChange::Remove { .. } => row.account == Some(*account),
-        _ => false,
-    }))
+    Ok(())
 }

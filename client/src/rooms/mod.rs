@@ -71,3 +71,4 @@ pub(crate) mod timers;
 pub(crate) mod undecrypted;
 mod undelivered;
 pub(crate) mod welcome;
+mod witnesses;

@@ -26,13 +26,22 @@ pub(crate) async fn decided_context(
     db: &mut SqliteConnection,
     room: &RoomId,
 ) -> Result<Option<RoomContext>, VaultError> {
-    let acting = successors::find(db, room).await?.filter(|succession| succession.is_acting);
-    Ok(contexts::newest(db, room).await?.map(|context| match acting {
+    let Some(context) = contexts::newest(db, room).await? else { return Ok(None) };
+    as_decided(db, room, context).await.map(Some)
+}
+
+/// Does the same for any context of the room.
+pub(super) async fn as_decided(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+    context: RoomContext,
+) -> Result<RoomContext, VaultError> {
+    Ok(match successors::find(db, room).await?.filter(|succession| succession.is_acting) {
         Some(Succession { founder, role, .. }) => {
             succession_rules::without_acting_owner(context, founder, role)
         }
         None => context,
-    }))
+    })
 }
 
 /// Checks whether an account owns a room, and does not only act as an owner.
@@ -100,7 +109,8 @@ pub(crate) async fn are_gone(db: &mut SqliteConnection, room: &RoomRow) -> Resul
     Ok(true)
 }
 
-/// Checks whether a member, who is now at the relay `at`, has left the organisation of a group: its team, or its relay while suspended.
+/// Checks whether a member, who is now at the relay `at`, has left the organisation for which they are in a group: its team, or
+/// its relay while suspended.
 pub(crate) async fn has_left(
     tx: &mut ClientTx<'_>,
     room: &RoomRow,
@@ -112,30 +122,16 @@ pub(crate) async fn has_left(
         // They have not moved, or were readmitted.
         return Ok(false);
     }
-    let was_suspended = match suspensions::relay(tx.vault.db()?, account).await?.filter(|relay| relay != at) {
-        Some(relay) if relay == tx.owner.alias.domain || relay == room.hub => true,
-        Some(relay) => {
-            let awaited = awaited_members::find(tx.vault.db()?, &room.chat, account).await?;
-            // With another home in the group, they were readmitted after the suspension.
-            home.or(awaited.map(|awaited| awaited.home)).as_ref() == Some(&relay)
-                && has_hosted(tx.vault.db()?, room, &relay).await?
-        }
-        None => false,
-    };
+    let awaited = awaited_members::find(tx.vault.db()?, &room.chat, account).await?;
+    let home = home.or(awaited.map(|awaited| awaited.home));
+    // With another home in the group, they were readmitted after the suspension.
+    let was_suspended = suspensions::relay(tx.vault.db()?, account)
+        .await?
+        .is_some_and(|relay| relay != *at && home.is_none_or(|home| home == relay));
     Ok(was_suspended
         || teams::members(tx.vault.db()?, &room.chat).await?.get(account).is_some_and(|member| {
             member.team.0 != *at && matches!(member.tie, Tie::Confirmed | Tie::Vouched | Tie::Left)
         }))
-}
-
-/// Checks whether a relay is the hub of a room that this one continues. A group stays an organisation's when a partner moves it.
-async fn has_hosted(db: &mut SqliteConnection, room: &RoomRow, relay: &Domain) -> Result<bool, VaultError> {
-    for former in successors::ancestors(db, &room.room).await? {
-        if room::by_id(db, &former).await?.is_some_and(|former| former.hub == *relay) {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }
 
 /// Returns to this account's former role in the successors that it has founded. A room needs an owner, so its founder is one until

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use posthouse_spec::AccountId;
-use posthouse_spec::cbor::List;
-use posthouse_spec::room::{Role, RoomContext, RoomPolicy};
+use posthouse_spec::room::{Role, RoomContext};
 
+use crate::model::right::Right;
 use crate::model::room_change::{RoomChange, Who};
 
 /// Roles, rules and members of a room.
@@ -51,9 +51,11 @@ pub(crate) fn is_followed(
 }
 
 /// Returns the change that gives a `successor` the effect of a finished one about `account`, if that is still in force in `room`.
+/// `bases` are the contexts of the former rooms before the changes that the successor has missed.
 pub(crate) fn repetition(
     change: &RoomChange,
     account: Option<&AccountId>,
+    bases: &[RoomContext],
     room: &GroupState,
     successor: &RoomContext,
 ) -> Option<RoomChange> {
@@ -74,7 +76,10 @@ pub(crate) fn repetition(
                 .then_some(RoomChange::Role { member: Who::Account(*account), role: Role::Member });
         }
         (RoomChange::Ban { .. }, Some(account)) => context.is_banned(account),
-        (RoomChange::Unban { .. }, Some(account)) => !context.is_banned(account),
+        // If the successor has missed the ban too, a ban there is somebody else's.
+        (RoomChange::Unban { .. }, Some(account)) => {
+            bases.iter().any(|base| base.is_banned(account)) && !context.is_banned(account)
+        }
         (RoomChange::Role { role, .. }, Some(account)) => {
             members.contains(account) && context.role(account) == *role
         }
@@ -84,54 +89,12 @@ pub(crate) fn repetition(
     is_in_force.then(|| change.clone())
 }
 
-/// Returns the changes of roles, bans and rules that lead from one context to another, each with the account that it is about.
-pub(crate) fn changes_between(old: &RoomContext, new: &RoomContext) -> Vec<(RoomChange, Option<AccountId>)> {
-    let named = [old, new].into_iter().flat_map(|context| {
-        context
-            .owners
-            .iter()
-            .chain(context.admins.iter())
-            .chain(context.banned.as_deref().unwrap_or_default())
-    });
-    let mut changes = Vec::new();
-    for account in named.collect::<BTreeSet<_>>() {
-        let (member, role) = (Who::Account(*account), new.role(account));
-        let change = match (old.is_banned(account), new.is_banned(account)) {
-            (false, true) => RoomChange::Ban { member },
-            (true, false) => RoomChange::Unban { member },
-            _ if old.role(account) != role => RoomChange::Role { member, role },
-            _ => continue,
-        };
-        changes.push((change, Some(*account)));
-    }
-    if old.policy != new.policy {
-        let RoomPolicy { write, add, change } = new.policy;
-        changes.push((RoomChange::Policy { write: Some(write), add: Some(add), change: Some(change) }, None));
-    }
-    changes
-}
-
-/// Checks whether two changes about one account, or about the rules, decide the same thing.
-pub(crate) fn compete(one: &RoomChange, other: &RoomChange) -> bool {
-    use RoomChange::{Ban, Policy, Role, Transfer, Unban};
-    matches!(
-        (one, other),
-        (Ban { .. } | Unban { .. }, Ban { .. } | Unban { .. })
-            | (Role { .. } | Transfer { .. }, Role { .. } | Transfer { .. })
-            | (Policy { .. }, Policy { .. })
-    )
-}
-
 /// Returns the roles of a room in which an acting owner has `role` again. The last owner stays one.
 pub(crate) fn without_acting_owner(context: RoomContext, acting: AccountId, role: Role) -> RoomContext {
-    let owners: Vec<_> = context.owners.iter().copied().filter(|owner| *owner != acting).collect();
-    if owners.is_empty() || context.role(&acting) != Role::Owner {
-        return context;
-    }
-    let admins = context.admins.iter().copied().chain((role == Role::Admin).then_some(acting)).collect();
-    match (List::new(owners), List::new(admins)) {
-        (Ok(owners), Ok(admins)) => RoomContext { owners, admins, ..context },
-        _ => context,
+    if context.owners.len() > 1 && context.role(&acting) == Role::Owner {
+        Right::Role(acting, role).set_in(context)
+    } else {
+        context
     }
 }
 

@@ -13,7 +13,7 @@ use super::own_commit::failed;
 use super::owners;
 use super::{
     after_commit, create, decisions, devices, lost_messages, membership, missed_changes, moved_accounts,
-    room_events,
+    room_events, witnesses,
 };
 use crate::error::ClientError;
 use crate::model::moving::ChatNotice;
@@ -29,7 +29,7 @@ use crate::vault::rooms::roster_checks;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::{
     applicants, awaited_members, changes, contexts, foreign_devices, invite_links, members, memberships,
-    reentries, room, successors,
+    reentries, room, successors, witnessed_changes,
 };
 
 /// Why a successor is founded.
@@ -158,8 +158,9 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     for leaving in members::leaving(tx.vault.db()?, &from.room).await? {
         membership::apply::left(tx, to, &leaving.account, leaving.time).await?;
     }
+    let missed = missed_changes::missed_epochs(tx.vault.db()?, from, to).await?;
     if !is_withdrawn {
-        missed_changes::repeat(tx, from, to).await?;
+        missed_changes::repeat(tx, &missed, from, to).await?;
     }
     changes::move_open(tx.vault.db()?, &from.room, &to.room).await?;
     if roster_checks::find_suspect(tx.vault.db()?, &from.room).await?.is_some() {
@@ -172,11 +173,17 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     lift_lost_removals(tx, from, to).await?;
     memberships::set_may_return(tx.vault.db()?, &to.chat, None, true).await?;
     note_newcomers(tx, from, to).await?;
+    let awaited = awaited_members::all(tx.vault.db()?, &to.chat).await?;
     // A device from a backup would await, and invite, people who were removed since.
     let is_outdated = to.first_epoch.0 > 0 && missed_changes::is_new_device(tx, from).await?;
     if !is_withdrawn && !is_outdated {
         awaited_members::inherit(tx.vault.db()?, &to.chat, &from.room, &to.room).await?;
-    } else if is_withdrawn && to.state == RoomState::Active {
+        witnesses::take_along(tx, from, to).await?;
+        witnesses::repeat(tx, &missed, from, to).await?;
+    } else {
+        witnessed_changes::forget(tx.vault.db()?, &to.chat, None).await?;
+    }
+    if is_withdrawn && to.state == RoomState::Active {
         // Nobody has kept the devices of a former room up to date.
         foreign_devices::check_later(tx.vault.db()?, &to.room).await?;
         for member in members::list(tx.vault.db()?, &to.room).await? {
@@ -198,7 +205,7 @@ async fn switch(tx: &mut ClientTx<'_>, from: &RoomRow, to: &RoomRow) -> Result<(
     }
     // The founder has not made the changes since the backup.
     if !is_outdated {
-        after_commit::report_differences(tx, from, to, by).await?;
+        after_commit::report_differences(tx, from, to, by, &awaited).await?;
     }
     membership::apply::enforce(tx, to).await?;
     for change in changes::in_state(tx.vault.db()?, &to.room, ChangeState::Waiting).await? {

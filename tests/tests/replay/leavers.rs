@@ -420,3 +420,25 @@ fn an_owner_who_was_readmitted_after_a_suspension_moves_freely_once_the_group_ha
         world.all_hear_each_other("olga adam", &group).await;
     });
 }
+
+#[test]
+fn a_newcomer_to_a_group_that_a_partner_has_moved_does_not_readmit_a_suspended_owner() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_relay("c", false).await;
+        world.add_people("olga@a adam@b bob@b").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.move_group("adam", &group).await;
+        world.wait(30).await;
+        world.change("adam", &group, "add", "bob").await;
+        world.joins("bob", &group).await;
+        world.wait(30).await;
+        world.operate("a", "accounts suspend olga").await;
+        world.move_account("olga", "c").await.expect("the account is hers");
+        world.wait(300).await;
+        for text in world.all_hear_each_other("adam bob", &group).await {
+            world.never_gets("olga", &text).await;
+        }
+    });
+}

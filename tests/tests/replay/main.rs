@@ -12,6 +12,7 @@ mod invite_links;
 mod leavers;
 mod lives;
 mod memberships;
+mod missed_changes;
 mod moves;
 mod outages;
 mod restores;

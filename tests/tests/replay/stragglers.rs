@@ -209,6 +209,7 @@ async fn an_owner_outbids_an_offer(world: &mut World, late: &str) {
     for name in ["olga", "bob", "dave", "fred"] {
         let moves = world[name].client.room_moves(&group).await.expect("the group");
         assert_eq!((moves.current_room, moves.offers.len()), (room, 0), "{name}");
+        assert_eq!(world[name].count_lines(&Conversation::Room(group), "added fred").await, 0, "{name}");
     }
 }
 
@@ -220,4 +221,27 @@ fn an_owner_brings_back_a_member_whose_offer_came_before_a_weaker_successor() {
 #[test]
 fn an_owner_brings_back_a_member_whose_offer_came_after_a_weaker_successor() {
     story(async |world| an_owner_outbids_an_offer(world, "c").await);
+}
+
+#[test]
+fn an_awaited_member_whose_relay_was_never_reached_gets_nothing_from_after_their_removal() {
+    story(async |world| {
+        world.add_people("olga@a adam@b eve@c").await;
+        let group = world.group("olga", "adam").await;
+        world.change("olga", &group, "admin", "adam").await;
+        world.cut("b", "c");
+        world.change("olga", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.move_group("adam", &group).await;
+        world.wait(15).await;
+        world.change("olga", &group, "remove", "eve").await;
+        world.all_see("olga adam", &group, "olga:owner adam:admin").await;
+        world.say("adam", &Conversation::Room(group), "without eve").await;
+        world.restore_links();
+        world.wait(120).await;
+        world.change("adam", &group, "add", "eve").await;
+        world.joins("eve", &group).await;
+        world.all_hear_each_other("olga adam eve", &group).await;
+        world.never_gets("eve", "without eve").await;
+    });
 }

@@ -12,7 +12,7 @@ use crate::model::room::RoomEvent;
 use crate::model::room_change::{ChangeState, RoomChange, Who};
 use crate::model::room_summary::RoomState;
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{closed, owners, room_events, shared_links, team_rule};
+use crate::rooms::{closed, owners, room_events, shared_links, team_rule, witnesses};
 use crate::vault::delivery::sent_counts::{self, Marker};
 use crate::vault::messages::order::EventTime;
 use crate::vault::people::requests;
@@ -69,6 +69,7 @@ pub(super) async fn end_rights(
     membership: &Membership,
 ) -> Result<(), ClientError> {
     let account = &membership.account;
+    witnesses::end_role(tx, &room.chat, account).await?;
     team_rule::went(tx, room, account, membership.state).await?;
     if let Some(chain) = tx.account_of(account).await? {
         sent_counts::remove_audience(tx.vault.db()?, Some(&room.room), &chain).await?;

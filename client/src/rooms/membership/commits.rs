@@ -8,7 +8,7 @@ use super::{apply, rules};
 use crate::error::ClientError;
 use crate::model::room_change::{RoomChange, Who};
 use crate::rooms::client_tx::ClientTx;
-use crate::rooms::{missed_changes, owners, team_rule};
+use crate::rooms::{missed_changes, owners, team_rule, witnesses};
 use crate::vault::delivery::sent_counts;
 use crate::vault::rooms::changes::Automatic;
 use crate::vault::rooms::room::RoomRow;
@@ -20,8 +20,6 @@ pub(crate) struct Commit<'a> {
     pub(crate) change: &'a Change,
     /// The hub's time.
     pub(crate) time: Millis,
-    /// Whether this device repeats the commit in its successor, which may not have the committer's role yet.
-    pub(crate) is_repeated: bool,
 }
 
 /// Learns the decisions of a commit, by which the accounts `came` have entered a room and those in `gone` have lost their last leaf.
@@ -40,7 +38,7 @@ pub(crate) async fn take(
         } else if is_news {
             apply::expect(tx, room, &leaf.account, &leaf.home).await?;
             sent_counts::add_device(tx.vault.db()?, &room.room, &leaf.device).await?;
-            if commit.is_repeated {
+            if witnesses::founding(tx, room).await?.is_some() {
                 // They are invited with the others, while this account still acts as an owner.
                 changes::hasten_carried(tx.vault.db()?, &leaf.account).await?;
             }
@@ -66,9 +64,13 @@ pub(crate) async fn take(
         }
     }
     if let Some(context) = commit.change.context.as_ref().filter(|_| room.is_current()) {
+        let completed = witnesses::completed(tx, &room.chat, context.clone()).await?;
         for account in awaited_members::all(tx.vault.db()?, &room.chat).await? {
             let unban = RoomChange::Unban { member: Who::Account(account) };
-            if context.is_banned(&account) && !changes::is_open(tx.vault.db()?, &room.room, &unban).await? {
+            if context.is_banned(&account)
+                && completed.is_banned(&account)
+                && !changes::is_open(tx.vault.db()?, &room.room, &unban).await?
+            {
                 let known = memberships::of(tx.vault.db()?, &room.chat, &account).await?.membership;
                 let removal = rules::after(&known, MembershipState::Removed, commit.time);
                 apply::learn(tx, room, &removal, Some(&commit.by)).await?;
@@ -140,8 +142,9 @@ async fn learn(
     };
     // In the current room, its policy has checked the right.
     let counts = room.is_current()
-        || commit.is_repeated && !(adds && missed_changes::may_overrule(db, &room.current, account).await?)
-        || rules::may_decide(&context, by, &membership) && memberships::belongs(db, room, by).await?;
+        || memberships::belongs(db, room, by).await?
+            && (rules::may_decide(&context, by, &membership)
+                || rules::may_decide(&witnesses::completed(tx, &room.chat, context).await?, by, &membership));
     Ok(counts && apply::learn(tx, room, &membership, Some(by)).await?)
 }
 

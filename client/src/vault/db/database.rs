@@ -54,6 +54,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (37, "shared links", include_str!("../../../migrations/0037_shared_links.sql")),
     (38, "former homes", include_str!("../../../migrations/0038_former_homes.sql")),
     (39, "team reports", include_str!("../../../migrations/0039_team_reports.sql")),
+    (40, "witnessed changes", include_str!("../../../migrations/0040_witnessed_changes.sql")),
 ];
 
 /// The table of applied migrations, in the format of sqlx, by which earlier versions recognise a newer vault.

@@ -150,6 +150,7 @@ pub(crate) const EXCLUDED_TABLES: &[&str] = &[
     "missing",
     "awaited_members",
     "memberships",
+    "witnessed_changes",
     "movers",
     "account_news",
     "warnings",

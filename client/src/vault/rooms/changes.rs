@@ -429,7 +429,7 @@ pub(crate) async fn repeat(
     room: &RoomId,
 ) -> Result<(), VaultError> {
     let statement = "UPDATE changes SET room = ?, change = ?, state = 'waiting', reason = NULL, due = 0,
-        attempts = 0, epoch = NULL WHERE id = ?";
+        attempts = 0, epoch = 0 WHERE id = ?";
     sql::query(statement)
         .bind(room.as_bytes().as_slice())
         .bind(json_column(&Some(change))?)
@@ -437,6 +437,15 @@ pub(crate) async fn repeat(
         .execute(db)
         .await?;
     Ok(())
+}
+
+/// Returns the open changes that [`repeat`] has queued. No other open change has an epoch.
+pub(crate) async fn open_repetitions(
+    db: &mut SqliteConnection,
+    room: &RoomId,
+) -> Result<Vec<ChangeRow>, VaultError> {
+    let rows = sql::query(select!("room = ? AND state IN ('waiting', 'deciding') AND epoch IS NOT NULL"));
+    rows.bind(room.as_bytes().as_slice()).fetch_all(db).await?.iter().map(read).collect()
 }
 
 /// Returns the accounts that are being added, removed or given a role, or for which that was refused within the last minutes. What

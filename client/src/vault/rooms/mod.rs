@@ -28,3 +28,4 @@ pub(crate) mod room;
 pub(crate) mod roster_checks;
 pub(crate) mod successors;
 pub(crate) mod teams;
+pub(crate) mod witnessed_changes;
