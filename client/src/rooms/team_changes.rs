@@ -9,7 +9,7 @@ use posthouse_spec::{AccountId, Domain, Millis};
 use super::client_tx::ClientTx;
 use super::membership::rules::may_remove;
 use super::team_rule::ByTeam;
-use super::{decisions, membership, team_choice, team_leavers, team_rule};
+use super::{decisions, membership, owners, team_choice, team_leavers, team_rule};
 use crate::error::{ClientError, VaultError};
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::people::{suspensions, wanted_chains};
@@ -156,7 +156,9 @@ pub(crate) async fn reconcile(
         homes.get(account).is_some_and(|home| lists.team_of(&rule, account, home).is_some())
     };
     team_leavers::update(tx, room, &leavers, is_listed).await?;
-    if has_left || context.role(&own) < context.policy.add {
+    // A newcomer would make a plain member's successor differ from the group, and would stay behind in it if it loses.
+    let role = owners::as_decided(tx.vault.db()?, &room.room, context.clone()).await?.role(&own);
+    if has_left || role < context.policy.add {
         return Ok(());
     }
     let mut wanted = BTreeMap::new();

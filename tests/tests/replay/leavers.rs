@@ -442,3 +442,28 @@ fn a_newcomer_to_a_group_that_a_partner_has_moved_does_not_readmit_a_suspended_o
         }
     });
 }
+
+#[test]
+fn a_plain_member_who_acts_as_an_owner_adds_nobody_for_a_team() {
+    story(async |world| {
+        world.add_relay("a", true).await;
+        world.add_people("olga@a cara@a finn@a adam@b").await;
+        let group = team_group(world, "olga cara").await;
+        world.change("olga", &group, "add", "adam").await;
+        world.joins("adam", &group).await;
+        world.change("olga", &group, "transfer", "adam").await;
+        world.move_group("adam", &group).await;
+        world.wait(30).await;
+        world.offline("olga").await;
+        world.cut("a", "b");
+        world.move_group("cara", &group).await;
+        world.operate("a", "teams add Sales finn").await;
+        world.wait(300).await;
+        assert_eq!(world["finn"].only_group().await, None);
+        world.restore_links();
+        world.wait(120).await;
+        world.online("olga").await;
+        world.wait(120).await;
+        world.all_hear_each_other("olga cara finn adam", &group).await;
+    });
+}
