@@ -29,6 +29,7 @@ use crate::error::ClientError;
 use crate::model::event::Event;
 use crate::model::room_change::{ChangeState, RoomChange};
 use crate::model::room_summary::RoomState;
+use crate::vault::people::contacts;
 use crate::vault::rooms::changes::ChangeRow;
 use crate::vault::rooms::members::Leaving;
 use crate::vault::rooms::own_commits::OwnCommit;
@@ -43,6 +44,8 @@ const MAX_COMMITS: usize = 8;
 /// Maximum number of attempts for a change whose commits are refused for another reason than the
 /// change itself.
 const MAX_ATTEMPTS: u64 = 3;
+/// The reason of a change that keeps its place in the order.
+const BEHIND: &str = "it waits for an earlier change about the same person";
 
 /// Carries out the wanted changes of a room, as far as this is possible now.
 ///
@@ -261,7 +264,18 @@ async fn wanted_changes(
         // The founder's mailbox may have commits of the previous room, which the successor must repeat first.
         return Ok((wanted, decisions));
     }
+    // An addition has no account until the person's relay answers, so the plan cannot keep later changes about them behind it.
+    let mut unresolved = BTreeSet::new();
     for change in changes::in_state(tx.vault.db()?, id, ChangeState::Waiting).await? {
+        if let (RoomChange::Add { alias }, None) = (&change.change, change.account) {
+            unresolved
+                .extend(contacts::by_alias(tx.vault.db()?, alias).await?.map(|known| known.account.id()));
+        } else if change.not_before.is_some()
+            && change.account.is_some_and(|account| unresolved.contains(&account))
+        {
+            changes::set_state(tx.vault.db()?, change.id, ChangeState::Waiting, Some(BEHIND)).await?;
+            continue;
+        }
         if let Some(decision) = membership::apply::of_change(tx, &change).await? {
             let known = memberships::of(tx.vault.db()?, &change.chat, &decision.account).await?;
             if membership::rules::contradicts(&known.membership, &decision) {
@@ -316,8 +330,7 @@ async fn record_results(tx: &mut ClientTx<'_>, id: &RoomId, plan: &Plan) -> Resu
         finish_change(tx, *change, ChangeState::Refused, Some(why)).await?;
     }
     for change in &plan.behind {
-        let why = "it waits for an earlier change about the same person";
-        changes::set_state(tx.vault.db()?, *change, ChangeState::Waiting, Some(why)).await?;
+        changes::set_state(tx.vault.db()?, *change, ChangeState::Waiting, Some(BEHIND)).await?;
     }
     Ok(changes::prune(tx.vault.db()?, id).await?)
 }

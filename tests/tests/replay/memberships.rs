@@ -517,3 +517,21 @@ fn a_founder_does_not_repeat_the_changes_of_an_owner_whom_they_demote() {
         world.all_see("olga bob", &group, "olga:owner mal:member bob:member").await;
     });
 }
+
+#[test]
+fn a_removal_does_not_overtake_an_addition_that_waits_for_the_persons_relay() {
+    story(async |world| {
+        world.add_people("olga@a eve@b").await;
+        let group = world.group("olga", "eve").await;
+        world.cut("a", "b");
+        world.offline("olga").await;
+        for what in ["remove", "add", "remove"] {
+            world.change("olga", &group, what, "eve").await;
+        }
+        world.online("olga").await;
+        world.wait(120).await;
+        world.restore_links();
+        world.wait(300).await;
+        world.all_see("olga", &group, "olga:owner").await;
+    });
+}
