@@ -13,8 +13,8 @@ use super::authorship::Authorship;
 use super::client_tx::ClientTx;
 use super::{
     authorship, bans, chain_news, clearing, counts, device_room, device_room_history, devices, facts,
-    introduction, leaving, lost_messages, membership, message_actions, missed_changes, notes, profile,
-    readmission, room_events, slots, team_choice, team_leavers, timers, undecrypted,
+    introduction, leaving, lost_messages, membership, message_actions, notes, profile, readmission,
+    room_events, slots, team_choice, team_leavers, timers, undecrypted, witnesses,
 };
 use crate::error::ClientError;
 use crate::model::body::MessageBody;
@@ -229,7 +229,7 @@ async fn take_statements(
         return Ok(());
     }
     membership::statements::take(tx, room, (by, time), said).await?;
-    missed_changes::take_basis(tx, room, &by, said).await?;
+    witnesses::take_basis(tx, room, &by, said).await?;
     if let Some(homes) = &said.banned {
         bans::take_homes(tx, room, &by, homes).await?;
     }

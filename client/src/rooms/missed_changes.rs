@@ -6,15 +6,15 @@ use posthouse_spec::room::RoomContext;
 use posthouse_spec::{AccountId, Epoch, RoomId};
 
 use super::client_tx::ClientTx;
+use super::owners;
 use super::succession_rules::{self, GroupState};
-use super::{owners, witnesses};
 use crate::error::{ClientError, VaultError};
 use crate::model::right::Right;
 use crate::model::room_change::ChangeState;
 use crate::model::room_summary::RoomState;
 use crate::vault::db::sql::SqliteConnection;
 use crate::vault::rooms::room::RoomRow;
-use crate::vault::rooms::{changes, contexts, members, room, roster_checks, successors};
+use crate::vault::rooms::{changes, contexts, members, roster_checks, successors};
 
 /// Returns the roles, rules and members of a group, also those who are awaited.
 pub(super) async fn group_state(
@@ -59,27 +59,6 @@ pub(super) async fn basis(tx: &mut ClientTx<'_>, room: &RoomRow) -> Result<Unrea
         None => None,
     };
     Ok(Unread { based_on: succession.based_on, commits, ..Unread::default() })
-}
-
-/// Processes such a statement: repeats the changes after the last commit that this device shares with the founder.
-pub(super) async fn take_basis(
-    tx: &mut ClientTx<'_>,
-    room: &RoomRow,
-    by: &AccountId,
-    said: &Unread,
-) -> Result<(), ClientError> {
-    if let Some(based_on) = said.based_on.filter(|_| room.is_current())
-        && is_founder(tx, room, by)?
-        && let Some(previous) = successors::ancestors(tx.vault.db()?, &room.room).await?.first()
-        && let Some(previous) = room::by_id(tx.vault.db()?, previous).await?
-    {
-        let commits = said.commits.as_deref().unwrap_or_default();
-        let merged = roster_checks::last_shared_epoch(tx.vault.db()?, &previous.room, commits).await?;
-        let shared = based_on.min(known_epoch(tx, &previous).await?).max(merged.unwrap_or(Epoch(0)));
-        repeat(tx, &[(previous.room, shared)], &previous, room).await?;
-        witnesses::repeat(tx, &[(previous.room, shared)], &previous, room).await?;
-    }
-    Ok(())
 }
 
 /// Returns the first epoch of a room whose commit `current` lacks: that at which the room was continued, or 0 if the room has lost.

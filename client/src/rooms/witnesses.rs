@@ -1,5 +1,6 @@
 //! Repeats other devices' changes of roles, bans and rules that a successor lacks. Their author may never be back to repeat them.
 
+use posthouse_spec::content::Unread;
 use posthouse_spec::policy::Member;
 use posthouse_spec::room::{Role, RoomContext};
 use posthouse_spec::{AccountId, Epoch, Millis, RoomId};
@@ -13,7 +14,9 @@ use crate::vault::rooms::changes::{Automatic, ChangeRow};
 use crate::vault::rooms::room::RoomRow;
 use crate::vault::rooms::successors::Succession;
 use crate::vault::rooms::witnessed_changes::WitnessedChange;
-use crate::vault::rooms::{changes, members, memberships, room, successors, witnessed_changes};
+use crate::vault::rooms::{
+    changes, members, memberships, room, roster_checks, successors, witnessed_changes,
+};
 
 /// Time before a change is repeated, milliseconds. Meanwhile its author can do it, or a later change can arrive.
 const REPEAT_AFTER_MS: u64 = 5_000;
@@ -108,6 +111,28 @@ async fn note(tx: &mut ClientTx<'_>, chat: &RoomId, mut change: WitnessedChange)
         change = WitnessedChange { author: known.author, device: known.device, is_repeated: true, ..change };
     }
     Ok(witnessed_changes::put(tx.vault.db()?, chat, &change).await?)
+}
+
+/// Processes a founder's [basis](missed_changes::basis): repeats the changes after the last commit that this device shares with the founder.
+pub(super) async fn take_basis(
+    tx: &mut ClientTx<'_>,
+    room: &RoomRow,
+    by: &AccountId,
+    said: &Unread,
+) -> Result<(), ClientError> {
+    if let Some(based_on) = said.based_on.filter(|_| room.is_current())
+        && missed_changes::is_founder(tx, room, by)?
+        && let Some(previous) = successors::ancestors(tx.vault.db()?, &room.room).await?.first()
+        && let Some(previous) = room::by_id(tx.vault.db()?, previous).await?
+    {
+        let commits = said.commits.as_deref().unwrap_or_default();
+        let merged = roster_checks::last_shared_epoch(tx.vault.db()?, &previous.room, commits).await?;
+        let shared =
+            based_on.min(missed_changes::known_epoch(tx, &previous).await?).max(merged.unwrap_or(Epoch(0)));
+        missed_changes::repeat(tx, &[(previous.room, shared)], &previous, room).await?;
+        repeat(tx, &[(previous.room, shared)], &previous, room).await?;
+    }
+    Ok(())
 }
 
 /// Repeats the changes of former rooms, each from an epoch on, that are in force in the room `from`.
